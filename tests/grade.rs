@@ -105,6 +105,13 @@ fn a_run_earns_nothing_without_the_opening_commands_or_with_a_rule_off() {
 }
 
 #[test]
+fn a_saved_step_beyond_the_end_means_the_last_one() {
+    let lesson = parse(VOTES).unwrap();
+    let last = lesson.opening(lesson.steps.len() - 1).unwrap();
+    assert!(lesson.task(99).unwrap().begins(&last.recording()));
+}
+
+#[test]
 fn the_solutions_of_every_lesson_pass() {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
     for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {

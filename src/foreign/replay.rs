@@ -23,7 +23,7 @@ impl Leaders {
 
     fn by_votes<'a>(facts: impl Iterator<Item = &'a Fact> + Clone) -> Leaders {
         let mut votes: BTreeMap<(u64, Server), Vec<Server>> = BTreeMap::new();
-        // How many voters each server's configuration has, and how many it had when the server stood for a term.
+        // How many voters each server's configuration has, and how many it had when the server started an election.
         let (mut voters, mut stood) = (BTreeMap::new(), BTreeMap::new());
         let mut most = 0;
         for fact in facts.clone() {

@@ -218,7 +218,7 @@ pub(super) fn elections(view: View) -> Answer {
     if winners.is_empty() { answer.then(Question::Progress) } else { answer.then(Question::Believes) }
 }
 
-/// A server that stood for election, with the votes that it received.
+/// A server that started an election, with the votes that it received.
 struct Candidacy {
     id: ServerId,
     /// The event with which it became a candidate.

@@ -125,7 +125,7 @@ pub fn with_terms(text: &str) -> String {
     let last = |state: &Shorthand| (state.entries.last().copied().unwrap_or_default(), state.entries.len());
     let leader = states.iter().position(|state| state.role == Some(RoleName::Leader));
     let Some(leader) = leader.filter(|_| !objections(&states).is_empty()) else { return text.into() };
-    // Its term is a new one; whoever has a better log than it did not vote for it, and may not know of it.
+    // Its term is a new one; a server with a more up-to-date log did not vote for it, and may not know of it.
     let newest = states.iter().map(|state| state.term).max().unwrap_or_default();
     if open[leader] {
         states[leader].term = newest.next();

@@ -318,6 +318,8 @@ test("a second attempt at a challenge improves the best result, and a reload for
   await solve(page, KINGS);
   await sheet(page).getByText("Done in 4").waitFor();
   assert.match(await listed(page), /your best: 4/);
+  const works = await page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons[0].works);
+  assert.equal(works.length, 2, "both attempts are kept for grading");
 });
 
 test("skipping a challenge does not complete it, and copying its solution sets no best result", async (t) => {
@@ -345,7 +347,7 @@ test("after the written hints, a search says how many gestures away the goal is"
 test("a difficult question has a run that settles the answer", async (t) => {
   const prepare = (page) => page.addInitScript(() => localStorage.setItem("wavetank.lessons", '{"level":3}'));
   const page = await open(t, { prepare });
-  // Questions are drawn at random, and about one in four has no such run. The level is the same after each reload.
+  // Questions are drawn at random, and some have no such run. The level is the same after each reload.
   for (let tries = 0; tries < 15; tries += 1) {
     await begin(page, "quiz");
     await sheet(page).locator("[data-choice]").first().click();

@@ -1,6 +1,7 @@
 //! Questions without end, about states to which random runs have come. The engine finds the answers.
 
-use super::{Lesson, parse};
+use super::script::act;
+use super::{Lesson, Move, parse};
 use crate::check::goal::can_win;
 use crate::explore::{self, Grain, Plan};
 use crate::questions::{self, Asked, Slot};
@@ -77,7 +78,7 @@ pub fn question(seed: u64, level: u32) -> Option<Quiz> {
     (0..TRIES).find_map(|n| {
         let state = state(seed.wrapping_mul(TRIES).wrapping_add(n), SERVERS)?;
         let mut run = Run::from_start(&Setup::new(SERVERS, 1), Start::State(state.clone())).ok()?;
-        act(&mut run, Action::Manual { on: true })?;
+        act(&mut run, Action::Manual { on: true }).ok()?;
         let question = kind(&run, seed / MIXED as u64 + 2 * n)?;
         Some(Quiz { lesson: parse(&question.written(&state)).ok()?, evidence: question.evidence })
     })
@@ -134,29 +135,20 @@ fn pick<T>(items: impl Iterator<Item = T>, seed: u64) -> Option<T> {
     items.into_iter().nth(at as usize)
 }
 
-/// Does something, and lets the disks finish their writes.
-fn act(run: &mut Run, action: Action) -> Option<()> {
-    run.act(action).ok()?;
-    run.run_until(run.world().now_us());
-    Some(())
-}
-
 /// A server gets its best chance: it starts an election in a new term, and every running server hears it and replies.
 fn election(mut run: Run, from: u64, server: ServerId) -> Option<Evidence> {
     let newest = up(&run).iter().map(|other| other.node.term()).max()?;
     if run.world().server(server)?.node.is_leader() {
-        act(&mut run, Action::StepDown { server })?;
+        act(&mut run, Action::StepDown { server }).ok()?;
     }
     while run.world().server(server)?.node.term() <= newest {
         let old: Vec<_> = run.world().network().packets().map(|packet| packet.name).collect();
-        old.into_iter().try_for_each(|message| act(&mut run, Action::Drop { message }))?;
-        act(&mut run, Action::Fire { server, timer: Timer::Election })?;
+        old.into_iter().try_for_each(|message| act(&mut run, Action::Drop { message })).ok()?;
+        act(&mut run, Action::Fire { server, timer: Timer::Election }).ok()?;
     }
     let voters: Vec<ServerId> = up(&run).into_iter().map(id).filter(|voter| *voter != server).collect();
-    for way in voters.into_iter().flat_map(|voter| [[server, voter], [voter, server]]) {
-        let names = run.world().network().packets().map(|packet| packet.name);
-        let message = names.filter(|name| [name.from, name.to] == way.map(Endpoint::Server)).min()?;
-        act(&mut run, Action::Deliver { message })?;
+    for voter in voters {
+        Move::Exchange(Endpoint::Server(server), Endpoint::Server(voter)).perform(&mut run).ok()?;
     }
     let wins = run.world().server(server)?.node.is_leader();
     Some(Evidence { title: say!("quiz-election", server, wins), run: run.recording(), from })
@@ -330,7 +322,7 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
     } else {
         let mut all_up = run.clone();
         let mut down = run.world().servers().iter().filter(|other| !other.up).map(id);
-        down.try_for_each(|server| act(&mut all_up, Action::Restart { server }))?;
+        down.try_for_each(|server| act(&mut all_up, Action::Restart { server })).ok()?;
         // A server that leads already needs no election to overwrite the entry.
         let threatens = |other: &Server| {
             other.node.is_leader() || can_win(&(all_up.world(), all_up.checker()), id(other))

@@ -247,7 +247,7 @@ fn pass(run: &mut Run, until_us: u64) -> Result<(), Said> {
 }
 
 /// Does something. Where time stands still, disks finish their writes at once, as on the page.
-fn act(run: &mut Run, action: Action) -> Result<(), Said> {
+pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
     let done = run.act(action);
     if run.world().is_manual() {
         run.run_until(run.world().now_us());

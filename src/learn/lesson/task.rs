@@ -22,14 +22,12 @@ fn switches_rules(actions: &[Stamped]) -> bool {
 }
 
 impl Lesson {
-    /// The task of a step, by its number from 0.
+    /// The task of a step, by its number from 0. A number beyond the end, as saved progress may have, means the last step.
     ///
     /// # Errors
     /// A command of the lesson that can't be carried out.
-    ///
-    /// # Panics
-    /// If there is no such step.
     pub fn task(&self, number: usize) -> Result<Task, Flaw> {
+        let number = number.min(self.steps.len() - 1);
         let step = &self.steps[number];
         let opens = self.steps[..=number].iter().rposition(|step| step.opening.is_some());
         let given = self.opening(opens.unwrap_or(0))?.recording();

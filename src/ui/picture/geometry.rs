@@ -91,7 +91,7 @@ pub struct Geometry {
 }
 
 impl Geometry {
-    /// The measures for so many servers and clients, in a place of that width and height in CSS pixels.
+    /// The layout for the given numbers of servers and clients, in an area of that width and height in CSS pixels.
     #[must_use]
     pub fn new(servers: u8, clients: u8, room: Room) -> Geometry {
         let Room { width, height, compact } = room;

@@ -1,4 +1,4 @@
-//! Small things that stand above the page until somebody turns to something else.
+//! Closes menus and tooltips when the user turns to something else.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

@@ -1,4 +1,4 @@
-//! Time goes by in frames, and whoever subscribed hears of what has changed: at most once in each.
+//! Time advances in frames. Subscribers are notified of changes at most once per frame.
 
 use super::{Inner, Tank, Tone};
 use crate::timeline::{EVENTS_MAX, RUN_US_MAX};
@@ -79,7 +79,7 @@ impl Tank {
         self.changed();
     }
 
-    /// Something changed: whoever subscribed hears of it in the next frame.
+    /// Notifies subscribers of a change in the next frame.
     pub(super) fn changed(&self) {
         self.0.revision.set(self.0.revision.get() + 1);
         self.wake();

@@ -265,7 +265,7 @@ impl Tank {
         Ok(())
     }
 
-    /// Shows one of the page's own documents, with the steps that it has, after so many of them.
+    /// Shows one of the page's own documents, at the given step.
     ///
     /// # Errors
     /// When it makes no run.
@@ -307,7 +307,7 @@ impl Tank {
         self.changed();
     }
 
-    /// Shows the moment after so many steps, in the branch in which it is told. Whether there are so many.
+    /// Shows the moment after the given step, in the branch that contains it. Returns whether that step exists.
     fn go_to_step(&self, steps: usize) -> bool {
         let step = self.0.telling.borrow().as_ref().and_then(|telling| {
             let at = |timeline: &Timeline| {

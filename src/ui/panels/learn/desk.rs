@@ -593,8 +593,7 @@ pub fn follow(tank: &Tank) {
             let was_done = open.is_done();
             open.progress.reached.extend(new.iter().map(|goal| (step, *goal)));
             if !new.is_empty() && open.experiment.is_none() && !open.is_quiz() {
-                // So that somebody else can see that it was. It replaces the run of an earlier attempt.
-                open.progress.works.retain(|old| old.step != step || old.goals != new);
+                // Grading replays this run. Earlier attempts stay, since this one may not meet the conditions of the task.
                 let work = Work { step, goals: new, from: open.from, run: Arc::new(tank.recording()) };
                 open.progress.works.push(work);
             }

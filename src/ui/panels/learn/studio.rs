@@ -384,7 +384,7 @@ fn reply(tank: &Tank, now: &Desk) -> Html {
     }
 }
 
-/// Whether the learner is to be as quick as the author, and whether somebody can be quicker.
+/// Whether the author's solution sets a par, and the search for a shorter one.
 fn challenge(tank: &Tank, draft: &Draft, searched: Option<&work::Task>) -> Html {
     let gestures = draft.gestures().unwrap_or_default();
     if gestures == 0 {

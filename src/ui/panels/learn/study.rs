@@ -1,4 +1,4 @@
-//! The eight topics of the first study about Raft: how its students did, and how somebody does before the course and after it.
+//! The eight topics of the first study about Raft: its students' results beside the learner's, before and after the course.
 
 use super::progress::Record;
 use crate::words::say;

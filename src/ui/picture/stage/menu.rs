@@ -8,7 +8,7 @@ use crate::words::say;
 use web_sys::{Element, HtmlElement, MouseEvent};
 use yew::prelude::*;
 
-/// The thing that somebody wants to do something to.
+/// The target of the context menu.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Thing {
     /// A server.

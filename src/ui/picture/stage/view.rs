@@ -144,7 +144,7 @@ pub struct ServerView {
 }
 
 impl ServerView {
-    /// A server of which nothing is known but its place among so many.
+    /// A server of which only the position in the cluster is known.
     #[must_use]
     pub fn unknown(id: ServerId, geometry: Geometry) -> ServerView {
         ServerView {

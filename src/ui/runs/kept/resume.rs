@@ -61,7 +61,7 @@ fn history() -> Option<web_sys::History> {
     web_sys::window()?.history().ok()
 }
 
-/// The run that was shown at this entry of the browser's history: whoever has gone back wants that one.
+/// The run that was shown at this entry of the browser's history. The Back button returns to it.
 pub(super) fn of_history() -> Option<String> {
     history()?.state().ok()?.as_string()
 }
