@@ -119,7 +119,7 @@ fn a_played_lesson_is_a_file_that_the_checker_finds_good() {
         let lesson = parse(&text).unwrap_or_else(|flaws| panic!("{}\n{text}", flaws[0]));
         let flaws: Vec<String> = judge(&lesson).iter().map(ToString::to_string).collect();
         assert_eq!(flaws, [""; 0], "{text}");
-        assert_eq!(lesson.par, challenge.then_some(2), "{text}");
+        assert_eq!(lesson.par.map(|par| par.gestures), challenge.then_some(2), "{text}");
         assert_eq!((lesson.steps.len(), lesson.steps[0].goals.len()), (2, 1));
     }
 }

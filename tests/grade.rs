@@ -33,12 +33,6 @@ fn assignment() -> Assignment {
     Assignment::new(parse(VOTES).unwrap()).unwrap()
 }
 
-fn change(progress: &mut Progress, change: impl Fn(&mut Recording)) {
-    for work in &mut progress.works {
-        change(Arc::make_mut(&mut work.run));
-    }
-}
-
 #[test]
 fn honest_work_is_graded_by_what_it_does() {
     let assignment = assignment();
@@ -52,36 +46,56 @@ fn honest_work_is_graded_by_what_it_does() {
     assert!(nothing.tasks.iter().all(|outcome| *outcome == Outcome::Missing));
 }
 
+/// Every solution of every lesson is handed in as it is, and then tampered with in each of these ways.
 #[test]
-fn work_that_was_tampered_with_is_found_out() {
-    let assignment = assignment();
-    // Each change to an honest export, and what becomes of its tasks.
-    let cut = |run: &mut Recording| run.actions.truncate(1);
-    let later = |run: &mut Recording| run.semantics = 99;
-    let other = |run: &mut Recording| run.setup.servers = 5;
-    for seed in 0..70 {
-        let honest = done(VOTES, |step, right| if (step + seed) % 3 == 0 { 0 } else { right });
-        let graded = assignment.grade(&honest);
-        assert!(graded.tasks.iter().all(|outcome| *outcome == Outcome::Reached));
-        let outcomes = |tamper: &dyn Fn(&mut Recording)| {
-            let mut changed = honest.clone();
-            change(&mut changed, tamper);
-            assignment.grade(&changed).tasks
-        };
-        assert!(outcomes(&cut).iter().all(|it| *it == Outcome::NotReached), "{:?}", outcomes(&cut));
-        assert!(outcomes(&later).iter().all(|it| matches!(it, Outcome::Broken { .. })));
-        assert!(outcomes(&other).iter().all(|it| *it == Outcome::Elsewhere), "{:?}", outcomes(&other));
+fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
+    let mut exports = 0;
+    for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
+        let lesson = parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
+        let assignment = Assignment::new(lesson.clone()).unwrap();
+        for (place, number) in assignment.tasks().enumerate() {
+            let (step, mut begun) = (&lesson.steps[number], lesson.opening(number).unwrap());
+            step.happen(&mut begun).unwrap();
+            let mut verdict = |run: Recording| {
+                let (goals, from) = ((0..step.goals.len()).collect(), begun.world().events());
+                let works = vec![Work { step: number, goals, from, run: Arc::new(run) }];
+                let record =
+                    Record { lessons: vec![Progress { works, ..Progress::default() }], ..Record::default() };
+                exports += 1;
+                assignment
+                    .grade(&Record::from_file(&record.to_file()).unwrap().0.lessons[0])
+                    .tasks
+                    .remove(place)
+            };
+            assert_eq!(verdict(begun.recording()), Outcome::NotReached, "{path:?}: cut short");
+            for solution in &step.solutions {
+                let (mut run, at) = (begun.clone(), (&path, solution.line));
+                solution.perform(&mut run).unwrap();
+                assert_eq!(verdict(run.recording()), Outcome::Reached, "{at:?}");
+                let later = verdict(Recording { semantics: 99, ..run.recording() });
+                assert!(matches!(later, Outcome::Broken { .. }), "{at:?}");
+                let mut other = run.recording();
+                other.setup.seed.0 += 1;
+                assert_eq!(verdict(other), Outcome::Elsewhere, "{at:?}");
+            }
+        }
     }
+    println!("{exports} exports");
+    assert!(exports >= 200);
 }
 
 #[test]
-fn a_run_earns_nothing_without_the_opening_commands_or_with_a_rule_off() {
+fn a_run_earns_nothing_without_the_opening_commands_or_with_other_rules_or_tools() {
     let text = "# Elect\nminutes: 1\n\nS3 is down.\n\n```start\nservers 3\nmanual\nkill S3\n```\n\
-                goal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\nexchange S1 S2\n```\n";
+                tools: fire, deliver, drop\ngoal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\nexchange S1 S2\n```\n";
     let lesson = parse(text).unwrap();
     let (task, assignment) = (lesson.task(0).unwrap(), Assignment::new(lesson.clone()).unwrap());
     let cases = [
         ("manual; kill S3; timeout S1; exchange S1 S2", Outcome::Reached, Some(2)),
+        ("manual; kill S3; timeout S1; drop S1 S3; exchange S1 S2", Outcome::Reached, Some(2)),
+        ("manual; kill S3; restart S3; timeout S1; exchange S1 S3", Outcome::OtherTools, None),
+        ("manual; kill S3; timeout S1; manual off; wait 100ms", Outcome::OtherTools, None),
         ("manual; kill S3; timeout S1", Outcome::NotReached, None),
         ("manual; timeout S1; exchange S1 S3", Outcome::Elsewhere, None),
         (
@@ -109,16 +123,6 @@ fn a_saved_step_beyond_the_end_means_the_last_one() {
     let lesson = parse(VOTES).unwrap();
     let last = lesson.opening(lesson.steps.len() - 1).unwrap();
     assert!(lesson.task(99).unwrap().begins(&last.recording()));
-}
-
-#[test]
-fn the_solutions_of_every_lesson_pass() {
-    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
-    for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
-        let text = std::fs::read_to_string(&path).unwrap();
-        let grade = Assignment::new(parse(&text).unwrap()).unwrap().grade(&done(&text, |_, right| right));
-        assert!(grade.tasks.iter().all(|outcome| *outcome == Outcome::Reached), "{path:?}: {grade:?}");
-    }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use wavetank::explore::{Grain, arrive, fresh, search, way};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
-use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, parse, question};
+use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, parse, question, shorten};
 use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, Shorthand};
 use wavetank::timeline::{Run, Start};
@@ -149,13 +149,23 @@ fn a_translation_changes_the_words_and_nothing_else() {
 }
 
 #[test]
-fn no_run_is_shorter_than_the_par() {
-    for name in names() {
+fn every_challenge_has_the_par_that_a_search_finds() {
+    let cheap = |name: &str| !["deadlock", "figure-7"].contains(&name);
+    for name in COURSE.iter().filter(|(group, _)| *group == "challenges").flat_map(|(_, names)| names.iter())
+    {
         let lesson = lesson("en", name);
-        let Some(par) = lesson.par else { continue };
-        let (_, quest) = lesson.quest().unwrap();
-        let found = search(&quest, |_| true);
-        assert_eq!(found.run.map(|run| run.len() as u32), Some(par), "{name}");
+        let par = lesson.par.expect(name);
+        if !cheap(name) && std::env::var_os("WAVETANK_LONG").is_none() {
+            continue;
+        }
+        let found = if par.proven {
+            search(&lesson.quest().unwrap().1, |_| true).run.map(|run| run.len() as u32)
+        } else {
+            let (task, step) =
+                (lesson.task(lesson.first_task()).unwrap(), &lesson.steps[lesson.first_task()]);
+            step.solutions.iter().map(|solution| shorten(&task, solution).unwrap().0.gestures).min()
+        };
+        assert_eq!(found, Some(par.gestures), "{name}");
     }
 }
 
@@ -179,7 +189,7 @@ fn the_index_lists_every_lesson() {
         assert_eq!(files, known, "{language}");
         let row = |group: &str, name: &str| {
             let Lesson { title, minutes, source, par, .. } = lesson(language, name);
-            serde_json::json!({ "lesson": name, "group": group, "title": title, "minutes": minutes, "source": source, "par": par })
+            serde_json::json!({ "lesson": name, "group": group, "title": title, "minutes": minutes, "source": source, "par": par.map(|par| par.gestures) })
         };
         let rows = COURSE.iter().flat_map(|(group, names)| names.iter().map(move |name| row(group, name)));
         let rows: Vec<String> = rows.map(|row| row.to_string()).collect();

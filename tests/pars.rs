@@ -1,51 +1,74 @@
-//! The pars of the laboratory: the fewest gestures from where each experiment begins to the violation, found by the search. The page reads
-//! them in `static/lessons/experiments.json`; `cargo xtask pars` writes them. Those that are found fast are searched for here each time, and
-//! all of them with `WAVETANK_LONG`.
+//! Every experiment of the laboratory can be solved with a learner's commands, and has a par in
+//! `static/lessons/experiments.json`. `cargo xtask pars` writes that file.
+//!
+//! Short proven pars are searched for each time, and all of them with `WAVETANK_LONG`. For the other pars,
+//! `tests/experiments` has the shortest known solution. If you find a shorter one, put it there.
 
 use std::collections::BTreeMap;
 use std::fs;
 use wavetank::explore::together::{PROPERTIES, RULES};
 use wavetank::explore::{Bounds, Search, search};
 use wavetank::learn::broken;
-use wavetank::learn::lesson::{Lesson, Watch, experiment};
+use wavetank::learn::lesson::{Lesson, Par, Script, commands, experiment, parse, shorten};
 use wavetank::raft::Rule;
-use wavetank::sim::Action;
-use wavetank::timeline::{Recording, Run};
+use wavetank::timeline::Recording;
 
-/// So many distinct states are looked at for each experiment. One that needs more has no par.
+/// The most distinct states that are searched for one experiment.
 const STATES_MAX: u64 = 3_000_000;
 /// The longest runs that are searched for each time.
 const SHORT: u32 = 5;
 
-fn folder(name: &str) -> String {
-    format!("{}/static/{name}", env!("CARGO_MANIFEST_DIR"))
+fn path(name: &str) -> String {
+    format!("{}/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 
-/// The experiments that are done by hand and whose rules the search knows, with the recordings that solve them.
-fn experiments() -> Vec<(String, Lesson, Recording)> {
-    // The timed world remembers logs that are gone, and so it sees one violation sooner than a search, which has only those of the moment.
-    let sooner = |rule: Rule| rule == Rule::NewTailReplacesSuffix;
-    // Where another rule has to be off as well, there are too many states.
-    let alone = |row: &broken::Broken| row.besides.is_empty();
-    let known =
-        broken::TABLE.iter().filter(|row| RULES.contains(&row.rule) && !sooner(row.rule) && alone(row));
-    let known =
-        known.filter_map(|row| Some((row, row.falls.filter(|property| PROPERTIES.contains(property))?)));
-    let read = known.map(|(row, property)| {
-        let file = format!("{}.json", row.name());
-        let text =
-            fs::read_to_string(folder("broken/") + &file).unwrap_or_else(|why| panic!("{file}: {why}"));
+struct Experiment {
+    name: String,
+    lesson: Lesson,
+    /// The recording that shows the violation, as commands.
+    retold: Vec<String>,
+    /// Whether the exhaustive search applies.
+    searchable: bool,
+}
+
+impl Experiment {
+    fn of(row: &broken::Broken) -> Option<Experiment> {
+        let (name, property) = (row.name(), row.falls?);
+        let text = fs::read_to_string(path(&format!("static/broken/{name}.json"))).unwrap();
         let recording = Recording::from_json(&text).unwrap();
-        (file, experiment(&recording, &[row.rule], property, None, None), recording)
-    });
-    let by_hand = |recording: &Recording| {
-        matches!(recording.actions.first().map(|first| &first.action), Some(Action::Manual { on: true }))
-    };
-    read.filter(|(_, _, recording)| by_hand(recording)).collect()
+        let lesson = experiment(&recording, &[row.rule], property, None, None);
+        let mut run = lesson.opening(0).unwrap();
+        // The timed world remembers logs that are gone, so it sees this violation sooner than the search does.
+        let sooner = row.rule == Rule::NewTailReplacesSuffix;
+        let known = RULES.contains(&row.rule) && PROPERTIES.contains(&property) && row.besides.is_empty();
+        let searchable = known && !sooner && run.world().is_manual();
+        Some(Experiment { name, retold: commands(&mut run, &recording), lesson, searchable })
+    }
+
+    fn solution_path(&self) -> String {
+        path(&format!("tests/experiments/{}.txt", self.name))
+    }
+
+    fn solution(&self) -> Vec<String> {
+        let kept = fs::read_to_string(self.solution_path());
+        kept.map_or_else(|_| self.retold.clone(), |text| text.lines().map(String::from).collect())
+    }
+
+    /// Finds the par, and saves the solution if it is only the shortest known.
+    fn renew(&self) -> Option<Par> {
+        if let Some(gestures) = self.searchable.then(|| fewest(&self.lesson, 1000)).flatten() {
+            return Some(Par { gestures, proven: true });
+        }
+        let lines = self.solution();
+        let (par, script) = shorten(&self.lesson.task(0).unwrap(), &Script::read(&lines).unwrap())?;
+        let text: String = script.moves.iter().map(|(line, _)| format!("{}\n", lines[line - 1])).collect();
+        fs::write(self.solution_path(), text).unwrap();
+        Some(par)
+    }
 }
 
-/// The fewest gestures, where no more than so many are wanted.
-fn par(lesson: &Lesson, most: u32) -> Option<u32> {
+/// The fewest gestures that solve an experiment, if there are at most `most`.
+fn fewest(lesson: &Lesson, most: u32) -> Option<u32> {
     let (_, quest) = lesson.quest().unwrap();
     // Some experiments begin with long logs.
     let nodes = || quest.from.servers.iter().map(|server| &server.node);
@@ -61,27 +84,48 @@ fn par(lesson: &Lesson, most: u32) -> Option<u32> {
 }
 
 #[test]
-fn the_pars_of_the_laboratory_are_what_the_search_finds() {
-    let path = folder("lessons/experiments.json");
-    let writes = std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write");
-    let all = writes || std::env::var_os("WAVETANK_LONG").is_some();
-    if writes {
-        let pars =
-            experiments().into_iter().filter_map(|(file, lesson, _)| Some((file, par(&lesson, 1000)?)));
-        let lines: Vec<String> = pars.map(|(file, par)| format!("\"{file}\": {par}")).collect();
+fn every_experiment_can_be_solved_and_has_its_par() {
+    let path = path("static/lessons/experiments.json");
+    let experiments: Vec<Experiment> = broken::TABLE.iter().filter_map(Experiment::of).collect();
+    if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
+        let line = |one: &Experiment| Some(format!("\"{}.json\": \"{}\"", one.name, one.renew()?));
+        let lines: Vec<String> = experiments.iter().filter_map(line).collect();
         fs::write(&path, format!("{{\n{}\n}}\n", lines.join(",\n"))).unwrap();
     }
-    let known: BTreeMap<String, u32> = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
-    assert!(known.len() > 15, "{known:?}");
-    for (file, lesson, recording) in experiments() {
-        let said = known.get(&file).copied();
-        let found = par(&lesson, if all { 1000 } else { SHORT });
-        assert_eq!(found, said.filter(|par| all || *par <= SHORT), "{file}");
-        // The recording is one way to do it, so it is no shorter.
-        let goal = lesson.steps[0].goals[0].goal.clone();
-        let mut watch = Watch::new(&lesson.opening(0).unwrap(), vec![goal]);
-        watch.follow(&Run::replay(&recording).unwrap(), u64::MAX);
-        assert!(watch.reached()[0], "{file}");
-        assert!(said.is_none_or(|par| par <= watch.gestures()), "{file}: {said:?}, not {}", watch.gestures());
+    let pars: BTreeMap<String, String> = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
+    let most = if std::env::var_os("WAVETANK_LONG").is_some() { 1000 } else { SHORT };
+    for one @ Experiment { name, lesson, .. } in &experiments {
+        let played = lesson.task(0).unwrap().play(&Script::read(&one.solution()).unwrap());
+        let played = played.unwrap_or_else(|| panic!("{name} is not solved by {:?}", one.solution()));
+        let Par { gestures, proven } = pars[&format!("{name}.json")].parse().unwrap();
+        if proven {
+            assert_eq!(fewest(lesson, most), (gestures <= most).then_some(gestures), "{name}");
+            assert!(gestures <= played, "{name}");
+        } else {
+            assert_eq!(gestures, played, "{name}");
+        }
     }
+}
+
+#[test]
+fn shortening_removes_a_detour_together_with_the_commands_that_depend_on_it() {
+    let text = "# Elect\nminutes: 1\npar: 5 or fewer\n\nElect S1.\n\n```start\nservers 3\nmanual\n```\n\
+                goal: S1 leads :: role(S1) = leader\n```solution\n\
+                kill S2\ncut S1 S3\ntimeout S1\nrestart S2\nexchange S1 S2\npropose S1 x=1\n```\n";
+    let lesson = parse(text).unwrap();
+    let (task, solution) = (lesson.task(0).unwrap(), &lesson.steps[0].solutions[0]);
+    assert_eq!(task.play(solution), Some(5));
+    let (par, short) = shorten(&task, solution).unwrap();
+    assert_eq!((par.to_string().as_str(), short.moves.len()), ("2 or fewer", 2));
+    assert_eq!(shorten(&task, &Script::default()), None);
+}
+
+#[test]
+fn a_run_does_not_count_if_the_missing_rule_would_not_have_prevented_it() {
+    let experiment = broken::of(Rule::TransferWaitsForCatchUp).find_map(Experiment::of).unwrap();
+    let play = |last: &str| {
+        let lines = ["cut S1 S3", "propose S1 x=1", "propose S1 x=2", "wait 90ms", "heal", last, "wait 20ms"];
+        experiment.lesson.task(0).unwrap().play(&Script::read(&lines.map(String::from)).unwrap())
+    };
+    assert_eq!((play("transfer S3"), play("timeout S3")), (Some(4), None));
 }

@@ -1,7 +1,7 @@
 //! Grades what learners hand in. **Nothing in a record is believed**: the simulator decides which answers are right, and each run is
 //! replayed to see whether it reaches its goals.
 
-use super::lesson::{Flaw, Lesson, Task, Watch};
+use super::lesson::{Flaw, Foul, Lesson, Task, Watch};
 use super::record::{Progress, Work};
 use crate::timeline::{RecordingError, Script};
 use serde::Serialize;
@@ -31,6 +31,8 @@ pub enum Outcome {
     Elsewhere,
     /// The run switches rules of Raft, and the task does not ask for that.
     OtherRules,
+    /// The run uses a tool that the task does not offer.
+    OtherTools,
     /// The run does not reach them.
     NotReached,
     /// The run can't be replayed.
@@ -127,8 +129,10 @@ impl Assignment {
         if !task.begins(&work.run) {
             return Ok(Outcome::Elsewhere);
         }
-        if !task.allows(&work.run) {
-            return Ok(Outcome::OtherRules);
+        match task.foul(&work.run) {
+            Some(Foul::Rules) => return Ok(Outcome::OtherRules),
+            Some(Foul::Tools) => return Ok(Outcome::OtherTools),
+            None => {}
         }
         while run.world().events() < work.from.min(EVENTS_MAX) && script.step(&mut run, &mut |_, _| {}) {}
         let mut watch = Watch::new(&run, vec![self.lesson.steps[step].goals[goal].goal.clone()]);

@@ -3,7 +3,7 @@
 // node bench.mjs DIST [PART OF A NAME]
 
 import { runs } from "./bench_runs.mjs";
-import { launch, started } from "./lib.mjs";
+import { launch, showPanel, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { inGroup, sizes, total } from "./sizes.mjs";
 import { searched, wanted } from "./work.mjs";
@@ -15,6 +15,7 @@ const RUNS = 7;
 const measurements = [
   ["bytes over the wire", bytes],
   ["time from request to running", start],
+  ["time to open a lesson on an open page", lessons],
   ["simulated seconds per second, five servers, in wasm", simulation],
   ["distinct states per second of a search, in the worker", search],
   ["frames, 9 servers and 200 messages on their way", () => frames({ entries: 0 })],
@@ -51,6 +52,30 @@ async function start() {
     );
   }
   return [`${spread(times, 0)} ms over ${RUNS} runs, nothing cached`];
+}
+
+/** From the click in the list to the frame after the lesson's text appears, for every lesson. */
+async function lessons() {
+  return fresh(async (page) => {
+    await started(page);
+    await showPanel(page, "Lessons");
+    const cards = page.locator(".example[data-lesson]");
+    await cards.first().waitFor();
+    const times = [];
+    for (const card of await cards.all()) {
+      const opening = async (card) => {
+        const began = performance.now();
+        card.click();
+        while (!document.querySelector(".lesson")) await new Promise(requestAnimationFrame);
+        await new Promise(requestAnimationFrame);
+        return performance.now() - began;
+      };
+      times.push(await card.evaluate(opening));
+      await page.locator("[data-do=lesson-close]").click();
+      await page.locator(".lesson").waitFor({ state: "detached" });
+    }
+    return [`${spread(times, 0)} ms over ${times.length} lessons`];
+  });
 }
 
 /** Each way of running in turn, so that none has the machine at its best. */

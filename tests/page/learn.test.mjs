@@ -4,7 +4,7 @@ import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, call, drawn, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -12,14 +12,19 @@ const FOLDER = new URL("../../static/lessons/en/", import.meta.url);
 const read = (file) => readFileSync(new URL(file, FOLDER), "utf8");
 const LESSONS = JSON.parse(read("index.json"));
 
-/** The steps of a lesson: whether each asks and has goals, and the commands of its first solution. */
+/** The commands of each block of a kind. */
+const blocks = (text, kind) => [...text.matchAll(new RegExp("^```" + kind + "\n([^]*?)^```", "gm"))].map(([, block]) => block.trim().split("\n"));
+
+/** The steps of a lesson: whether each asks and has goals, its first solution, the other ones, and its wrong ways. */
 const steps = (lesson) =>
   read(`${lesson}.md`)
     .split(/^---$/m)
     .map((text) => ({
       asks: /^ask: /m.test(text),
       goals: (text.match(/^goal: /gm) ?? []).length,
-      solution: text.match(/^```solution\n([^]*?)^```/m)?.[1].trim().split("\n") ?? [],
+      solution: blocks(text, "solution")[0] ?? [],
+      others: blocks(text, "solution").slice(1),
+      wrong: blocks(text, "wrong"),
     }));
 
 const sheet = (page) => page.locator(".lesson");
@@ -121,6 +126,7 @@ for (const { lesson } of LESSONS) {
         assert.equal(await sheet(page).locator("[data-reached=true]").count(), 0, `step ${n + 1} is still to be done`);
         await solve(page, step.solution);
         await sheet(page).locator("[data-reached=true]").nth(step.goals - 1).waitFor({ timeout: 30_000 });
+        assert.equal(await sheet(page).getByText("earns no grade").count(), 0, `step ${n + 1} counts`);
       }
       await press(page, "lesson-next");
     }
@@ -128,6 +134,29 @@ for (const { lesson } of LESSONS) {
     await showPanel(page, "Lessons");
     await page.locator(`[data-lesson="${lesson}"][data-state=done]`).waitFor();
   });
+}
+
+// tests/lessons.rs plays the same ways in the engine every time.
+for (const { lesson } of process.env.WAVETANK_LONG ? LESSONS : []) {
+  for (const [n, { asks, goals, others, wrong }] of steps(lesson).entries()) {
+    for (const [nth, way] of [...others, ...wrong].entries()) {
+      const good = others.includes(way);
+      test(`${lesson}, step ${n + 1}: other way ${nth + 1} is ${good ? "accepted" : "refused"}`, async (t) => {
+        const page = await open(t, { query: `?lesson=${lesson}&step=${n + 1}`, reducedMotion: true });
+        page.setDefaultTimeout(15_000);
+        await sheet(page).waitFor();
+        if (asks) {
+          await sheet(page).locator("[data-choice]").last().click();
+          await press(page, "lesson-again");
+        }
+        await solve(page, way);
+        await drawn(page);
+        const reached = sheet(page).locator("[data-reached=true]");
+        if (good) await reached.nth(goals - 1).waitFor();
+        else assert.ok((await reached.count()) < goals);
+      });
+    }
+  }
 }
 
 test("a lesson is where it was left after a reload, and the record goes out and in as a file", async (t) => {
@@ -351,13 +380,53 @@ test("a difficult question has a run that settles the answer", async (t) => {
   for (let tries = 0; tries < 15; tries += 1) {
     await begin(page, "quiz");
     await sheet(page).locator("[data-choice]").first().click();
-    await judged(page);
+    await sheet(page).locator("[data-right], [data-do=lesson-give-up]").waitFor();
     if (await sheet(page).locator("[data-do=lesson-evidence]").count()) break;
     await page.reload();
   }
   await press(page, "lesson-evidence");
   await page.getByRole("list", { name: "Steps" }).getByRole("listitem").first().waitFor();
-  await judged(page);
+});
+
+test("a generated question can be tried again, and only the first try counts", async (t) => {
+  const page = await open(t, { query: "?lesson=quiz" });
+  const giveUp = sheet(page).locator("[data-do=lesson-give-up]");
+  const tally = () => page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")));
+  const untried = sheet(page).locator("[data-choice][aria-disabled=false]");
+  /** Goes from question to question until the first answer is wrong. */
+  const miss = async () => {
+    for (let tries = 0; tries < 40; tries += 1) {
+      await untried.first().click();
+      if (await giveUp.count()) return tally();
+      await press(page, "lesson-next");
+    }
+    assert.fail("no question stayed open");
+  };
+  const { asked, right } = await miss();
+  assert.equal(await sheet(page).locator(".because").count(), 0);
+  while (await giveUp.count()) await untried.first().click();
+  await sheet(page).locator("[data-right=true]").waitFor();
+  assert.deepEqual([(await tally()).asked, (await tally()).right], [asked, right]);
+  await press(page, "lesson-next");
+  await miss();
+  await giveUp.click();
+  await sheet(page).locator("[data-right=false]").waitFor();
+});
+
+test("a run with a tool that the challenge does not offer says that it does not count", async (t) => {
+  const page = await open(t, { query: "?lesson=two-kings" });
+  await sheet(page).waitFor();
+  await solve(page, ["cut S3 S1", ...KINGS]);
+  await sheet(page).getByText("earns no grade or best result").waitFor();
+  assert.doesNotMatch(await listed(page), /your best|done/);
+});
+
+test("an experiment about disks is solved between two events, in as many gestures as its par", async (t) => {
+  const page = await open(t);
+  await begin(page, "lab:replyAfterFsync.json");
+  await sheet(page).getByText("To act during a write").waitFor();
+  await solve(page, readFileSync(new URL("../experiments/replyAfterFsync.txt", import.meta.url), "utf8").trim().split("\n"));
+  await sheet(page).getByText(/Done in (\d+); par is \1\./).waitFor();
 });
 
 test("after a prediction the learner picks the deciding rule, and the reason leads to its line of Figure 2", async (t) => {

@@ -27,13 +27,13 @@ pub fn pars() -> Outcome {
         search.args(["lesson", "par"]).arg(&path);
         let found = output(&mut search).and_then(|text| par_of(&text));
         let found = found.ok_or_else(|| format!("`{}` has found no par.", line(&search)))?;
-        println!("{:<24} {found:>3}", name.to_string_lossy());
+        println!("{:<24} {found}", name.to_string_lossy());
         if found != said {
             changed += 1;
             println!("  It was {said}.");
             for lesson in project::files(&folder, ".md").iter().filter(|file| file.file_name() == Some(name))
             {
-                correct(lesson, found)?;
+                correct(lesson, &found)?;
             }
         }
     }
@@ -47,15 +47,15 @@ pub fn pars() -> Outcome {
 }
 
 /// The par that a lesson, or a search, names.
-fn par_of(text: &str) -> Option<u32> {
-    text.lines().find_map(|line| line.strip_prefix(PAR)?.trim().parse().ok())
+fn par_of(text: &str) -> Option<String> {
+    text.lines().find_map(|line| Some(line.strip_prefix(PAR)?.trim().to_owned()))
 }
 
-fn correct(path: &Path, par: u32) -> Outcome {
+fn correct(path: &Path, par: &str) -> Outcome {
     project::write(path, &with_par(&project::read(path)?, par))
 }
 
-fn with_par(text: &str, par: u32) -> String {
+fn with_par(text: &str, par: &str) -> String {
     let line = |line: &str| if line.starts_with(PAR) { format!("{PAR}{par}\n") } else { format!("{line}\n") };
     text.lines().map(line).collect()
 }
@@ -67,8 +67,8 @@ mod tests {
     #[test]
     fn a_par_is_found_and_corrected_where_it_stands() {
         let text = "# Two kings\nminutes: 2\npar: 4\n\nMake two leaders.\n";
-        assert_eq!(par_of(text), Some(4));
-        assert_eq!(with_par(text, 5), text.replace('4', "5"));
+        assert_eq!(par_of(text).as_deref(), Some("4"));
+        assert_eq!(with_par(text, "5"), text.replace('4', "5"));
         assert_eq!(par_of("# Votes\nminutes: 5\n"), None);
     }
 }

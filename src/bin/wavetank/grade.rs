@@ -121,6 +121,7 @@ fn row(assignment: &Assignment, lesson: [&str; 2], file: &Path) -> Row {
             Outcome::Reached | Outcome::Missing => return None,
             Outcome::Elsewhere => "the run begins in another state".to_owned(),
             Outcome::OtherRules => "the run switches rules of Raft".to_owned(),
+            Outcome::OtherTools => "the run uses a tool that the task does not offer".to_owned(),
             Outcome::NotReached => "the run does not reach the goal".to_owned(),
             Outcome::Broken { why } => format!("the run can't be replayed ({why})"),
         };

@@ -7,7 +7,7 @@ use crate::search::tell;
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
-use wavetank::learn::lesson::{Flaw, Lesson, Script, TEXT_MAX, judge, parse};
+use wavetank::learn::lesson::{Flaw, Lesson, Script, TEXT_MAX, judge, parse, shorten};
 use wavetank::timeline::Run;
 
 #[derive(Args)]
@@ -45,9 +45,12 @@ pub fn lesson(arguments: &Arguments) -> CameOut {
 }
 
 fn par(file: &Path, limits: &Limits) -> CameOut {
-    let lesson = parse(&text(file, TEXT_MAX as u64)?);
-    let quest = lesson.and_then(|lesson| lesson.quest().map_err(|flaw| vec![flaw]));
-    let (start, quest) = quest.map_err(|flaws| about(file, flaws[0].to_string()))?;
+    let text = text(file, TEXT_MAX as u64)?;
+    let lesson = parse(&text).map_err(|flaws| about(file, flaws[0].to_string()))?;
+    if lesson.par.is_some_and(|par| !par.proven) {
+        return shortest_known(file, &text, &lesson);
+    }
+    let (start, quest) = lesson.quest().map_err(|flaw| about(file, flaw.to_string()))?;
     let found = look(&limits.apply(quest));
     let Some(steps) = &found.run else {
         report("Not found within these limits.\n")?;
@@ -56,6 +59,21 @@ fn par(file: &Path, limits: &Limits) -> CameOut {
     let mut said = format!("par: {}\n", steps.len());
     tell(start, &[], limits.grain(), steps, &mut said)?;
     report(&said)?;
+    Ok(End::Held)
+}
+
+/// Shortens the lesson's own solutions, and prints the best one.
+fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CameOut {
+    let step = lesson.first_task();
+    let task = lesson.task(step).map_err(|flaw| about(file, flaw.to_string()))?;
+    let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
+    let best = shortened.min_by_key(|(par, _)| par.gestures);
+    let (par, script) = best.ok_or_else(|| {
+        about(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
+    })?;
+    let commands: Vec<&str> =
+        script.moves.iter().filter_map(|(line, _)| text.lines().nth(line - 1)).collect();
+    report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
     Ok(End::Held)
 }
 

@@ -1,4 +1,4 @@
-//! How much somebody has done, in the gestures in which pars are counted (`explore::Gesture`).
+//! Counts a learner's actions in gestures, the unit of a par (`explore::Gesture`).
 
 use crate::raft::{Effect, Message, ServerId, Timer};
 use crate::sim::{Action, Content, PacketName, World};
@@ -6,6 +6,8 @@ use crate::timeline::Run;
 
 /// How many gestures an action is, in the run as it is before it: a timeout, a command, a crash with its restart, and a request
 /// with its reply are one each. A message that was kept until later is one more, as it is for a search.
+///
+/// Any other fault or intervention is one gesture as well. Ending a fault is free.
 pub(super) fn gestures(run: &Run, action: &Action) -> u32 {
     match action {
         Action::Fire { timer: Timer::Election, .. }
@@ -15,6 +17,23 @@ pub(super) fn gestures(run: &Run, action: &Action) -> u32 {
         // A search has a server crash for that.
         | Action::StepDown { .. } => 1,
         Action::Deliver { message } => delivery(run, *message),
+        Action::Cut { .. }
+        | Action::Partition { .. }
+        | Action::LinkPreset { .. }
+        | Action::Duplicate { .. }
+        | Action::Change { .. }
+        | Action::Transfer { .. }
+        | Action::Snapshot { .. }
+        | Action::Tear { .. }
+        | Action::Wipe { .. }
+        | Action::SetClock { .. }
+        | Action::SetDisk { .. }
+        | Action::StallDisk { .. }
+        | Action::Schedule { .. }
+        | Action::Workload(_)
+        | Action::Manual { on: false } => 1,
+        // In manual mode, these achieve no more than leaving the message or the server alone.
+        Action::Drop { .. } | Action::Hold { .. } | Action::Pause { .. } => u32::from(!run.world().is_manual()),
         _ => 0,
     }
 }

@@ -29,7 +29,7 @@ fn judge_step(lesson: &Lesson, at: usize, step: &Step) -> Result<Vec<Flaw>, Flaw
     for (n, solution) in step.solutions.iter().enumerate() {
         judge_tools(step, solution, &mut flaws);
         let (goals, wrong, gestures) = play(step, &run, solution)?;
-        if let Some(par) = lesson.par.filter(|par| n == 0 && *par != gestures) {
+        if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != gestures) {
             flaws.push(Flaw { line: solution.line, what: say!("lesson-not-par", gestures, par) });
         }
         let missed = step.goals.iter().zip(&goals).filter(|(_, reached)| !**reached);

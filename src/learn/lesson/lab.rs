@@ -1,11 +1,19 @@
 //! The laboratory: a rule is off, or two are, and learners are told only which property that puts at risk.
 
-use super::{Lesson, Move, Opening, Part, Script, Span, Step, Text};
+use super::{Lesson, Move, Opening, Par, Part, Script, Span, Step, Text};
 use crate::check::Property;
 use crate::raft::Rule;
 use crate::sim::Action;
 use crate::timeline::Recording;
 use crate::words::{Said, all, say};
+
+/// These rules matter only if a server crashes during a write. In manual mode, the page leaves no time for that.
+const MID_WRITE: [Rule; 4] = [
+    Rule::LeaderCountsSelfWhenDurable,
+    Rule::ReplyAfterFsync,
+    Rule::TermAndVoteTogether,
+    Rule::ChecksumEndsLog,
+];
 
 /// An experiment: it begins where the recording begins in which the property is violated without the rules. `story` says what
 /// happens there, and is the last hint. `par` is the fewest gestures, if that is known.
@@ -15,7 +23,7 @@ pub fn experiment(
     rules: &[Rule],
     property: Property,
     story: Option<Said>,
-    par: Option<u32>,
+    par: Option<Par>,
 ) -> Lesson {
     let by_hand =
         matches!(recording.actions.first().map(|first| &first.action), Some(Action::Manual { on: true }));
@@ -26,20 +34,27 @@ pub fn experiment(
         start: recording.start.clone(),
         script: Script { line: 1, moves },
     };
-    let goal = format!("violated({})", property.word()).parse().ok();
     let name = property.name();
+    let (sentence, goal) = match damage(rules) {
+        Some((damage, goal)) => (say!("lab-goal-damage", damage), goal.parse().ok()),
+        None => {
+            (say!("lab-goal", property = name.clone()), format!("violated({})", property.word()).parse().ok())
+        }
+    };
     let sections: Vec<&str> = rules.iter().map(|rule| rule.section()).collect();
     let task = Step {
         prose: vec![
-            text(say!("lab-task", count = rules.len(), property = name.clone())),
+            text(say!("lab-task", count = rules.len(), property = name)),
             text(property.sentence()),
-            text(say!("lab-how", manual = by_hand)),
+            text(if rules.iter().any(|rule| MID_WRITE.contains(rule)) {
+                say!("lab-how-disks")
+            } else {
+                say!("lab-how", manual = by_hand)
+            }),
         ],
         opening: Some(opening),
-        goals: goal
-            .map(|goal| Part { line: 1, text: text(say!("lab-goal", property = name)), goal })
-            .into_iter()
-            .collect(),
+        missing: rules.to_vec(),
+        goals: goal.map(|goal| Part { line: 1, text: text(sentence), goal }).into_iter().collect(),
         hints: [say!("lab-hint-section", count = rules.len(), sections = all(sections.iter().copied()))]
             .into_iter()
             .chain(rules.iter().map(|rule| say!("lab-hint-rule", off = rule.off())))
@@ -55,6 +70,23 @@ pub fn experiment(
     };
     let title = say!("lab-title", property = property.name()).into();
     Lesson { title, minutes: 5, source: sections.join(", "), par, steps: vec![task, end] }
+}
+
+/// The damage to aim for, as its key in the catalogue and a goal. Without these rules a cluster loses availability in ways that the
+/// checker of Liveness tolerates.
+fn damage(rules: &[Rule]) -> Option<(&'static str, &'static str)> {
+    Some(match rules {
+        [Rule::TransferWaitsForCatchUp | Rule::PreVoteLogUpToDate] => {
+            ("election", "any l, s: role(l) = leader and role(s) = candidate and last(s) < commit(l)")
+        }
+        [Rule::LearnersCatchUpFirst] => {
+            ("voter", "any l, s: role(l) = leader and voter(l, s) and last(s) + 100 < commit(l)")
+        }
+        [Rule::RemovedLeaderStepsDownAfterCommit] => {
+            ("removed", "any a, b: not up(a) and not voter(a, a) and voter(b, a) and role(b) = candidate")
+        }
+        _ => return None,
+    })
 }
 
 fn text(said: Said) -> Text {

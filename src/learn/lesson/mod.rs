@@ -6,6 +6,7 @@
 mod gestures;
 mod judge;
 mod lab;
+mod par;
 mod parser;
 mod prose;
 mod quest;
@@ -19,6 +20,7 @@ mod watch;
 
 pub use judge::judge;
 pub use lab::experiment;
+pub use par::{Par, shorten};
 pub use parser::{TEXT_MAX, parse};
 pub use prose::{Span, Text, Thing};
 pub use quest::all_of;
@@ -26,7 +28,7 @@ pub use quiz::{Evidence, LEVEL_MAX, Quiz, question};
 pub use retell::{commands, opening};
 pub use script::{Hand, Move, Script};
 pub use sorting::{Cause, EVENTS, Happening, Sorting, Verdict, sorting};
-pub use task::Task;
+pub use task::{Foul, Task};
 pub use tools::TOOLS;
 pub use watch::Watch;
 
@@ -71,7 +73,7 @@ pub struct Lesson {
     /// Where to read on, as `§5.4.2`.
     pub source: String,
     /// Of a challenge: the fewest gestures that reach the goal.
-    pub par: Option<u32>,
+    pub par: Option<Par>,
     /// Its steps, at least one.
     pub steps: Vec<Step>,
 }
@@ -91,6 +93,8 @@ pub struct Step {
     pub question: Option<Question>,
     /// What is to be brought about. Each part is reached by itself, and stays reached.
     pub goals: Vec<Part>,
+    /// Of an experiment: the missing rules. A run does not count if it reaches the goals with these rules on as well.
+    pub missing: Vec<Rule>,
     /// Hints, one after the other.
     pub hints: Vec<Text>,
     /// Foreseen wrong ways: what is so then, and the reply.

@@ -2,7 +2,7 @@
 
 use super::script::{Move, Script, goal_flaw};
 use super::tools::TOOLS;
-use super::{Choice, Flaw, Lesson, Opening, Part, Question, Right, Step, Text, prose};
+use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Step, Text, prose};
 use crate::check::goal::Goal;
 use crate::console::{self, Command};
 use crate::raft::MAX_SERVERS;
@@ -91,7 +91,9 @@ impl<'a> Parser<'a> {
             let (value, number) = (value.trim(), value.trim().parse::<u32>());
             match (name, number) {
                 ("minutes", Ok(number @ 1..)) => (lesson.minutes, minutes) = (number, true),
-                ("par", Ok(number @ 1..)) => lesson.par = Some(number),
+                ("par", _) if let Ok(par @ Par { gestures: 1.., .. }) = value.parse() => {
+                    lesson.par = Some(par)
+                }
                 ("source", _) => lesson.source = value.into(),
                 ("minutes" | "par", _) => self.flaw(self.line, say!("lesson-no-number", name, found = value)),
                 _ => self.unknown("head", name, &HEAD),
@@ -329,6 +331,7 @@ impl Step {
             prose: Vec::new(),
             opening: None,
             tools: None,
+            missing: Vec::new(),
             question: None,
             goals: Vec::new(),
             hints: Vec::new(),

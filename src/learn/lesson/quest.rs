@@ -17,13 +17,19 @@ pub fn all_of(parts: impl Iterator<Item = impl Display>) -> String {
 }
 
 impl Lesson {
+    /// The number of the first step that has goals, from 0. The par belongs to that step.
+    #[must_use]
+    pub fn first_task(&self) -> usize {
+        self.steps.iter().position(|step| !step.goals.is_empty()).unwrap_or(0)
+    }
+
     /// The run at the beginning of the lesson, at rest, and the search from there for a shortest run that reaches all goals of
     /// its first step that has any.
     ///
     /// # Errors
     /// Why there is none.
     pub fn quest(&self) -> Result<(Run, Search), Flaw> {
-        let at = self.steps.iter().position(|step| !step.goals.is_empty()).unwrap_or(0);
+        let at = self.first_task();
         let step = &self.steps[at];
         let wrong = |what: Said| Flaw { line: step.line, what };
         let start = at_rest(&self.opening(at)?).map_err(|why| wrong(say!("lesson-no-quest", why)))?;

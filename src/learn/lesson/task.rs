@@ -1,9 +1,12 @@
 //! The conditions under which the goals of a step count, for grades and for the best result in a challenge.
 
-use super::{Flaw, Lesson, Watch};
+use super::tools::acts_of;
+use super::{Flaw, Lesson, Script, Watch};
 use crate::check::goal::Goal;
+use crate::raft::Rules;
 use crate::sim::Action;
-use crate::timeline::{Recording, Run, Stamped};
+use crate::timeline::{Recording, Run};
+use std::mem::{Discriminant, discriminant};
 
 /// The goals of a step, and the conditions on a run that reaches them.
 #[derive(Clone, Debug)]
@@ -13,12 +16,21 @@ pub struct Task {
     begun: Run,
     /// The block `start` that the step builds on. Learners may have taken their own way from there.
     given: Recording,
-    /// Whether the lesson's own solutions switch rules after that.
-    switches_rules: bool,
+    /// The kinds of actions in the lesson's own predictions and solutions after that. They are always allowed.
+    shown: Vec<Discriminant<Action>>,
+    /// The tools of all steps since that block, unless one of them offers everything.
+    tools: Option<Vec<String>>,
+    /// The rules whose absence the run has to exploit, as the rules that are off.
+    missing: Rules,
 }
 
-fn switches_rules(actions: &[Stamped]) -> bool {
-    actions.iter().any(|stamped| matches!(stamped.action, Action::SetRules { .. }))
+/// Why a run does not count, even if it reaches the goals.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Foul {
+    /// It switches rules of Raft, and the lesson's solutions don't.
+    Rules,
+    /// It uses a tool that the lesson does not offer.
+    Tools,
 }
 
 impl Lesson {
@@ -29,18 +41,27 @@ impl Lesson {
     pub fn task(&self, number: usize) -> Result<Task, Flaw> {
         let number = number.min(self.steps.len() - 1);
         let step = &self.steps[number];
-        let opens = self.steps[..=number].iter().rposition(|step| step.opening.is_some());
-        let given = self.opening(opens.unwrap_or(0))?.recording();
+        let opens = self.steps[..=number].iter().rposition(|step| step.opening.is_some()).unwrap_or(0);
+        let given = self.opening(opens)?.recording();
         let mut begun = self.opening(number)?;
         step.happen(&mut begun)?;
-        let mut switches = false;
+        let mut shown = Vec::new();
         for solution in &step.solutions {
             let mut run = begun.clone();
             solution.perform(&mut run)?;
-            switches |= switches_rules(&run.actions()[given.actions.len()..]);
+            shown.extend(run.actions()[given.actions.len()..].iter().map(|done| discriminant(&done.action)));
         }
         let goals = step.goals.iter().map(|part| part.goal.clone()).collect();
-        Ok(Task { goals, begun, given, switches_rules: switches })
+        let tools: Option<Vec<_>> =
+            self.steps[opens..=number].iter().map(|step| step.tools.clone()).collect();
+        Ok(Task {
+            goals,
+            begun,
+            given,
+            shown,
+            missing: Rules::without(&step.missing),
+            tools: tools.map(|tools| tools.concat()),
+        })
     }
 }
 
@@ -52,19 +73,54 @@ impl Task {
         run.setup == given.setup && run.start == given.start && run.actions.starts_with(&given.actions)
     }
 
-    /// Whether a run leaves Raft's rules alone, or the task is about switching them.
+    /// The first violation of the task's conditions in a run.
     #[must_use]
-    pub fn allows(&self, run: &Recording) -> bool {
-        self.switches_rules || !run.actions.get(self.given.actions.len()..).is_some_and(switches_rules)
+    pub fn foul(&self, run: &Recording) -> Option<Foul> {
+        let own = run.actions.iter().skip(self.given.actions.len()).map(|done| &done.action);
+        own.filter(|action| !self.shown.contains(&discriminant(action))).find_map(|action| match action {
+            Action::SetRules { .. } => Some(Foul::Rules),
+            _ => {
+                let offered =
+                    self.tools.as_ref()?.iter().any(|tool| acts_of(action).contains(&tool.as_str()));
+                (!offered).then_some(Foul::Tools)
+            }
+        })
+    }
+
+    /// Whether a run of an experiment reaches the goals even with the missing rules on, for example through a disk that lies.
+    #[must_use]
+    pub fn misses_the_point(&self, run: &Recording) -> bool {
+        if self.missing == Rules::ALL_ON {
+            return false;
+        }
+        let repaired = |run: &Recording| Run::replay(&run.clone().with_rules_on(self.missing));
+        let (Ok(begun), Ok(run)) = (repaired(&self.given), repaired(run)) else { return false };
+        self.gestures(&begun, &run).is_some()
+    }
+
+    /// The number of gestures in a run since it began, if it reaches all goals.
+    fn gestures(&self, begun: &Run, run: &Run) -> Option<u32> {
+        let mut watch = Watch::new(begun, self.goals.clone());
+        watch.follow(run, u64::MAX);
+        watch.reached().iter().all(|reached| *reached).then(|| watch.gestures())
+    }
+
+    pub(super) fn begun(&self) -> &Run {
+        &self.begun
+    }
+
+    /// The [`score`](Task::score) of a script, played from the beginning of the task.
+    #[must_use]
+    pub fn play(&self, script: &Script) -> Option<u32> {
+        let mut run = self.begun.clone();
+        script.perform(&mut run).ok()?;
+        self.score(&run)
     }
 
     /// The number of gestures of a run that reaches all goals by itself, without other branches and under the task's conditions.
     #[must_use]
     pub fn score(&self, run: &Run) -> Option<u32> {
-        let recording = run.recording();
-        let mut watch = Watch::new(&self.begun, self.goals.clone());
-        watch.follow(run, u64::MAX);
-        let solved = watch.reached().iter().all(|reached| *reached);
-        (solved && self.begins(&recording) && self.allows(&recording)).then(|| watch.gestures())
+        let (gestures, run) = (self.gestures(&self.begun, run)?, run.recording());
+        (self.begins(&run) && self.foul(&run).is_none() && !self.misses_the_point(&run)).then_some(gestures)
     }
 }

@@ -1,5 +1,8 @@
 //! The acts that a step can be restricted to, and by which commands a solution does the same.
 
+use crate::raft::Change;
+use crate::sim::Action;
+
 /// Acts by their names on the page, each with the commands of a lesson's scripts that do the same. A test of the page holds them
 /// against its table of acts.
 pub const TOOLS: &[(&str, &[&str])] = &[
@@ -36,4 +39,37 @@ pub const TOOLS: &[(&str, &[&str])] = &[
 /// The acts that do what a command does; none if it needs no act of the table, as time that goes by.
 pub(super) fn acts_for(command: &str) -> impl Iterator<Item = &'static str> {
     TOOLS.iter().filter(move |(_, commands)| commands.contains(&command)).map(|(act, _)| *act)
+}
+
+/// The acts that can produce an action. There are none for settings, and for faults that no step can offer by name.
+pub(super) fn acts_of(action: &Action) -> &'static [&'static str] {
+    match action {
+        Action::Submit { .. } => &["ask", "ask-server"],
+        Action::Propose { .. } => &["propose"],
+        Action::Fire { .. } => &["fire"],
+        Action::Crash { .. } => &["crash"],
+        Action::Restart { .. } => &["restart"],
+        Action::Pause { .. } => &["pause-server"],
+        Action::Resume { .. } => &["resume-server"],
+        Action::StepDown { .. } => &["step-down"],
+        Action::Snapshot { .. } => &["snapshot"],
+        Action::Wipe { .. } => &["wipe"],
+        Action::Tear { .. } => &["tear"],
+        Action::Deliver { .. } => &["deliver"],
+        Action::Drop { .. } => &["drop"],
+        Action::Hold { .. } => &["hold"],
+        Action::Release { .. } => &["release"],
+        Action::Duplicate { .. } => &["duplicate"],
+        Action::Send { .. } => &["send", "send-heartbeat"],
+        Action::Cut { .. } => &["cut-way"],
+        Action::Mend { .. } => &["mend-way"],
+        Action::Partition { .. } => &["partition"],
+        Action::Heal => &["heal"],
+        Action::Manual { .. } => &["manual"],
+        Action::Change { change: Change::Remove(_), .. } => &["remove"],
+        Action::Change { change: Change::Leave, .. } => &["leave-joint"],
+        Action::Boot { .. } | Action::Change { .. } => &["add"],
+        Action::Transfer { .. } => &["make-leader"],
+        _ => &[],
+    }
 }

@@ -180,8 +180,8 @@ pub const ROWS: &[Do] = &[
         name: "propose",
         label: Text::Is(|| say!("act-propose")),
         hint: Text::Is(|| say!("act-propose-hint")),
-        // Where time stands still, the client would wait for ever, and ask for nothing else.
-        shows: |scene, on| scene.world(World::is_manual) && is(scene, on, leads),
+        // The client sends one request at a time, so a write that can't commit would block it.
+        shows: |scene, on| is(scene, on, leads),
         does: Does::Actions(|world, on| {
             one(on, |server| {
                 let last = world.server(server).map(|server| server.node.log().last_index());

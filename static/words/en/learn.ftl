@@ -124,6 +124,13 @@ learn-count = { $done ->
     [yes] Done in { $gestures }; par is { $par }.
    *[no] Par: { $par }. So far: { $gestures }.
 } A gesture is a timeout, a request with its reply, a write, or a crash with its restart. A message that you hold for later counts twice.
+learn-par-open = Any other fault or intervention also counts as one. This par is the shortest run known, so you may beat it.
+learn-foul = { $experiment ->
+    [yes] This run does not count: it switches another rule, or the same happens with the missing rule on.
+   *[no] This run switches a rule or uses a tool that the step does not offer, so it earns no grade or best result.
+} Press “Start over” to try again.
+quiz-try-again = That is not right. Try another answer.
+quiz-give-up = Show the answer
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.
 learn-group = { $group ->
@@ -157,6 +164,12 @@ lab-task = { $count ->
 lab-how = { $manual ->
     [yes] Time stands still: fire timers and deliver messages yourself, or turn off “Manual mode”.
    *[no] Press Play to let time run.
+}
+lab-how-disks = In “Manual mode”, every disk write finishes at once. To act during a write, turn that mode off and step from one event to the next.
+lab-goal-damage = { $damage ->
+    [election] A server that lacks committed entries disrupts the leader with an election
+    [voter] A voter is more than 100 entries behind, so commits may have to wait for it
+   *[removed] A removed server is shut down, but a candidate still needs its vote
 }
 lab-goal = { $property } is violated
 lab-hint-section = { $count ->

@@ -118,6 +118,13 @@ learn-count = { $done ->
     [yes] 用了 { $gestures } 步，标准步数为 { $par }。
    *[no] 标准步数：{ $par }。目前：{ $gestures }。
 }一次超时、一次请求及其答复、一次写入、一次崩溃及其重启各算一步。留到以后才送达的消息算两步。
+learn-par-open = 其他每次故障或干预也各算一步。这个标准步数是已知最短的运行，你有可能做得更好。
+learn-foul = { $experiment ->
+    [yes] 这次运行不算数：它切换了别的规则，或者即使打开缺少的规则，结果也一样。
+   *[no] 这次运行切换了规则，或使用了本步骤未提供的工具，因此不计入评分和最佳成绩。
+}点“重做”可以再试一次。
+quiz-try-again = 不对，请换一个答案。
+quiz-give-up = 显示答案
 learn-no-experiment = 没有这个实验。
 learn-no-lesson = 没有这一课。“学习”标签页列出了所有课程。
 learn-group = { $group ->
@@ -151,6 +158,12 @@ lab-task = { $count ->
 lab-how = { $manual ->
     [yes] 时间已停止：请自己触发定时器、送达消息，或关闭“手动模式”。
    *[no] 点“播放”后时间开始流逝。
+}
+lab-how-disks = 在“手动模式”下，每次磁盘写入都会立即完成。若要在写入期间操作，请关闭该模式，然后逐个事件前进。
+lab-goal-damage = { $damage ->
+    [election] 一台缺少已提交条目的服务器发起选举，干扰了领导者
+    [voter] 一个投票成员落后了 100 多个条目，提交可能不得不等它
+   *[removed] 被移除的服务器已经关闭，而候选人仍然需要它的选票
 }
 lab-goal = { $property }被违反
 lab-hint-section = 请在 { $sections } 中寻找缺少的规则。

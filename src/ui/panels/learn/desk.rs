@@ -3,7 +3,7 @@
 use super::progress::{self, Answer, Progress, Work};
 use super::{distance, pairs, texts};
 use crate::learn::lesson::{
-    Evidence, Flaw, Lesson, Question, Quiz, Sorting, Step, Watch, all_of, experiment, parse, question,
+    Evidence, Flaw, Lesson, Par, Question, Quiz, Sorting, Step, Watch, all_of, experiment, parse, question,
     sorting,
 };
 use crate::learn::own::OWN;
@@ -59,6 +59,10 @@ pub struct Open {
     evidence: Rc<[Option<Evidence>]>,
     /// How far it is.
     pub progress: Progress,
+    /// Of a generated question: the wrong answers that were tried, in order.
+    pub missed: Vec<usize>,
+    /// Whether a goal was reached with a rule or a tool that the step does not allow, or without the missing rule of an experiment.
+    pub foul: bool,
     /// How many hints are shown.
     pub hints: usize,
     /// Whether the solution is being shown: what is reached meanwhile is not the learner's.
@@ -82,7 +86,9 @@ impl PartialEq for Open {
         let seen = |open: &Open| {
             (open.progress.clone(), open.hints, open.shown, open.wrong, open.acts, open.gestures)
         };
-        Rc::ptr_eq(&self.lesson, &other.lesson) && seen(self) == seen(other)
+        Rc::ptr_eq(&self.lesson, &other.lesson)
+            && seen(self) == seen(other)
+            && (&self.missed, self.foul) == (&other.missed, other.foul)
     }
 }
 
@@ -119,7 +125,9 @@ impl Open {
         let (steps, progress) = (&self.lesson.steps, &self.progress);
         let solved =
             |at: usize| (0..steps[at].goals.len()).all(|goal| progress.reached.contains(&(at, goal)));
-        (self.is_challenge() || progress.step + 1 == steps.len()) && (0..steps.len()).all(solved)
+        !self.foul
+            && (self.is_challenge() || progress.step + 1 == steps.len())
+            && (0..steps.len()).all(solved)
     }
 
     /// Whether the step has goals with a par.
@@ -131,13 +139,15 @@ impl Open {
     /// Whether there is another hint: a written one, or after those the distance to the goals of a challenge.
     #[must_use]
     pub fn has_hint(&self) -> bool {
-        self.hints < self.step().hints.len() || self.is_challenge() && !self.is_done() && !self.shown
+        let searchable = self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
+        self.hints < self.step().hints.len() || searchable && !self.is_done() && !self.shown
     }
 
     /// The run that confirms or refutes the learner's answer.
     #[must_use]
     pub fn evidence(&self) -> Option<&Evidence> {
-        self.evidence.get(self.answer()?.chosen)?.as_ref()
+        let last = self.answer().map(|answer| answer.chosen).or(self.missed.last().copied());
+        self.evidence.get(last?)?.as_ref()
     }
 
     /// Whether it is a question without end.
@@ -252,6 +262,8 @@ fn fetch_lesson(tank: &Tank, name: String, then: impl FnOnce(&Tank) + 'static) {
                     sorting: sorting.map(Rc::new),
                     evidence: evidence.into(),
                     progress,
+                    missed: Vec::new(),
+                    foul: false,
                     hints: 0,
                     shown: false,
                     wrong: None,
@@ -307,7 +319,13 @@ async fn found(name: &str) -> Result<Found, String> {
     }
     if let Some(recorded) = name.strip_prefix(PAIR) {
         let (pair, recording) = pairs::find(recorded).await?;
-        let lesson = experiment(&recording, &pair.rules, pair.property, None, Some(pair.par));
+        let lesson = experiment(
+            &recording,
+            &pair.rules,
+            pair.property,
+            None,
+            Some(Par { gestures: pair.par, proven: true }),
+        );
         let experiment = Some(Experiment { rules: pair.rules, recording });
         return Ok(Found { experiment, ..lesson.into() });
     }
@@ -335,10 +353,10 @@ async fn found(name: &str) -> Result<Found, String> {
     Ok(Found { experiment: Some(Experiment { rules: vec![row.rule], recording }), ..lesson.into() })
 }
 
-/// The fewest gestures of an experiment, where a search has found them (`tests/pars.rs`).
-async fn par(recorded: &str) -> Option<u32> {
+/// The par of an experiment (`tests/pars.rs`).
+async fn par(recorded: &str) -> Option<Par> {
     let pars = fetch::text("lessons/experiments.json").await.ok()?;
-    serde_json::from_str::<BTreeMap<String, u32>>(&pars).ok()?.remove(recorded)
+    serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()
 }
 
 /// Closes the lesson. At its end the cluster is the learner's; who leaves earlier goes back to the run before.
@@ -361,8 +379,10 @@ pub fn next(tank: &Tank) {
         return begin(tank, &open.progress.lesson);
     }
     let Some(step) = open.lesson.steps.get(next) else { return close(tank) };
-    let own =
-        open.is_done() && !open.shown && open.watch.is_some_and(|watch| tank.with(|run| watch.is_of(run)));
+    let own = open.is_done()
+        && !open.shown
+        && !open.foul
+        && open.watch.is_some_and(|watch| tank.with(|run| watch.is_of(run)));
     // An experiment ends with the run in which the property was violated, whoever did that.
     if (own || open.experiment.is_some()) && step.opening.is_none() {
         tank.end_playback();
@@ -383,7 +403,7 @@ pub fn go(tank: &Tank, step: usize) {
 fn enter(tank: &Tank, step: usize) {
     change(tank, |open| {
         open.progress.step = step;
-        open.hints = 0;
+        (open.hints, open.foul) = (0, false);
     });
 }
 
@@ -396,10 +416,10 @@ fn beginning(open: &Open) -> Result<Run, Flaw> {
     Ok(run)
 }
 
-/// Begins the step again. In a challenge this is a new attempt, which has to reach every goal again.
+/// Begins the step again. In a challenge, or after a foul, this is a new attempt, which has to reach every goal again.
 pub fn again(tank: &Tank) {
     let Some(open) = open() else { return };
-    if open.is_challenge() {
+    if open.is_challenge() || open.foul {
         let own = open.progress.step;
         change(tank, |open| open.progress.reached.retain(|(step, _)| *step != own));
     }
@@ -423,7 +443,7 @@ fn settle(tank: &Tank, run: &Run) {
         open.watch = Some(Watch::new(run, parts.map(|part| part.goal.clone()).collect()));
         (open.shown, open.wrong, open.before) = (false, None, run.actions().len());
         (open.acts, open.gestures, open.seen) = (0, 0, 0);
-        open.from = run.world().events();
+        (open.from, open.foul) = (run.world().events(), false);
     });
 }
 
@@ -431,13 +451,16 @@ fn broken(tank: &Tank, flaw: &Flaw) {
     tank.notify(Tone::Trouble, say!("learn-unreadable", why = flaw.to_string()));
 }
 
-/// Takes an answer, and has what was to be predicted happen.
+/// Takes an answer, and plays the predicted event. A generated question stays open after a wrong answer; repeating that answer
+/// gives up.
 pub fn answer(tank: &Tank, chosen: usize) {
     let Some(open) = open() else { return };
     let Some(question) = open.asks() else { return };
     // From the run as the learner has left it, if it still can happen there.
-    let own = tank.with(Run::clone);
-    let happened = happen(own, &open).or_else(|_| happen(open.lesson.opening(open.progress.step)?, &open));
+    let own = if open.is_quiz() { beginning(&open) } else { Ok(tank.with(Run::clone)) };
+    let happened = own
+        .and_then(|own| happen(own, &open))
+        .or_else(|_| happen(open.lesson.opening(open.progress.step)?, &open));
     let (run, before) = match happened {
         Ok(happened) => happened,
         Err(flaw) => return broken(tank, &flaw),
@@ -445,14 +468,25 @@ pub fn answer(tank: &Tank, chosen: usize) {
     let Some(right) = question.right(&run) else {
         return tank.notify(Tone::Trouble, say!("learn-undecided"));
     };
+    if open.is_quiz() && open.missed.is_empty() {
+        progress::change(|record| record.count(chosen == right));
+    }
+    if open.is_quiz() && chosen != right && !open.missed.contains(&chosen) {
+        change(tank, |open| open.missed.push(chosen));
+        return;
+    }
     if question.then.is_some() {
         show(tank, &run, before, &say!("learn-happens"));
     }
     change(tank, |open| open.progress.answers.push((open.progress.step, Answer { chosen, right })));
-    if open.is_quiz() {
-        progress::change(|record| record.count(chosen == right));
-    }
     settle(tank, &run);
+}
+
+/// Reveals the answer of a generated question.
+pub fn give_up(tank: &Tank) {
+    if let Some(last) = open().and_then(|open| open.missed.last().copied()) {
+        answer(tank, last);
+    }
 }
 
 /// Shows the run that confirms or refutes the answer.
@@ -592,6 +626,12 @@ pub fn follow(tank: &Tank) {
             let step = open.progress.step;
             let was_done = open.is_done();
             open.progress.reached.extend(new.iter().map(|goal| (step, *goal)));
+            if !new.is_empty()
+                && let Ok(task) = open.lesson.task(step)
+            {
+                let run = tank.recording();
+                open.foul |= task.foul(&run).is_some() || task.misses_the_point(&run);
+            }
             if !new.is_empty() && open.experiment.is_none() && !open.is_quiz() {
                 // Grading replays this run. Earlier attempts stay, since this one may not meet the conditions of the task.
                 let work = Work { step, goals: new, from: open.from, run: Arc::new(tank.recording()) };

@@ -79,14 +79,25 @@ fn button(tank: &Tank, name: &'static str, label: Said, hint: Said, does: fn(&Ta
 fn prediction(tank: &Tank, open: &Open, question: &Question, happening: bool) -> Html {
     let choice = |(n, choice): (usize, &crate::learn::lesson::Choice)| {
         let tank = tank.clone();
-        let onclick = move |_: MouseEvent| desk::answer(&tank, n);
-        html! { <li key={n}><button type="button" class="button" data-choice={(n + 1).to_string()} {onclick}>{ plain(&choice.text) }</button></li> }
+        let missed = open.missed.contains(&n);
+        let onclick = move |_: MouseEvent| {
+            if !missed {
+                desk::answer(&tank, n);
+            }
+        };
+        html! { <li key={n}><button type="button" class="button" data-choice={(n + 1).to_string()} aria-disabled={missed.to_string()} {onclick}>{ plain(&choice.text) }</button></li> }
     };
     let Some(Answer { chosen, right }) = open.answer() else {
         return html! {
             <div class="prediction" role="group" aria-label={say!("learn-question").to_string()}>
                 <p><strong>{ words(&question.text) }</strong></p>
                 <ul class="plain">{ for question.choices.iter().enumerate().map(choice) }</ul>
+                if !open.missed.is_empty() {
+                    <Revealed key={open.missed.len()}>
+                        <p class="is-wrong" role="status">{ say!("quiz-try-again") }</p>
+                        <p>{ evidence(tank, open) }{ " " }{ button(tank, "lesson-give-up", say!("quiz-give-up"), say!("quiz-give-up"), desk::give_up) }</p>
+                    </Revealed>
+                }
             </div>
         };
     };
@@ -104,11 +115,16 @@ fn prediction(tank: &Tank, open: &Open, question: &Question, happening: bool) ->
                         if let Some(reply) = reply { <p>{ words(reply) }</p> }
                         <Reason key={format!("{} {}", open.progress.lesson, open.progress.step)} rule={question.rule()} because={question.because.clone()} />
                     </div>
-                    if open.evidence().is_some() { <p>{ button(tank, "lesson-evidence", say!("learn-evidence"), say!("learn-evidence"), desk::prove) }</p> }
+                    if let Some(button) = evidence(tank, open) { <p>{ button }</p> }
                 </Revealed>
             }
         </div>
     }
+}
+
+fn evidence(tank: &Tank, open: &Open) -> Option<Html> {
+    let label = say!("learn-evidence");
+    open.evidence().map(|_| button(tank, "lesson-evidence", label.clone(), label, desk::prove))
 }
 
 /// Whether what was predicted is being shown. The result waits for it, or for the violation that stops it.
@@ -151,7 +167,11 @@ fn goals(open: &Open) -> Html {
         <>
             <ul class="plain goals" role="status" aria-label={say!("learn-goals").to_string()}>{ for step.goals.iter().enumerate().map(goal) }</ul>
             if let Some(reply) = reply { <p class="reply" role="status">{ words(reply) }</p> }
-            if let Some(par) = open.lesson.par { <p class="par">{ say!("learn-count", par, gestures = open.gestures, done = open.is_done()) }</p> }
+            if open.foul { <p class="reply" role="status">{ say!("learn-foul", experiment = open.experiment.is_some()) }</p> }
+            if let Some(par) = open.lesson.par {
+                <p class="par">{ say!("learn-count", par = par.gestures, gestures = open.gestures, done = open.is_done()) }</p>
+                if !par.proven { <p class="par">{ say!("learn-par-open") }</p> }
+            }
             if open.progress.looked { <p class="par">{ say!("learn-looked") }</p> }
             if open.shown { <p class="reply">{ say!("learn-shown") }</p> }
             { for step.hints.iter().take(open.hints).enumerate().map(|(n, hint)| html! { <Revealed key={n}><p class="reply">{ words(hint) }</p></Revealed> }) }

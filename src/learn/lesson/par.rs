@@ -1,0 +1,64 @@
+//! The par of a challenge, and a local search for it where the exhaustive search does not apply.
+
+use super::{Script, Task};
+use std::fmt;
+use std::num::ParseIntError;
+use std::str::FromStr;
+
+/// Follows the number of a par that is only an upper bound.
+const OR_FEWER: &str = " or fewer";
+/// The most consecutive commands that [`shorten`] removes at once: an election with its messages.
+const REMOVED_MAX: usize = 12;
+
+/// The length of the shortest known solution, written as `4` or `12 or fewer`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Par {
+    /// Its number of gestures.
+    pub gestures: u32,
+    /// Whether the exhaustive search found it. That search has no clocks, clients, snapshots or membership changes.
+    pub proven: bool,
+}
+
+impl FromStr for Par {
+    type Err = ParseIntError;
+
+    fn from_str(text: &str) -> Result<Par, ParseIntError> {
+        let bound = text.strip_suffix(OR_FEWER);
+        Ok(Par { gestures: bound.unwrap_or(text).parse()?, proven: bound.is_none() })
+    }
+}
+
+impl fmt::Display for Par {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", self.gestures, if self.proven { "" } else { OR_FEWER })
+    }
+}
+
+/// Removes commands from a solution for as long as it still solves the task in no more gestures. The remaining commands keep
+/// their line numbers. Returns nothing if the script is not a solution.
+#[must_use]
+pub fn shorten(task: &Task, solution: &Script) -> Option<(Par, Script)> {
+    let (mut gestures, mut best) = (task.play(solution)?, solution.clone());
+    loop {
+        let before = best.moves.len();
+        for length in (1..=REMOVED_MAX).rev() {
+            for from in (0..best.moves.len()).rev() {
+                let Some(shorter) = without(task, &best, from, length) else { continue };
+                if let Some(fewer) = task.play(&shorter).filter(|fewer| *fewer <= gestures) {
+                    (gestures, best) = (fewer, shorter);
+                }
+            }
+        }
+        if best.moves.len() == before {
+            return Some((Par { gestures, proven: false }, best));
+        }
+    }
+}
+
+/// The script without these commands, and without later ones that depended on them.
+fn without(task: &Task, script: &Script, from: usize, length: usize) -> Option<Script> {
+    let mut moves = [script.moves.get(..from)?, script.moves.get(from + length..)?].concat();
+    let mut run = task.begun().clone();
+    moves.retain(|(_, command)| command.perform(&mut run).is_ok());
+    Some(Script { moves, line: script.line })
+}
