@@ -101,7 +101,7 @@ const BELIEFS: [Row; 21] = [
     ),
     (
         "Checking logs keeps removed servers quiet",
-        ("membership", 6),
+        ("membership", 7),
         ("disruption", 3),
         ("disruption", 4),
         "lab:stickiness",
@@ -119,7 +119,7 @@ const TOPICS: [Row; 8] = [
     (
         "A leader that leaves",
         ("study-before", 9),
-        ("membership", 5),
+        ("membership", 6),
         ("study-after", 9),
         "lab:leaderOutsideNotCounted",
     ),

@@ -6,6 +6,8 @@
 mod common;
 
 use common::{crash, drop_all, elect_by, log, propose, replicate, restart, s, settle, still, term, time_out};
+use std::path::Path;
+use wavetank::learn::lesson::{judge, parse};
 use wavetank::raft::{Index, Rules, Term};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::{BranchData, Caption, Document, Opening, Run};
@@ -268,9 +270,25 @@ fn two_leaders() -> Document {
     told("two-leaders", &run, captions)
 }
 
+/// An example that is written as a lesson in `tests/told`. Each step is a part, and its goals check what the caption says.
+fn from_lesson(path: &Path) -> Document {
+    let name = path.file_stem().unwrap().to_str().unwrap();
+    let lesson = parse(&std::fs::read_to_string(path).unwrap()).expect(name);
+    let flaws = judge(&lesson);
+    assert!(flaws.is_empty(), "{name}: {}", flaws[0]);
+    let (mut run, mut captions) = (lesson.opening(0).unwrap(), Vec::new());
+    for (step, letter) in lesson.steps.iter().zip('a'..='z') {
+        step.solutions[0].perform(&mut run).unwrap();
+        part(&run, &format!("{name}-{letter}"), &mut captions);
+    }
+    told(name, &run, captions)
+}
+
 #[test]
 fn each_figure_is_what_its_script_comes_to() {
-    for document in [figure_7(), figure_8(), split_vote(), two_leaders()] {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/told")).unwrap();
+    let lessons = files.map(|file| from_lesson(&file.unwrap().path()));
+    for document in [figure_7(), figure_8(), split_vote(), two_leaders()].into_iter().chain(lessons) {
         let file = format!("static/figures/{}.json", document.name);
         let path = format!("{}/{file}", env!("CARGO_MANIFEST_DIR"));
         let now = document.to_json();

@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::PathBuf;
+use wavetank::check::goal::Lookout;
 use wavetank::explore::{Grain, arrive, fresh, search, way};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
 use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, parse, question, shorten};
@@ -65,7 +66,9 @@ fn bones(text: &str) -> Vec<&str> {
             bones.push(line);
         } else if inside
             || line == "---"
-            || ["minutes:", "source:", "par:", "tools:"].iter().any(|word| line.starts_with(word))
+            || ["minutes:", "source:", "par:", "tools:", "hint: search"]
+                .iter()
+                .any(|word| line.starts_with(word))
         {
             bones.push(line);
         } else if let Some((_, condition)) = line.rsplit_once(" :: ") {
@@ -140,6 +143,24 @@ fn the_study_has_a_question_for_each_of_its_eight_topics() {
 }
 
 #[test]
+fn the_lesson_on_split_votes_quotes_the_measured_rates() {
+    for (longest, line_start) in [(155, "ask:"), (300, "- [x]")] {
+        let splits = |seed: &u32| {
+            let start = format!("servers 4\nseed {seed}\noption election 150-{longest}ms\nwait 1s");
+            let lesson = parse(&format!("# Split\nminutes: 1\n\nWait.\n\n```start\n{start}\n```\n")).unwrap();
+            let run = lesson.opening(0).unwrap();
+            Lookout::new("leaderOf(1) = none".parse().unwrap()).look(&(run.world(), run.checker()))
+        };
+        let count = (1..=200).filter(splits).count();
+        let quotes = [format!(" {count} of 200 runs"), format!("200 次中有 {count} 次")];
+        for (language, quote) in LANGUAGES.into_iter().zip(quotes) {
+            let says = |line: &str| line.starts_with(line_start) && line.contains(&quote);
+            assert!(text(language, "split").lines().any(says), "{language}: {quote}");
+        }
+    }
+}
+
+#[test]
 fn a_translation_changes_the_words_and_nothing_else() {
     for language in LANGUAGES {
         for name in names() {
@@ -206,7 +227,7 @@ fn the_index_lists_every_lesson() {
 fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_gives() {
     let (mut asked, mut counted) = (0, 0);
     for seed in 0..180 {
-        let Some(Quiz { lesson, .. }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else { continue };
+        let Some(Quiz { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else { continue };
         assert_eq!(flaws(&lesson), [""; 0], "{seed}");
         asked += 1;
         let step = &lesson.steps[0];
@@ -214,6 +235,10 @@ fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_giv
         else {
             panic!("{seed}: no state, or no question")
         };
+        if asks.then.is_some() {
+            let shown = Run::replay(&evidence[0].as_ref().unwrap().run).unwrap();
+            assert!(asks.right(&shown).is_some(), "{seed}: the evidence settles the question");
+        }
         if asks.then.is_some() || asks.choices.len() == 2 {
             continue;
         }
@@ -264,4 +289,21 @@ fn a_reason_must_point_at_a_rule_that_is_applied() {
     };
     assert_eq!(with("oneVotePerTerm"), "");
     assert!(with("deleteConflicts").contains("no server applies it"));
+}
+
+/// The search knows neither a step's tools nor the messages in flight, so its hint is right only for some steps.
+#[test]
+fn a_hint_from_the_search_agrees_with_the_shortest_solution() {
+    let mut hints = 0;
+    for name in names() {
+        let lesson = lesson("en", name);
+        for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.searchable) {
+            let task = lesson.task(at).unwrap();
+            let shortest = step.solutions.iter().filter_map(|solution| task.play(solution)).min();
+            let found = search(&lesson.quest_of(at).unwrap().1, |_| true).run;
+            assert_eq!(found.map(|run| run.len() as u32), shortest, "{name}, step {}", at + 1);
+            hints += 1;
+        }
+    }
+    assert!(hints > 0);
 }

@@ -74,9 +74,13 @@ struct Inner {
     since_told_ms: Cell<f64>,
     subscribers: Callbacks<()>,
     painters: Callbacks<Moment>,
+    withheld: RefCell<Option<Withheld>>,
     next_id: Cell<u64>,
     frames: RefCell<Option<FrameLoop>>,
 }
+
+/// Says whether the open lesson withholds an action.
+pub type Withheld = Box<dyn Fn(&Action) -> bool>;
 
 /// A handle on the page's one run. Cheap to clone; all clones are the same tank.
 #[derive(Clone)]
@@ -122,6 +126,7 @@ impl Tank {
             since_told_ms: Cell::new(0.0),
             subscribers: Callbacks(RefCell::new(Vec::new())),
             painters: Callbacks(RefCell::new(Vec::new())),
+            withheld: RefCell::new(None),
             next_id: Cell::new(0),
             frames: RefCell::new(None),
         })))
@@ -211,7 +216,7 @@ impl Tank {
                     return Some(Refusal::Retired { server });
                 }
             }
-            world.check(action).err()
+            self.offers(action).and_then(|()| world.check(action)).err()
         })
     }
 
@@ -229,11 +234,24 @@ impl Tank {
 
     // To act.
 
+    /// Refuses these actions from now on, whichever control they come from. Only the console can still do them.
+    pub fn withhold(&self, withheld: Option<Withheld>) {
+        self.0.withheld.replace(withheld);
+    }
+
+    fn offers(&self, action: &Action) -> Result<(), Refusal> {
+        match &*self.0.withheld.borrow() {
+            Some(withheld) if withheld(action) => Err(Refusal::Nonsense { why: say!("act-not-in-lesson") }),
+            _ => Ok(()),
+        }
+    }
+
     /// Does something to the world, now. In the past that begins a branch.
     ///
     /// # Errors
     /// Why it did nothing.
     pub fn act(&self, action: Action) -> Result<EventId, Refusal> {
+        self.offers(&action)?;
         self.with_mut(|timeline, note| {
             note(timeline.run().stamp(), &action);
             let result = timeline.act(action);

@@ -161,6 +161,7 @@ async function visit({ server }, slow) {
 function watched() {
   const times = (window.benchTimes = {});
   const clock = new Set();
+  const frames = [];
   const drawn = () => {
     const servers = [...document.querySelectorAll(".stage .server")];
     return servers.filter((server) => server.getBoundingClientRect().width > 0).length >= 5;
@@ -175,7 +176,9 @@ function watched() {
     }
     const text = document.querySelector(".clock output")?.textContent;
     if (text) clock.add(text);
-    if (clock.size > 2) times.running ??= performance.now();
+    if (text) frames.push(performance.now());
+    // Builds differ in how often they write the clock, so frames are counted. The clock only confirms that time moves.
+    if (clock.size > 2) times.running ??= frames[2];
     else requestAnimationFrame(look);
   };
   requestAnimationFrame(look);

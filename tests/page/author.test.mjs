@@ -174,7 +174,7 @@ test("a lesson is recorded by playing it; the checker finds it good, and a learn
   await studio(page).locator("[data-part=reply][data-state=done]").waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "studio-save")]);
   const text = readFileSync(await download.path(), "utf8");
-  assert.match(text, /^# Two of three\nminutes: 5\npar: 2\n/);
+  assert.match(text, /^# Two of three\nminutes: 5\npar: 2 or fewer\n/);
   assert.match(text, /^goal: S1 leads with two votes :: role\(S1\) = leader$/m);
   if (process.env.KEEP_LESSON) await download.saveAs(process.env.KEEP_LESSON);
   await press(page, "studio-try");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness } from "./lib.mjs";
+import { call, harness, running, started } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -77,7 +77,7 @@ for (const [width, height] of DESKS) {
 
 for (const [width, height] of PHONES) {
   test(`on a phone the stage is whole above the sheet, and can be read, at ${width} × ${height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size: { width, height } });
+    const page = await open(t, { query: "?seed=7", size: { width, height }, scale: 2 });
     await call(page, "pause");
     await call(page, "runFor", 400);
     assert.deepEqual(await hidden(page, [".stage"]), []);
@@ -122,10 +122,27 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   await line.press("ArrowRight");
   assert.equal(await width(), wide - 32);
   await line.press("Enter");
-  assert.equal(await width(), 0);
+  assert.equal(await width(), 48);
   await page.reload();
   await line.waitFor();
-  assert.equal(await width(), 0, "it is remembered");
-  await line.press("Enter");
+  assert.equal(await width(), 48, "it is remembered");
+  await page.locator(".rail-icons").getByRole("button", { name: "Learn" }).click();
+  await page.locator("[data-lesson=votes]").waitFor();
   assert.equal(await width(), 368);
 });
+
+for (const [width, height] of [[390, 844], [1280, 720], [1440, 900], [1920, 1080]]) {
+  test(`nothing moves when the second half arrives, at ${width} × ${height}`, async (t) => {
+    let arrive;
+    const held = new Promise((resolve) => (arrive = resolve));
+    const prepare = (page) => page.route(/late-.*\.wasm/, (route) => held.then(() => route.continue()));
+    const page = await open(t, { query: "?seed=7", size: { width, height }, ready: false, prepare });
+    await running(page);
+    const places = () => Promise.all([".stage", ".caption", ".logs"].map((it) => page.locator(it).boundingBox()));
+    const before = await places();
+    arrive();
+    await started(page);
+    await page.locator(".invitation").waitFor();
+    assert.deepEqual(await places(), before);
+  });
+}

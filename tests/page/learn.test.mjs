@@ -105,7 +105,9 @@ async function type(page, line) {
 async function solve(page, solution) {
   for (const line of solution) {
     const [word, ...rest] = line.split(" ");
-    await (HANDS[word] ? HANDS[word](page, ...rest) : type(page, line));
+    // The page can't stop at a condition. Half a second is enough for an election or a commit.
+    if (word === "until" && line !== solution.at(-1)) await HANDS.wait(page, "500ms");
+    else await (HANDS[word] ? HANDS[word](page, ...rest) : type(page, line));
   }
 }
 
@@ -126,7 +128,7 @@ for (const { lesson } of LESSONS) {
         assert.equal(await sheet(page).locator("[data-reached=true]").count(), 0, `step ${n + 1} is still to be done`);
         await solve(page, step.solution);
         await sheet(page).locator("[data-reached=true]").nth(step.goals - 1).waitFor({ timeout: 30_000 });
-        assert.equal(await sheet(page).getByText("earns no grade").count(), 0, `step ${n + 1} counts`);
+        assert.equal(await sheet(page).getByText("so it does not count").count(), 0, `step ${n + 1} counts`);
       }
       await press(page, "lesson-next");
     }
@@ -416,8 +418,13 @@ test("a generated question can be tried again, and only the first try counts", a
 test("a run with a tool that the challenge does not offer says that it does not count", async (t) => {
   const page = await open(t, { query: "?lesson=two-kings" });
   await sheet(page).waitFor();
+  const before = await call(page, "digest");
+  await page.locator("[data-do=ask]").click();
+  await page.locator(".notice").getByText(/lesson/).waitFor();
+  assert.equal(await call(page, "digest"), before, "controls refuse, and only the console can do it");
   await solve(page, ["cut S3 S1", ...KINGS]);
-  await sheet(page).getByText("earns no grade or best result").waitFor();
+  await sheet(page).getByText("so it does not count").waitFor();
+  await press(page, "lesson-next");
   assert.doesNotMatch(await listed(page), /your best|done/);
 });
 
@@ -448,4 +455,15 @@ test("on a phone, a new hint scrolls into sight above the buttons", async (t) =>
   await press(page, "lesson-hint");
   const [hint, buttons] = await Promise.all([".reply", ".actions"].map((it) => sheet(page).locator(it).last().boundingBox()));
   assert.ok(hint.y + hint.height <= buttons.y, JSON.stringify({ hint, buttons }));
+});
+
+test("pointing at a word lights up its entry or its link", async (t) => {
+  const page = await open(t);
+  const text = "# Point\nminutes: 1\n\n[entry](S2:1) [link](S3>S1)\n\n```start\nS1:L1 11 / S2:F1 11 / S3:F1 1\nmanual\n```\n";
+  await page.locator("#open-files").setInputFiles({ name: "point.md", mimeType: "text/markdown", buffer: Buffer.from(text) });
+  for (const [name, thing] of [["entry", "[data-log=S2] [data-index='1']"], ["link", "[data-link=S1-S3]"]]) {
+    await sheet(page).getByRole("button", { name, exact: true }).hover();
+    await page.locator(`${thing}[data-lit]`).waitFor();
+    assert.equal(await page.locator("[data-lit]").count(), 1);
+  }
 });

@@ -75,6 +75,7 @@ async function openPage(t, browser, server, options) {
     viewport: options.size ?? SIZES.wide,
     colorScheme: options.theme ?? "dark",
     reducedMotion: options.reducedMotion ? "reduce" : "no-preference",
+    deviceScaleFactor: options.scale ?? 1,
     hasTouch: options.touch ?? false,
     javaScriptEnabled: options.javaScript ?? true,
     serviceWorkers: options.kept ? "allow" : "block",
@@ -140,7 +141,8 @@ export async function drawn(page) {
 /** Waits until the page runs, and all of it is there: what it showed while loading is gone. */
 export async function started(page) {
   await mounted(page);
-  await page.waitForFunction(() => (window.wavetankLate?.state ?? "here") === "here", null, { timeout: 15_000 });
+  const whole = () => (window.wavetankLate?.state ?? "here") === "here" && !document.querySelector(".tape-room, .is-early");
+  await page.waitForFunction(whole, null, { timeout: 15_000 });
 }
 
 /** Waits until the page runs, with its second half or without. */

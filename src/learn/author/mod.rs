@@ -155,7 +155,7 @@ impl Draft {
         let mut text = format!("# {}\nminutes: 5\n", line(&self.title));
         let gestures = if self.challenge { self.gestures()? } else { 0 };
         if gestures > 0 {
-            text.push_str(&format!("par: {gestures}\n"));
+            text.push_str(&format!("par: {gestures} or fewer\n"));
         }
         text.push('\n');
         text.push_str(&paragraphs(&self.task));

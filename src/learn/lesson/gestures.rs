@@ -10,6 +10,7 @@ use crate::timeline::Run;
 /// Any other fault or intervention is one gesture as well. Ending a fault is free.
 pub(super) fn gestures(run: &Run, action: &Action) -> u32 {
     match action {
+        _ if run.world().check(action).is_err() => 0,
         Action::Fire { timer: Timer::Election, .. }
         | Action::Submit { .. }
         | Action::Propose { .. }

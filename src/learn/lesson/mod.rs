@@ -97,6 +97,8 @@ pub struct Step {
     pub missing: Vec<Rule>,
     /// Hints, one after the other.
     pub hints: Vec<Text>,
+    /// Whether a search says after these how far away the goals are: `hint: search`.
+    pub searchable: bool,
     /// Foreseen wrong ways: what is so then, and the reply.
     pub wrong: Vec<Part>,
     /// The reply to any other way that does not lead there.

@@ -202,6 +202,7 @@ impl<'a> Parser<'a> {
             }
             "goal" => step.goals.extend(self.part(rest)),
             "wrong" => step.wrong.extend(self.part(rest)),
+            "hint" if rest.trim() == "search" => step.searchable = true,
             "hint" => {
                 let hint = self.text(rest);
                 step.hints.push(hint);
@@ -331,6 +332,7 @@ impl Step {
             prose: Vec::new(),
             opening: None,
             tools: None,
+            searchable: false,
             missing: Vec::new(),
             question: None,
             goals: Vec::new(),

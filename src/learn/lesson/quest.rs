@@ -29,7 +29,17 @@ impl Lesson {
     /// # Errors
     /// Why there is none.
     pub fn quest(&self) -> Result<(Run, Search), Flaw> {
-        let at = self.first_task();
+        self.quest_of(self.first_task())
+    }
+
+    /// The same for any step, by its number from 0.
+    ///
+    /// # Errors
+    /// Why there is none.
+    ///
+    /// # Panics
+    /// If there is no such step.
+    pub fn quest_of(&self, at: usize) -> Result<(Run, Search), Flaw> {
         let step = &self.steps[at];
         let wrong = |what: Said| Flaw { line: step.line, what };
         let start = at_rest(&self.opening(at)?).map_err(|why| wrong(say!("lesson-no-quest", why)))?;

@@ -23,8 +23,7 @@ const SERVERS: u8 = 5;
 pub struct Quiz {
     /// A lesson of one step, which asks it.
     pub lesson: Lesson,
-    /// For each answer, a run that confirms or refutes it. A prediction needs none, because it is played in any case, and no run can show
-    /// that a state is impossible.
+    /// For each answer, a run that confirms or refutes it. No run can show that a state is impossible.
     pub evidence: Vec<Option<Evidence>>,
 }
 
@@ -80,7 +79,15 @@ pub fn question(seed: u64, level: u32) -> Option<Quiz> {
         let mut run = Run::from_start(&Setup::new(SERVERS, 1), Start::State(state.clone())).ok()?;
         act(&mut run, Action::Manual { on: true }).ok()?;
         let question = kind(&run, seed / MIXED as u64 + 2 * n)?;
-        Some(Quiz { lesson: parse(&question.written(&state)).ok()?, evidence: question.evidence })
+        let lesson = parse(&question.written(&state)).ok()?;
+        if question.then.is_empty() {
+            return Some(Quiz { lesson, evidence: question.evidence });
+        }
+        // The predicted event settles every answer.
+        let from = run.world().events();
+        lesson.steps[0].happen(&mut run).ok()?;
+        let event = Evidence { title: say!("quiz-event"), run: run.recording(), from };
+        Some(Quiz { lesson, evidence: vec![Some(event); question.choices.len()] })
     })
 }
 

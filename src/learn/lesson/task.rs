@@ -76,15 +76,21 @@ impl Task {
     /// The first violation of the task's conditions in a run.
     #[must_use]
     pub fn foul(&self, run: &Recording) -> Option<Foul> {
-        let own = run.actions.iter().skip(self.given.actions.len()).map(|done| &done.action);
-        own.filter(|action| !self.shown.contains(&discriminant(action))).find_map(|action| match action {
+        run.actions.iter().skip(self.given.actions.len()).find_map(|done| self.forbids(&done.action))
+    }
+
+    /// Why an action is not allowed in this task, if it is not.
+    #[must_use]
+    pub fn forbids(&self, action: &Action) -> Option<Foul> {
+        match action {
+            _ if self.shown.contains(&discriminant(action)) => None,
             Action::SetRules { .. } => Some(Foul::Rules),
             _ => {
                 let offered =
                     self.tools.as_ref()?.iter().any(|tool| acts_of(action).contains(&tool.as_str()));
                 (!offered).then_some(Foul::Tools)
             }
-        })
+        }
     }
 
     /// Whether a run of an experiment reaches the goals even with the missing rules on, for example through a disk that lies.

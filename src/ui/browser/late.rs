@@ -1,6 +1,7 @@
 //! The second half of a page that was cut in two (`docs/two-halves.md`), as far as the page has to know of it:
 //! work that has time waits for it. A page that ships whole has everything from the beginning.
 
+use super::later::wait;
 use js_sys::{Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -24,11 +25,13 @@ pub async fn here() {
 /// Whether everything is there: what is drawn only then takes no code of the first half.
 #[hook]
 pub fn use_late() -> bool {
-    let all = use_state(|| state().is_none_or(|state| state == "here"));
+    let all = use_state_eq(|| state().is_none_or(|state| state == "here"));
     let arrived = all.setter();
     use_effect_with((), move |()| {
         spawn_local(async move {
             here().await;
+            // Each part is drawn in a task of its own, so that they don't add up to one long one.
+            wait(0).await;
             arrived.set(true);
         });
     });
@@ -40,16 +43,15 @@ pub fn use_late() -> bool {
 pub struct LateProps {
     /// What is drawn once everything is there.
     pub children: Html,
+    /// What is drawn until then.
+    #[prop_or_default]
+    pub meanwhile: Html,
 }
 
 /// Draws what it holds once everything is there.
 #[component]
 pub fn Late(props: &LateProps) -> Html {
-    if use_late() {
-        props.children.clone()
-    } else {
-        html! {}
-    }
+    if use_late() { props.children.clone() } else { props.meanwhile.clone() }
 }
 
 /// A file beside the page did not come: the loader looks whether the page was published anew, and says so.

@@ -39,6 +39,17 @@ pub fn later(ms: i32, what: impl FnOnce() + 'static) -> Later {
     Later { over, timeout, _closure: closure }
 }
 
+/// Waits for this many real milliseconds. Even with 0, the browser can draw and handle input first.
+pub async fn wait(ms: i32) {
+    let promise = js_sys::Promise::new(&mut |resolve, _| {
+        if let Some(window) = web_sys::window() {
+            // This fails only in a page that is closing.
+            let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms);
+        }
+    });
+    let _ = wasm_bindgen_futures::JsFuture::from(promise).await;
+}
+
 impl Drop for Later {
     fn drop(&mut self) {
         if let (Some(window), Some(timeout)) = (web_sys::window(), self.timeout) {

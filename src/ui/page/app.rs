@@ -33,7 +33,7 @@ use crate::ui::panels::rules_panel::RulesPanel;
 use crate::ui::panels::runs::RunsDialog;
 use crate::ui::panels::search_panel::SearchPanel;
 use crate::ui::panels::setup_form::SetupDialog;
-use crate::ui::panels::share::ShareDialog;
+use crate::ui::panels::share::{PrintedLink, ShareDialog};
 use crate::ui::panels::shorthand::use_paste;
 use crate::ui::panels::table::StateTable;
 use crate::ui::picture::diagram::Diagram;
@@ -145,7 +145,7 @@ pub fn App(props: &AppProps) -> Html {
         };
     }
     let panels = vec![
-        html! { <Feed /> },
+        html! { <Late meanwhile={html! { <p class="feed-begin is-early">{ say!("panel-feed-begin") }</p> }}><Feed /></Late> },
         html! { <Lessons /> },
         html! { <Examples /> },
         html! { <Legend /> },
@@ -165,7 +165,7 @@ pub fn App(props: &AppProps) -> Html {
                 <main class="layout" id="main">
                     <div class="column-main">
                         <div class={classes!("scene", diagram_open.then_some("shared"))}>
-                            <Stage><StageTools /><Late><Invitation /></Late></Stage>
+                            <Stage><Late><StageTools /><Invitation /></Late></Stage>
                             <Diagram />
                         </div>
                         <Caption />
@@ -179,13 +179,13 @@ pub fn App(props: &AppProps) -> Html {
                     <Late><Divider /></Late>
                     <div class="strip">
                         <Transport />
-                        <TermTape />
+                        <Late meanwhile={html! { <div class="tape-room" /> }}><TermTape /></Late>
                     </div>
                 </main>
                 <Late><Notices /></Late>
                 // Always one node: in a list that grows, what stands before would be made anew.
                 { dialog }
-                <Late><HistoryDialog /><Pointed /><Toolbars /></Late>
+                <Late><HistoryDialog /><Pointed /><Toolbars /><PrintedLink /></Late>
                 if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop") }</div> }
             </ContextProvider<Page>>
         </ContextProvider<Tank>>

@@ -1,7 +1,8 @@
-//! The line between stage and rail, which can be moved: by pointer, or by the arrow keys. Moved to the edge, it folds the rail away. Where
+//! The line between stage and rail, which can be moved: by pointer, or by the arrow keys. Moved to the edge, it folds the rail to icons. Where
 //! it stands is remembered.
 
 use crate::ui::browser::prefs;
+use crate::ui::pieces::page_state::{Change, PLACES, use_page};
 use crate::words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};
@@ -16,6 +17,14 @@ const LEAST: i32 = 224;
 /// How far an arrow key moves the line.
 const STEP: i32 = 32;
 
+/// The icon of each of [`PLACES`]: lines of text, a book, a fork, and three servers.
+const ICONS: [&str; PLACES.len()] = [
+    "M3 5h14M3 10h14M3 15h9",
+    "M10 5C8 3 5 3 2 4v12c3-1 6-1 8 1 2-2 5-2 8-1V4c-3-1-6-1-8 1v12",
+    "M2 10h6l5-6h5M8 10l5 6h5",
+    "M8 2h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM9 6l-5 7M11 6l5 7M6 15h8",
+];
+
 /// The rail's width for a line that stands `pixels` from the right edge of a page this wide. The stage keeps half of the page.
 fn width_for(pixels: i32, page: i32) -> i32 {
     if pixels < LEAST / 2 { 0 } else { pixels.clamp(LEAST, (page / 2).max(LEAST)) }
@@ -24,7 +33,7 @@ fn width_for(pixels: i32, page: i32) -> i32 {
 /// The line.
 #[component]
 pub fn Divider() -> Html {
-    let place = use_node_ref();
+    let (page, place) = (use_page(), use_node_ref());
     let width = use_state_eq(|| prefs::read(KEY).and_then(|text| text.parse::<i32>().ok()));
     let layout = {
         let place = place.clone();
@@ -71,6 +80,20 @@ pub fn Divider() -> Html {
         let set = set.clone();
         move |_: MouseEvent| set(toggled)
     };
+    let icon = |place: usize| {
+        let (page, set, name) =
+            (page.clone(), set.clone(), say!("page-place", name = PLACES[place].0).to_string());
+        let onclick = move |_: MouseEvent| {
+            page.dispatch(Change::Tab(page.left[place]));
+            set(USUAL);
+        };
+        html! {
+            <button type="button" class="button icon" title={name.clone()} aria-label={name} {onclick}>
+                <svg viewBox="0 0 20 20" width="18" height="18" aria-hidden="true"><path d={ICONS[place]} /></svg>
+            </button>
+        }
+    };
+    let icons = html! { if now == 0 { <div class="rail-icons">{ for (0..PLACES.len()).map(icon) }</div> } };
     let onkeydown = move |event: KeyboardEvent| {
         let to = match event.key().as_str() {
             "ArrowLeft" => (now + STEP).max(LEAST),
@@ -84,9 +107,12 @@ pub fn Divider() -> Html {
         set(to);
     };
     html! {
+        <>
         <div ref={place} class={classes!("divider", (now == 0).then_some("folded"))} role="separator" tabindex="0" aria-orientation="vertical"
             aria-label={say!("page-divider").to_string()} title={say!("page-divider-hint").to_string()} aria-valuenow={now.to_string()} aria-valuemin="0"
             {onpointerdown} {onpointermove} {ondblclick} {onkeydown}></div>
+        { icons }
+        </>
     }
 }
 

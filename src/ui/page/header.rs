@@ -2,6 +2,7 @@
 
 use crate::ui::acts::{self, DoButton, FILES_ID, On, Place};
 use crate::ui::browser::files;
+use crate::ui::browser::late::Late;
 use crate::ui::page::status::Status;
 use crate::ui::panels::broken::EarlierRun;
 use crate::ui::panels::foreign;
@@ -35,7 +36,7 @@ fn FileMenu() -> Html {
     html! {
         <>
         <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files") }</button>
-        <div ref={menu} id={FILE_MENU} class="menu" popover="auto" role="group" aria-label={say!("page-files").to_string()} onclick={chosen}>{ buttons(Place::File) }<EarlierRun /></div>
+        <div ref={menu} id={FILE_MENU} class="menu" popover="auto" role="group" aria-label={say!("page-files").to_string()} onclick={chosen}><Late>{ buttons(Place::File) }<EarlierRun /></Late></div>
         </>
     }
 }

@@ -8,7 +8,19 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
+/// Marks the element that a word names by a selector in `data-lights`: an entry or a link.
+fn light(word: &Element) -> Option<()> {
+    let find = |selector: &str| word.owner_document()?.query_selector(selector).ok()?;
+    if let Some(before) = find("[data-lit]") {
+        before.remove_attribute("data-lit").ok()?;
+    }
+    find(&word.get_attribute("data-lights")?)?.set_attribute("data-lit", "").ok()
+}
+
 fn note(event: &PointerEvent) {
+    if let Some(word) = event.target_dyn_into::<Element>() {
+        light(&word);
+    }
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let of = |element: Element| element.closest("[data-server]").ok()??.get_attribute("data-server");
     let server = event.target().and_then(|target| target.dyn_into().ok()).and_then(of).unwrap_or_default();

@@ -5,6 +5,7 @@ use super::js;
 use crate::sim::Setup;
 use crate::timeline::Start;
 use crate::ui::browser::language::{self, Language};
+use crate::ui::browser::later::wait;
 use crate::ui::browser::prefs::Theme;
 use crate::ui::picture::stage;
 use crate::ui::runs::kept::Kept;
@@ -21,14 +22,11 @@ pub fn start() {
     }
     failure::watch_for_panics();
     Theme::stored().apply();
-    match (language::wanted(), kept::session()) {
-        (None, None) => mount(begin(None)),
-        (language, session) => wasm_bindgen_futures::spawn_local(wait(language, session)),
-    }
+    wasm_bindgen_futures::spawn_local(open(language::wanted(), kept::session()));
 }
 
 /// Starts the page when its words are there and its run: one that was loaded again goes on with the tab's run.
-async fn wait(language: Option<&'static Language>, session: Option<String>) {
+async fn open(language: Option<&'static Language>, session: Option<String>) {
     let silent = match language {
         Some(language) => language::speak(language).await.err(),
         None => None,
@@ -40,7 +38,9 @@ async fn wait(language: Option<&'static Language>, session: Option<String>) {
     if let (Some(why), Some(props)) = (silent, &props) {
         props.tank.notify(Tone::Trouble, why);
     }
-    mount(props);
+    if let Some(props) = props {
+        mount(props).await;
+    }
 }
 
 /// Begins the run that goes on, or else the one that the address asks for.
@@ -76,9 +76,10 @@ fn new_run() -> Option<AppProps> {
 }
 
 /// Mounts the components into `#app`.
-fn mount(props: Option<AppProps>) {
-    let Some(props) = props else { return };
+async fn mount(props: AppProps) {
     let tank = props.tank.clone();
+    // Creating the run and drawing the page would be one long task together.
+    wait(0).await;
     tank.install();
     kept::install();
     kept::shelf::follow(&tank);

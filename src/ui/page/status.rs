@@ -77,7 +77,7 @@ fn Guarantees() -> Html {
                 <span class="lamp-mark" aria-hidden="true">{ if *violated > 0 { "✕" } else { "✓" } }</span>
                 <span>{ say!("page-guarantees", violated = *violated, count = lamps::COUNT) }</span>
             </button>
-            <div id={GUARANTEES} class="menu" popover="auto"><Lamps /></div>
+            <div id={GUARANTEES} class="menu" popover="auto"><Late><Lamps /></Late></div>
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use crate::explain::{Claim, Fate, Scene, is_headline, sentence};
 use crate::questions::{split_vote, why};
 use crate::raft::{RoleName, ServerId};
-use crate::sim::{EventId, Server};
+use crate::sim::{EventId, Server, World};
 use crate::timeline::Start;
 use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -70,6 +70,21 @@ fn deposed(tank: &Tank) -> Vec<ServerId> {
     })
 }
 
+/// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).
+fn slow_disk(world: &World) -> Option<ServerId> {
+    let mut running = world.servers().iter().filter(|server| server.up);
+    if world.is_manual() || running.clone().any(|server| server.node.is_leader()) {
+        return None;
+    }
+    let write_us = |server: &Server| {
+        server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
+    };
+    let slow = |server: &&Server| {
+        !server.waiting.is_empty() && write_us(server) >= world.options().election.min_us / 2
+    };
+    running.find(slow).map(|server| server.node.id())
+}
+
 /// The line under the stage.
 #[component]
 pub fn Caption() -> Html {
@@ -97,6 +112,7 @@ pub fn Caption() -> Html {
     });
     let deposed = use_view(deposed);
     let split = use_view(|tank| tank.with(|run| split_vote(run.world())));
+    let slow = use_view(move |tank| late.then(|| tank.with(|run| slow_disk(run.world()))).flatten());
     // A run that is told has words of its own.
     let step = use_view(|tank| {
         let view = tank.playback()?;
@@ -124,6 +140,9 @@ pub fn Caption() -> Html {
                 }
                 if let Some(term) = *split {
                     <span class="caption-allowed">{ " " }{ say!("panel-caption-split", term) }</span>
+                }
+                if let Some(server) = *slow {
+                    <span class="caption-allowed">{ " " }{ say!("panel-caption-disk", server) }</span>
                 }
                 if !deposed.is_empty() {
                     <span class="caption-allowed">{ " " }{ say!("panel-caption-leaders", older = all(deposed.iter().copied()), count = deposed.len()) }</span>

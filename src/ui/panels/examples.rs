@@ -29,6 +29,8 @@ enum Opens {
     Without(Rule),
     /// A bug that somebody has reported: where, the rule that was not kept, and the recording of what happens without it.
     Reported(&'static str, Rule, &'static str),
+    /// Where a report is. A figure shows its situation with all rules on.
+    Retold(&'static str),
     /// A state in shorthand.
     State(&'static str),
     /// Links that fail in a way that has a name, once five servers have a leader.
@@ -53,6 +55,8 @@ const GROUPS: [(&str, &[Example]); 5] = [
             ("figure-8", Opens::Figure),
             ("figure-8-broken", Opens::Without(Rule::CommitOnlyCurrentTerm)),
             ("figure-10", Opens::Without(Rule::JointPhase)),
+            ("joint-consensus", Opens::Figure),
+            ("snapshot", Opens::Figure),
             (
                 "who-can-win",
                 Opens::State("S1:F4 1122224 / S2:F4 1113 / S3:F4 11222 / S4:F4 1 / S5:F4 112222"),
@@ -70,12 +74,14 @@ const GROUPS: [(&str, &[Example]); 5] = [
             ("reply-too-early", Opens::Without(Rule::ReplyAfterFsync)),
             ("applied-twice", Opens::Without(Rule::Sessions)),
             ("removed-server", Opens::Without(Rule::Stickiness)),
+            ("slow-disk", Opens::Figure),
         ],
     ),
     (
         "field",
         &[
             ("bug-2015", Opens::Without(Rule::ChangeAfterOwnTermCommit)),
+            ("cloudflare-2020", Opens::Figure),
             ("one-way", Opens::Links(LinkPreset::OneWay)),
             ("quorum-loss", Opens::Links(LinkPreset::QuorumLoss)),
             ("constrained-election", Opens::Links(LinkPreset::ConstrainedElection)),
@@ -163,6 +169,18 @@ const GROUPS: [(&str, &[Example]); 5] = [
                 "nuraft-134",
                 Opens::Reported("ClickHouse/NuRaft#134", Rule::PreVoteLogUpToDate, "preVoteLogUpToDate"),
             ),
+            ("etcd-15247", Opens::Retold("etcd-io/etcd#15247")),
+            ("ratis-130", Opens::Retold("apache/ratis#130")),
+            ("nebula-2419", Opens::Retold("vesoft-inc/nebula#2419")),
+            ("cubefs-2428", Opens::Retold("cubefs/cubefs#2428")),
+            ("d-engine-340", Opens::Retold("deventlab/d-engine#340")),
+            ("hashicorp-512", Opens::Retold("hashicorp/raft#512")),
+            ("dragonboat-223", Opens::Retold("lni/dragonboat#223")),
+            ("swarmkit-963", Opens::Retold("moby/swarmkit#963")),
+            ("redpanda-19966", Opens::Retold("redpanda-data/redpanda#19966")),
+            ("arcadedb-4081", Opens::Retold("ArcadeData/arcadedb#4081")),
+            ("scylladb-30936", Opens::Retold("scylladb/scylladb#30936")),
+            ("openraft-1795", Opens::Retold("databendlabs/openraft#1795")),
         ],
     ),
 ];
@@ -194,7 +212,7 @@ pub fn show(tank: &Tank, name: &str, steps: usize) {
 /// Opens an example after so many of its steps.
 fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
     match opens {
-        Opens::Figure => {
+        Opens::Figure | Opens::Retold(_) => {
             let tank = tank.clone();
             spawn_local(async move {
                 let shown = figure(name).await.and_then(|document| {
@@ -267,6 +285,13 @@ pub fn Examples() -> Html {
     let card = |(name, opens): &'static Example| {
         let tank = tank.clone();
         let onclick = move |_: MouseEvent| open(&tank, name, opens, 0);
+        let source = match opens {
+            Opens::Reported(report, rule, _) => {
+                Some((*report, say!("panel-example-rule", rule = rule.title())))
+            }
+            Opens::Retold(report) => Some((*report, say!("panel-example-correct"))),
+            _ => None,
+        };
         html! {
             <li key={*name}>
                 <button type="button" class="example" data-example={*name} {onclick}>
@@ -274,8 +299,8 @@ pub fn Examples() -> Html {
                     <span>{ say!("panel-example-about", name = *name) }</span>
                     <span class="example-picture" aria-hidden="true">{ picture(name) }</span>
                 </button>
-                if let Opens::Reported(report, rule, _) = opens {
-                    <p class="example-source">{ say!("panel-example-rule", rule = rule.title()) }{ " " }<a href={address_of(report)} target="_blank" rel="noopener">{ *report }</a></p>
+                if let Some((report, note)) = source {
+                    <p class="example-source">{ note }{ " " }<a href={address_of(report)} target="_blank" rel="noopener">{ report }</a></p>
                 }
             </li>
         }
@@ -349,7 +374,7 @@ mod tests {
                     assert!(recording.starts_with(rule.name()), "{name}");
                     recording
                 }
-                Opens::Figure => {
+                Opens::Figure | Opens::Retold(_) => {
                     let text = format!("{}/static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
                     let document = Document::from_text(&std::fs::read_to_string(text).unwrap()).unwrap();
                     for caption in document.branches.iter().flat_map(|branch| &branch.captions) {

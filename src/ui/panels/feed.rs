@@ -2,6 +2,7 @@
 //! reader has scrolled up; a click unfolds what was decided, and goes to what the sentence speaks of.
 
 mod view;
+mod warning;
 
 use crate::explain::{Filter, Kind, because, decides};
 use crate::questions::why;
@@ -81,6 +82,7 @@ pub fn Feed() -> Html {
     html! {
         <div class="feed">
             <FeedFilter filter={*filter} servers={shown.servers} on_change={set_filter(&filter, &pages)} />
+            <warning::Warning />
             <div class="feed-scroll" ref={list} {onscroll} onkeydown={walking(&reading)}
                 onwheel={wheeled(&reading)} ontouchmove={touched(&reading)} onpointerdown={touched(&reading)} tabindex="0"
                 role="region" aria-label={say!("panel-feed").to_string()}>

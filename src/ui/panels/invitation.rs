@@ -4,6 +4,7 @@
 use crate::kv::Op;
 use crate::sim::Action;
 use crate::ui::browser::prefs;
+use crate::ui::panels::learn;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::{Change, use_page};
 use crate::ui::tank::{Selected, Tank};
@@ -67,8 +68,10 @@ pub fn Invitation() -> Html {
     let count = use_mut_ref(tried);
     let counted = Rc::clone(&count);
     let at = use_view(move |tank| {
-        // A recording has its own next step, and while time stands still the stage says what to do.
-        let busy = tank.playback().is_some() || tank.with(|run| run.world().is_manual());
+        // A lesson or a recording has its own next step, and while time stands still the stage says what to do.
+        let busy = learn::open_step().is_some()
+            || tank.playback().is_some()
+            || tank.with(|run| run.world().is_manual());
         (go_on(tank, &mut counted.borrow_mut()), busy)
     });
     let (at, told) = *at;

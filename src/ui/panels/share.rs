@@ -2,11 +2,12 @@
 
 use crate::timeline::{Document, Opening};
 use crate::ui::browser::pack;
-use crate::ui::pieces::context::use_tank;
+use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::page_state::{Change, Open, use_page};
 use crate::ui::runs::address;
 use crate::ui::runs::begin;
+use crate::ui::tank::Tank;
 use crate::words::{Arg, Said, say};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -30,6 +31,19 @@ pub fn ShareDialog() -> Html {
             <ShareForm />
         </Dialog>
     }
+}
+
+/// The address of this step, if one of the page's own recordings is shown.
+fn short_link(tank: &Tank) -> Option<String> {
+    let view = tank.playback()?;
+    Some(address::with_query(&format!("?show={}&step={}", view.example?, view.done)))
+}
+
+/// On paper: the address of the example's step, or else of the page. The link to a run of one's own is too long to type.
+#[component]
+pub fn PrintedLink() -> Html {
+    let link = use_view(short_link);
+    html! { <p class="printed-link">{ (*link).clone().unwrap_or_else(|| address::with_query("")) }</p> }
 }
 
 /// At which moment the link opens.
@@ -69,10 +83,7 @@ fn ShareForm() -> Html {
     // Before time is stopped: a run that played goes on playing where it is opened.
     let shared = use_memo((), |()| Shared {
         document: tank.document(),
-        step: tank.playback().and_then(|view| {
-            let name = view.example?;
-            Some(address::with_query(&format!("?show={name}&step={}", view.done)))
-        }),
+        step: short_link(&tank),
         events: tank.with(|run| run.world().events()),
         now_us: tank.with(|run| run.world().now_us()),
     });

@@ -128,6 +128,8 @@ pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
     tank.with(|run| {
         let servers = run.world().servers();
         let leader = leader(servers, selected);
+        // Most logs have the same entries, and decoding a command is the costly part of a row.
+        let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
         let row = |server: &Server| {
             let node = &server.node;
             let id = node.id();
@@ -143,7 +145,7 @@ pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
                     Payload::Configuration(new) => {
                         (true, change_text(&before(servers, index, entry.term), new))
                     }
-                    payload => (false, payload_text(payload)),
+                    payload => (false, text_in(&mut texts, (index.0 - first) as usize, payload)),
                 };
                 Some(Cell {
                     index,
@@ -175,6 +177,13 @@ pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
         };
         servers.iter().map(row).collect()
     })
+}
+
+/// The text of an entry, from the row above if that has the same entry in this column.
+fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
+    above.resize(above.len().max(column + 1), None);
+    above[column].take_if(|(known, _)| known != payload);
+    above[column].get_or_insert_with(|| (payload.clone(), payload_text(payload))).1.clone()
 }
 
 /// The configuration before an entry, from whoever has the entry and knows: a server that was added has
@@ -415,7 +424,7 @@ fn cell_html(
     let (id, index) = (row.id, cell.index);
     let width = if haunted { CELL - BESIDE } else { CELL };
     // Where its signs stand: the check, and the plus with it and without.
-    let [check, both, plus] = if haunted { [35, 26, 36] } else { [46, 33, 51] };
+    let [check, both, plus] = if haunted { [35.0, 26.0, 36.0] } else { [46.0, 33.0, 51.0] };
     let onclick = choose.reform(move |_: MouseEvent| Selected::Entry(id, index));
     let class = classes!(
         "cell",
@@ -426,7 +435,8 @@ fn cell_html(
         cell.selected.then_some("selected"),
         cell.accused.then_some("accused")
     );
-    let x = (index.0 - first) as f64 * CELL;
+    // A transform on each cell would cost the browser time in every frame.
+    let x = |within: f64| ((index.0 - first) as f64 * CELL + within).to_string();
     let state = match (cell.committed, cell.durable) {
         (true, true) => "committed",
         (true, false) => "committedNotDurable",
@@ -434,18 +444,18 @@ fn cell_html(
         (false, false) => "notDurable",
     };
     html! {
-        <g key={index.0} {class} transform={format!("translate({x} 0)")} {onclick}>
+        <g key={index.0} {class} data-index={index.to_string()} {onclick}>
             <title>{ say!("log-entry", server = row.server(), index, entry = cell.text.as_str(), term = cell.term, state) }</title>
-            <rect class="cell-box" x="3" y="3" width={(width - 6.0).to_string()} height={if dense { "18" } else { "31" }} rx={if cell.configuration { "13" } else { "4" }} />
-            <rect class="cell-band" x="5" y="5" width="20" height="13" rx="3" />
-            <text class="cell-term" x="15" y="15.5">{ cell.term.to_string() }</text>
-            if cell.committed && !dense { <path class="cell-check" d={format!("M{check} 11.5l3 3.5 6-7")} /> }
-            if cell.accused { <rect class="cell-accused" x="1.5" y="1.5" width={(CELL - 3.0).to_string()} height={if dense { "21" } else { "34" }} rx="5" /> }
-            if !cell.durable { <path class="cell-volatile" d={format!("M{} 9.5h7m-3.5-3.5v7", if cell.committed && !dense { both } else { plus })} /> }
+            <rect class="cell-box" x={x(3.0)} y="3" width={(width - 6.0).to_string()} height={if dense { "18" } else { "31" }} rx={if cell.configuration { "13" } else { "4" }} />
+            <rect class="cell-band" x={x(5.0)} y="5" width="20" height="13" rx="3" />
+            <text class="cell-term" x={x(15.0)} y="15.5">{ cell.term.to_string() }</text>
+            if cell.committed && !dense { <path class="cell-check" d={format!("M{} 11.5l3 3.5 6-7", x(check))} /> }
+            if cell.accused { <rect class="cell-accused" x={x(1.5)} y="1.5" width={(CELL - 3.0).to_string()} height={if dense { "21" } else { "34" }} rx="5" /> }
+            if !cell.durable { <path class="cell-volatile" d={format!("M{} 9.5h7m-3.5-3.5v7", x(if cell.committed && !dense { both } else { plus }))} /> }
             if dense {
-                <text class="cell-text" x="27" y="16.5">{ ends(&cell.text, if haunted { 3 } else { 5 }) }</text>
+                <text class="cell-text" x={x(27.0)} y="16.5">{ ends(&cell.text, if haunted { 3 } else { 5 }) }</text>
             } else {
-                <text class="cell-text" x={(width / 2.0).to_string()} y="29.5">{ ends(&cell.text, if haunted { 5 } else { 7 }) }</text>
+                <text class="cell-text" x={x(width / 2.0)} y="29.5">{ ends(&cell.text, if haunted { 5 } else { 7 }) }</text>
             }
         </g>
     }

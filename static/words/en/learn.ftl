@@ -123,13 +123,16 @@ learn-par = { $best ->
 learn-count = { $done ->
     [yes] Done in { $gestures }; par is { $par }.
    *[no] Par: { $par }. So far: { $gestures }.
-} A gesture is a timeout, a request with its reply, a write, or a crash with its restart. A message that you hold for later counts twice.
-learn-par-open = Any other fault or intervention also counts as one. This par is the shortest run known, so you may beat it.
+} A gesture is a timeout, a request with its reply, a write, a membership change, or a fault with its repair. A message that you hold for later counts twice.
+learn-par-open = This par is the shortest run known, so you may beat it.
 learn-foul = { $experiment ->
     [yes] This run does not count: it switches another rule, or the same happens with the missing rule on.
-   *[no] This run switches a rule or uses a tool that the step does not offer, so it earns no grade or best result.
+   *[no] This run switches a rule or uses a tool that the step does not offer, so it does not count.
 } Press “Start over” to try again.
-quiz-try-again = That is not right. Try another answer.
+quiz-try-again = That is not right. Try another answer. “Start over” restores the cluster.
+quiz-event = The event in question
+learn-best = Your best result is { $best }.
+learn-otherwise = This is taking more steps than it needs. You can ask for a hint or start over.
 quiz-give-up = Show the answer
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.

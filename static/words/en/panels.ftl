@@ -940,6 +940,9 @@ panel-caption-begin = { $first ->
     [yes] These Raft servers replicate the same data. They elect a leader to put all writes in order.
    *[no] This run starts from a given state. Press Play, or do something to the cluster.
 }
+panel-caption-disk = { $server }'s disk is slow enough to make elections time out.
+panel-feed-warning = Without CheckQuorum, these options let a leader that receives nothing block all elections.
+panel-feed-warning-example = Show me
 panel-caption-why = Why?
 panel-caption-why-hint = Show the decisions behind this event
 # What somebody who is here for the first time can try, one thing after another.
@@ -963,10 +966,11 @@ panel-caption-leaders = { $count ->
 panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. The name of a rule works too, and shows what is violated without it.
 panel-step-number = enter a number of steps
 panel-example-rule = Missing rule: { $rule }.
+panel-example-correct = The run shows correct Raft.
 panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
-    [reports] Reported bugs, and what happens without the rule
+    [reports] Reports from real systems
     [seas] Seas to sail
    *[field] From the field
 }
@@ -1005,6 +1009,22 @@ panel-example = { $name ->
     [openraft-1749] openraft, 2026: a lease outlives a transfer
     [d-engine-381] d-engine, 2026: a read that nobody confirmed
     [nuraft-134] NuRaft, 2026: a server that cannot win
+    [snapshot] A snapshot instead of entries
+    [joint-consensus] Joint consensus: from three servers to five
+    [slow-disk] One slow disk
+    [cloudflare-2020] Cloudflare, 2020: a partial partition
+    [etcd-15247] etcd, 2023: a leader stuck on its disk
+    [ratis-130] Apache Ratis, 2020: elections outrun the disk
+    [nebula-2419] Nebula, 2020: a candidate asks twice
+    [cubefs-2428] CubeFS, 2023: a log that is never repaired
+    [d-engine-340] d-engine, 2026: a candidate that won't give up
+    [hashicorp-512] hashicorp/raft, 2022: asking for votes in vain
+    [dragonboat-223] Dragonboat, 2022: PreVote blocks a transfer
+    [swarmkit-963] SwarmKit, 2016: no leader after restarts
+    [redpanda-19966] Redpanda, 2024: a removed leader leaves a gap
+    [arcadedb-4081] ArcadeDB, 2026: back with an empty disk
+    [scylladb-30936] ScyllaDB, 2026: a configuration is overwritten
+    [openraft-1795] openraft, 2026: a request with a hole
    *[chained] A chain of servers
 }
 panel-figure-part = { $part ->
@@ -1029,6 +1049,50 @@ panel-figure-part = { $part ->
     [two-leaders-b] (b) The others elect S3 for term 2. Now two servers lead, each in its own term.
     [two-leaders-c] (c) S3 commits an entry with S4 and S5. S1 cannot commit anything.
     [two-leaders-d] (d) The network heals. S1 sees the higher term and steps down, and its uncommitted entry is replaced.
+    [snapshot-a] (a) S3 is down while S1 commits entries 2 to 4.
+    [snapshot-b] (b) S1 replaces entries 1 to 4 with a snapshot, and commits entry 5.
+    [snapshot-c] (c) S3 restarts. S1 no longer has entry 2, so S3 receives the snapshot.
+    [snapshot-d] (d) Entry 5 follows as usual, and S3 applies it.
+    [joint-consensus-a] (a) S1 appends the joint configuration as entry 2, and uses it at once.
+    [joint-consensus-b] (b) S4 and S5 store it. That makes three of the new five, but only one of the old three, so it is not committed.
+    [joint-consensus-c] (c) S2 completes the old majority. S1 commits entry 2 and appends the new configuration as entry 3.
+    [joint-consensus-d] (d) Entry 3 is committed, and the change is complete.
+    [slow-disk-a] (a) A write to S1's disk takes a second. Entry 2 is still committed within 50 ms, because S2 and S3 have stored it.
+    [slow-disk-b] (b) S3 crashes. S2 stores entry 3, but S1's own copy doesn't count yet.
+    [slow-disk-c] (c) S1's disk finishes at last, and entry 3 is committed.
+    [cloudflare-2020-a] (a) The link between S1 and the leader S3 fails. S2 still reaches both. S1 misses an entry and starts an election.
+    [cloudflare-2020-b] (b) S1 can't win, but its higher term reaches S3 through S2. Now nobody leads.
+    [cloudflare-2020-c] (c) S3 is elected again, and S1 deposes it again.
+    [cloudflare-2020-d] (d) PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 stays leader.
+    [etcd-15247-a] (a) S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it leads.
+    [etcd-15247-b] (b) S1 resumes, sees the higher term and steps down without committing anything.
+    [ratis-130-a] (a) A disk write takes 175 ms, and timers run out after 150 to 300 ms. Three terms pass without a leader.
+    [ratis-130-b] (b) With timeouts of 1 to 2 s, the votes arrive in time and a leader is elected.
+    [nebula-2419-a] (a) S3 is down. S2 votes for S1, but the reply is lost.
+    [nebula-2419-b] (b) S1 asks again. S2 repeats its vote, and S1 leads term 1.
+    [cubefs-2428-a] (a) S3's log is longer than the leader's and conflicts with it. S3 refuses, and S1 lowers nextIndex.
+    [cubefs-2428-b] (b) The logs match at entry 1. S3 replaces everything after it with S1's entries.
+    [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 refuses the request, but becomes a follower.
+    [d-engine-340-b] (b) S1 repairs S3's log without another election.
+    [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes in vain, and everyone stays in term 1.
+    [hashicorp-512-b] (b) The link works again. S3 follows S1 without an election.
+    [dragonboat-223-a] (a) S1 hands over to S2, which skips PreVote and becomes a candidate in term 2.
+    [dragonboat-223-b] (b) The others vote for S2 although they had a leader, and S2 takes over.
+    [swarmkit-963-a] (a) All three servers take a snapshot of entries 1 and 2, and stop.
+    [swarmkit-963-b] (b) S1 restarts first. Alone, it can't win an election.
+    [swarmkit-963-c] (c) S2 restarts, and the two elect a leader.
+    [swarmkit-963-d] (d) S3 restarts and follows. No entry was lost.
+    [redpanda-19966-a] (a) S1 commits its own removal and steps down. 100 ms later there is still no leader.
+    [redpanda-19966-b] (b) S2 times out, is elected and commits an entry.
+    [redpanda-19966-c] (c) S2 is removed too, but hands over as it leaves. Within 50 ms of that commit, the next leader is elected.
+    [arcadedb-4081-a] (a) S3 loses its disk, and the machine comes back empty as S4. S1's matchIndex still says that S3 has entry 1.
+    [arcadedb-4081-b] (b) S3 is removed from the configuration.
+    [arcadedb-4081-c] (c) S4 joins and catches up, although no client writes anything.
+    [scylladb-30936-a] (a) S1 is cut off. It appends a configuration that adds S4, but can't commit it.
+    [scylladb-30936-b] (b) S1 crashes. S2 is elected and commits a different entry at index 2.
+    [scylladb-30936-c] (c) S1 returns. Its entry is overwritten, and it falls back to the configuration without S4.
+    [openraft-1795-a] (a) S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it refuses.
+    [openraft-1795-b] (b) S1 goes back to entry 1, and S3 receives the whole log without a gap.
    *[figure-8-e] (e) If S1 first stores its entry from term 4 on a majority, both entries are committed, and S5 can't win any more.
 }
 panel-example-about = { $name ->
@@ -1066,6 +1130,22 @@ panel-example-about = { $name ->
     [openraft-1749] After a leadership transfer had begun, the old leader still answered reads under its lease.
     [d-engine-381] A leader in a minority answered reads before a majority had confirmed that it still led.
     [nuraft-134] PreVotes were granted without comparing logs, so a server that could not win deposed the leader again and again.
+    [snapshot] A follower needs entries that the leader has already discarded, so the leader sends its snapshot (§7).
+    [joint-consensus] During the change, every decision needs a majority of the old servers and a majority of the new ones (§6).
+    [slow-disk] A leader can commit before its own disk write is done, as long as a majority of the cluster has stored the entry (D10.2.1).
+    [cloudflare-2020] A faulty switch cut one etcd server off from the leader only, and its repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
+    [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing (§5.1), but don't cover what it decides outside the log.
+    [ratis-130] A voter reset its timer before a slow disk write, and timed out just after the election. Votes must be stored first, so the timeout must be far longer than a write (§5.6).
+    [nebula-2419] A candidate that asked twice in one term was refused the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
+    [cubefs-2428] A follower always refused with its own last index, so the leader kept sending the same request. After a refusal, nextIndex must go down (§5.3).
+    [d-engine-340] A candidate heard from the leader of its term, but stayed a candidate because their logs conflicted. It must become a follower whatever its log holds (§5.2).
+    [hashicorp-512] A restarted server kept starting elections, and the others refused because they had a leader. That refusal is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
+    [dragonboat-223] The chosen successor asked for PreVotes first, and the transfer did nothing. TimeoutNow must start an election at once, even though there is a leader (D3.10, D4.2.3).
+    [swarmkit-963] Elections never ended after restarts from snapshots; the reporter later suspected a mixed-up state directory. Each server needs its own term, vote, log and snapshot back (Figure 2, §7).
+    [redpanda-19966] A removed leader simply stepped down, so clients had to wait for an election timeout. Raft allows that; a leadership transfer shortens the gap (D3.10, D4.2.2).
+    [arcadedb-4081] A follower returned with an empty disk, and the idle leader kept trusting its old matchIndex. A server that loses its disk must rejoin under a new identity (D3.8).
+    [scylladb-30936] When truncation removed a configuration, the log lost track of an older one. A server always uses the latest configuration that is still in its log (§6, D4.1).
+    [openraft-1795] After a read error, a leader sent later entries as if they began the log. Entries must directly follow prevLogIndex, so that the consistency check catches any gap (§5.3).
    *[chained] Each server hears only its neighbours, and leadership may keep moving from one server to another.
 }
 

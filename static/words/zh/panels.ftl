@@ -870,6 +870,9 @@ panel-caption-begin = { $first ->
     [yes] 这些 Raft 服务器保存同一份数据的副本，并选出一个领导者来决定所有修改的顺序。
    *[no] 这次运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
+panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时。
+panel-feed-warning = 没有 CheckQuorum 时，这些选项会让一个收不到消息的领导者阻止所有选举。
+panel-feed-warning-example = 演示
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示此事件背后的判断
 panel-invitation-text = { $offer ->
@@ -888,10 +891,11 @@ panel-caption-leaders = { $older } 仍以为自己是较早任期的领导者。
 panel-example-unknown = 没有名为“{ $name }”的示例。示例有：{ $names }。也可以写规则名，显示关闭它会违反什么。
 panel-step-number = 请输入步数
 panel-example-rule = 缺少的规则：{ $rule }。
+panel-example-correct = 这次运行展示正确的 Raft。
 panel-example-group = { $group ->
     [paper] 来自论文
     [surprises] 出人意料之处
-    [reports] 报告过的缺陷，以及缺少该规则时会发生什么
+    [reports] 来自真实系统的报告
     [seas] 几种海况
    *[field] 来自实践
 }
@@ -930,6 +934,22 @@ panel-example = { $name ->
     [openraft-1749] openraft，2026：租约在领导权转移后仍被使用
     [d-engine-381] d-engine，2026：无人确认的读取
     [nuraft-134] NuRaft，2026：不可能当选的服务器
+    [snapshot] 用快照代替条目
+    [joint-consensus] 联合共识：从三台到五台
+    [slow-disk] 一块慢磁盘
+    [cloudflare-2020] Cloudflare，2020：局部分区
+    [etcd-15247] etcd，2023：卡在磁盘上的领导者
+    [ratis-130] Apache Ratis，2020：选举快过磁盘
+    [nebula-2419] Nebula，2020：候选人请求两次
+    [cubefs-2428] CubeFS，2023：永远修不好的日志
+    [d-engine-340] d-engine，2026：不肯放弃的候选人
+    [hashicorp-512] hashicorp/raft，2022：徒劳的投票请求
+    [dragonboat-223] Dragonboat，2022：PreVote 阻碍领导权转移
+    [swarmkit-963] SwarmKit，2016：重启后没有领导者
+    [redpanda-19966] Redpanda，2024：被移除的领导者留下空档
+    [arcadedb-4081] ArcadeDB，2026：带着空磁盘归来
+    [scylladb-30936] ScyllaDB，2026：配置被覆盖
+    [openraft-1795] openraft，2026：带空洞的请求
    *[chained] 连成一串的服务器
 }
 panel-figure-part = { $part ->
@@ -954,6 +974,50 @@ panel-figure-part = { $part ->
     [two-leaders-b] (b) 其他服务器选举 S3 为任期 2 的领导者。现在有两个领导者，各在自己的任期中。
     [two-leaders-c] (c) S3 与 S4、S5 一起提交了一个条目。S1 什么也无法提交。
     [two-leaders-d] (d) 网络恢复。S1 看到更高的任期后退位，它未提交的条目被替换。
+    [snapshot-a] (a) S3 停机期间，S1 提交了条目 2 到 4。
+    [snapshot-b] (b) S1 用快照替换条目 1 到 4，并提交条目 5。
+    [snapshot-c] (c) S3 重启。S1 已没有条目 2，因此 S3 收到的是快照。
+    [snapshot-d] (d) 条目 5 照常到达，S3 应用了它。
+    [joint-consensus-a] (a) S1 把联合配置追加为条目 2，并立即使用它。
+    [joint-consensus-b] (b) S4 和 S5 存储了它。这是新配置五台中的三台，却只是旧配置三台中的一台，因此它没有提交。
+    [joint-consensus-c] (c) S2 补足了旧配置的多数派。S1 提交条目 2，并把新配置追加为条目 3。
+    [joint-consensus-d] (d) 条目 3 已提交，变更完成。
+    [slow-disk-a] (a) S1 写一次磁盘需要一秒。条目 2 仍在 50 ms 内提交，因为 S2 和 S3 已存储它。
+    [slow-disk-b] (b) S3 崩溃。S2 存储了条目 3，但 S1 自己的副本还不能计入。
+    [slow-disk-c] (c) S1 的磁盘终于写完，条目 3 得以提交。
+    [cloudflare-2020-a] (a) S1 与领导者 S3 之间的链路中断，S2 仍与两者连通。S1 错过一个条目，并发起选举。
+    [cloudflare-2020-b] (b) S1 无法当选，但它更高的任期经 S2 传到 S3。现在没有领导者。
+    [cloudflare-2020-c] (c) S3 再次当选，又再次因 S1 而退位。
+    [cloudflare-2020-d] (d) 启用 PreVote 和 CheckQuorum 后，S3 再次当选。S1 不再提高任期，因此 S3 保持领导。
+    [etcd-15247-a] (a) S1 卡住了，这里用暂停表示。其他服务器选出新领导者，而 S1 仍自认为是领导者。
+    [etcd-15247-b] (b) S1 恢复，看到更高的任期后退位，没有提交任何条目。
+    [ratis-130-a] (a) 写一次磁盘需要 175 ms，而定时器在 150 到 300 ms 后超时。三个任期过去，都没有领导者。
+    [ratis-130-b] (b) 超时改为 1 到 2 s 后，选票及时到达，选出了领导者。
+    [nebula-2419-a] (a) S3 已停机。S2 投票给 S1，但回复丢失。
+    [nebula-2419-b] (b) S1 再次请求。S2 重复它的投票，S1 领导任期 1。
+    [cubefs-2428-a] (a) S3 的日志比领导者的长，且与之冲突。S3 拒绝，S1 减小 nextIndex。
+    [cubefs-2428-b] (b) 日志在条目 1 处一致。S3 用 S1 的条目替换其后的全部内容。
+    [d-engine-340-a] (a) 候选人 S3 收到同一任期领导者 S1 的请求。S3 拒绝该请求，但成为跟随者。
+    [d-engine-340-b] (b) S1 修复了 S3 的日志，无需再次选举。
+    [hashicorp-512-a] (a) S3 重启后收不到 S1 的消息。它请求 PreVote 未果，所有服务器仍处于任期 1。
+    [hashicorp-512-b] (b) 链路恢复。S3 跟随 S1，无需选举。
+    [dragonboat-223-a] (a) S1 把领导权交给 S2，S2 跳过 PreVote，成为任期 2 的候选人。
+    [dragonboat-223-b] (b) 其他服务器虽然已有领导者，仍投票给 S2，S2 接任。
+    [swarmkit-963-a] (a) 三台服务器都为条目 1 和 2 生成快照，然后停机。
+    [swarmkit-963-b] (b) S1 先重启。它独自无法当选。
+    [swarmkit-963-c] (c) S2 重启，两者选出领导者。
+    [swarmkit-963-d] (d) S3 重启并跟随。没有条目丢失。
+    [redpanda-19966-a] (a) S1 提交对自己的移除后退位。100 ms 之后仍没有领导者。
+    [redpanda-19966-b] (b) S2 超时、当选，并提交一个条目。
+    [redpanda-19966-c] (c) S2 也被移除，但它在离开时转移领导权。下一任领导者在该变更提交后 50 ms 内当选。
+    [arcadedb-4081-a] (a) S3 丢失了磁盘，这台机器以空的 S4 身份归来。S1 的 matchIndex 仍表示 S3 拥有条目 1。
+    [arcadedb-4081-b] (b) S3 被移出配置。
+    [arcadedb-4081-c] (c) S4 加入并追上日志，尽管没有客户端写入。
+    [scylladb-30936-a] (a) S1 被隔离。它追加了加入 S4 的配置，但无法提交。
+    [scylladb-30936-b] (b) S1 崩溃。S2 当选，并在索引 2 提交了另一个条目。
+    [scylladb-30936-c] (c) S1 归来。它的条目被覆盖，于是退回到不含 S4 的配置。
+    [openraft-1795-a] (a) S1 发送条目 4，并附上正确的 prevLogIndex 3。S3 的日志为空，因此拒绝。
+    [openraft-1795-b] (b) S1 退回到条目 1，S3 收到完整的日志，没有空洞。
    *[figure-8-e] (e) 如果 S1 先把来自任期 4 的条目存到多数派上，两个条目都会提交，S5 再也无法获胜。
 }
 panel-example-about = { $name ->
@@ -991,6 +1055,22 @@ panel-example-about = { $name ->
     [openraft-1749] 领导权转移开始之后，原领导者仍凭租约应答读请求。
     [d-engine-381] 处于少数派的领导者在多数派确认其仍是领导者之前就应答了读请求。
     [nuraft-134] 授予 PreVote 时没有比较日志，因此一台不可能当选的服务器反复使领导者退位。
+    [snapshot] 跟随者需要的条目已被领导者丢弃，因此领导者发送快照（§7）。
+    [joint-consensus] 变更期间，每个决定都需要旧配置的多数派和新配置的多数派（§6）。
+    [slow-disk] 只要集群的多数派已存储条目，领导者就可以在自己落盘之前提交（D10.2.1）。
+    [cloudflare-2020] 交换机故障使一台 etcd 服务器仅与领导者失联，它反复发起选举，阻塞了写入。在这次简化的运行中，PreVote 结束了干扰（D9.6）。
+    [etcd-15247] 卡在磁盘写入中的领导者撤销了客户端的租约。任期能阻止已被取代的领导者提交（§5.1），但管不到它在日志之外的决定。
+    [ratis-130] 投票者在缓慢的磁盘写入之前重置定时器，选举刚结束就超时。投票必须先落盘，因此超时必须远长于一次写入（§5.6）。
+    [nebula-2419] 候选人在同一任期请求两次，第二次被拒绝。服务器应再次投票给自己已投过的候选人（Figure 2，§5.2）。
+    [cubefs-2428] 跟随者拒绝时总是返回自己的最后索引，领导者于是反复发送同一请求。被拒绝后，nextIndex 必须减小（§5.3）。
+    [d-engine-340] 候选人收到本任期领导者的消息，却因日志冲突而仍是候选人。无论日志如何，它都必须成为跟随者（§5.2）。
+    [hashicorp-512] 重启的服务器不断发起选举，其他服务器因已有领导者而拒绝。这种拒绝是有意的（D4.2.3）；PreVote 还能避免任期上升（D9.6）。
+    [dragonboat-223] 选定的继任者先请求 PreVote，转移因而无效。即使已有领导者，TimeoutNow 也必须立即发起选举（D3.10、D4.2.3）。
+    [swarmkit-963] 从快照重启后选举无休无止；报告者后来怀疑是弄错了状态目录。每台服务器都必须恢复自己的任期、投票、日志和快照（Figure 2，§7）。
+    [redpanda-19966] 被移除的领导者直接退位，客户端只得等待选举超时。Raft 允许这样；领导权转移可以缩短空档（D3.10、D4.2.2）。
+    [arcadedb-4081] 跟随者带着空磁盘归来，空闲的领导者却一直相信旧的 matchIndex。丢失磁盘的服务器必须以新身份重新加入（D3.8）。
+    [scylladb-30936] 截断删除一个配置时，日志丢失了更早配置的位置。服务器总是使用仍在其日志中的最新配置（§6、D4.1）。
+    [openraft-1795] 读取出错后，领导者把靠后的条目当作日志开头发送。条目必须紧接在 prevLogIndex 之后，一致性检查才能发现空洞（§5.3）。
    *[chained] 每台服务器只能收到邻居的消息，领导权可能不断从一台服务器转移到另一台。
 }
 

@@ -70,7 +70,7 @@ fn draw(timeline: &Timeline) -> Html {
 async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
     let without = async |recording: &str| rules_panel::recording(&format!("{recording}.json")).await.ok();
     let document = match opens {
-        Opens::Figure => figure(name).await.ok()?,
+        Opens::Figure | Opens::Retold(_) => figure(name).await.ok()?,
         Opens::Without(rule) => Document::of(without(Rule::name(*rule)).await?),
         Opens::Reported(_, _, recording) => Document::of(without(recording).await?),
         Opens::State(text) => {

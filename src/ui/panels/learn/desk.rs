@@ -14,7 +14,7 @@ use crate::ui::browser::language::Language;
 use crate::ui::panels::rules_panel;
 use crate::ui::pieces::offered::offer;
 use crate::ui::runs::begin::fresh_seed;
-use crate::ui::tank::{Earlier, Tank, Tone};
+use crate::ui::tank::{Earlier, Tank, Tone, Withheld};
 use crate::words::{Said, say};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -125,9 +125,7 @@ impl Open {
         let (steps, progress) = (&self.lesson.steps, &self.progress);
         let solved =
             |at: usize| (0..steps[at].goals.len()).all(|goal| progress.reached.contains(&(at, goal)));
-        !self.foul
-            && (self.is_challenge() || progress.step + 1 == steps.len())
-            && (0..steps.len()).all(solved)
+        (self.is_challenge() || progress.step + 1 == steps.len()) && (0..steps.len()).all(solved)
     }
 
     /// Whether the step has goals with a par.
@@ -136,10 +134,11 @@ impl Open {
         self.lesson.par.is_some() && !self.step().goals.is_empty()
     }
 
-    /// Whether there is another hint: a written one, or after those the distance to the goals of a challenge.
+    /// Whether there is another hint: a written one, or after those the distance to the goals.
     #[must_use]
     pub fn has_hint(&self) -> bool {
-        let searchable = self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
+        let searchable =
+            self.step().searchable || self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
         self.hints < self.step().hints.len() || searchable && !self.is_done() && !self.shown
     }
 
@@ -368,6 +367,7 @@ pub fn close(tank: &Tank) {
     }
     progress::change(|record| record.open = None);
     offer(None);
+    tank.withhold(None);
     tank.touch();
 }
 
@@ -381,7 +381,10 @@ pub fn next(tank: &Tank) {
     let Some(step) = open.lesson.steps.get(next) else { return close(tank) };
     let own = open.is_done()
         && !open.shown
-        && !open.foul
+        && open
+            .lesson
+            .task(next)
+            .is_ok_and(|task| step.goals.is_empty() || task.foul(&tank.recording()).is_none())
         && open.watch.is_some_and(|watch| tank.with(|run| watch.is_of(run)));
     // An experiment ends with the run in which the property was violated, whoever did that.
     if (own || open.experiment.is_some()) && step.opening.is_none() {
@@ -403,7 +406,7 @@ pub fn go(tank: &Tank, step: usize) {
 fn enter(tank: &Tank, step: usize) {
     change(tank, |open| {
         open.progress.step = step;
-        (open.hints, open.foul) = (0, false);
+        open.hints = 0;
     });
 }
 
@@ -416,10 +419,10 @@ fn beginning(open: &Open) -> Result<Run, Flaw> {
     Ok(run)
 }
 
-/// Begins the step again. In a challenge, or after a foul, this is a new attempt, which has to reach every goal again.
+/// Begins the step again. In a challenge this is a new attempt, which has to reach every goal again.
 pub fn again(tank: &Tank) {
     let Some(open) = open() else { return };
-    if open.is_challenge() || open.foul {
+    if open.is_challenge() {
         let own = open.progress.step;
         change(tank, |open| open.progress.reached.retain(|(step, _)| *step != own));
     }
@@ -440,6 +443,10 @@ fn settle(tank: &Tank, run: &Run) {
         let step = open.step();
         let parts = step.goals.iter().chain(&step.wrong);
         offer(step.tools.clone());
+        let task = step.tools.as_ref().and_then(|_| open.lesson.task(open.progress.step).ok());
+        tank.withhold(
+            task.map(|task| -> Withheld { Box::new(move |action| task.forbids(action).is_some()) }),
+        );
         open.watch = Some(Watch::new(run, parts.map(|part| part.goal.clone()).collect()));
         (open.shown, open.wrong, open.before) = (false, None, run.actions().len());
         (open.acts, open.gestures, open.seen) = (0, 0, 0);
@@ -599,7 +606,7 @@ pub fn hint(tank: &Tank) {
 /// Looks at what has happened since.
 pub fn follow(tank: &Tank) {
     let Some(mut watch) = OPEN.with_borrow_mut(|open| {
-        let open = open.as_mut().filter(|open| !open.shown && open.asks().is_none())?;
+        let open = open.as_mut().filter(|open| !open.shown && !open.foul && open.asks().is_none())?;
         open.watch.take()
     }) else {
         return;
@@ -625,15 +632,18 @@ pub fn follow(tank: &Tank) {
         change(tank, |open| {
             let step = open.progress.step;
             let was_done = open.is_done();
-            open.progress.reached.extend(new.iter().map(|goal| (step, *goal)));
             if !new.is_empty()
                 && let Ok(task) = open.lesson.task(step)
             {
                 let run = tank.recording();
-                open.foul |= task.foul(&run).is_some() || task.misses_the_point(&run);
+                open.foul = task.foul(&run).is_some() || task.misses_the_point(&run);
             }
+            if open.foul {
+                return;
+            }
+            open.progress.reached.extend(new.iter().map(|goal| (step, *goal)));
             if !new.is_empty() && open.experiment.is_none() && !open.is_quiz() {
-                // Grading replays this run. Earlier attempts stay, since this one may not meet the conditions of the task.
+                // Grading replays this run.
                 let work = Work { step, goals: new, from: open.from, run: Arc::new(tank.recording()) };
                 open.progress.works.push(work);
             }

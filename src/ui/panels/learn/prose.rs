@@ -37,7 +37,7 @@ struct PointerProps {
     thing: Thing,
 }
 
-/// Words that are underlined in the colour of their thing. Pointing at them lights up its server, and a click selects it.
+/// Words that are underlined in the colour of their thing. Pointing at them lights it up, and a click selects it.
 #[component]
 fn Pointer(props: &PointerProps) -> Html {
     let (tank, page, thing) = (use_tank(), use_page(), props.thing);
@@ -47,6 +47,11 @@ fn Pointer(props: &PointerProps) -> Html {
         Thing::Link(..) => (None, say!("learn-select")),
         Thing::Rule(_) => (None, say!("learn-select-rule")),
     };
+    let lights = match thing {
+        Thing::Entry(id, index) => Some(format!("[data-log={id}] [data-index='{index}']")),
+        Thing::Link(from, to) => Some(format!("[data-link={}-{}]", from.min(to), from.max(to))),
+        Thing::Server(_) | Thing::Rule(_) => None,
+    };
     let onclick = move |_: MouseEvent| match thing {
         Thing::Server(id) => tank.select(Some(Selected::Server(id))),
         Thing::Link(from, to) => tank.select(Some(Selected::Link(from, to))),
@@ -54,6 +59,6 @@ fn Pointer(props: &PointerProps) -> Html {
         Thing::Rule(rule) => figure2::point_at(&tank, &page, rule),
     };
     html! {
-        <button type="button" class={classes!("thing", term.map(term_class))} data-server={server} {onclick} title={title.to_string()}>{ &props.words }</button>
+        <button type="button" class={classes!("thing", term.map(term_class))} data-server={server} data-lights={lights} {onclick} title={title.to_string()}>{ &props.words }</button>
     }
 }

@@ -56,7 +56,7 @@ pub fn Sheet() -> Html {
             </header>
             <progress value={number.to_string()} max={steps.to_string()} aria-hidden="true" />
             { for step.prose.iter().map(|text| html! { <p>{ words(text) }</p> }) }
-            if let Some(question) = &step.question { { prediction(&tank, open, question, *happening && question.then.is_some()) } }
+            if let Some(question) = &step.question { { prediction(&tank, open, question, *happening && *shown) } }
             if let Some(sorting) = &open.sorting { <Sorter key={Rc::as_ptr(sorting) as usize} sorting={Rc::clone(sorting)} /> }
             if open.asks().is_none() { { goals(open) } }
             if open.is_quiz() && progress::look(|record| record.asked > 0) { <p class="par">{ progress::look(|record| say!("quiz-tally", asked = record.asked, right = record.right)) }</p> }
@@ -153,7 +153,12 @@ fn goals(open: &Open) -> Html {
     }
     let wrong = open.wrong.and_then(|wrong| step.wrong.get(wrong)).map(|part| &part.text);
     let needed = step.solutions.iter().map(|way| way.moves.len()).max().unwrap_or_default();
-    let lost = step.otherwise.as_ref().filter(|_| open.acts > needed + ACTS_MORE);
+    let usual = vec![Span::Plain(say!("learn-otherwise").into())];
+    // An exchange is two acts, and an experiment has no solution to compare with.
+    let lost = match &step.otherwise {
+        Some(own) => (open.acts > needed + ACTS_MORE).then_some(own),
+        None => (needed > 0 && open.acts > 2 * needed + ACTS_MORE).then_some(&usual),
+    };
     let reply = wrong.or(lost).filter(|_| !open.is_done());
     let goal = |(n, part): (usize, &crate::learn::lesson::Part)| {
         let reached = open.is_reached(n);
@@ -170,7 +175,8 @@ fn goals(open: &Open) -> Html {
             if open.foul { <p class="reply" role="status">{ say!("learn-foul", experiment = open.experiment.is_some()) }</p> }
             if let Some(par) = open.lesson.par {
                 <p class="par">{ say!("learn-count", par = par.gestures, gestures = open.gestures, done = open.is_done()) }</p>
-                if !par.proven { <p class="par">{ say!("learn-par-open") }</p> }
+                if let Some(best) = open.progress.best { <p class="par">{ say!("learn-best", best) }</p> }
+                if !par.proven && par.gestures > 1 { <p class="par">{ say!("learn-par-open") }</p> }
             }
             if open.progress.looked { <p class="par">{ say!("learn-looked") }</p> }
             if open.shown { <p class="reply">{ say!("learn-shown") }</p> }
@@ -210,7 +216,7 @@ fn ways(tank: &Tank, open: &Open) -> Html {
         <div class="actions" role="group" aria-label={say!("learn-ways").to_string()}>
             { act("lesson-back", say!("learn-back"), open.progress.step == 0, false, back) }
             { act("lesson-again", say!("learn-again"), false, false, desk::again) }
-            if (!step.hints.is_empty() || open.is_challenge()) && open.asks().is_none() { { act("lesson-hint", say!("learn-hint"), !open.has_hint(), false, desk::hint) } }
+            if (!step.hints.is_empty() || step.searchable || open.is_challenge()) && open.asks().is_none() { { act("lesson-hint", say!("learn-hint"), !open.has_hint(), false, desk::hint) } }
             if open.has_solution() && open.asks().is_none() { { act("lesson-show", say!("learn-show"), false, false, desk::demonstrate) } }
             { act("lesson-next", say!("learn-next", label), false, open.is_done(), desk::next) }
         </div>

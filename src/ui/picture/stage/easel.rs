@@ -23,8 +23,8 @@ pub struct Easel {
     origin: Point,
     /// Pictures of messages.
     sprites: Sprites,
-    /// Whether anything is painted.
-    is_painted: bool,
+    /// The opacity of the last thing painted; nothing while the canvas is empty.
+    opacity: Option<f64>,
 }
 
 impl Easel {
@@ -39,7 +39,7 @@ impl Easel {
             scale: 0.0,
             origin: Point::default(),
             sprites: Sprites::default(),
-            is_painted: false,
+            opacity: None,
         })
     }
 
@@ -75,8 +75,7 @@ impl Easel {
 
     /// Takes away what was painted in the frame before.
     pub fn clear(&mut self) {
-        if std::mem::take(&mut self.is_painted) {
-            self.context.set_global_alpha(1.0);
+        if self.opacity.take().is_some() {
             self.context.clear_rect(
                 0.0,
                 0.0,
@@ -91,25 +90,32 @@ impl Easel {
         Point { x: self.origin.x + at.x * self.scale, y: self.origin.y + at.y * self.scale }
     }
 
-    /// Puts a picture where its message is.
-    pub fn put(&mut self, sprite: &Sprite, pose: Pose) {
+    /// Puts a picture where its message is. With `snap`, it lands on whole pixels, which saves the browser from resampling it.
+    pub fn put(&mut self, sprite: &Sprite, pose: Pose, snap: bool) {
         let (Point { x, y }, half) = (self.pixel(pose.at), sprite.half * pose.scale);
-        self.context.set_global_alpha(pose.opacity);
+        let [x, y] = [x - half, y - half].map(|at| if snap { at.floor() } else { at });
+        self.fade(pose.opacity);
         // A canvas that can't be copied was not painted either.
         let _ = self.context.draw_image_with_html_canvas_element_and_dw_and_dh(
             &sprite.canvas,
-            x - half,
-            y - half,
+            x,
+            y,
             2.0 * half,
             2.0 * half,
         );
-        self.is_painted = true;
+    }
+
+    /// Prepares to paint something with this opacity.
+    fn fade(&mut self, opacity: f64) {
+        if self.opacity.replace(opacity) != Some(opacity) {
+            self.context.set_global_alpha(opacity);
+        }
     }
 
     /// A line for the messages between two servers, as strong as there are many, of 1.
     pub fn flow(&mut self, colour: &str, from: Point, to: Point, strength: f64) {
+        self.fade(strength * 0.8);
         let (from, to, context) = (self.pixel(from), self.pixel(to), &self.context);
-        context.set_global_alpha(strength * 0.8);
         context.set_stroke_style_str(colour);
         context.set_line_cap("round");
         context.set_line_width((1.5 + strength * 6.0) * self.scale);
@@ -117,7 +123,6 @@ impl Easel {
         context.move_to(from.x, from.y);
         context.line_to(to.x, to.y);
         context.stroke();
-        self.is_painted = true;
     }
 
     /// The colour in which the flow is painted.

@@ -22,6 +22,9 @@ const FLICKER_SPEED: f64 = 1.0;
 /// In how many parts an arc drains: 100 with motion, 8 without.
 const ARC_PARTS: (f64, f64) = (100.0, 8.0);
 
+/// From this many messages on, they move by whole pixels. In a crowd, smoother motion is not worth its cost.
+const CROWD: usize = 50;
+
 /// What moves, as it was when the world last changed.
 #[derive(Default)]
 pub struct Painter {
@@ -34,6 +37,8 @@ pub struct Painter {
     flow_colour: String,
     /// The revision of the tank that `flying` is of.
     seen: Option<u64>,
+    /// The virtual time that the canvas shows.
+    painted_us: f64,
     /// Steps in place of travel.
     steps: bool,
 }
@@ -78,10 +83,18 @@ impl Painter {
             spans.extend(server.disk.map(|(span, _)| (span, false)));
         }
         let arcs = elements(root, ".arc").into_iter().zip(spans);
-        self.arcs =
-            arcs.map(|(element, (span, drains))| Arc { element, span, drains, written: None }).collect();
+        // An arc that is still there need not be written again.
+        let written = |element: &Element| element.get_attribute("stroke-dashoffset")?.parse().ok();
+        self.arcs = arcs
+            .map(|(element, (span, drains))| Arc { written: written(&element), element, span, drains })
+            .collect();
+        let same = |old: &Rc<StageView>| {
+            (old.geometry, &old.places, old.flow) == (view.geometry, &view.places, view.flow)
+        };
+        if !self.view.as_ref().is_some_and(same) {
+            self.seen = None;
+        }
         self.view = Some(view);
-        self.seen = None;
     }
 
     /// The stage has another size.
@@ -111,12 +124,15 @@ impl Painter {
         }
         if self.seen.replace(tank.revision()) != Some(tank.revision()) {
             self.refresh_flying(tank, &view);
+        } else if self.painted_us == moment.view_us && !view.flow {
+            return;
         }
+        self.painted_us = moment.view_us;
         if let Some(easel) = &mut self.easel {
             easel.clear();
             for Flying { packet, way, sprite } in &self.flying {
                 let part = fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
-                easel.put(sprite, pose(packet, *way, part, self.steps));
+                easel.put(sprite, pose(packet, *way, part, self.steps), self.flying.len() >= CROWD);
             }
         }
         self.paint_flows(tank, &view, moment);

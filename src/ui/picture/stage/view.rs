@@ -254,7 +254,10 @@ pub fn of(tank: &Tank, room: Room) -> StageView {
             ServerView { accused, ..server(world, s, &members, &places, selected) }
         };
         let servers = world.servers().iter().map(view).collect();
-        let (mut packets, more) = if flow { (Vec::new(), 0) } else { packets(run, selected) };
+        let on_their_way = || world.network().packets();
+        let more = if flow { 0 } else { on_their_way().count().saturating_sub(PACKETS_MAX) };
+        let any_stands = now_us.is_some() || world.is_manual() || on_their_way().any(|packet| packet.held);
+        let mut packets = if any_stands && !flow { packets(run, selected) } else { Vec::new() };
         if let Some(now_us) = now_us {
             for packet in &mut packets {
                 packet.stands.get_or_insert(fraction(packet.name.sent_us, packet.arrives_us, now_us));
@@ -283,7 +286,7 @@ pub fn flying(tank: &Tank) -> Vec<PacketView> {
         return Vec::new();
     }
     let selected = tank.selected();
-    let (mut packets, _) = tank.with(|run| packets(run, selected));
+    let mut packets = tank.with(|run| packets(run, selected));
     packets.retain(|packet| packet.stands.is_none());
     packets
 }
@@ -407,8 +410,8 @@ fn clients(world: &World, selected: Option<Selected>) -> Vec<ClientView> {
     world.clients().iter().filter(shown).map(view).collect()
 }
 
-/// The messages, in the order of their names so that keys stay in order, and how many were left out.
-fn packets(run: &Run, selected: Option<Selected>) -> (Vec<PacketView>, usize) {
+/// The newest messages, in the order of their names so that keys stay in order.
+fn packets(run: &Run, selected: Option<Selected>) -> Vec<PacketView> {
     let world = run.world();
     let mut packets: Vec<&Packet> = world.network().packets().collect();
     crate::order::sort_by_key(&mut packets, |packet| (packet.name.sent_us, packet.name));
@@ -437,7 +440,7 @@ fn packets(run: &Run, selected: Option<Selected>) -> (Vec<PacketView>, usize) {
             selected: selected == Some(Selected::Message(name)),
         }
     };
-    (packets.into_iter().skip(more).map(view).collect(), more)
+    packets.into_iter().skip(more).map(view).collect()
 }
 
 /// The fraction of its way at which a message was taken hold of.

@@ -123,7 +123,7 @@ impl<'a> Painter<'a> {
 
     fn scale(&self, window: &Window) {
         let (c, y) = (self.context, self.frame.axis());
-        self.font("500 10.5px system-ui");
+        self.font("500 12px system-ui");
         c.set_text_align("center");
         c.set_stroke_style_str(&self.colours.line);
         c.set_line_width(1.0);

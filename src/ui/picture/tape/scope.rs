@@ -107,6 +107,11 @@ pub struct Scope {
     near: Near,
     /// Where the moment was in the frame before.
     head: f64,
+    /// The pixels of the line at the moment, and of the end of the veil, as they were last written.
+    placed: Option<(f64, f64)>,
+    /// The tank's revision in the frame before, and whether that frame was left out.
+    revision: u64,
+    waited: bool,
     said_ms: f64,
     said: String,
     /// What is painted where nothing is known yet: it is the same in each frame.
@@ -129,6 +134,9 @@ impl Default for Scope {
             painted: None,
             near: Near::default(),
             head: 0.0,
+            placed: None,
+            revision: 0,
+            waited: false,
             said_ms: SAID_MS,
             said: String::new(),
             unknown: String::new(),
@@ -173,7 +181,7 @@ impl Scope {
         self.elements = elements;
         self.width = width;
         self.unknown = say!("tape-not-replayed").into();
-        self.painted = None;
+        (self.painted, self.placed) = (None, None);
     }
 
     fn frame(&self, lanes: usize) -> Frame {
@@ -188,7 +196,10 @@ impl Scope {
     /// Brings everything up to this moment.
     pub fn paint(&mut self, tank: &Tank, passed_ms: f64) {
         let Some(elements) = self.elements.clone() else { return };
-        if self.width < 1.0 {
+        // A frame with new events has the most to do. The tape can wait for the next one, but not twice in a row.
+        let busy = std::mem::replace(&mut self.revision, tank.revision()) != tank.revision();
+        self.waited = busy && !self.waited && passed_ms > 0.0 && tank.is_playing() && !tank.is_flow();
+        if self.width < 1.0 || self.waited {
             return;
         }
         tank.look(|timeline| {
@@ -233,7 +244,7 @@ impl Scope {
     ) {
         let theme = theme_in_force();
         // What is known grows with each frame; where that is not in sight, nothing changes.
-        let pixel = |place: f64| self.window.x(place).clamp(-1.0, frame.plot() + 1.0).floor();
+        let pixel = |place: f64| self.window.x(place).clamp(-1.0, frame.plot() + 1.0).round();
         let known = pixel(run.places.known);
         let in_sight = known <= frame.plot();
         self.near.fetch(timeline, &self.window, tank.generation(), tank.is_playing());
@@ -264,8 +275,12 @@ impl Scope {
     }
 
     /// The line at the moment, and the veil over what comes after it.
-    fn move_head(&self, elements: &Elements, frame: Frame, run: &Run) {
-        let x = self.window.x(run.head);
+    fn move_head(&mut self, elements: &Elements, frame: Frame, run: &Run) {
+        let x = self.window.x(run.head).round();
+        let to = self.window.x(run.places.known).round().min(frame.plot());
+        if self.placed.replace((x, to)) == Some((x, to)) {
+            return;
+        }
         let inside = (-1.0..=frame.plot() + 1.0).contains(&x);
         let place = |element: &HtmlElement, x: f64| {
             // A transform that is not taken leaves the line where it was.
@@ -277,7 +292,6 @@ impl Scope {
         show(&elements.head, inside);
         place(&elements.head, GUTTER + x);
         let from = x.max(0.0);
-        let to = self.window.x(run.places.known).min(frame.plot());
         show(&elements.future, to - from > 0.5);
         if to - from > 0.5 {
             place(&elements.future, GUTTER + from);

@@ -27,7 +27,7 @@ use crate::sim::Action;
 use crate::timeline::shelf::{Record, name_of_copy, surplus};
 use crate::timeline::{Document, Opening, SEMANTICS, Stamp};
 use crate::ui::browser::late;
-use crate::ui::browser::later::{Later, later};
+use crate::ui::browser::later::{Later, later, wait};
 use crate::ui::tank::{Keeper as Keeps, Tank, Tone};
 use crate::words::{Said, say};
 use std::cell::{Cell, RefCell};
@@ -291,17 +291,6 @@ pub fn install() {
     resume::take_in_orphans();
     // The run is shown, and runs: a failure from now on is the first one.
     with(|keeper| keeper.shown_well.replace(Some(later(SOON_MS, resume::note_success))));
-}
-
-/// Waits so many milliseconds.
-async fn wait(ms: i32) {
-    let promise = js_sys::Promise::new(&mut |resolve, _| {
-        if let Some(window) = web_sys::window() {
-            // A page that has no time any more waits for ever, which is as well.
-            let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms);
-        }
-    });
-    let _ = wasm_bindgen_futures::JsFuture::from(promise).await;
 }
 
 /// Listens for as long as the page lives.

@@ -1,0 +1,28 @@
+//! A warning above the story about options that can stall a cluster without any event to show for it.
+
+use crate::raft::Rule;
+use crate::ui::panels::examples;
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::words::say;
+use yew::prelude::*;
+
+/// Warns of PreVote or stickiness without CheckQuorum (D6.2), and offers the run that shows why.
+#[component]
+pub fn Warning() -> Html {
+    let tank = use_tank();
+    let risky = use_view(|tank| {
+        tank.with(|run| {
+            let options = run.world().options();
+            (options.pre_vote || options.stickiness) && !options.check_quorum
+        })
+    });
+    let onclick = move |_: MouseEvent| examples::show(&tank, Rule::CheckQuorum.name(), 0);
+    html! {
+        if *risky {
+            <p class="warning">
+                { say!("panel-feed-warning") }{ " " }
+                <button type="button" class="button small" {onclick}>{ say!("panel-feed-warning-example") }</button>
+            </p>
+        }
+    }
+}
