@@ -338,6 +338,10 @@ export interface Options {
   standAfterLoss?: boolean;
   /** Whether a server that refuses its vote does not reply, as OVSDB's and PySyncObj's do. */
   silentRefusal?: boolean;
+  /** Whether a candidate whose log is empty needs every vote, as in a new NATS cluster. */
+  unanimousStart?: boolean;
+  /** The entries of term 1 that the logs of a new run begin with: none, one, or one for each member. */
+  bootstrap?: "empty" | "configuration" | "members";
   snapshotEvery?: number;
   snapshotChunk?: number;
   sessions?: boolean;

@@ -6,8 +6,8 @@
 mod common;
 
 use common::{crash, drop_all, elect_by, log, propose, replicate, restart, s, settle, still, term, time_out};
-use wavetank::raft::{Index, Rules, Term};
-use wavetank::sim::{Action, Setup};
+use wavetank::raft::{Index, RoleName, Rules, Term};
+use wavetank::sim::{Action, Bootstrap, Options, Setup};
 use wavetank::timeline::{BranchData, Caption, Document, Opening, Run};
 
 /// The logs of all servers.
@@ -268,9 +268,93 @@ fn two_leaders() -> Document {
     told("two-leaders", &run, captions)
 }
 
+fn three(options: Options) -> Setup {
+    Setup { options, ..Setup::new(3, 8) }
+}
+
+/// As in etcd, the logs begin with entries of a term that has no leader.
+fn bootstrap() -> Document {
+    let options = Options { bootstrap: Bootstrap::Members, noop: true, ..Options::default() };
+    let (mut run, mut captions) = (Run::new(&three(options)).unwrap(), Vec::new());
+    common::act(&mut run, Action::Manual { on: true });
+    time_out(&mut run, 1);
+    common::assert_state(&run, "S1:C2 111 c3 / S2:F1 111 c3 / S3:F1 111 c3");
+    part(&run, "bootstrap-a", &mut captions);
+    common::ask_by_hand(&mut run, 1, 2);
+    bring(&mut run, 1, &[2, 3], "1112");
+    assert_eq!((commit(&run, 1), run.checker().leader_of(Term(1))), (Index(4), None));
+    part(&run, "bootstrap-b", &mut captions);
+    told("bootstrap", &run, captions)
+}
+
+/// As in NATS, a new cluster needs every vote.
+fn unanimous_start() -> Document {
+    let options = Options { unanimous_start: true, ..Options::default() };
+    let (mut run, mut captions) = (still(&three(options), "S1 / S2 / S3"), Vec::new());
+    crash(&mut run, 3);
+    time_out(&mut run, 1);
+    common::ask_by_hand(&mut run, 1, 2);
+    assert_eq!(common::leader(&run), None);
+    part(&run, "unanimous-start-a", &mut captions);
+    drop_all(&mut run, |_| true);
+    restart(&mut run, 3);
+    elect_by(&mut run, 1, &[2, 3]);
+    part(&run, "unanimous-start-b", &mut captions);
+    told("unanimous-start", &run, captions)
+}
+
+/// As in PySyncObj, a candidate that is refused learns nothing.
+fn silent_refusal() -> Document {
+    let options = Options { silent_refusal: true, ..Options::default() };
+    let (mut run, mut captions) = (still(&three(options), "S1:F1 1 / S2:F5 1 / S3:F5 1"), Vec::new());
+    for (asked, name) in [(2, "silent-refusal-a"), (3, "silent-refusal-b")] {
+        time_out(&mut run, 1);
+        for voter in [2, 3] {
+            common::deliver(&mut run, 1, voter);
+            assert_eq!((common::on_way(&run, voter, 1).len(), term(&run, 1)), (0, Term(asked)));
+        }
+        part(&run, name, &mut captions);
+    }
+    told("silent-refusal", &run, captions)
+}
+
+/// As in OVSDB, a leader without a majority becomes a candidate.
+fn stand_after_loss() -> Document {
+    let options = Options { stand_after_loss: true, check_quorum: true, ..Options::default() };
+    let mut run = common::state_with(&three(options), "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1");
+    let mut captions = Vec::new();
+    let role = |run: &Run| common::server(run, 1).node.role().name();
+    common::act(&mut run, common::groups("1 23"));
+    common::until(&mut run, 1000, "S1 gives up", |run| role(run) != RoleName::Leader);
+    assert_eq!(role(&run), RoleName::Candidate);
+    part(&run, "stand-after-loss-a", &mut captions);
+    let ahead = |run: &Run| common::leader(run).is_some() && term(run, 1) > term(run, 2);
+    common::until(&mut run, 2000, "S1 is ahead of the new leader", ahead);
+    common::act(&mut run, Action::Heal);
+    common::until(&mut run, 200, "the new leader is deposed", |run| common::leader(run).is_none());
+    part(&run, "stand-after-loss-b", &mut captions);
+    told("stand-after-loss", &run, captions)
+}
+
+/// As in Canonical's libraft, a new leader appends nothing.
+fn no_noop() -> Document {
+    let mut run = still(&three(Options::default()), "S1:F1 1 / S2:F1 1 / S3:F1 1");
+    let mut captions = Vec::new();
+    lead(&mut run, 1, &[2], 0);
+    [2, 3].into_iter().for_each(|follower| replicate(&mut run, 1, follower));
+    assert_eq!(commit(&run, 1), Index(0));
+    part(&run, "no-noop-a", &mut captions);
+    take(&mut run, 1, "write");
+    bring(&mut run, 1, &[2, 3], "12");
+    assert_eq!(commit(&run, 1), Index(2));
+    part(&run, "no-noop-b", &mut captions);
+    told("no-noop", &run, captions)
+}
+
 #[test]
 fn each_figure_is_what_its_script_comes_to() {
-    for document in [figure_7(), figure_8(), split_vote(), two_leaders()] {
+    let systems = [bootstrap(), unanimous_start(), silent_refusal(), stand_after_loss(), no_noop()];
+    for document in [figure_7(), figure_8(), split_vote(), two_leaders()].into_iter().chain(systems) {
         let file = format!("static/figures/{}.json", document.name);
         let path = format!("{}/{file}", env!("CARGO_MANIFEST_DIR"));
         let now = document.to_json();

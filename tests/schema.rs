@@ -127,7 +127,7 @@ fn options() -> Value {
         "writeBeforeSend": true, "preVote": true, "checkQuorum": true, "stickiness": true, "lease": true,
         "driftPpm": 5, "catchUpRounds": 6, "snapshotEvery": 7, "snapshotChunk": 8, "sessions": true,
         "sessionLife": 9, "reads": "readIndex", "handOverOnRemoval": true,
-        "standAfterLoss": true, "silentRefusal": true,
+        "standAfterLoss": true, "silentRefusal": true, "unanimousStart": true, "bootstrap": "members",
     })
 }
 

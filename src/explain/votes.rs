@@ -176,7 +176,11 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
     match tally.claim(candidate, &before.configuration, false) {
         Some(claim) => {
             let (voters, share) = (tally.voters, share(&before.configuration, tally.voters));
-            let text = say!("event-vote-counted", voter, candidate, term, voters, share);
+            // Only `unanimousStart` keeps a candidate with a majority from leading.
+            let text = match quorum::is_quorum(&before.configuration, voters) {
+                true => say!("event-vote-not-all", voter, candidate, term, voters, share),
+                false => say!("event-vote-counted", voter, candidate, term, voters, share),
+            };
             draft(doubts(text, &tally)).claim([claim])
         }
         None => draft(say!("event-vote-received", voter, candidate, term)),

@@ -33,7 +33,10 @@ pub struct Ballot {
     /// Who can't be asked or can't answer, being down, paused or cut off.
     pub silent: ServerSet,
     /// Whether those who would grant are a majority of all; of old and new voters, where both decide (§6).
+    /// With `unanimous`, whether all voters would.
     pub wins: bool,
+    /// Whether it needs every vote: see [`Node::needs_every_vote`].
+    pub unanimous: bool,
     /// The decision that keeps it from winning though somebody could lead, if it is that a leader is heard
     /// (D9.6, D4.2.3): then leadership can be handed over.
     pub led: bool,
@@ -52,7 +55,8 @@ impl Ballot {
             .map(|(voter, reason)| say!("why-would-refuse", voter = *voter, reason = reason.clone()));
         let silent = (!self.silent.is_empty()).then(|| say!("why-no-contact", servers = self.silent));
         let only = say!("why-no-majority", voters = self.granted);
-        Some(refusals.chain(silent).fold(only, |first, next| say!("event-more", first, next)))
+        let all = self.unanimous.then(|| say!("why-every-vote"));
+        Some(refusals.chain(silent).chain(all).fold(only, |first, next| say!("event-more", first, next)))
     }
 }
 
@@ -85,6 +89,7 @@ pub fn ballot(world: &World, candidate: ServerId) -> Result<Ballot, String> {
         refused: Vec::new(),
         silent: ServerSet::EMPTY,
         wins: false,
+        unanimous: node.needs_every_vote(),
         led: false,
     };
     let configuration = node.configuration();
@@ -102,7 +107,8 @@ pub fn ballot(world: &World, candidate: ServerId) -> Result<Ballot, String> {
             }
         }
     }
-    ballot.wins = quorum::is_quorum(configuration, ballot.granted);
+    let lacks_one = ballot.unanimous && !configuration.all_voters().minus(ballot.granted).is_empty();
+    ballot.wins = quorum::is_quorum(configuration, ballot.granted) && !lacks_one;
     Ok(ballot)
 }
 

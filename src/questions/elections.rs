@@ -131,6 +131,7 @@ pub(super) fn refusals(server: &Server) -> impl Iterator<Item = Question> {
 fn candidacy(server: &Server) -> Option<crate::words::Said> {
     let Role::Candidate { granted, .. } = server.node.role() else { return None };
     let (enough, of) = quorum::needed(server.node.configuration());
+    let enough = if server.node.needs_every_vote() { of } else { enough };
     let (id, term) = (server.node.id(), server.node.term());
     let none = granted.is_empty();
     Some(say!("answer-is-candidate", server = id, term, none, voters = *granted, enough, of))
@@ -147,7 +148,7 @@ fn elected(view: View, id: ServerId) -> Answer {
     let won = |(_, before, after): &(&Event, Brief, Brief)| {
         before.role != RoleName::Leader && after.role == RoleName::Leader
     };
-    let Some((event, _, after)) = view.of(id).find(won) else {
+    let Some((event, before, after)) = view.of(id).find(won) else {
         let leads = server.up && server.node.is_leader();
         return Answer::new(say!("answer-not-elected", server = id, leads, whole = view.is_whole()));
     };
@@ -159,6 +160,8 @@ fn elected(view: View, id: ServerId) -> Answer {
     let answer = match counted {
         Some((voters, majority)) => {
             let (enough, of) = quorum::needed(&after.configuration);
+            let unanimous = view.world().options().unanimous_start && before.last_index.0 == 0;
+            let enough = if unanimous && voters.len() == of { of } else { enough };
             say!("answer-elected", server = id, term = after.term, at, voters, majority, enough, of)
         }
         None => say!("answer-elected-somehow", server = id, term = after.term, at),
@@ -276,7 +279,8 @@ pub(super) fn term(view: View, term: Term) -> Answer {
     let (enough, of) =
         view.world().servers().first().map_or((0, 0), |it| quorum::needed(it.node.configuration()));
     let text = say!("answer-no-leader-in-term", term, over = term < newest, enough, of);
-    let answer = Answer::new(text).line(Line::CandidateTimeout);
+    let unanimous = view.world().options().unanimous_start.then(|| say!("answer-every-vote"));
+    let answer = Answer::new(text).and_some(unanimous).line(Line::CandidateTimeout);
     let answer = candidates.iter().fold(answer, |answer, it| {
         answer.point(say!("answer-votes-of", candidate = it.id, voters = it.voters))
     });

@@ -307,7 +307,18 @@ impl Node {
         if !quorum::is_quorum_with(&self.configuration.restricted_to(electorate), granted, again) {
             return;
         }
-        if matches!(self.role, Role::PreCandidate { .. }) { self.stand(false, step) } else { self.lead(step) }
+        if matches!(self.role, Role::PreCandidate { .. }) {
+            self.stand(false, step)
+        } else if !self.needs_every_vote() || voters.minus(granted).is_empty() {
+            self.lead(step)
+        }
+    }
+
+    /// Whether a majority would not elect this server. This is no part of Raft: to NATS, an empty log may be a lost
+    /// one, and only servers with empty logs vote for a candidate that has one.
+    #[must_use]
+    pub fn needs_every_vote(&self) -> bool {
+        self.options.unanimous_start && self.log.last_index() == Index(0)
     }
 
     /// An election is won: forget what was known of the others, and say so at once (§5.2, §5.3).

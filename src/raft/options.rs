@@ -32,6 +32,8 @@ pub struct Options {
     pub stickiness: bool,
     /// Whether a server that refuses its vote says nothing at all, as OVSDB's and PySyncObj's do.
     pub silent_refusal: bool,
+    /// Whether a candidate whose log is empty needs every vote, as in a new NATS cluster.
+    pub unanimous_start: bool,
     /// Whether leaders hold leases, for reads without a round of messages (D6.4.1).
     pub lease: bool,
     /// By how much each clock may run fast or slow, in millionths: what leases allow for.
@@ -63,6 +65,7 @@ impl Default for Options {
             stand_after_loss: false,
             stickiness: false,
             silent_refusal: false,
+            unanimous_start: false,
             lease: false,
             drift_ppm: 0,
             catch_up_rounds: 0,

@@ -5,6 +5,7 @@
 //! to chance is drawn by name ([`draw()`]).
 
 mod action;
+mod bootstrap;
 mod bounds;
 pub mod chaos;
 mod client;
@@ -25,6 +26,7 @@ mod workload;
 mod world;
 
 pub use action::{Action, CLOCK_PPM_MAX, CLOCK_PPM_MIN, Refusal};
+pub use bootstrap::Bootstrap;
 pub use bounds::SPAN_US_MAX;
 pub use client::{Call, Client, QUEUE_MAX, Wish};
 pub use content::{Answer, Content, DropReason};

@@ -1,5 +1,6 @@
 //! Every option of a run: what it is, what it is by default, and under which name it is set.
 
+use super::bootstrap::Bootstrap;
 use super::bounds::{SPAN_US_MAX, Unit, check_range};
 use super::draw::Shape;
 use crate::raft::{self, Backtracking, ReadMode, TimerRange};
@@ -87,6 +88,12 @@ pub struct Options {
     /// Whether a server that refuses its vote says nothing at all, as OVSDB's and PySyncObj's do.
     #[serde(skip_serializing_if = "is_off")]
     pub silent_refusal: bool,
+    /// Whether a candidate whose log is empty needs every vote, as in a new NATS cluster.
+    #[serde(skip_serializing_if = "is_off")]
+    pub unanimous_start: bool,
+    /// What the logs begin with. It has no effect on a run that has begun, or that begins in a given state.
+    #[serde(skip_serializing_if = "is_off")]
+    pub bootstrap: Bootstrap,
     /// Whether the run is restricted to Figure 2 of the paper, with one entry in an AppendEntries: see
     /// [`Options::paper`].
     #[serde(skip_serializing_if = "is_off")]
@@ -152,6 +159,8 @@ impl Default for Options {
             hand_over_on_removal: false,
             stand_after_loss: false,
             silent_refusal: false,
+            unanimous_start: false,
+            bootstrap: Bootstrap::Empty,
             paper: false,
         }
     }
@@ -222,6 +231,7 @@ impl Options {
             hand_over_on_removal: self.hand_over_on_removal,
             stand_after_loss: self.stand_after_loss,
             silent_refusal: self.silent_refusal,
+            unanimous_start: self.unanimous_start,
             snapshot_every: self.snapshot_every,
             snapshot_chunk: self.snapshot_chunk,
         }
@@ -392,6 +402,14 @@ impl Named for Backtracking {
         &[("stepByOne", Backtracking::StepByOne), ("conflictHints", Backtracking::ConflictHints)];
 }
 
+impl Named for Bootstrap {
+    const ALL: &'static [(&'static str, Bootstrap)] = &[
+        ("empty", Bootstrap::Empty),
+        ("configuration", Bootstrap::Configuration),
+        ("members", Bootstrap::Members),
+    ];
+}
+
 impl Named for Shape {
     const ALL: &'static [(&'static str, Shape)] =
         &[("uniform", Shape::Uniform), ("longTail", Shape::LongTail)];
@@ -437,6 +455,7 @@ pub const GROUPS: [(&str, &[Row]); 6] = [
             "stickiness", Flag stickiness, "D4.2.3";
             "standAfterLoss", Flag stand_after_loss, "";
             "silentRefusal", Flag silent_refusal, "";
+            "unanimousStart", Flag unanimous_start, "";
         },
     ),
     (
@@ -454,6 +473,7 @@ pub const GROUPS: [(&str, &[Row]); 6] = [
         rows! {
             "catchUpRounds", Count catch_up_rounds, "D4.2.1, §6";
             "handOverOnRemoval", Flag hand_over_on_removal, "D3.10";
+            "bootstrap", Choice bootstrap, "D4.4";
         },
     ),
     (

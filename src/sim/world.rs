@@ -14,8 +14,8 @@ use super::setup::Setup;
 use super::workload::Workload;
 use crate::kv::{Command, Output};
 use crate::raft::{
-    Configuration, Durable, Effect, Guard, Index, Input, Message, Node, Observer, Refused, RoleName, Rules,
-    ServerId, ServerSet, Timer, TimerRange, Token, Unobserved,
+    Durable, Effect, Guard, Index, Input, Message, Node, Observer, Refused, Role, RoleName, Rules, ServerId,
+    ServerSet, Timer, TimerRange, Token, Unobserved,
 };
 use agenda::{Agenda, Due, Kind};
 use std::sync::Arc;
@@ -247,9 +247,11 @@ impl World {
     /// When [`Setup::check`] has something to say.
     #[must_use]
     pub fn new(setup: &Setup) -> World {
-        let configuration = Configuration::of_first(setup.servers);
-        let disks = ServerId::first(setup.servers).map(|_| Durable::new(configuration)).collect();
-        World::with_disks(setup, disks, |_, node| (node, true))
+        let (disk, commit) = setup.options.bootstrap.disk(setup.servers);
+        let disks = ServerId::first(setup.servers).map(|_| disk.clone()).collect();
+        World::with_disks(setup, disks, |_, node| {
+            (node.in_role(Role::Follower { leader: None }, commit), true)
+        })
     }
 
     /// A world at time 0 whose servers have these disks. `adjust` has the last word on each node, and

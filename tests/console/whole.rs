@@ -275,6 +275,8 @@ fn names_in_files() -> BTreeSet<String> {
         hand_over_on_removal: true,
         stand_after_loss: true,
         silent_refusal: true,
+        unanimous_start: true,
+        bootstrap: wavetank::sim::Bootstrap::Members,
         snapshot_every: 1,
         snapshot_chunk: 1,
         sessions: true,

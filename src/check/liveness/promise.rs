@@ -98,6 +98,10 @@ impl Promise {
 
     fn to(majority: ServerSet, lines: &Lines, known: &Known, world: &World) -> Option<Promise> {
         let Options { pre_vote, check_quorum, stickiness, .. } = *world.options();
+        // Where every vote is needed, a second candidate is enough to spoil an election.
+        if some(world, majority).all(|server| server.node.needs_every_vote()) {
+            return None;
+        }
         let heard = lines.heard_in(majority);
         let all = majority.or(heard);
         known.among(all).next()?;

@@ -41,7 +41,7 @@ enum Opens {
 type Example = (&'static str, Opens);
 
 /// The groups, each with its name.
-const GROUPS: [(&str, &[Example]); 5] = [
+const GROUPS: [(&str, &[Example]); 6] = [
     (
         "paper",
         &[
@@ -80,6 +80,16 @@ const GROUPS: [(&str, &[Example]); 5] = [
             ("quorum-loss", Opens::Links(LinkPreset::QuorumLoss)),
             ("constrained-election", Opens::Links(LinkPreset::ConstrainedElection)),
             ("chained", Opens::Links(LinkPreset::Chained)),
+        ],
+    ),
+    (
+        "systems",
+        &[
+            ("bootstrap", Opens::Figure),
+            ("unanimous-start", Opens::Figure),
+            ("silent-refusal", Opens::Figure),
+            ("stand-after-loss", Opens::Figure),
+            ("no-noop", Opens::Figure),
         ],
     ),
     (

@@ -2,8 +2,8 @@
 //! options panel are drawn from that list. Nothing here knows a browser.
 
 use crate::raft::{Backtracking, ReadMode, TimerRange};
-use crate::sim::Options;
 pub use crate::sim::options::{Field, GROUPS, Row, rows};
+use crate::sim::{Bootstrap, Options};
 use crate::ui::setup::numbers::{ms, ms_text, percent, percent_text, range, range_text, whole};
 use crate::words::{self, Said, say};
 
@@ -83,9 +83,11 @@ fn as_in(system: &str, common: Options) -> Option<Options> {
     // Many systems have neither of these by default.
     let plain = Options { pre_vote: false, stickiness: false, ..common.clone() };
     Some(match system {
-        "etcd" => Options { election: ms(1000, 1900), ..common },
-        "etcd-3-4" => Options { election: ms(1000, 1900), pre_vote: false, ..common },
-        "hashicorp" => Options { backtracking: Backtracking::StepByOne, ..common },
+        "etcd" => Options { election: ms(1000, 1900), bootstrap: Bootstrap::Members, ..common },
+        "etcd-3-4" => Options { pre_vote: false, ..as_in("etcd", common)? },
+        "hashicorp" => {
+            Options { backtracking: Backtracking::StepByOne, bootstrap: Bootstrap::Configuration, ..common }
+        }
         // It counts in ticks: these have 100 ms.
         "raft-rs" => Options {
             election: ms(2000, 3900),
@@ -104,11 +106,16 @@ fn as_in(system: &str, common: Options) -> Option<Options> {
             reads: ReadMode::Local,
             ..plain
         },
-        "nats" => {
-            Options { election: ms(4000, 9000), heartbeat_us: 1_000_000, reads: ReadMode::Log, ..plain }
-        }
+        "nats" => Options {
+            election: ms(4000, 9000),
+            heartbeat_us: 1_000_000,
+            unanimous_start: true,
+            reads: ReadMode::Log,
+            ..plain
+        },
         "libraft" => Options {
             noop: false,
+            bootstrap: Bootstrap::Configuration,
             backtracking: Backtracking::StepByOne,
             stickiness: true,
             reads: ReadMode::Log,

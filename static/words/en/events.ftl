@@ -146,7 +146,8 @@ event-vote-without-effect = { $granted ->
 }
 event-vote-refused = { $candidate } learns that { $voter } refused to vote for it in term { $term }
 event-vote-counted = { $candidate } receives { $voter }'s vote. In term { $term } it has the votes of { $voters } ({ $share }), not yet a majority
-event-vote-received = { $candidate } receives { $voter }'s vote, but has no majority in term { $term } yet
+event-vote-not-all = { $candidate } receives { $voter }'s vote. In term { $term } it has the votes of { $voters } ({ $share }), but with an empty log it needs every vote
+event-vote-received = { $candidate } receives { $voter }'s vote, but does not have enough votes in term { $term } yet
 
 event-grants-pre-vote = { $voter } grants { $candidate } a PreVote for term { $term }, which does not change { $voter }'s own state
 event-refuses-pre-vote = { $voter } refuses { $candidate } a PreVote for term { $term }: { $why }

@@ -69,13 +69,13 @@ panel-preset-hint = { $name ->
     [paper] Plain Figure 2 with election timeouts of 150–300 ms (§9.3)
     [raftscope] Plain Figure 2 with election timeouts of 100–200 ms
     [figure2] Figure 2 and nothing beyond it, with one entry per message; only for new runs
-    [etcd] Timings and extensions as in etcd 3.5. Not reproduced: every log begins with one entry per server
-    [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: every log begins with one entry per server
+    [etcd] Timings and extensions as in etcd 3.5. Not reproduced: a paused server does not time out
+    [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: a paused server does not time out
     [hashicorp] Timings and extensions as in hashicorp/raft 1.7. Not reproduced: leaders step down after only 0.5 s without a majority
     [raft-rs] Defaults of raft-rs 0.7 with ticks of 100 ms. Programs choose their own ticks, and TiKV also turns on PreVote and CheckQuorum
     [ovsdb] Timings and extensions as in OVSDB 3.1. Not reproduced: a server that has already voted for another one replies
-    [nats] Timings and extensions as in NATS 2.15. Not reproduced: a new cluster elects its first leader only if all servers vote
-    [libraft] Timings and extensions as in Canonical's libraft 0.15. Not reproduced: the first leader needs no election
+    [nats] Timings and extensions as in NATS 2.15. Not reproduced: the vote of a server with an empty log counts only if all servers vote, even in later elections
+    [libraft] Timings and extensions as in Canonical's libraft 0.15. Not reproduced: a single voter leads without an election
     [pysyncobj] Timings and extensions as in PySyncObj 0.3.17. Not reproduced: leaders step down after 30 s without a majority
     [openraft] Timings and extensions as in openraft 0.9. Not reproduced: one term can have several leaders, ordered by their IDs
     [little_raft] Timings of little_raft's own tests. Not reproduced: little_raft 0.2 forgets terms and votes in a crash
@@ -121,6 +121,8 @@ option-label = { $name ->
     [loss] Lost messages, %
     [duplicate] Duplicated messages, %
     [fsync] Disk write time, ms
+    [unanimousStart] Unanimous first election
+    [bootstrap] First entries
    *[other] ?
 }
 # What each option does, in a sentence or two.
@@ -155,6 +157,8 @@ option-about = { $name ->
     [loss] Raft must stay safe no matter how many messages are lost.
     [duplicate] Raft must stay safe when a message arrives twice.
     [fsync] How long a write takes until it is on disk. Replies wait for it.
+    [unanimousStart] A candidate whose log is empty needs every vote, as in NATS.
+    [bootstrap] Entries of term 1 that every log begins with, as in etcd and hashicorp/raft. Only for new runs.
    *[other] ?
 }
 # The values of options that are chosen from a list.
@@ -167,6 +171,9 @@ option-choice = { $name ->
     [lease] lease
     [local] local
     [follower] from a follower
+    [empty] none
+    [configuration] the configuration
+    [members] one per member
    *[log] log
 }
 # How a read was answered.
@@ -968,6 +975,7 @@ panel-example-group = { $group ->
     [surprises] Surprises
     [reports] Reported bugs, and what happens without the rule
     [seas] Seas to sail
+    [systems] As real systems do it
    *[field] From the field
 }
 panel-example = { $name ->
@@ -1005,6 +1013,11 @@ panel-example = { $name ->
     [openraft-1749] openraft, 2026: a lease outlives a transfer
     [d-engine-381] d-engine, 2026: a read that nobody confirmed
     [nuraft-134] NuRaft, 2026: a server that cannot win
+    [bootstrap] etcd: a term without a leader
+    [unanimous-start] NATS: a majority is not enough
+    [silent-refusal] PySyncObj: no reply means no
+    [stand-after-loss] OVSDB: a cut-off leader campaigns
+    [no-noop] libraft: a leader without a no-op
    *[chained] A chain of servers
 }
 panel-figure-part = { $part ->
@@ -1029,6 +1042,16 @@ panel-figure-part = { $part ->
     [two-leaders-b] (b) The others elect S3 for term 2. Now two servers lead, each in its own term.
     [two-leaders-c] (c) S3 commits an entry with S4 and S5. S1 cannot commit anything.
     [two-leaders-d] (d) The network heals. S1 sees the higher term and steps down, and its uncommitted entry is replaced.
+    [bootstrap-a] (a) Each server has written one entry per member, in term 1. S1 starts the first election, for term 2.
+    [bootstrap-b] (b) S1 wins and commits its no-op at index 4. Term 1 never had a leader.
+    [unanimous-start-a] (a) S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
+    [unanimous-start-b] (b) S3 starts, and S1 wins the next election with every vote.
+    [silent-refusal-a] (a) S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
+    [silent-refusal-b] (b) S1 tries term 3, in vain. In Raft, the first refusal would have told it about term 5.
+    [stand-after-loss-a] (a) S1 is cut off. When it notices, it goes straight from leader to candidate.
+    [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
+    [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
+    [no-noop-b] (b) The next write is from term 2, and commits both entries.
    *[figure-8-e] (e) If S1 first stores its entry from term 4 on a majority, both entries are committed, and S5 can't win any more.
 }
 panel-example-about = { $name ->
@@ -1066,6 +1089,11 @@ panel-example-about = { $name ->
     [openraft-1749] After a leadership transfer had begun, the old leader still answered reads under its lease.
     [d-engine-381] A leader in a minority answered reads before a majority had confirmed that it still led.
     [nuraft-134] PreVotes were granted without comparing logs, so a server that could not win deposed the leader again and again.
+    [bootstrap] Every log begins with entries of term 1, so the first leader has term 2.
+    [unanimous-start] A new cluster elects nobody until all of its servers vote.
+    [silent-refusal] A candidate that is refused hears nothing, not even that its term is out of date.
+    [stand-after-loss] A leader that loses its majority starts an election at once, and later deposes its successor.
+    [no-noop] An entry of an earlier term stays uncommitted until a client writes.
    *[chained] Each server hears only its neighbours, and leadership may keep moving from one server to another.
 }
 

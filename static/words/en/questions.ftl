@@ -144,6 +144,7 @@ answer-no-leader-in-term = { $over ->
     [yes] No server won the election in term { $term }. Winning takes { $enough } of { $of } votes.
    *[no] No server has won the election in term { $term } yet. Winning takes { $enough } of { $of } votes.
 }
+answer-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote.
 answer-timer-first = { $server } was the first to start an election for that term. Each server votes once per term, for the first candidate whose log is at least as up to date as its own.
 answer-rival = { $server } also started an election for term { $term } at { $at } and got the votes of { $voters }.
 answer-votes-of = { $candidate } got the votes of { $voters }.

@@ -590,6 +590,7 @@ why-own-vote = { $voter } would vote for itself
 # Why a server could not win an election, in sentences behind a colon.
 why-no-majority = only { $voters } would vote for it
 why-would-refuse = { $voter } would refuse because { $reason }
+why-every-vote = with an empty log it needs every vote
 why-no-contact = { $servers } cannot be reached
 
 why-no-such-server = there is no { $server } (the last server is { $last })

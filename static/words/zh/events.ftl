@@ -130,6 +130,7 @@ event-vote-without-effect = { $granted ->
 }
 event-vote-refused = { $candidate } 得知 { $voter } 拒绝在任期 { $term } 中投票给它
 event-vote-counted = { $candidate } 收到 { $voter } 的选票。在任期 { $term } 中，它已有 { $voters } 的选票（{ $share }），尚未达到多数派
+event-vote-not-all = { $candidate } 收到 { $voter } 的选票。它在任期 { $term } 中已获得 { $voters } 的选票（{ $share }），但日志为空时需要全部选票
 event-vote-received = { $candidate } 收到 { $voter } 的选票，但要赢得任期 { $term } 的选举还需要更多
 
 event-grants-pre-vote = { $voter } 同意 { $candidate } 对任期 { $term } 的预投票，而 { $voter } 自身没有任何改变

@@ -63,13 +63,13 @@ panel-preset-hint = { $name ->
     [paper] 纯粹的 Figure 2，选举超时为 150–300 ms（§9.3）
     [raftscope] 纯粹的 Figure 2，选举超时为 100–200 ms
     [figure2] 只有 Figure 2，没有任何扩展，每条消息一个条目；只适用于新的运行
-    [etcd] 计时和扩展与 etcd 3.5 相同。未模拟的是：每份日志以每台服务器一个条目开头
-    [etcd-3-4] 计时和扩展与 etcd 3.4 相同，预投票关闭。未模拟的是：每份日志以每台服务器一个条目开头
+    [etcd] 计时和扩展与 etcd 3.5 相同。未模拟的是：暂停的服务器不会超时
+    [etcd-3-4] 计时和扩展与 etcd 3.4 相同，预投票关闭。未模拟的是：暂停的服务器不会超时
     [hashicorp] 计时和扩展与 hashicorp/raft 1.7 相同。未模拟的是：领导者失去多数派 0.5 秒后就会退位
     [raft-rs] raft-rs 0.7 的默认设置，每个 tick 为 100 ms。程序自行选择 tick 的长度，TiKV 还启用了预投票和 CheckQuorum
     [ovsdb] 计时和扩展与 OVSDB 3.1 相同。未模拟的是：已投票给其他服务器的服务器仍会回复
-    [nats] 计时和扩展与 NATS 2.15 相同。未模拟的是：新集群只有在所有服务器都投票时才选出第一个领导者
-    [libraft] 计时和扩展与 Canonical 的 libraft 0.15 相同。未模拟的是：第一个领导者不经选举产生
+    [nats] 计时和扩展与 NATS 2.15 相同。未模拟的是：即使在之后的选举中，日志为空的服务器的选票也只在所有服务器都投票时才算数
+    [libraft] 计时和扩展与 Canonical 的 libraft 0.15 相同。未模拟的是：唯一的投票成员不经选举就成为领导者
     [pysyncobj] 计时和扩展与 PySyncObj 0.3.17 相同。未模拟的是：领导者失去多数派 30 秒后退位
     [openraft] 计时和扩展与 openraft 0.9 相同。未模拟的是：一个任期可以有多个领导者，按 ID 排序
     [little_raft] 计时取自 little_raft 自己的测试。未模拟的是：little_raft 0.2 会在崩溃时忘记任期和投票
@@ -114,6 +114,8 @@ option-label = { $name ->
     [loss] 消息丢失率，%
     [duplicate] 消息重复率，%
     [fsync] 写盘时间，ms
+    [unanimousStart] 首次选举须全票通过
+    [bootstrap] 初始条目
    *[other] ?
 }
 option-about = { $name ->
@@ -147,6 +149,8 @@ option-about = { $name ->
     [loss] 无论丢失多少消息，Raft 都必须保持安全。
     [duplicate] 消息重复到达时，Raft 也必须保持安全。
     [fsync] 一次写入需要多久才能落盘。回复会等待写入完成。
+    [unanimousStart] 日志为空的候选者需要全部选票，与 NATS 相同。
+    [bootstrap] 每份日志开头的任期 1 的条目，与 etcd 和 hashicorp/raft 相同。只适用于新的运行。
    *[other] ?
 }
 option-choice = { $name ->
@@ -158,6 +162,9 @@ option-choice = { $name ->
     [lease] 租约
     [local] 本地
     [follower] 由跟随者回答
+    [empty] 无
+    [configuration] 配置
+    [members] 每个成员一个
    *[log] 日志
 }
 panel-read-mode = { $mode ->
@@ -893,6 +900,7 @@ panel-example-group = { $group ->
     [surprises] 出人意料之处
     [reports] 报告过的缺陷，以及缺少该规则时会发生什么
     [seas] 几种海况
+    [systems] 真实系统的做法
    *[field] 来自实践
 }
 panel-example = { $name ->
@@ -930,6 +938,11 @@ panel-example = { $name ->
     [openraft-1749] openraft，2026：租约在领导权转移后仍被使用
     [d-engine-381] d-engine，2026：无人确认的读取
     [nuraft-134] NuRaft，2026：不可能当选的服务器
+    [bootstrap] etcd：没有领导者的任期
+    [unanimous-start] NATS：多数派还不够
+    [silent-refusal] PySyncObj：不回复就是拒绝
+    [stand-after-loss] OVSDB：被隔离的领导者参选
+    [no-noop] libraft：不追加空操作的领导者
    *[chained] 连成一串的服务器
 }
 panel-figure-part = { $part ->
@@ -954,6 +967,16 @@ panel-figure-part = { $part ->
     [two-leaders-b] (b) 其他服务器选举 S3 为任期 2 的领导者。现在有两个领导者，各在自己的任期中。
     [two-leaders-c] (c) S3 与 S4、S5 一起提交了一个条目。S1 什么也无法提交。
     [two-leaders-d] (d) 网络恢复。S1 看到更高的任期后退位，它未提交的条目被替换。
+    [bootstrap-a] (a) 每台服务器都在任期 1 为每个成员写了一个条目。S1 发起第一次选举，任期为 2。
+    [bootstrap-b] (b) S1 获胜，并提交索引 4 处的空操作条目。任期 1 从未有过领导者。
+    [unanimous-start-a] (a) S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选者。
+    [unanimous-start-b] (b) S3 启动，S1 以全票赢得下一次选举。
+    [silent-refusal-a] (a) S1 请求任期 2 的选票。S2 和 S3 处于任期 5，不作回复。
+    [silent-refusal-b] (b) S1 又徒劳地尝试任期 3。在 Raft 中，第一次拒绝就会让它得知任期 5。
+    [stand-after-loss-a] (a) S1 被隔离。它一察觉，就直接从领导者变为候选者。
+    [stand-after-loss-b] (b) S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
+    [no-noop-a] (a) S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
+    [no-noop-b] (b) 下一次写入属于任期 2，两个条目一并提交。
    *[figure-8-e] (e) 如果 S1 先把来自任期 4 的条目存到多数派上，两个条目都会提交，S5 再也无法获胜。
 }
 panel-example-about = { $name ->
@@ -991,6 +1014,11 @@ panel-example-about = { $name ->
     [openraft-1749] 领导权转移开始之后，原领导者仍凭租约应答读请求。
     [d-engine-381] 处于少数派的领导者在多数派确认其仍是领导者之前就应答了读请求。
     [nuraft-134] 授予 PreVote 时没有比较日志，因此一台不可能当选的服务器反复使领导者退位。
+    [bootstrap] 每份日志都以任期 1 的条目开头，所以第一个领导者属于任期 2。
+    [unanimous-start] 在所有服务器都投票之前，新集群选不出领导者。
+    [silent-refusal] 被拒绝的候选者收不到任何回复，连自己的任期已过时也不知道。
+    [stand-after-loss] 失去多数派的领导者立即发起选举，之后迫使继任者退位。
+    [no-noop] 在客户端写入之前，较早任期的条目一直未提交。
    *[chained] 每台服务器只能收到邻居的消息，领导权可能不断从一台服务器转移到另一台。
 }
 

@@ -1,0 +1,35 @@
+//! What is on the disks of a new cluster. The paper's are empty; many systems write their first configuration there (D4.4).
+
+use crate::raft::{Configuration, Durable, Entry, Index, Payload, Term};
+use serde::{Deserialize, Serialize};
+
+/// What the logs of a new cluster begin with. These entries have term 1, so the first election is for term 2.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Bootstrap {
+    /// Nothing, and the servers are in term 0.
+    #[default]
+    Empty,
+    /// One entry with the configuration, as in hashicorp/raft and Canonical's libraft.
+    Configuration,
+    /// One committed entry for each member, as in etcd. There each adds its member; here each names all of them.
+    Members,
+}
+
+impl Bootstrap {
+    /// The disk of each server in a new cluster of that size, and its commitIndex.
+    pub(super) fn disk(self, servers: u8) -> (Durable, Index) {
+        let configuration = Configuration::of_first(servers);
+        let (entries, committed) = match self {
+            Bootstrap::Empty => (0, 0),
+            Bootstrap::Configuration => (1, 0),
+            Bootstrap::Members => (servers, servers),
+        };
+        let mut disk = Durable::new(configuration);
+        for _ in 0..entries {
+            disk.log.push(Entry { term: Term(1), payload: Payload::Configuration(configuration) });
+        }
+        disk.hard.term = disk.log.last_term();
+        (disk, Index(committed.into()))
+    }
+}
