@@ -31,7 +31,7 @@ debian etcd-server=3.4.23-4+b4 etcd-client=3.4.23-4+b4
 export ETCDCTL_API=3 ETCD_UNSUPPORTED_ARCH=
 
 cat > wal.py <<'PY'
-"""Prints the records of a write-ahead log: `entry INDEX TERM`, `state TERM VOTE COMMIT`."""
+"""Prints the records of a write-ahead log: `entry INDEX TERM`, `noop INDEX`, `state TERM VOTE COMMIT`."""
 import struct, sys
 
 def varint(data, at):
@@ -59,6 +59,7 @@ while at + 8 <= len(data):
     at += 8 + length + padding
     body = fields(record.get(3, b"")) if record.get(1) in (2, 3) else {}
     if record.get(1) == 2: print("entry", body.get(3, 0), body.get(2, 0))
+    if record.get(1) == 2 and not body.get(4): print("noop", body.get(3, 0))
     if record.get(1) == 3: print("state", body.get(1, 0), body.get(2, 0), body.get(3, 0))
 PY
 
@@ -121,6 +122,8 @@ scenario() { # VERSION ETCD ETCDCTL PREVOTE-BY-DEFAULT
         expect "entries of $n before its first vote" "entry 1 1 entry 2 1 entry 3 1" \
             "$(grep -m 3 entry $n.records | xargs)"
     done
+    expect "the first leader's no-op" "noop 4" "$(grep -m 1 noop n1.records)"
+    expect "its vote is on disk" yes "$(whether grep "^state $(field n1 raftTerm) $(field n1 leader) " "$(leader n1 n2 n3).records")"
     ctl n1 put a 1 > /dev/null; ctl n2 put b 2 > /dev/null
     until_true agree n1 n2 n3
     for n in n1 n2 n3; do

@@ -79,6 +79,10 @@ stage healthy a b c
 said=$(status a | sed -n 's/^Log: //p')
 entries=$(grep -ao '"index":[0-9]*' a.db | sort -t: -k2n | tail -1 | cut -d: -f2)
 expect "one past the end" "[2, $((entries + 1))]" "$said"
+expect "the first leader's term" 1 "$(grep -a -m 1 '"leader":' a.db | grep -o '"term":[0-9]*' | cut -d: -f2)"
+expect "its first entry has no data" "index:2 term:1" "$(grep -a -m 1 '"index":' a.db | tr -d '{}"' | tr , '\n' | sort | xargs)"
+expect "its vote is on disk" yes "$(whether grep -a '"vote":' a.db)"
+expect "the log stands on a snapshot" '"prev_index":1' "$(grep -ao '"prev_index":[0-9]*' a.db)"
 expect "a healthy cluster" "0:" "$(code_and_words ovsdb-tool check-cluster a.db b.db c.db)"
 
 # Kill the leader, write, let it come back.
