@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use wavetank::foreign::account::{Account, Role, System};
+use wavetank::foreign::account::{Account, Role, System, What};
 use wavetank::foreign::{
     Intake, Question, Standing, Verdict, View, judge, notes, standings, story, together,
 };
@@ -505,6 +505,7 @@ fn corpus() -> Vec<Files> {
         ("ovsdb/seeded", &[".db"]),
         ("made", &[".ndjson"]),
         ("made", &[".log"]),
+        ("mit-6.5840", &[".html"]),
     ];
     let plain = MOMENTS.iter().copied().chain(others).map(|(name, ends)| unpacked(files(name, ends)));
     plain.chain([files("nats-2.9.10/healthy", &[".gz"])]).collect()
@@ -521,6 +522,7 @@ fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
     let usual = if std::env::var_os("WAVETANK_LONG").is_some() { 1_000_000 } else { 10_000 };
     let wanted = std::env::var("WAVETANK_FILES").ok();
     let count = wanted.map_or(usual, |count| count.parse().expect("WAVETANK_FILES is a number"));
+    let goal = "any a, b: agree(a, b) > commit(a) + 99 and lost(2 of term 1)".parse().unwrap();
     let (all, mut systems) = (corpus(), BTreeSet::new());
     let (mut chance, mut judged, mut refused) = (Chance(7), 0, 0);
     for _ in 0..count {
@@ -545,7 +547,7 @@ fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
             Ok(accounts) => {
                 judged += 1;
                 for account in &accounts {
-                    assert!(!View::of(account).verdicts.is_empty());
+                    assert!(!View::with_goal(account, Some(&goal)).verdicts.is_empty());
                     systems.insert(account.system);
                 }
             }
@@ -576,4 +578,35 @@ fn every_question_has_an_answer_or_a_reason() {
             }
         }
     }
+}
+
+fn sentences(account: &Account) -> Vec<String> {
+    story(account).into_iter().map(|line| line.sentence.to_string()).collect()
+}
+
+#[test]
+fn an_etcd_leader_that_was_removed_leads_no_longer() {
+    for (name, end) in [("etcd-3.5.1/removed", ".log.gz"), ("etcd-3.5.1/members", ".wal")] {
+        let account = account(&files(name, &[end]));
+        let left = account.facts.iter().find(|fact| fact.what == What::Left).expect(name).server;
+        let standing = &standings(&account)[left as usize];
+        assert_eq!(account.leaders()[&standing.term].server, left, "{name}");
+        assert_eq!((standing.role, standing.leader), (None, None), "{name}");
+    }
+}
+
+#[test]
+fn every_pre_vote_that_etcd_grants_is_read() {
+    let files = unpacked(files("etcd-3.5.1/removed", &[".log.gz"]));
+    let account = account(&files);
+    let granted =
+        account.facts.iter().filter(|fact| matches!(fact.what, What::PreVote { granted: true, .. }));
+    assert_eq!(granted.count(), String::from_utf8_lossy(&files[0].1).matches("cast MsgPreVote").count());
+    assert!(sentences(&account).contains(&"n1, in term 2, grants 796dded39052272b a PreVote".into()));
+}
+
+#[test]
+fn an_etcd_leader_that_was_killed_restarts_without_stepping_down() {
+    let told = sentences(&account(&files("etcd-3.5.1/rejoined", &[".log.gz"]))).join("\n");
+    assert!(told.contains("restarts") && !told.contains("steps down"), "{told}");
 }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use wavetank::foreign::diagram::{POINTS_MAX, point_of};
-use wavetank::foreign::{Field, Intake, View, together};
+use wavetank::foreign::{Field, Intake, View, is_read, together};
 
 fn view(text: &str) -> View {
     let mut intake = Intake::new("log");
@@ -129,4 +129,81 @@ fn an_empty_log_in_a_trace_is_known_to_be_empty() {
     let view = view(&trace("s0"));
     let row = view.steps.iter().flat_map(|step| &step.changed).rfind(|row| row.standing.server == 0).unwrap();
     assert_eq!([Field::Last, Field::Commit].map(|field| row.place(field)), [Some("log, line 1"); 2]);
+}
+
+#[test]
+fn messages_that_differ_only_in_commit_or_log_term_are_told_apart() {
+    for field in ["commit", "logTerm"] {
+        let with =
+            |word, value| trace(word).replace("\"reject\"", &format!("\"{field}\":{value},\"reject\""));
+        assert_eq!(arrows(&view(&[with("s1", 1), with("s1", 2), with("r1", 1)].concat())), "1>3", "{field}");
+    }
+}
+
+const PARTITIONS: &str = include_str!("foreign/mit-6.5840/partitions.html");
+
+/// How the lanes change, a letter for each server: its group, `x` if it is down, or `-`.
+fn faults(view: &View) -> String {
+    let (mut now, mut all) = (vec!['-'; view.servers.len()], Vec::new());
+    for step in &view.steps {
+        for row in &step.changed {
+            let group = row.group.map_or('-', |group| char::from(b'A' + group as u8));
+            now[row.standing.server as usize] = if row.down { 'x' } else { group };
+        }
+        all.push(String::from_iter(&now));
+    }
+    all.dedup();
+    all.join(" ")
+}
+
+#[test]
+fn the_testers_partitions_and_crashes_are_on_the_tape() {
+    assert_eq!(faults(&view(PARTITIONS)), "--- ABB --- ACB BBA ---");
+    let crashes = faults(&view(include_str!("foreign/mit-6.5840/crashes.html")));
+    assert!(
+        crashes.starts_with("----- ---x- ---xx x--xx xx-xx xxxxx xxx-x xxx-- -xx-- --x-- -----"),
+        "{crashes}"
+    );
+}
+
+#[test]
+fn a_page_with_operations_is_a_history_but_has_its_faults_too() {
+    let page = include_str!("foreign/mit-6.5840/stale-read.html");
+    assert!(is_read(PARTITIONS.as_bytes()) && !is_read(page.as_bytes()));
+    assert_eq!(faults(&view(page)), "----- BABAB");
+}
+
+#[test]
+fn a_long_story_keeps_both_ends() {
+    let log: String = (1..=9000).map(|n| format!("a {{\"a\":{n}}} event {n}\n")).collect();
+    let steps = view(&log).steps;
+    let seen = [999, 1000, 1999].map(|step| (steps[step].sentence.as_str(), steps[step].left_out));
+    assert_eq!(seen, [("a: event 1000", 0), ("a: event 8001", 7000), ("a: event 9000", 0)]);
+}
+
+#[test]
+fn what_is_beyond_the_limits_of_a_file_is_counted() {
+    let line = |n| {
+        format!("{{\"level\":\"info\",\"caller\":\"raft/\",\"msg\":\"{n:x} became follower at term 1\"}}\n")
+    };
+    let view = view(&(1..=1100).map(line).collect::<String>());
+    assert_eq!(view.servers.len(), 1024);
+    assert!(view.files[0].ends_with("76 facts beyond the limits for one file"), "{}", view.files[0]);
+}
+
+#[test]
+fn raft_groups_beyond_the_limit_are_not_mixed_with_another() {
+    let group = |n| {
+        (
+            format!("g{n}"),
+            json!({ "id": "a", "state": "LEADER", "term": n, "quorum_needed": 2, "pindex": 1, "pterm": 1, "committed": 1 }),
+        )
+    };
+    let mut intake = Intake::new("raftz");
+    intake
+        .take(json!({ "$G": serde_json::Map::from_iter((100..400).map(group)) }).to_string().as_bytes())
+        .unwrap();
+    let accounts = together(vec![intake.finish().unwrap()]);
+    assert_eq!(accounts.len(), 256);
+    assert!(accounts.iter().all(|account| account.leaders().len() == 1));
 }

@@ -245,3 +245,11 @@ fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
     }
     assert!(histories > 100 && refused > 1000, "{histories} were read, {refused} refused");
 }
+
+#[test]
+fn a_page_that_mits_tester_wrote_gets_the_testers_verdict() {
+    let page = include_str!("foreign/mit-6.5840/stale-read.html");
+    assert!(matches!(verdict(page), Verdict::No(_)));
+    let notes = read(page).unwrap().annotations;
+    assert!(notes.iter().any(|note| note.text == "partition = [1 3] [0 2 4]" && note.from_us < note.to_us));
+}

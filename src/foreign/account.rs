@@ -3,6 +3,7 @@
 //! Each fact has the file and the place that it comes from. Most systems tell only some kinds of facts, and logs have gaps, so
 //! nothing here relies on a fact being there.
 
+use crate::raft::RoleName;
 use crate::words::{Said, say};
 use serde::{Deserialize, Serialize, Serializer};
 
@@ -31,6 +32,8 @@ pub enum System {
     Hashicorp,
     /// A log with vector clocks, as ShiViz reads it.
     Shiviz,
+    /// The page that MIT's 6.5840 tester writes: what it did to the servers, and what it checked.
+    Tester,
     /// A counterexample of a TLA+ specification, as TLC prints it.
     Tlc,
     /// The same as JSON: `-dumpTrace json`.
@@ -82,11 +85,18 @@ impl System {
         self.is_a_log() || matches!(self, System::EtcdTrace | System::NatsStatus)
     }
 
+    /// Whether its files have terms and roles. Others have only events.
+    #[must_use]
+    pub fn tells_terms(self) -> bool {
+        !matches!(self, System::Shiviz | System::Tester)
+    }
+
     /// What places in its files are counted in.
     fn unit(self) -> &'static str {
         match self {
             System::EtcdWal | System::PySyncObj => "byte",
             System::Itf | System::TlcJson => "state",
+            System::Tester => "annotation",
             _ => "line",
         }
     }
@@ -191,6 +201,18 @@ pub struct Fact {
 pub enum What {
     /// Its process starts.
     Started,
+    /// Its process ends.
+    Crashed,
+    /// The network is split, or whole again. This concerns all servers.
+    Partition {
+        /// The servers that reach each other; no groups if all do.
+        groups: Box<[Box<[Server]>]>,
+    },
+    /// A test says something about the whole cluster.
+    Remark {
+        /// Its words.
+        text: Box<str>,
+    },
     /// It is in this term now.
     Term {
         /// The term.
@@ -212,6 +234,15 @@ pub enum What {
         /// The last entries of the voter's and of the candidate's log.
         #[serde(skip_serializing_if = "Option::is_none")]
         logs: Option<Box<[Last; 2]>>,
+    },
+    /// It says whether it would vote for a server, which binds it to nothing (D9.6).
+    PreVote {
+        /// The term that it is in.
+        term: u64,
+        /// Who asked.
+        candidate: Server,
+        /// Whether it would.
+        granted: bool,
     },
     /// It refuses its vote.
     Refused {
@@ -306,6 +337,17 @@ pub enum Role {
     Leader,
 }
 
+impl From<Role> for RoleName {
+    fn from(role: Role) -> RoleName {
+        match role {
+            Role::Follower => RoleName::Follower,
+            Role::PreCandidate => RoleName::PreCandidate,
+            Role::Candidate => RoleName::Candidate,
+            Role::Leader => RoleName::Leader,
+        }
+    }
+}
+
 /// An entry, by index and term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Last {
@@ -349,6 +391,10 @@ pub struct Message {
     pub term: u64,
     /// The entry that it refers to, as the system counts: the previous one, the last one, or the one acknowledged.
     pub index: u64,
+    /// The term of that entry; 0 if the message has none.
+    pub log_term: u64,
+    /// The commitIndex that it carries; 0 if it has none.
+    pub commit: u64,
     /// How many entries it carries.
     pub entries: u64,
     /// Whether it is a refusal.
@@ -413,6 +459,7 @@ impl What {
         match self {
             What::Vote { candidate: server, .. }
             | What::Refused { candidate: server, .. }
+            | What::PreVote { candidate: server, .. }
             | What::Follows { leader: server, .. }
             | What::Transfer { to: server } => see(server),
             What::Voters { voters } => voters.iter_mut().for_each(see),
@@ -421,7 +468,10 @@ impl What {
                 see(&mut message.to);
             }
             What::Event { clock, .. } => clock.iter_mut().for_each(|(server, _)| see(server)),
+            What::Partition { groups } => groups.iter_mut().flatten().for_each(see),
             What::Started
+            | What::Crashed
+            | What::Remark { .. }
             | What::Term { .. }
             | What::Role { .. }
             | What::Snapshot { .. }
@@ -429,6 +479,21 @@ impl What {
             | What::LogEnd { .. }
             | What::Commit { .. }
             | What::Left => {}
+        }
+    }
+
+    /// How many bytes it takes beside its fact.
+    pub(super) fn boxed_bytes(&self) -> usize {
+        match self {
+            What::Vote { logs: Some(logs), .. } => size_of_val(&**logs),
+            What::Voters { voters } => size_of_val(&**voters),
+            What::Partition { groups } => {
+                groups.iter().map(|group| size_of_val(group) + size_of_val(&**group)).sum()
+            }
+            What::Sent { message } | What::Received { message } => size_of::<Message>() + message.kind.len(),
+            What::Event { text, clock } => text.len() + size_of_val(&**clock),
+            What::Remark { text } => text.len(),
+            _ => 0,
         }
     }
 
@@ -440,6 +505,7 @@ impl What {
             | What::Role { term, .. }
             | What::Vote { term, .. }
             | What::Refused { term, .. }
+            | What::PreVote { term, .. }
             | What::Follows { term, .. } => Some(term),
             _ => None,
         }

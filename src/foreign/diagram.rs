@@ -101,7 +101,7 @@ fn point(account: &Account, number: usize, left_out: usize) -> Point {
 
 fn sentence(account: &Account, what: &What) -> Option<Said> {
     let (What::Sent { message } | What::Received { message }) = what else { return None };
-    let Message { ref kind, from, to, term, index, entries, reject } = **message;
+    let Message { ref kind, from, to, term, index, entries, reject, .. } = **message;
     let (from, to, sent) = (account.name(from), account.name(to), matches!(what, What::Sent { .. }));
     let fields = say!("foreign-message-fields", term, index, entries, reject);
     Some(say!("foreign-message", sent, kind = kind.as_ref(), from, to, fields))

@@ -4,8 +4,11 @@ use super::account::{Damage, Fact, LeftOut, Server, System, What};
 use crate::words::{Said, say};
 use std::collections::{BTreeMap, HashMap};
 
-/// The most facts kept of one file: some hundred megabytes.
-const FACTS_MAX: usize = 4_000_000;
+/// The most bytes that the facts of one file take: 4,000,000 facts, if none has a text or a list.
+const FACT_BYTES_MAX: usize = 256_000_000;
+/// The most names of servers in one file, and the longest name in bytes.
+const NAMES_MAX: usize = 1024;
+const NAME_MAX: usize = 1024;
 /// The most strands of one file: ordering looks at each strand for each fact.
 const STRANDS_MAX: usize = 256;
 
@@ -56,6 +59,8 @@ pub(super) enum Left {
     LongLines,
     /// Variables of a specification that raft.tla does not have, or that an account has no place for.
     Variables,
+    /// Clients' operations, which are a history.
+    Operations,
     /// Facts beyond the most that are kept.
     Surplus,
 }
@@ -68,7 +73,10 @@ pub(super) struct Draft {
     pub(super) strands: Vec<Strand>,
     left: BTreeMap<Left, u64>,
     pub(super) damage: Vec<Damage>,
-    facts: usize,
+    fact_bytes: usize,
+    names: usize,
+    /// A limit was reached, and the rest of the file is only counted.
+    full: bool,
 }
 
 impl Draft {
@@ -80,7 +88,9 @@ impl Draft {
             strands: Vec::new(),
             left: BTreeMap::new(),
             damage: Vec::new(),
-            facts: 0,
+            fact_bytes: 0,
+            names: 0,
+            full: false,
         }
     }
 
@@ -89,31 +99,41 @@ impl Draft {
         if let Some(known) = self.known.get(id) {
             return *known;
         }
+        if !self.admits(id) && !self.servers.is_empty() {
+            // Any server will do, since nothing more is kept.
+            return 0;
+        }
         let server = self.servers.len() as Server;
         self.servers.push(Names { ids: vec![id.into()], label: None });
         self.known.insert(id.into(), server);
         server
     }
 
+    /// Counts a new name. Whether there is room for it.
+    fn admits(&mut self, name: &str) -> bool {
+        self.names = self.names.saturating_add(1);
+        self.full |= self.names > NAMES_MAX || name.len() > NAME_MAX;
+        !self.full
+    }
+
     /// The server has another name, too.
     pub(super) fn also(&mut self, server: Server, id: &str) {
-        let names = &mut self.servers[server as usize].ids;
-        if !names.iter().any(|name| name == id) {
-            names.push(id.into());
+        if !self.servers[server as usize].ids.iter().any(|name| name == id) && self.admits(id) {
+            self.servers[server as usize].ids.push(id.into());
             self.known.entry(id.into()).or_insert(server);
         }
     }
 
     /// People call it so.
     pub(super) fn label(&mut self, server: Server, label: &str) {
-        if !label.is_empty() {
+        if (1..=NAME_MAX).contains(&label.len()) && !self.full {
             self.servers[server as usize].label = Some(label.into());
         }
     }
 
-    /// A new strand; the last one again if there are too many.
+    /// A new strand. Those beyond the limit share one, whose facts are left out.
     pub(super) fn strand(&mut self, cluster: Option<String>, owner: Option<Server>, begins: i64) -> StrandId {
-        if self.strands.len() < STRANDS_MAX {
+        if self.strands.len() <= STRANDS_MAX {
             let (facts, voters, new_voters, rebuilding) = (Vec::new(), Vec::new(), None, false);
             self.strands.push(Strand { cluster, owner, begins, facts, voters, new_voters, rebuilding });
         }
@@ -149,6 +169,7 @@ impl Draft {
         if let Some(server) = self.known.remove(NAMELESS) {
             self.servers[server as usize].ids = vec![file.trim_end_matches(".meta").into()];
         }
+        self.strands.truncate(STRANDS_MAX);
         for strand in 0..self.strands.len() {
             if let Some(owner) = self.strands[strand].owner {
                 self.tell_voters(strand, owner);
@@ -169,10 +190,11 @@ impl Draft {
     }
 
     fn push(&mut self, strand: StrandId, fact: Fact) {
-        if self.facts == FACTS_MAX {
+        if self.full || strand == STRANDS_MAX {
             return self.left_out(Left::Surplus);
         }
-        self.facts += 1;
+        self.fact_bytes += size_of::<Fact>() + fact.what.boxed_bytes();
+        self.full = self.fact_bytes >= FACT_BYTES_MAX;
         self.strands[strand].facts.push(fact);
     }
 

@@ -4,12 +4,15 @@ use super::account::{Damage, LeftOut, System};
 use super::checksums::GZIP;
 use super::draft::{Draft, Names, Strand};
 use super::gunzip::{Gunzip, MAGIC};
+use super::history::porcupine::has_only_notes;
 use super::read::{Reader, reader, system};
 use crate::recognise::Kind;
 use crate::words::{Said, say};
 
 /// The number of bytes that are enough to recognise a file.
-pub const HEAD: usize = 8192;
+const HEAD: usize = 8192;
+/// The number of bytes that [`is_read`] needs: the data of a Porcupine page come after its script.
+pub const PREVIEW: usize = 128 << 10;
 /// The longest record, in bytes: an incomplete one is kept until the rest arrives.
 const WAITING_MAX: usize = 256 << 20;
 
@@ -43,9 +46,13 @@ struct Unpacked {
 }
 
 /// Whether a file that begins so can be read here. Of a packed one that shows only when it is unpacked.
+/// A Porcupine page with operations is left to [`history`](super::history).
 #[must_use]
 pub fn is_read(head: &[u8]) -> bool {
-    head.starts_with(&MAGIC) || system(head).is_ok()
+    match system(&head[..head.len().min(HEAD)]) {
+        Ok(System::Tester) => has_only_notes(&String::from_utf8_lossy(head)),
+        system => system.is_ok() || head.starts_with(&MAGIC),
+    }
 }
 
 impl Intake {

@@ -312,7 +312,7 @@ impl<'a> Judge<'a> {
         if index > last {
             self.beyond.entry(server).or_insert((index, last, number));
         }
-        for index in state.commit.saturating_add(1)..=index.min(last) {
+        for index in state.commit.max(state.log.base).saturating_add(1)..=index.min(last) {
             let Some(kept) = state.log.at(index) else { continue };
             let (term, content) = (kept.term, kept.content);
             let new = Committed { term, content, in_term: state.term, entry: kept.fact, commit: number };

@@ -213,13 +213,24 @@ fn merged(strands: &[Strand]) -> Vec<usize> {
         }
         let left = || (0..strands.len()).filter(|strand| next[*strand] < strands[*strand].facts.len());
         let ready = || left().filter(|strand| heads[*strand].waits.is_none());
+        // Facts of one record stay together.
+        let within = order.last().copied().filter(|last: &usize| {
+            heads[*last].waits.is_none() && same_record(&strands[*last].facts[next[*last] - 1..])
+        });
         // If each waits for another, the files contradict each other, and their clocks or terms decide.
-        let Some(strand) = first(&heads, ready()).or_else(|| first(&heads, left())) else { return order };
+        let Some(strand) = within.or_else(|| first(&heads, ready())).or_else(|| first(&heads, left())) else {
+            return order;
+        };
         order.push(strand);
         next[strand] += 1;
         heads[strand] = heads[strand].after(strands[strand].facts.get(next[strand]));
         heads[strand].waits = unmet((strand, next[strand]), &next);
     }
+}
+
+/// Whether the first two of these facts come from the same place.
+fn same_record(facts: &[Fact]) -> bool {
+    matches!(facts, [one, next, ..] if (one.file, one.at) == (next.file, next.at))
 }
 
 /// Which of these strands goes on: the one with the earliest time, but first those without one, as long as their terms are no later.

@@ -93,9 +93,11 @@ pub(super) struct Kept {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Log {
     /// What stands before the first entry; its term may be unknown.
-    base: u64,
+    pub(super) base: u64,
     base_term: Option<u64>,
     entries: Vec<Kept>,
+    /// The indexes of the entries whose term differs from the one before, and of the first.
+    new_terms: Vec<u64>,
 }
 
 impl Log {
@@ -113,6 +115,12 @@ impl Log {
         if index == self.base { self.base_term } else { self.at(index).map(|kept| kept.term) }
     }
 
+    /// The term of an entry, and the last index up to which the following entries have it too.
+    pub(super) fn stretch(&self, index: u64) -> Option<(u64, u64)> {
+        let next = self.new_terms.get(self.new_terms.partition_point(|first| *first <= index));
+        Some((self.term(index)?, next.map_or(self.last(), |first| first - 1)))
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
@@ -123,8 +131,11 @@ impl Log {
             .checked_sub(self.base.saturating_add(1))
             .filter(|place| *place <= self.entries.len() as u64);
         match place {
-            Some(place) => self.entries.truncate(place as usize),
+            Some(_) => self.cut(index.saturating_sub(1)),
             None => *self = Log { base: index.saturating_sub(1), ..Log::default() },
+        }
+        if self.entries.last().is_none_or(|last| last.term != kept.term) {
+            self.new_terms.push(index);
         }
         self.entries.push(kept);
     }
@@ -133,12 +144,13 @@ impl Log {
     fn cut(&mut self, index: u64) {
         let kept = usize::try_from(index.saturating_sub(self.base)).unwrap_or(usize::MAX);
         self.entries.truncate(kept);
+        self.new_terms.truncate(self.new_terms.partition_point(|first| *first <= index));
     }
 
     /// A snapshot covers everything up to there. A server that made it itself keeps its log.
     fn cover(&mut self, last: Last) {
         if self.term(last.index) != Some(last.term) {
-            *self = Log { base: last.index, base_term: Some(last.term), entries: Vec::new() };
+            *self = Log { base: last.index, base_term: Some(last.term), ..Log::default() };
         }
     }
 }
@@ -154,6 +166,8 @@ pub(super) struct State {
     pub(super) role: Option<Role>,
     leader: Option<(u64, Server)>,
     sources: Sources,
+    /// It has crashed or left the cluster, and has not started since.
+    pub(super) down: bool,
 }
 
 /// Something that can be known of a server: a field of [`Standing`].
@@ -214,7 +228,8 @@ impl State {
         }
         match &fact.what {
             // What a log does not say of a new life is not known.
-            What::Started => (self.commit, self.role, self.log_end) = (0, None, None),
+            What::Started => (self.commit, self.role, self.log_end, self.down) = (0, None, None, false),
+            What::Crashed | What::Left => self.down = true,
             What::Role { role, term } => {
                 self.role = Some(*role);
                 if *role == Role::Leader {
@@ -250,6 +265,8 @@ pub(super) struct Replay<'a> {
     account: &'a Account,
     leaders: BTreeMap<u64, Leader>,
     states: States,
+    /// The groups into which the network is split.
+    groups: &'a [Box<[Server]>],
     /// The number of facts replayed so far.
     next: usize,
 }
@@ -258,7 +275,7 @@ pub(super) type States = BTreeMap<(Server, System), State>;
 
 impl<'a> Replay<'a> {
     pub(super) fn of(account: &'a Account) -> Replay<'a> {
-        Replay { account, leaders: account.leaders(), states: States::new(), next: 0 }
+        Replay { account, leaders: account.leaders(), states: States::new(), groups: &[], next: 0 }
     }
 
     /// Lets the next fact happen, after it has shown it with its server's state before it. Whether there was one.
@@ -267,6 +284,9 @@ impl<'a> Replay<'a> {
         let state = self.states.entry((fact.server, self.account.system_of(fact))).or_default();
         see(state, self.next, fact);
         state.apply(fact, self.next);
+        if let What::Partition { groups } = &fact.what {
+            self.groups = groups;
+        }
         self.next += 1;
         true
     }
@@ -280,6 +300,32 @@ impl<'a> Replay<'a> {
         self.of_server(server).filter(|(system, _)| system.tells_logs()).map(|(_, state)| state)
     }
 
+    /// Whether a server is known to have crashed or left.
+    pub(super) fn is_down(&self, server: Server) -> bool {
+        self.of_server(server).any(|(_, state)| state.down)
+    }
+
+    /// Whether a file that records all votes of a server has followed it into that term.
+    pub(super) fn has_every_vote(&self, server: Server, term: u64) -> bool {
+        let has_votes = |system: System| system.tells_logs() && system != System::PySyncObj;
+        self.of_server(server).any(|(system, state)| has_votes(system) && state.term == term && term > 0)
+    }
+
+    /// The number of a server's group, while the network is split.
+    pub(super) fn group(&self, server: Server) -> Option<usize> {
+        self.groups.iter().position(|group| group.contains(&server))
+    }
+
+    /// The leader of a term, if it has been shown so far.
+    pub(super) fn leader_of(&self, term: u64) -> Option<&Leader> {
+        self.leaders.get(&term).filter(|leader| leader.fact < self.next)
+    }
+
+    /// A server's log, if any of its entries are known.
+    pub(super) fn log(&self, server: Server) -> Option<&Log> {
+        self.logs(server).map(|state| &state.log).find(|log| !log.is_empty())
+    }
+
     /// What is known of a server now.
     pub(super) fn standing(&self, server: Server) -> Standing {
         let own = || self.of_server(server).map(|(_, state)| state);
@@ -288,7 +334,8 @@ impl<'a> Replay<'a> {
             |told: Option<(u64, Server)>| told.filter(|(other, _)| *other == term).map(|(_, server)| server);
         let role = own().filter(|state| state.term == term).find_map(|state| state.role);
         // A faulty cluster can have several leaders in a term; and who has started again since is no leader any more.
-        let leader = match self.leaders.get(&term).filter(|leader| leader.fact < self.next) {
+        let leader = match self.leader_of(term) {
+            _ if self.is_down(server) => None,
             _ if role == Some(Role::Leader) => Some(server),
             Some(leader) if leader.server != server || leader.by_votes => Some(leader.server),
             _ => None,
@@ -297,7 +344,7 @@ impl<'a> Replay<'a> {
         Standing {
             server,
             term,
-            role: role.or(follows),
+            role: role.or(follows).filter(|_| !self.is_down(server)),
             leader,
             vote: own().find_map(|state| of_term(state.vote)),
             last: self.logs(server).find_map(State::last),
@@ -331,7 +378,7 @@ impl<'a> Replay<'a> {
 
     /// The terms and kinds of the last entries of a server's log, at most `most` of them.
     pub(super) fn last_entries(&self, server: Server, most: usize) -> Vec<(u64, Kind)> {
-        let Some(log) = self.logs(server).map(|state| &state.log).find(|log| !log.is_empty()) else {
+        let Some(log) = self.log(server) else {
             return Vec::new();
         };
         log.entries[log.entries.len().saturating_sub(most)..]

@@ -17,7 +17,14 @@ pub struct Line {
 /// The story of an account.
 #[must_use]
 pub fn story(account: &Account) -> Vec<Line> {
-    let mut teller = Teller { account, lines: Vec::new(), told: BTreeSet::new(), commit: 0, run: None };
+    story_ends(account, usize::MAX).0
+}
+
+/// The first and the last `kept` lines of the story, and the number of lines between them, which take no memory.
+#[must_use]
+pub fn story_ends(account: &Account, kept: usize) -> (Vec<Line>, usize) {
+    let mut teller =
+        Teller { account, lines: Vec::new(), left_out: 0, told: BTreeSet::new(), commit: 0, run: None };
     let leaders = account.leaders();
     let by_votes: BTreeSet<usize> =
         leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact).collect();
@@ -29,13 +36,18 @@ pub fn story(account: &Account) -> Vec<Line> {
             teller.line(number, say!("foreign-led-by-votes", leader, term));
         }
         teller.tell(state, number, fact);
+        if teller.lines.len() > kept.saturating_mul(4) {
+            teller.shorten(kept);
+        }
     });
-    teller.lines
+    teller.shorten(kept);
+    (teller.lines, teller.left_out)
 }
 
 struct Teller<'a> {
     account: &'a Account,
     lines: Vec<Line>,
+    left_out: usize,
     /// What was told, so that it is told once: several files and several servers know of it.
     told: BTreeSet<Told>,
     /// How far entries are committed anywhere.
@@ -47,14 +59,21 @@ struct Teller<'a> {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Told {
     Start(Server),
+    Left(Server),
     Election(Server, u64),
     Vote(Server, u64, Server),
     Refusal(Server, u64, Server),
+    PreVote(Server, u64, Server, bool),
     Leader(u64, Server),
     Voters(Box<[Server]>),
 }
 
 impl Teller<'_> {
+    fn shorten(&mut self, kept: usize) {
+        let end = self.lines.len().saturating_sub(kept);
+        self.left_out += self.lines.drain(kept.min(end)..end).count();
+    }
+
     fn line(&mut self, fact: usize, sentence: Said) {
         self.run = None;
         self.lines.push(Line { fact, sentence });
@@ -64,7 +83,7 @@ impl Teller<'_> {
         let account = self.account;
         let server = account.name(fact.server);
         let sentence = match &fact.what {
-            What::Started => match self.told.insert(Told::Start(fact.server)) {
+            What::Started => match self.told.insert(Told::Start(fact.server)) && !state.down {
                 true => say!("foreign-starts", server),
                 false => say!("foreign-starts-again", server),
             },
@@ -95,6 +114,12 @@ impl Teller<'_> {
             {
                 say!("foreign-refuses", server, term = *term, candidate = account.name(*candidate))
             }
+            What::PreVote { term, candidate, granted }
+                if self.told.insert(Told::PreVote(fact.server, *term, *candidate, *granted)) =>
+            {
+                let candidate = account.name(*candidate);
+                say!("foreign-pre-vote", granted = *granted, server, term = *term, candidate)
+            }
             What::Entry { last, content, .. } => {
                 let old =
                     state.log.at(last.index).filter(|old| (old.term, old.content) != (last.term, *content));
@@ -116,7 +141,10 @@ impl Teller<'_> {
                 say!("foreign-voters", server, voters)
             }
             What::Transfer { to } => say!("foreign-transfers", server, to = account.name(*to)),
-            What::Left => say!("foreign-leaves", server),
+            What::Left if self.told.insert(Told::Left(fact.server)) => say!("foreign-leaves", server),
+            What::Crashed => say!("foreign-crashes", server),
+            What::Partition { groups } => partition(account, groups),
+            What::Remark { text } => say!("foreign-remark", text = text.as_ref()),
             What::Event { text, .. } => say!("foreign-event", server, text = text.as_ref()),
             _ => return,
         };
@@ -142,6 +170,17 @@ impl Teller<'_> {
         );
         self.line(number, sentence);
         self.run = Some((server, from));
+    }
+}
+
+fn partition(account: &Account, groups: &[Box<[Server]>]) -> Said {
+    let names = |group: &[Server]| group.iter().map(|server| account.name(*server)).collect::<Vec<_>>();
+    match groups {
+        [] => say!("foreign-heals"),
+        _ => say!(
+            "foreign-splits",
+            groups = all(groups.iter().map(|group| format!("[{}]", names(group).join(", "))))
+        ),
     }
 }
 

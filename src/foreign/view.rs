@@ -1,11 +1,14 @@
 //! What there is to see of an account: its story, step by step, with the servers as they were then. Its size is bounded, however
 //! long the account is.
 
-use super::account::{Account, File, Kind, Server, System, place};
+use super::account::{Account, File, Kind, Server, System, What, place};
 use super::diagram::{Point, diagram};
-use super::judge::{Verdict, judge};
+use super::goal::seek;
+use super::judge::{Judgement, Verdict, judge};
 use super::replay::{Field, Replay, Standing};
-use super::story::{Line, notes, story};
+use super::story::{notes, story_ends};
+use crate::check::goal::Goal;
+use crate::raft::{MAX_SERVERS, ServerId};
 use crate::words::{Said, all, say};
 use serde::{Deserialize, Serialize};
 
@@ -32,10 +35,21 @@ pub struct View {
     pub steps: Vec<Step>,
     /// The space-time diagram, with a point for every step; empty if the files have neither messages nor vector clocks.
     pub diagram: Vec<Point>,
-    /// Whether the files are about Raft. A ShiViz log may be of any system.
+    /// Whether the files have terms and roles. A ShiViz log may be of any system.
     pub is_raft: bool,
     /// The answers to every question.
     pub verdicts: Vec<Judged>,
+    /// What came of the goal, if one was looked for.
+    pub goal: Option<Found>,
+}
+
+/// What came of a goal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Found {
+    /// The result, or why there is none.
+    pub sentence: String,
+    /// The step at which it holds.
+    pub step: Option<usize>,
 }
 
 /// A step of the story.
@@ -54,6 +68,8 @@ pub struct Step {
     pub place: String,
     /// Whether it violates a property.
     pub violates: bool,
+    /// Whether the server's process starts.
+    pub starts: bool,
     /// How many steps were left out before this one.
     pub left_out: usize,
     /// The servers that have changed since the step before.
@@ -69,6 +85,10 @@ pub struct Row {
     pub standing: Standing,
     /// The terms and kinds of its last entries, where the files have entries.
     pub entries: Vec<(u64, Kind)>,
+    /// Whether it is known to have crashed or left.
+    pub down: bool,
+    /// The number of its group, while the network is split.
+    pub group: Option<usize>,
     /// Where each of [`Field::ALL`] is known from.
     places: Vec<Option<String>>,
 }
@@ -105,6 +125,13 @@ pub fn title(account: &Account) -> Said {
     }
 }
 
+/// What goals call the servers that have these names.
+#[must_use]
+pub fn goal_names<'a>(names: impl Iterator<Item = &'a String>) -> Said {
+    let pairs = ServerId::first(MAX_SERVERS).zip(names).map(|(id, name)| format!("{id} = {name}"));
+    say!("foreign-goal-names", names = all(pairs))
+}
+
 /// What was read of a file and what was left out, then what is wrong with it.
 #[must_use]
 pub fn told(file: &File) -> Vec<Said> {
@@ -128,69 +155,110 @@ impl View {
     /// What there is to see of an account.
     #[must_use]
     pub fn of(account: &Account) -> View {
+        View::with_goal(account, None)
+    }
+
+    /// The same, with a step for the first moment at which a goal holds.
+    #[must_use]
+    pub fn with_goal(account: &Account, goal: Option<&Goal>) -> View {
         let judgements = judge(account);
-        let violations: Vec<(usize, &Said)> = judgements
-            .iter()
-            .filter(|judgement| judgement.verdict == Verdict::Violated)
-            .filter_map(|judgement| Some((*judgement.facts.iter().max()?, &judgement.sentence)))
-            .collect();
-        let steps = steps(account, story(account), &violations);
-        // What can't be judged for the same reason is one answer, after all others.
-        let (unknown, known): (Vec<_>, Vec<_>) =
-            judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
-        let answers = known.chunks(1).chain(unknown.chunk_by(|one, next| one.sentence == next.sentence));
-        let verdicts = answers.map(|same| {
-            let sentence = String::from(same[0].sentence.clone());
-            Judged {
-                question: all(same.iter().map(|judgement| judgement.question.name())).to_string(),
-                verdict: same[0].verdict,
-                step: steps.iter().position(|step| step.violates && step.sentence == sentence),
-                sentence,
-            }
-        });
+        let mut lines = lines(account, &judgements);
+        let goal = goal.map(|goal| find(account, &judgements, goal, &mut lines));
+        // What happened after the last line belongs to the picture, too.
+        lines.extend(account.facts.len().checked_sub(1).map(|last| Told::at(last, say!("foreign-end"))));
+        let steps = steps(account, lines);
         View {
             title: title(account).into(),
             servers: account.servers.iter().map(|named| named.name.clone()).collect(),
             files: account.files.iter().flat_map(told).map(String::from).collect(),
             notes: notes(account).into_iter().map(String::from).collect(),
-            verdicts: verdicts.collect(),
+            verdicts: verdicts(&judgements, &steps),
             diagram: diagram(account, &steps.iter().map(|step| step.fact).collect::<Vec<_>>()),
-            is_raft: account.system != System::Shiviz,
+            is_raft: account.system.tells_terms(),
             steps,
+            goal,
         }
     }
 }
 
-/// The story with the violations in it, and the servers at each step.
-fn steps(account: &Account, story: Vec<Line>, violations: &[(usize, &Said)]) -> Vec<Step> {
-    let (count, mut left_out) = (story.len(), 0);
-    let mut lines = Vec::new();
-    for (number, line) in story.into_iter().enumerate() {
-        if number < STEPS_KEPT || number + STEPS_KEPT >= count {
-            lines.push((line.fact, false, line.sentence, std::mem::take(&mut left_out)));
-        } else {
-            left_out += 1;
+/// What can't be judged for the same reason is one answer, after all others.
+fn verdicts(judgements: &[Judgement], steps: &[Step]) -> Vec<Judged> {
+    let (unknown, known): (Vec<_>, Vec<_>) =
+        judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
+    let answers = known.chunks(1).chain(unknown.chunk_by(|one, next| one.sentence == next.sentence));
+    let verdicts = answers.map(|same| {
+        let sentence = String::from(same[0].sentence.clone());
+        Judged {
+            question: all(same.iter().map(|judgement| judgement.question.name())).to_string(),
+            verdict: same[0].verdict,
+            step: steps.iter().position(|step| step.violates && step.sentence == sentence),
+            sentence,
         }
+    });
+    verdicts.collect()
+}
+
+/// A line that becomes a step.
+struct Told {
+    fact: usize,
+    sentence: Said,
+    violates: bool,
+    left_out: usize,
+}
+
+impl Told {
+    fn at(fact: usize, sentence: Said) -> Told {
+        Told { fact, sentence, violates: false, left_out: 0 }
     }
-    lines.extend(violations.iter().map(|(fact, sentence)| (*fact, true, (*sentence).clone(), 0)));
-    lines.sort_by_key(|(fact, violates, ..)| (*fact, *violates));
-    // What happened after the last line belongs to the picture, too.
-    lines.extend(account.facts.len().checked_sub(1).map(|last| (last, false, say!("foreign-end"), 0)));
+}
+
+/// The story with the violations in it.
+fn lines(account: &Account, judgements: &[Judgement]) -> Vec<Told> {
+    let (story, left_out) = story_ends(account, STEPS_KEPT);
+    let mut lines: Vec<Told> = story.into_iter().map(|line| Told::at(line.fact, line.sentence)).collect();
+    if let Some(line) = lines.get_mut(STEPS_KEPT) {
+        line.left_out = left_out;
+    }
+    for judgement in judgements.iter().filter(|judgement| judgement.verdict == Verdict::Violated) {
+        let line = |fact: &usize| Told { violates: true, ..Told::at(*fact, judgement.sentence.clone()) };
+        lines.extend(judgement.facts.iter().max().map(line));
+    }
+    lines.sort_by_key(|line| (line.fact, line.violates));
+    lines
+}
+
+/// Looks for a goal, and adds a line where it holds.
+fn find(account: &Account, judgements: &[Judgement], goal: &Goal, lines: &mut Vec<Told>) -> Found {
+    let insert = |fact| {
+        let step = lines.partition_point(|line| line.fact <= fact);
+        lines.insert(step, Told::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
+        step
+    };
+    match seek(account, judgements, goal) {
+        Ok(sought) => Found { sentence: sought.sentence(account).into(), step: sought.fact.map(insert) },
+        Err(sentence) => Found { sentence, step: None },
+    }
+}
+
+/// The servers at each line.
+fn steps(account: &Account, lines: Vec<Told>) -> Vec<Step> {
     let start = account.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
     let mut replay = Replay::of(account);
     let mut happened = 0;
     let mut rows = vec![None; account.servers.len()];
-    let step = |(number, violates, sentence, left_out): (usize, bool, Said, usize)| {
+    let step = |Told { fact: number, violates, sentence, left_out }| {
+        let starts = happened <= number && account.facts[number].what == What::Started;
         while happened <= number && replay.step(&mut |_, _, _| {}) {
             happened += 1;
         }
         let now = (0..).zip(&mut rows).filter_map(|(server, before)| {
             let standing = replay.standing(server);
-            let now = (replay.sources(&standing), standing, replay.last_entries(server, ENTRIES_KEPT));
-            let (sources, standing, entries) =
+            let fault = (replay.is_down(server), replay.group(server));
+            let now = (replay.sources(&standing), standing, replay.last_entries(server, ENTRIES_KEPT), fault);
+            let (sources, standing, entries, (down, group)) =
                 (before.as_ref() != Some(&now)).then(|| before.insert(now).clone())?;
             let places = sources.map(|fact| Some(account.place(&account.facts[fact?]).into()));
-            Some(Row { standing, entries, places: places.into() })
+            Some(Row { standing, entries, down, group, places: places.into() })
         });
         let fact = &account.facts[number];
         Step {
@@ -200,6 +268,7 @@ fn steps(account: &Account, story: Vec<Line>, violations: &[(usize, &Said)]) -> 
             server: fact.server,
             sentence: sentence.into(),
             place: account.place(fact).into(),
+            starts,
             violates,
             left_out,
         }

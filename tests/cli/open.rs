@@ -41,3 +41,17 @@ fn a_history_of_any_kind_is_sent_to_the_command_that_judges_it() {
         assert!(said.code == 2 && said.err.contains("`wavetank check-history`"), "{history}: {}", said.err);
     }
 }
+
+#[test]
+fn a_goal_decides_the_exit_code() {
+    for (goal, code, expected) in [
+        ("committed(9)", 0, "first holds at"),
+        ("committed(99)", 1, "does not hold at any moment"),
+        ("applied(S1) > 0", 3, "do not determine ‘applied’"),
+    ] {
+        let out = open("replaced/b", &["--goal", goal], code);
+        assert!(out.contains(expected) && out.contains("S2 = b"), "{out}");
+    }
+    let said = wavetank(&["open", &file("tests/foreign/ovsdb/replaced/a.db"), "--goal", "up(S4)"]);
+    assert!(said.code == 2 && said.err.contains("there is no S4"), "{}", said.err);
+}

@@ -164,3 +164,27 @@ for (const theme of THEMES) {
     });
   }
 }
+
+test("a goal leads to the first step at which it holds, or says what the files lack", async (t) => {
+  const page = await open(t);
+  await give(page, three("ovsdb/replaced"));
+  const shown = dialog(page);
+  const find = async (goal, result) => {
+    await shown.getByRole("textbox", { name: "Goal" }).fill(goal);
+    await page.keyboard.press("Enter");
+    await shown.locator(".foreign-found", { hasText: result }).waitFor();
+  };
+  await find("lost(9 of term 2)", "holds at b.db, line 44");
+  await shown.locator(".foreign-now", { hasText: "The goal holds: lost(9 of term 2)" }).waitFor();
+  await find("leaders >", "column 10");
+  await find("applied(S1) > 0", "do not determine ‘applied’");
+});
+
+test("the partitions and crashes of MIT's tester are on the tape", async (t) => {
+  const page = await open(t);
+  await give(page, [file("mit-6.5840/partitions.html")]);
+  assert.deepEqual(await dialog(page).locator("[data-server=S2] .stretch.apart").allTextContents(), ["B", "C", "B"]);
+  await give(page, [file("mit-6.5840/crashes.html")]);
+  await dialog(page).locator(".stretch.gone").first().waitFor();
+  assert.equal(await dialog(page).locator(".stretch.gone").count(), await dialog(page).locator(".foreign-start").count());
+});

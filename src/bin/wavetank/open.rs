@@ -9,10 +9,12 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
+use wavetank::check::goal::Goal;
 use wavetank::foreign::account::{Account, Leader};
 use wavetank::foreign::view::{self, title};
 use wavetank::foreign::{
-    Intake, Judgement, Line, Reading, Standing, System, Verdict, judge, notes, standings, story, together,
+    Intake, Judgement, Line, Reading, Sought, Standing, Verdict, judge, notes, seek, standings, story_ends,
+    together,
 };
 use wavetank::words::all;
 
@@ -27,6 +29,9 @@ pub struct Arguments {
     /// Tell the whole story, however long it is
     #[arg(long)]
     all: bool,
+    /// Find the first moment at which this condition holds (docs/goals.md); exit with 1 if there is none, and 3 if the files cannot tell
+    #[arg(long, value_name = "GOAL")]
+    goal: Option<Goal>,
 }
 
 /// The number of lines printed of a story's beginning, and of its end.
@@ -35,10 +40,16 @@ const TOLD: usize = 30;
 pub fn open(arguments: &Arguments) -> CameOut {
     interrupt::heeded();
     let readings = arguments.files.iter().map(|path| read(path)).collect::<Result<Vec<_>, _>>()?;
-    let opened: Vec<Opened> = together(readings).into_iter().map(Opened::of).collect();
+    let opened = together(readings).into_iter().map(|account| Opened::of(account, arguments.goal.as_ref()));
+    let opened = opened.collect::<Result<Vec<_>, _>>()?;
     report(&if arguments.json { json(&opened) } else { told(&opened, arguments.all) })?;
-    let faulty = opened.iter().any(Opened::is_faulty);
-    Ok(if faulty { End::Not } else { End::Held })
+    let sought = || opened.iter().filter_map(|opened| opened.goal.as_ref());
+    Ok(match arguments.goal {
+        Some(_) if sought().any(|sought| sought.fact.is_some()) => End::Held,
+        Some(_) if sought().any(|sought| sought.undecided > 0) => End::Bound,
+        None if !opened.iter().any(Opened::is_faulty) => End::Held,
+        _ => End::Not,
+    })
 }
 
 /// Reads a file in pieces: some logs are larger than the memory.
@@ -74,12 +85,16 @@ struct Opened {
     standings: Vec<Standing>,
     leaders: BTreeMap<u64, Leader>,
     judgements: Vec<Judgement>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    goal: Option<Sought>,
 }
 
 impl Opened {
-    fn of(account: Account) -> Opened {
+    fn of(account: Account, goal: Option<&Goal>) -> Result<Opened, Fail> {
         let (standings, leaders, judgements) = (standings(&account), account.leaders(), judge(&account));
-        Opened { account, standings, leaders, judgements }
+        let goal = goal.map(|goal| seek(&account, &judgements, goal)).transpose();
+        let goal = goal.map_err(|why| Fail::Sentence(format!("{}: {why}", title(&account))))?;
+        Ok(Opened { account, standings, leaders, judgements, goal })
     }
 
     /// Whether a property is violated, or a file damaged in a way that no crash explains.
@@ -116,7 +131,7 @@ impl Opened {
         }
         text.extend(notes(&self.account).into_iter().map(|note| format!("{note}\n")));
         // A log of any system knows servers, but no terms.
-        if *system != System::Shiviz {
+        if system.tells_terms() {
             text += "\nServers at the end of their files\n";
             self.standings.iter().for_each(|standing| text += &self.told_of_server(standing));
         }
@@ -130,6 +145,10 @@ impl Opened {
         for same in unknown.chunk_by(|one, next| one.sentence == next.sentence) {
             let names = all(same.iter().map(|judgement| judgement.question.name()));
             let _ = writeln!(text, "  {names} cannot be judged: {}.", same[0].sentence);
+        }
+        if let Some(sought) = &self.goal {
+            let names = view::goal_names(servers.iter().map(|server| &server.name));
+            let _ = writeln!(text, "\nGoal\n  {names}\n  {}", sought.sentence(&self.account));
         }
         text
     }
@@ -151,8 +170,7 @@ impl Opened {
     }
 
     fn told_story(&self, whole: bool) -> String {
-        let lines = story(&self.account);
-        let left = if whole { 0 } else { lines.len().saturating_sub(2 * TOLD) };
+        let (lines, left) = story_ends(&self.account, if whole { usize::MAX } else { TOLD });
         let (begin, end) = lines.split_at(if left > 0 { TOLD } else { lines.len() });
         let start = self.account.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
         let line = |line: &Line| {
@@ -165,7 +183,7 @@ impl Opened {
         let mut text: String = begin.iter().map(line).collect();
         if left > 0 {
             let _ = writeln!(text, "  … {}; --all shows them", count(left as u64, "more line"));
-            text.extend(end[left..].iter().map(line));
+            text.extend(end.iter().map(line));
         }
         if lines.is_empty() { "  nothing that these files tell\n".into() } else { text }
     }

@@ -70,14 +70,7 @@ impl<S: Scene> Look<'_, S> {
 
     /// The bit of something remembered, for the values that the variables have.
     fn bit(&self, recall: &Recall) -> u64 {
-        let place = recall.axes.iter().fold(0, |place, axis| {
-            let (from, size) = match axis.domain {
-                Domain::Servers => (1, u64::from(MAX_SERVERS)),
-                Domain::Numbers(from, to) => (from, to - from + 1),
-            };
-            place * size + (self.values[axis.slot] - from)
-        });
-        1 << (u64::from(recall.first) + place)
+        recall.bit(&self.values)
     }
 
     /// Gives the variables from that one on all their values in turn, as long as `look` says to go on.

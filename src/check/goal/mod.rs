@@ -11,9 +11,11 @@
 mod atoms;
 mod election;
 mod eval;
+mod evidence;
 mod kind;
 mod lexer;
 mod parser;
+mod partial;
 mod syntax;
 mod words;
 
@@ -26,6 +28,8 @@ use std::str::FromStr;
 use syntax::Expr;
 
 pub use election::can_win;
+pub use evidence::{Committed, Evidence, Known};
+pub use partial::Inquiry;
 pub use words::words;
 
 /// The longest goal, in bytes.

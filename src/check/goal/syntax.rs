@@ -3,7 +3,7 @@
 use super::kind::Kind;
 use super::words::{ROLES, Word};
 use crate::check::Property;
-use crate::raft::{RoleName, ServerId, Term};
+use crate::raft::{MAX_SERVERS, RoleName, ServerId, Term};
 use crate::sim::notation;
 use crate::words::{Said, say};
 use std::fmt;
@@ -58,6 +58,21 @@ pub(super) struct Variable {
 pub(super) struct Recall {
     pub(super) first: u32,
     pub(super) axes: Vec<Variable>,
+}
+
+impl Recall {
+    /// Its bit, for these values of the variables.
+    #[inline]
+    pub(super) fn bit(&self, values: &[u64]) -> u64 {
+        let place = self.axes.iter().fold(0, |place, axis| {
+            let (from, size) = match axis.domain {
+                Domain::Servers => (1, u64::from(MAX_SERVERS)),
+                Domain::Numbers(from, to) => (from, to - from + 1),
+            };
+            place * size + (values[axis.slot] - from)
+        });
+        1 << (u64::from(self.first) + place)
+    }
 }
 
 /// A part of a goal.

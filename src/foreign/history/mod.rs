@@ -13,7 +13,7 @@ mod clock;
 mod edn;
 mod jepsen;
 mod plain;
-mod porcupine;
+pub(super) mod porcupine;
 
 pub use porcupine::UNANSWERED;
 

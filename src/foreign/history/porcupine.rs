@@ -19,22 +19,41 @@ use std::collections::HashMap;
 /// What the metadata of an operation say that was never answered, in the files that we write.
 pub const UNANSWERED: &str = "unanswered";
 
+/// What stands before the data of a page.
+const DATA: &str = "const data = ";
+
 /// So much of an operation in words is repeated, in letters.
 const WORDS_MAX: usize = 120;
 
 pub(super) fn read(text: &str) -> Result<Account, String> {
-    let unreadable =
-        |why: serde_json::Error| shortened(say!("error-history-unreadable", why = why.to_string()).into());
-    match text.find("const data = ") {
-        Some(at) => {
-            // What follows the data is the page's.
-            let data = &text[at + "const data = ".len()..];
-            let data = serde_json::Deserializer::from_str(data).into_iter::<Page>().next();
-            of_page(data.ok_or_else(|| String::from(say!("history-page-cut")))?.map_err(unreadable)?)
-        }
-        None if text.trim_start().starts_with('<') => Err(say!("history-page-cut").into()),
-        None => of_operations(serde_json::from_str(text).map_err(unreadable)?),
+    if text.trim_start().starts_with('<') {
+        let (drawn, notes) = page(text)?;
+        return of_page(&drawn, notes);
     }
+    of_operations(serde_json::from_str(text).map_err(unreadable)?)
+}
+
+fn unreadable(why: serde_json::Error) -> String {
+    shortened(say!("error-history-unreadable", why = why.to_string()).into())
+}
+
+/// The operations and the notes of a page.
+pub(in crate::foreign) fn page(text: &str) -> Result<(Vec<Drawn>, Vec<Note>), String> {
+    // What follows the data is the page's.
+    let first = |(_, data)| serde_json::Deserializer::from_str(data).into_iter::<Page>().next();
+    let page = text.split_once(DATA).and_then(first).ok_or_else(|| String::from(say!("history-page-cut")))?;
+    let (partitions, notes) = match page.map_err(unreadable)? {
+        Page::Noted { partitions, annotations } => {
+            (partitions.unwrap_or_default(), annotations.unwrap_or_default())
+        }
+        Page::Partitions(partitions) => (partitions, Vec::new()),
+    };
+    Ok((partitions.into_iter().flat_map(|partition| partition.history).collect(), notes))
+}
+
+/// Whether a page that begins so has no operations, as those of the course's Raft lab.
+pub(in crate::foreign) fn has_only_notes(head: &str) -> bool {
+    head.split_once(DATA).is_some_and(|(_, data)| data.starts_with(r#"{"Partitions":[]"#))
 }
 
 /// The data of a page; older ones have the partitions alone. Where the page comes from porcupine-rs, names begin with a
@@ -59,10 +78,11 @@ struct Partition {
     history: Vec<Drawn>,
 }
 
-/// An operation of a page. `Start` and `End` are places in the order of all times, a hundred apart.
+/// An operation of a page. `Start` and `End` are places in the order of all times, a hundred apart. Porcupine 1.0.0
+/// has the times themselves there, and no original ones.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Drawn {
+pub(in crate::foreign) struct Drawn {
     #[serde(alias = "clientId")]
     client_id: i64,
     #[serde(alias = "start")]
@@ -77,16 +97,18 @@ struct Drawn {
     description: String,
 }
 
-/// A note of a page. Of its times only the places are known.
+/// A note of a page. `Start` and `End` are as those of operations.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Note {
+pub(in crate::foreign) struct Note {
+    #[serde(default, alias = "tag")]
+    pub tag: String,
     #[serde(alias = "start")]
-    start: i64,
+    pub start: i64,
     #[serde(alias = "end")]
-    end: i64,
+    pub end: i64,
     #[serde(default, alias = "description")]
-    description: String,
+    pub description: String,
 }
 
 /// An operation as Go writes it.
@@ -149,14 +171,7 @@ fn of_operations(written: Vec<Written>) -> Result<Account, String> {
     in_order(timed, Vec::new())
 }
 
-fn of_page(page: Page) -> Result<Account, String> {
-    let (partitions, notes) = match page {
-        Page::Noted { partitions, annotations } => {
-            (partitions.unwrap_or_default(), annotations.unwrap_or_default())
-        }
-        Page::Partitions(partitions) => (partitions, Vec::new()),
-    };
-    let drawn: Vec<Drawn> = partitions.into_iter().flat_map(|partition| partition.history).collect();
+fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
     if drawn.is_empty() {
         return Err(say!("history-page-without", notes = notes.len()).into());
     }
@@ -168,10 +183,10 @@ fn of_page(page: Page) -> Result<Account, String> {
         return Err(say!("history-unknown-operation", name).into());
     };
     let versions = Versions::of(&told);
-    let time = |original: &str, place: i64| original.parse().unwrap_or(place.saturating_mul(1000));
+    let time = |original: &str, place: i64| original.parse().unwrap_or(place);
     let timed: Vec<Timed> = told
         .into_iter()
-        .zip(&drawn)
+        .zip(drawn)
         .enumerate()
         .map(|(place, (told, drawn))| {
             let (op, answer) = versions.operation(told);
@@ -201,7 +216,8 @@ fn between(known: &[(i64, i64)], place: i64) -> i64 {
         (_, Some((other, at_ns))) if *other == place => *at_ns,
         (Some((from, from_ns)), Some((to, to_ns))) => {
             let [part, whole, length] =
-                [place - from, to - from, to_ns.saturating_sub(*from_ns)].map(i128::from);
+                [place.saturating_sub(*from), to.saturating_sub(*from), to_ns.saturating_sub(*from_ns)]
+                    .map(i128::from);
             from_ns.saturating_add((length * part / whole.max(1)) as i64)
         }
         (Some((_, at_ns)), None) | (None, Some((_, at_ns))) => *at_ns,

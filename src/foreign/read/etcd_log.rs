@@ -1,7 +1,7 @@
 //! etcd's own log in JSON: what its raft says of elections, in English.
 //!
-//! The sentences are those of `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Seen with 3.4.23 and 3.5.1. There is
-//! nothing about entries, acknowledgements or commits in them.
+//! The sentences are those of `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Seen with 3.4.23 and 3.5.1, and
+//! the same in the source of 3.6.0. There is nothing about entries, acknowledgements or commits in them.
 
 use super::lines::{LineReader, parts};
 use crate::foreign::account::{Last, Role, Server, What};
@@ -12,8 +12,13 @@ use serde_json::Value;
 use std::borrow::Cow;
 
 /// What a line about Raft has in it. Looking for it is much faster than reading each line as JSON.
-const SIGNS: [&str; 4] =
-    ["\"logger\":\"raft\"", "\"caller\":\"raft/", "starting local member\"", "\"starting an etcd server\""];
+const SIGNS: [&str; 5] = [
+    "\"logger\":\"raft\"",
+    "\"caller\":\"raft/",
+    "starting local member\"",
+    "\"starting an etcd server\"",
+    "\"removed member\"",
+];
 
 #[derive(Deserialize)]
 struct Line<'a> {
@@ -26,6 +31,8 @@ struct Line<'a> {
     cluster: Option<Cow<'a, str>>,
     #[serde(borrow)]
     name: Option<Cow<'a, str>>,
+    #[serde(borrow, rename = "removed-remote-peer-id")]
+    removed: Option<Cow<'a, str>>,
 }
 
 #[derive(Default)]
@@ -57,6 +64,11 @@ impl LineReader for EtcdLog {
                 let own = draft.server(&id);
                 self.strand(own, at_us, draft);
             }
+        } else if let Some(id) = line.removed.filter(|id| Some(id) == line.member.as_ref()) {
+            // It shuts down, and a leader does so without stepping down.
+            let own = draft.server(&id);
+            let strand = self.strand(own, at_us, draft);
+            draft.tell(strand, own, number, at_us, What::Left);
         } else if self.raft(&line.msg, number, at_us, draft).is_none() {
             draft.left_out(Left::Details);
         }
@@ -97,8 +109,12 @@ impl EtcdLog {
             let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
             let what =
                 [What::Term { term: term? }, What::LogEnd { index: last? }, What::Commit { index: commit? }];
+            // The new process says "became follower" first, which must not read as the old one stepping down.
+            let follows = What::Role { role: Role::Follower, term: term? };
+            let early = draft.strands[strand].facts.pop_if(|fact| fact.what == follows);
             draft.tell(strand, own, at, at_us, What::Started);
             what.into_iter().for_each(|what| draft.tell(strand, own, at, at_us, what));
+            draft.strands[strand].facts.extend(early);
             return Some(());
         }
         let (own, who, what) = sentence(msg, draft)?;
@@ -168,6 +184,9 @@ fn answer(
     let logs = Some(Box::new([last(own_term, own_index)?, last(their_term, their_index)?]));
     match decision {
         "cast Msg" => Some((own, own, What::Vote { term, candidate, logs })),
+        "cast MsgPre" | "rejected MsgPre" | "ignored MsgPre" => {
+            Some((own, own, What::PreVote { term, candidate, granted: decision == "cast MsgPre" }))
+        }
         "rejected Msg" | "ignored Msg" => Some((own, own, What::Refused { term, candidate })),
         _ => None,
     }

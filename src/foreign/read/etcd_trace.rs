@@ -55,6 +55,10 @@ struct Told<'a> {
     to: Cow<'a, str>,
     entries: u64,
     index: u64,
+    #[serde(default, rename = "logTerm")]
+    log_term: u64,
+    #[serde(default)]
+    commit: u64,
     reject: bool,
 }
 
@@ -110,6 +114,8 @@ fn told(message: &Told, draft: &mut Draft) -> Box<Message> {
         to: draft.server(&message.to),
         term: message.term,
         index: message.index,
+        log_term: message.log_term,
+        commit: message.commit,
         entries: message.entries,
         reject: message.reject,
     })

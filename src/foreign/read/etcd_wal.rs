@@ -38,6 +38,9 @@ fn frame_of(frame: [u8; 8]) -> Option<(usize, usize)> {
     (1..=RECORD_MAX).contains(&length).then_some((length as usize, padding as usize))
 }
 
+/// The most entries that wait for the state that follows them.
+const WAITING_MAX: usize = 1 << 20;
+
 #[derive(Default)]
 pub(super) struct EtcdWal {
     /// Bytes so far.
@@ -200,6 +203,9 @@ impl EtcdWal {
             _ => Kind::Configuration,
         };
         self.waiting.push(Entry { at: self.at, last: Last { index, term }, kind, content });
+        if self.waiting.len() >= WAITING_MAX {
+            self.flush(None, draft);
+        }
         Some(())
     }
 
@@ -242,7 +248,8 @@ impl EtcdWal {
 
     /// Goes by the changes that are committed.
     fn configure(&mut self, commit: u64, draft: &mut Draft) {
-        let Some((strand, _)) = self.own else { return };
+        let Some((strand, own)) = self.own else { return };
+        let voted = self.voters.contains(&own);
         let committed = self.changes.partition_point(|(index, _)| *index <= commit);
         for (_, change) in self.changes.drain(..committed) {
             let (Change::Adds(server) | Change::Removes(server)) = change;
@@ -253,6 +260,10 @@ impl EtcdWal {
         }
         if committed > 0 {
             draft.voters(strand, self.at, None, self.voters.clone());
+        }
+        // etcd never demotes a voter: it removes it.
+        if voted && !self.voters.contains(&own) {
+            draft.tell(strand, own, self.at, None, What::Left);
         }
     }
 }

@@ -11,6 +11,7 @@ mod ovsdb;
 mod pysyncobj;
 mod raftz;
 mod shiviz;
+mod tester;
 mod tla;
 
 use super::account::System;
@@ -45,6 +46,7 @@ pub(super) fn system(head: &[u8]) -> Result<System, Kind> {
         Kind::NatsStatus => Ok(System::NatsStatus),
         Kind::Hashicorp => Ok(System::Hashicorp),
         Kind::Shiviz => Ok(System::Shiviz),
+        Kind::Porcupine if text.trim_start().starts_with('<') => Ok(System::Tester),
         Kind::Tlc => Ok(System::Tlc),
         Kind::TlcJson => Ok(System::TlcJson),
         Kind::Itf => Ok(System::Itf),
@@ -64,6 +66,7 @@ pub(super) fn reader(system: System) -> Box<dyn Reader> {
         System::PySyncObj => Box::new(pysyncobj::PySyncObj::default()),
         System::Hashicorp => Box::new(lines::Lines::new(hashicorp::Hashicorp::default())),
         System::Shiviz => Box::new(lines::Lines::new(shiviz::Shiviz::default())),
+        System::Tester => Box::new(tester::Tester),
         System::Tlc => Box::new(lines::Lines::new(tla::Tlc::default())),
         System::TlcJson | System::Itf => Box::new(tla::Trace),
     }

@@ -31,8 +31,8 @@ pub enum Job {
     Export(Order),
     /// Is this history of clients' operations linearizable?
     Judge(String),
-    /// What other systems wrote, in the files that come along.
-    Open,
+    /// What other systems wrote, in the files that come along; and a goal to look for in them.
+    Open(Option<String>),
     /// Does this lesson do what it says?
     Lesson(String),
 }
@@ -129,7 +129,7 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Hunt(storms) => hunting::go(&storms, tell),
         Job::Export(order) => write::write(&order, tell),
         Job::Judge(text) => judge(&text, tell),
-        Job::Open => open(files, tell),
+        Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Lesson(text) => {
             let flaws = parse(&text).map_or_else(|flaws| flaws, |lesson| judge_lesson(&lesson));
             Ok(News::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))

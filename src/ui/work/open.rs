@@ -1,6 +1,7 @@
 //! Files that other systems wrote, read in the worker: piece by piece, since some are larger than its memory.
 
 use super::news::News;
+use crate::check::goal::Goal;
 use crate::foreign::{Intake, Reading, View, together};
 use crate::words::say;
 use js_sys::Uint8Array;
@@ -11,7 +12,8 @@ use web_sys::{File, FileReaderSync};
 const PIECE: f64 = (1 << 20) as f64;
 
 /// Reads all files. One that can't be read spoils the rest: a person who gave it has to know at once.
-pub fn open(files: &[File], tell: &dyn Fn(News)) -> Result<News, String> {
+pub fn open(files: &[File], goal: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
+    let goal = goal.map(str::parse::<Goal>).transpose().map_err(|why| why.to_string())?;
     let size: f64 = files.iter().map(|file| file.size()).sum();
     let mut before = 0.0;
     let mut readings = Vec::new();
@@ -21,7 +23,9 @@ pub fn open(files: &[File], tell: &dyn Fn(News)) -> Result<News, String> {
         readings.push(read(file, &progress).map_err(why)?);
         before += file.size();
     }
-    Ok(News::Opened(together(readings).iter().map(View::of).collect()))
+    Ok(News::Opened(
+        together(readings).iter().map(|account| View::with_goal(account, goal.as_ref())).collect(),
+    ))
 }
 
 fn read(file: &File, progress: &dyn Fn(f64)) -> Result<Reading, String> {

@@ -12,6 +12,7 @@ foreign-system = { $system ->
     [Tlc] TLA+ specification
     [TlcJson] TLA+ specification
     [Itf] specification
+    [Tester] MIT 6.5840 test
    *[Shiviz] ShiViz
 }
 foreign-file = { $system ->
@@ -26,6 +27,7 @@ foreign-file = { $system ->
     [Tlc] counterexample of TLC
     [TlcJson] counterexample of TLC
     [Itf] ITF trace
+    [Tester] page of the 6.5840 tester
    *[Shiviz] ShiViz log
 }
 foreign-title-cluster = { $is_group ->
@@ -35,6 +37,7 @@ foreign-title-cluster = { $is_group ->
 foreign-place = { $unit ->
     [byte] { $file }, byte { $at }
     [state] { $file }, state { $at }
+    [annotation] { $file }, annotation { $at }
    *[line] { $file }, line { $at }
 }
 
@@ -106,9 +109,13 @@ foreign-left-out = { $what ->
         [one] 1 variable of the specification
        *[other] { $count } variables of the specification
     }
+    [Operations] { $count ->
+        [one] 1 client operation, which `wavetank check-history` checks
+       *[other] { $count } client operations, which `wavetank check-history` checks
+    }
    *[Surplus] { $count ->
-        [one] 1 fact after the first 4,000,000
-       *[other] { $count } facts after the first 4,000,000
+        [one] 1 fact beyond the limits for one file
+       *[other] { $count } facts beyond the limits for one file
     }
 }
 foreign-copy = everything, because { $file } has it too
@@ -134,6 +141,15 @@ foreign-replaces = { $count ->
 foreign-voters = { $server } uses a configuration with the voters { $voters }
 foreign-transfers = { $server } starts to transfer leadership to { $to }
 foreign-leaves = { $server } leaves the cluster
+foreign-pre-vote = { $granted ->
+    [yes] { $server }, in term { $term }, grants { $candidate } a PreVote
+   *[no] { $server }, in term { $term }, refuses { $candidate } a PreVote
+}
+foreign-numbered = server { $number }
+foreign-crashes = { $server } crashes
+foreign-splits = The network is split into { $groups }
+foreign-heals = All running servers are connected
+foreign-remark = { $text }
 foreign-end = The files end here
 foreign-event = { $server }: { $text }
 foreign-unseen = { $system ->
@@ -148,6 +164,7 @@ foreign-unseen = { $system ->
     [Tlc] These are the specification's states in order. Its messages are not read.
     [TlcJson] These are the specification's states in order. Its messages are not read.
     [Itf] These are the specification's states in order. Its messages are not read.
+    [Tester] The tester records its partitions, crashes and checks, but not the servers' votes or entries.
    *[Shiviz] The log says which events could affect which others, but nothing about terms, votes or entries.
 }
 foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the latter have times, and neither has the messages that carry entries.
@@ -278,3 +295,16 @@ foreign-page-role = { $role ->
     [PreCandidate] pre-candidate
    *[Follower] follower
 }
+foreign-page-faults = Dashed: candidate. Thin line: down. Triangle: a start. During a partition, only servers with the same letter reach each other.
+
+# Goals.
+foreign-goal = Goal
+foreign-goal-find = Find
+foreign-goal-about = Finds the first moment at which a condition holds.
+foreign-goal-names = Servers: { $names }.
+foreign-goal-step = The goal holds: { $goal }
+foreign-goal-holds = The goal first holds at { $place }.
+foreign-goal-holds-by = The goal holds at { $place }. It may have held earlier, where these files do not determine { $missing }.
+foreign-goal-never = The goal does not hold at any moment in these files.
+foreign-goal-undecided = The goal cannot be decided: it is never seen to hold, but at { $undecided } of { $moments } moments these files do not determine { $missing }.
+foreign-goal-servers = Goals work with up to { $most } servers, and these files name more.

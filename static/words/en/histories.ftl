@@ -15,7 +15,7 @@ history-page-cut = this Porcupine page has no data. Was it cut off?
 history-page-without = { $notes ->
     [0] this Porcupine page has no client operations, so there is nothing to check
     [one] this Porcupine page has no client operations, only one annotation, so there is nothing to check
-   *[other] this Porcupine page has no client operations, only { $notes } annotations, so there is nothing to check
+   *[other] this Porcupine page has no client operations, only { $notes } annotations, so there is nothing to check; `wavetank open` shows them
 }
 history-returns-before = operation { $number } returns before it is called
 

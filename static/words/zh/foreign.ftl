@@ -12,6 +12,7 @@ foreign-system = { $system ->
     [Tlc] TLA+ 规约
     [TlcJson] TLA+ 规约
     [Itf] 规约
+    [Tester] MIT 6.5840 测试
    *[Shiviz] ShiViz
 }
 foreign-file = { $system ->
@@ -26,6 +27,7 @@ foreign-file = { $system ->
     [Tlc] TLC 的反例
     [TlcJson] TLC 的反例
     [Itf] ITF 跟踪记录
+    [Tester] 6.5840 测试程序的页面
    *[Shiviz] ShiViz 日志
 }
 foreign-title-cluster = { $is_group ->
@@ -35,6 +37,7 @@ foreign-title-cluster = { $is_group ->
 foreign-place = { $file }，{ $unit ->
     [byte] 第 { $at } 字节
     [state] 第 { $at } 个状态
+    [annotation] { $file }，第 { $at } 条注释
    *[line] 第 { $at } 行
 }
 
@@ -81,7 +84,8 @@ foreign-left-out = { $what ->
     [Answers] { $count } 个任期未知的投票答复
     [LongLines] { $count } 行超过 1 MB 的内容
     [Variables] 规约的 { $count } 个变量
-   *[Surplus] 前 4,000,000 条之后的 { $count } 条事实
+    [Operations] { $count } 个客户端操作，可用 `wavetank check-history` 检查
+   *[Surplus] 超出单个文件上限的 { $count } 条事实
 }
 foreign-copy = 全部内容，因为 { $file } 中也有
 
@@ -106,6 +110,15 @@ foreign-replaces = { $count ->
 foreign-voters = { $server } 使用的配置中，投票成员为 { $voters }
 foreign-transfers = { $server } 开始把领导权转移给 { $to }
 foreign-leaves = { $server } 离开集群
+foreign-pre-vote = { $granted ->
+    [yes] { $server } 在任期 { $term } 中同意 { $candidate } 的预投票
+   *[no] { $server } 在任期 { $term } 中拒绝 { $candidate } 的预投票
+}
+foreign-numbered = 服务器 { $number }
+foreign-crashes = { $server } 崩溃
+foreign-splits = 网络分裂为 { $groups }
+foreign-heals = 所有运行中的服务器都已连通
+foreign-remark = { $text }
 foreign-end = 文件到此结束
 foreign-event = { $server }：{ $text }
 foreign-unseen = { $system ->
@@ -120,6 +133,7 @@ foreign-unseen = { $system ->
     [Tlc] 这里是规约的各个状态，依次排列。其中的消息未被读取。
     [TlcJson] 这里是规约的各个状态，依次排列。其中的消息未被读取。
     [Itf] 这里是规约的各个状态，依次排列。其中的消息未被读取。
+    [Tester] 测试程序记录它造成的分区、崩溃以及所做的检查，但不记录服务器的投票和条目。
    *[Shiviz] 日志说明哪些事件可能影响了哪些其他事件，不涉及任期、投票和条目。
 }
 foreign-unseen-by-both = 预写日志记录条目、投票和提交，服务器的运行日志记录选举和重启。只有后者带有时间；两者都不含携带条目的消息。
@@ -216,3 +230,16 @@ foreign-page-role = { $role ->
     [PreCandidate] 预候选人
    *[Follower] 跟随者
 }
+foreign-page-faults = 虚线：候选者。细线：宕机。三角形：启动。分区期间，只有字母相同的服务器才能互相通信。
+
+# 目标。
+foreign-goal = 目标
+foreign-goal-find = 查找
+foreign-goal-about = 查找条件首次成立的时刻。
+foreign-goal-names = 服务器：{ $names }。
+foreign-goal-step = 目标成立：{ $goal }
+foreign-goal-holds = 目标首次成立于 { $place }。
+foreign-goal-holds-by = 目标成立于 { $place }。它也可能更早成立，但那时这些文件无法确定{ $missing }。
+foreign-goal-never = 在这些文件中，目标在任何时刻都不成立。
+foreign-goal-undecided = 无法判定目标：未见它成立，但在 { $moments } 个时刻中的 { $undecided } 个，这些文件无法确定{ $missing }。
+foreign-goal-servers = 目标最多适用于 { $most } 台服务器，而这些文件中的服务器更多。

@@ -14,7 +14,7 @@ history-operation-number = Op { $number }
 history-page-cut = 此 Porcupine 页面没有数据。它是否被截断了？
 history-page-without = { $notes ->
     [0] 此 Porcupine 页面没有客户端操作，因此没有可检查的内容
-   *[other] 此 Porcupine 页面没有客户端操作，只有 { $notes } 条注释，因此没有可检查的内容
+   *[other] 此 Porcupine 页面没有客户端操作，只有 { $notes } 条注释，因此没有可检查的内容；可用 `wavetank open` 查看
 }
 history-returns-before = 操作 { $number } 的返回早于调用
 

@@ -1,7 +1,6 @@
 //! The servers at one step, drawn as on the stage. A line leads from each follower to the leader that it knows.
 
 use super::part::{PartProps, rows};
-use crate::foreign::account::Role;
 use crate::foreign::view::Row;
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use crate::ui::picture::geometry::{Geometry, Room};
@@ -16,15 +15,6 @@ const ROOM: Room = Room { width: 680.0, height: 300.0, compact: false };
 /// How much of it is free on the left: there are no clients.
 const FREE: f64 = 170.0;
 
-fn role(role: Role) -> RoleName {
-    match role {
-        Role::Follower => RoleName::Follower,
-        Role::PreCandidate => RoleName::PreCandidate,
-        Role::Candidate => RoleName::Candidate,
-        Role::Leader => RoleName::Leader,
-    }
-}
-
 /// What the stage shows of a server, as far as its files say it.
 fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> ServerView {
     let unknown = ServerView { name: Some(name.to_owned().into()), ..ServerView::unknown(id, geometry) };
@@ -36,7 +26,7 @@ fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> 
     };
     let leads = standing.leader == Some(standing.server);
     ServerView {
-        role: if leads { Some(RoleName::Leader) } else { standing.role.map(role) },
+        role: if leads { Some(RoleName::Leader) } else { standing.role.map(RoleName::from) },
         term: Term(standing.term),
         log: standing.commit.zip(standing.last).map(|(commit, last)| (Index(commit), Index(last))),
         votes: if leads { Vec::new() } else { ServerId::first(geometry.servers).filter_map(vote).collect() },

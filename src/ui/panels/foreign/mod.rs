@@ -4,6 +4,7 @@
 
 mod cluster;
 mod diagram;
+mod goal;
 mod inspector;
 mod logs;
 mod part;
@@ -32,7 +33,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
 use yew::prelude::*;
 
-/// What there is to show.
+/// How far the reading is.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 enum Stage {
     #[default]
@@ -40,12 +41,14 @@ enum Stage {
     /// How much of the files has been read, in percent.
     Reading(u32),
     Failed(String),
-    Seen(Rc<Vec<View>>),
 }
 
 #[derive(Default)]
 struct Desk {
     stage: Stage,
+    /// The last result. It stays on the page while the files are read again for a goal.
+    views: Option<Rc<Vec<View>>>,
+    files: Vec<File>,
     /// Dropped, it ends at once.
     work: Option<Work>,
     /// Grows with each reading: late news of one before are not heard.
@@ -77,27 +80,30 @@ pub fn take_files(tank: &Tank, page: &UseReducerDispatcher<PageState>, files: Ve
         }
         lessons.into_iter().for_each(|file| learn::take_file(&tank, file));
         if !logs.is_empty() {
-            read(&tank, &logs);
+            DESK.with_borrow_mut(|desk| (desk.files, desk.views) = (logs, None));
+            read(&tank, None);
             page.dispatch(Change::Open(Open::Foreign));
         }
     });
 }
 
 async fn head(file: &File) -> Result<Vec<u8>, JsValue> {
-    let head = file.slice_with_f64_and_f64(0.0, foreign::HEAD as f64)?;
+    let head = file.slice_with_f64_and_f64(0.0, foreign::PREVIEW as f64)?;
     let bytes = JsFuture::from(head.array_buffer()).await?;
     Ok(Uint8Array::new(&bytes).to_vec())
 }
 
-fn read(tank: &Tank, files: &[File]) {
-    let number = DESK.with_borrow(|desk| desk.number + 1);
+/// Reads the files on the desk. Each goal reads them again, so that no account has to stay in memory.
+fn read(tank: &Tank, goal: Option<String>) {
+    let Desk { views, files, number, .. } = DESK.take();
+    let number = number + 1;
     let heard = tank.clone();
-    let work = Work::start(&Job::Open, files, move |news| hear(&heard, number, news));
+    let work = Work::start(&Job::Open(goal), &files, move |news| hear(&heard, number, news));
     let (work, stage) = match work {
         Ok(work) => (Some(work), Stage::Reading(0)),
         Err(why) => (None, Stage::Failed(why)),
     };
-    DESK.set(Desk { stage, work, number });
+    DESK.set(Desk { stage, views, files, work, number });
     tank.touch();
 }
 
@@ -108,7 +114,10 @@ fn hear(tank: &Tank, number: u64, news: News) {
         }
         desk.stage = match news {
             News::Reading { percent } => Stage::Reading(percent),
-            News::Opened(views) => Stage::Seen(Rc::new(views)),
+            News::Opened(views) => {
+                desk.views = Some(Rc::new(views));
+                Stage::Nothing
+            }
             News::Failed(why) => Stage::Failed(why),
             _ => return None,
         };
@@ -142,8 +151,9 @@ pub fn ForeignDialog() -> Html {
 fn Opened() -> Html {
     let tank = use_tank();
     use_still(&tank);
-    let stage = use_view(|_| DESK.with_borrow(|desk| desk.stage.clone()));
-    match &*stage {
+    let desk = use_view(|_| DESK.with_borrow(|desk| (desk.stage.clone(), desk.views.clone())));
+    let (stage, views) = &*desk;
+    let status = match stage {
         Stage::Nothing => Html::default(),
         Stage::Reading(percent) => html! {
             <p class="foreign-reading" role="status">
@@ -152,6 +162,8 @@ fn Opened() -> Html {
             </p>
         },
         Stage::Failed(why) => html! { <p class="trouble" role="status">{ why }</p> },
-        Stage::Seen(views) => html! { <Scene views={Rc::clone(views)} /> },
-    }
+    };
+    let Some(views) = views else { return status };
+    let seek = Callback::from(move |goal| read(&tank, Some(goal)));
+    html! { <Scene views={Rc::clone(views)} {seek} status={(*stage != Stage::Nothing).then_some(status)} /> }
 }

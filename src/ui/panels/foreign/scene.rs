@@ -2,6 +2,7 @@
 
 use super::cluster::Cluster;
 use super::diagram::Diagram;
+use super::goal::GoalForm;
 use super::inspector::Inspector;
 use super::logs::Logs;
 use super::part::PartProps;
@@ -18,11 +19,18 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct SceneProps {
     pub views: Rc<Vec<View>>,
+    /// Looks for a goal.
+    pub seek: Callback<String>,
+    /// How far that is, or why it failed.
+    pub status: Option<Html>,
 }
 
-/// Where a person begins to look: where a property is violated, or else at the end.
+/// Where a person begins to look: where the goal holds, where a property is violated, or else at the end.
 fn first_step(view: &View) -> usize {
-    view.steps.iter().position(|step| step.violates).unwrap_or(view.steps.len().saturating_sub(1))
+    let found = view.goal.as_ref().and_then(|goal| goal.step);
+    found
+        .or_else(|| view.steps.iter().position(|step| step.violates))
+        .unwrap_or(view.steps.len().saturating_sub(1))
 }
 
 /// The width of an element, in pixels.
@@ -57,6 +65,8 @@ pub fn Scene(props: &SceneProps) -> Html {
     let width = use_width(&place);
     let (at, step) = (chosen.0.min(views.len() - 1), chosen.1);
     let view = &views[at];
+    let setter = chosen.setter();
+    use_effect_with(Rc::clone(views), move |views| setter.set((at, first_step(&views[at]))));
     let last = view.steps.len().saturating_sub(1);
     let step = step.min(last);
     let choose = {
@@ -90,7 +100,7 @@ pub fn Scene(props: &SceneProps) -> Html {
                     <h3>{ &view.title }</h3>
                 }
                 if let Some(now) = now {
-                    if view.is_raft { <Tape ..part.clone() /> }
+                    if view.is_raft || view.diagram.is_empty() { <Tape ..part.clone() /> }
                     <div class="foreign-time">
                         { go(step.saturating_sub(1), say!("foreign-page-back"), "◀") }
                         <input type="range" name="step" min="0" max={last.to_string()} value={step.to_string()} oninput={slide}
@@ -117,6 +127,7 @@ pub fn Scene(props: &SceneProps) -> Html {
             </section>
             <section class="foreign-side">
                 <Verdicts ..part.clone() />
+                <GoalForm part={part.clone()} seek={props.seek.clone()} status={props.status.clone()} />
                 <Story ..part />
             </section>
         </div>

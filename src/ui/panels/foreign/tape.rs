@@ -1,4 +1,4 @@
-//! Who was in which term, and who led it: a lane for each server, from the first step of the story to the last. Steps are as wide as each
+//! Who was in which term, who led it, and who was down or cut off: a lane for each server, from the first step of the story to the last. Steps are as wide as each
 //! other, since many files have no times.
 
 use super::part::{LEFT, PartProps};
@@ -21,6 +21,35 @@ struct Stretch {
     from: usize,
     term: u64,
     class: &'static str,
+    /// Its group in a partition.
+    group: Option<usize>,
+}
+
+impl Stretch {
+    /// Its picture, `long` pixels from `x` on.
+    fn drawn(self, x: f64, long: f64) -> Html {
+        let Stretch { from, term, class, group } = self;
+        let (text, colour) = match group {
+            Some(group) => (char::from(b'A' + (group % 26) as u8).to_string(), group as u64 + 1),
+            None if long > 118.0 => (say!("foreign-page-leads", term).into(), term),
+            None => (term.to_string(), term),
+        };
+        let tall = matches!(class, "leads" | "apart");
+        let height = if tall {
+            22.0
+        } else if class == "gone" {
+            2.0
+        } else {
+            10.0
+        };
+        html! {
+            <g key={from} class={classes!("stretch", class, term_class(Term(colour)))}>
+                <rect x={format!("{x:.1}")} y={((LANE - height) / 2.0).to_string()} width={format!("{:.1}", (long - 1.0).max(1.0))}
+                    height={height.to_string()} rx="3" />
+                if tall && long > 16.0 { <text x={format!("{:.1}", x + 6.0)} y="19.5">{ text }</text> }
+            </g>
+        }
+    }
 }
 
 /// The stretches of each server, in their order.
@@ -30,13 +59,16 @@ fn stretches(view: &View) -> Vec<Vec<Stretch>> {
         for row in &step.changed {
             let standing = &row.standing;
             let class = match standing.role {
+                _ if row.down => "gone",
+                _ if row.group.is_some() => "apart",
                 _ if standing.leader == Some(standing.server) => "leads",
                 Some(Role::Candidate | Role::PreCandidate) => "stands",
                 _ => "follows",
             };
             let lane = &mut all[standing.server as usize];
-            if lane.last().is_none_or(|last| (last.term, last.class) != (standing.term, class)) {
-                lane.push(Stretch { from, term: standing.term, class });
+            let stretch = Stretch { from, term: standing.term, class, group: row.group };
+            if lane.last().is_none_or(|last| Stretch { from, ..*last } != stretch) {
+                lane.push(stretch);
             }
         }
     }
@@ -64,24 +96,16 @@ pub fn Tape(props: &PartProps) -> Html {
         })
     };
     let stretch = |lane: &[Stretch], n: usize| {
-        let Stretch { from, term, class } = lane[n];
-        let to = lane.get(n + 1).map_or(count, |next| next.from);
-        let long = x(to) - x(from);
-        let text = match class {
-            "leads" if long > 118.0 => say!("foreign-page-leads", term).into(),
-            _ if long > 16.0 && term > 0 => term.to_string(),
-            _ => String::new(),
-        };
-        html! {
-            <g key={from} class={classes!("stretch", class, term_class(Term(term)))}>
-                <rect x={format!("{:.1}", x(from))} y={if class == "leads" { "4" } else { "10" }} width={format!("{:.1}", (long - 1.0).max(1.0))}
-                    height={if class == "leads" { "22" } else { "10" }} rx="3" />
-                if class == "leads" { <text x={format!("{:.1}", x(from) + 6.0)} y="19.5">{ text }</text> }
-            </g>
-        }
+        let (from, to) = (lane[n].from, lane.get(n + 1).map_or(count, |next| next.from));
+        lane[n].drawn(x(from), x(to) - x(from))
     };
     let mark = |(n, step): (usize, &crate::foreign::view::Step)| {
         let (middle, y) = (x(n) + one / 2.0, f64::from(step.server) * LANE + LANE / 2.0);
+        if step.starts {
+            return Some(
+                html! { <path key={n} class="foreign-start" d={format!("M{:.1} {y:.1}m0-6l8 6l-8 6z", x(n))} /> },
+            );
+        }
         step.violates.then(|| {
             html! {
                 <g key={n} class="foreign-fault" transform={format!("translate({middle:.1} {y:.1})")}>
@@ -91,7 +115,10 @@ pub fn Tape(props: &PartProps) -> Html {
             }
         })
     };
+    let is_fault = |stretch: &Stretch| matches!(stretch.class, "gone" | "apart");
+    let has_faults = lanes.iter().flatten().any(is_fault) || view.steps.iter().any(|step| step.starts);
     html! {
+        <>
         <svg ref={place} class="foreign-tape" width={width.to_string()} height={height.to_string()} {onclick} role="img"
             aria-label={say!("foreign-page-tape").to_string()}>
             <rect class="foreign-here" x={format!("{:.1}", x(props.step))} width={format!("{:.1}", one.max(2.0))} y="0" height={height.to_string()} />
@@ -103,5 +130,7 @@ pub fn Tape(props: &PartProps) -> Html {
             }) }
             { for view.steps.iter().enumerate().filter_map(mark) }
         </svg>
+        if has_faults { <p class="foreign-hint">{ say!("foreign-page-faults") }</p> }
+        </>
     }
 }

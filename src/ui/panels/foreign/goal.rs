@@ -1,0 +1,60 @@
+//! A goal to look for in the files, and what came of it.
+
+use super::part::PartProps;
+use crate::check::goal::{GOAL_MAX, Goal};
+use crate::foreign::view::goal_names;
+use crate::ui::pieces::fields::value_of;
+use crate::words::say;
+use yew::prelude::*;
+
+/// The goal that the field begins with.
+const EXAMPLE: &str = "leaders >= 1";
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct GoalProps {
+    pub part: PartProps,
+    /// Looks for a goal.
+    pub seek: Callback<String>,
+    /// How far that is, or why it failed.
+    pub status: Option<Html>,
+}
+
+fn result(part: &PartProps) -> Html {
+    let Some(found) = &part.view().goal else { return Html::default() };
+    let show = found.step.map(|step| part.choose.reform(move |_: MouseEvent| step));
+    html! {
+        <p>
+            { &found.sentence }
+            if let Some(onclick) = show { { " " }<button type="button" class="button small" {onclick}>{ say!("foreign-page-show") }</button> }
+        </p>
+    }
+}
+
+/// The field and the result.
+#[component]
+pub fn GoalForm(props: &GoalProps) -> Html {
+    let (text, wrong) = (use_state(|| String::from(EXAMPLE)), use_state(|| None::<String>));
+    let setter = text.setter();
+    let oninput = move |event: InputEvent| setter.set(value_of(&event));
+    let onsubmit = {
+        let (text, wrong, seek) = (text.clone(), wrong.setter(), props.seek.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let asked = text.parse::<Goal>().map(|_| seek.emit((*text).clone()));
+            wrong.set(asked.err().map(|why| why.to_string()));
+        }
+    };
+    let trouble = wrong.as_ref().map(|why| html! { <p class="trouble">{ why }</p> });
+    html! {
+        <>
+            <h3>{ say!("foreign-goal") }</h3>
+            <form class="foreign-goal" {onsubmit}>
+                <input class="field mono" type="text" name="goal" value={(*text).clone()} {oninput} maxlength={GOAL_MAX.to_string()}
+                    aria-label={say!("foreign-goal").to_string()} autocomplete="off" autocapitalize="off" spellcheck="false" />
+                <button type="submit" class="button">{ say!("foreign-goal-find") }</button>
+            </form>
+            <p class="foreign-hint">{ say!("foreign-goal-about") }{ " " }{ goal_names(props.part.view().servers.iter()) }</p>
+            <div class="foreign-found" aria-live="polite">{ trouble.or_else(|| props.status.clone()).unwrap_or_else(|| result(&props.part)) }</div>
+        </>
+    }
+}
