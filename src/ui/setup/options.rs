@@ -83,11 +83,14 @@ fn as_in(system: &str, common: Options) -> Option<Options> {
     // Many systems have neither of these by default.
     let plain = Options { pre_vote: false, stickiness: false, ..common.clone() };
     Some(match system {
-        "etcd" => Options { election: ms(1000, 1900), bootstrap: Bootstrap::Members, ..common },
+        "etcd" => Options { election: ms(1000, 1900), window: 512, bootstrap: Bootstrap::Members, ..common },
         "etcd-3-4" => Options { pre_vote: false, ..as_in("etcd", common)? },
-        "hashicorp" => {
-            Options { backtracking: Backtracking::StepByOne, bootstrap: Bootstrap::Configuration, ..common }
-        }
+        "hashicorp" => Options {
+            backtracking: Backtracking::StepByOne,
+            window: 128,
+            bootstrap: Bootstrap::Configuration,
+            ..common
+        },
         // It counts in ticks: these have 100 ms.
         "raft-rs" => Options {
             election: ms(2000, 3900),
