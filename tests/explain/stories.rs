@@ -439,7 +439,7 @@ const STORIES: &[Story] = &[
             act(run, Action::Crash { server: s(2) });
         },
         says: &[
-            "S1 has no majority in term 3 yet. All other voters have replied, so it does not ask again (§5.2).",
+            "S1 does not have enough votes in term 3 yet. All other voters have replied, so it does not ask again (§5.2).",
             "You crashed S2. Entry 3 was not on its disk and is lost (§5.5, D3.8).",
         ],
     },

@@ -91,7 +91,7 @@ event-repeats-vote-request = { $pre ->
 }
 event-no-majority-yet = { $pre ->
     [yes] { $server } has no majority for its PreVote yet
-   *[no] { $server } has no majority in term { $term } yet
+   *[no] { $server } does not have enough votes in term { $term } yet
 }. { $why ->
     [waits] It repeats its request once its term and vote are on disk
     [alone] Its own vote is not on disk yet

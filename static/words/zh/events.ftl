@@ -77,7 +77,7 @@ event-repeats-vote-request = { $pre ->
 }
 event-no-majority-yet = { $pre ->
     [yes] { $server } 尚未获得多数派的预投票
-   *[no] { $server } 在任期 { $term } 中尚未获得多数派的选票
+   *[no] { $server } 在任期 { $term } 中尚未获得足够的选票
 }。{ $why ->
     [waits] 待任期和选票落盘后，它会重发请求
     [alone] 它自己的选票尚未落盘
