@@ -13,7 +13,7 @@ set -euo pipefail
 work_in_a_temporary_folder
 debian rabbitmq-server=3.10.8-1.1+deb12u1 erlang-base erlang-crypto
 export ROOTDIR=$PWD/root/usr/lib/erlang EMU=beam PROGNAME=erl
-export BINDIR=$(echo "$ROOTDIR"/erts-*/bin) ERL_LIBS=$(echo "$PWD"/root/usr/lib/rabbitmq/lib/*/plugins)
+export BINDIR=$(echo "$ROOTDIR"/erts-*/bin) ERL_LIBS=$(echo "$PWD/root/usr/lib/rabbitmq/lib"/*/plugins)
 
 "$BINDIR/erlexec" -noshell -kernel logger_level error -eval '
     ra:start_in("data"),
