@@ -63,13 +63,13 @@ panel-preset-hint = { $name ->
     [paper] 纯粹的 Figure 2，选举超时为 150–300 ms（§9.3）
     [raftscope] 纯粹的 Figure 2，选举超时为 100–200 ms
     [figure2] 只有 Figure 2，没有任何扩展，每条消息一个条目；只适用于新的运行
-    [etcd] 计时和扩展与 etcd 3.5 相同。未模拟的是：每份日志以每台服务器一个条目开头
-    [etcd-3-4] 计时和扩展与 etcd 3.4 相同，预投票关闭。未模拟的是：每份日志以每台服务器一个条目开头
+    [etcd] 计时和扩展与 etcd 3.5 相同。未模拟的是：暂停的服务器不会超时
+    [etcd-3-4] 计时和扩展与 etcd 3.4 相同，预投票关闭。未模拟的是：暂停的服务器不会超时
     [hashicorp] 计时和扩展与 hashicorp/raft 1.7 相同。未模拟的是：领导者失去多数派 0.5 秒后就会退位
     [raft-rs] raft-rs 0.7 的默认设置，每个 tick 为 100 ms。程序自行选择 tick 的长度，TiKV 还启用了预投票和 CheckQuorum
     [ovsdb] 计时和扩展与 OVSDB 3.1 相同。未模拟的是：已投票给其他服务器的服务器仍会回复
-    [nats] 计时和扩展与 NATS 2.15 相同。未模拟的是：新集群只有在所有服务器都投票时才选出第一个领导者
-    [libraft] 计时和扩展与 Canonical 的 libraft 0.15 相同。未模拟的是：第一个领导者不经选举产生
+    [nats] 计时和扩展与 NATS 2.15 相同。未模拟的是：即使在之后的选举中，日志为空的服务器的选票也只在所有服务器都投票时才算数
+    [libraft] 计时和扩展与 Canonical 的 libraft 0.15 相同。未模拟的是：唯一的投票成员不经选举就成为领导者
     [pysyncobj] 计时和扩展与 PySyncObj 0.3.17 相同。未模拟的是：领导者失去多数派 30 秒后退位
     [openraft] 计时和扩展与 openraft 0.9 相同。未模拟的是：一个任期可以有多个领导者，按 ID 排序
     [little_raft] 计时取自 little_raft 自己的测试。未模拟的是：little_raft 0.2 会在崩溃时忘记任期和投票
@@ -114,6 +114,8 @@ option-label = { $name ->
     [loss] 消息丢失率，%
     [duplicate] 消息重复率，%
     [fsync] 写盘时间，ms
+    [unanimousStart] 首次选举须全票通过
+    [bootstrap] 初始条目
    *[other] ?
 }
 option-about = { $name ->
@@ -147,6 +149,8 @@ option-about = { $name ->
     [loss] 无论丢失多少消息，Raft 都必须保持安全。
     [duplicate] 消息重复到达时，Raft 也必须保持安全。
     [fsync] 一次写入需要多久才能落盘。回复会等待写入完成。
+    [unanimousStart] 日志为空的候选者需要全部选票，与 NATS 相同。
+    [bootstrap] 每份日志开头的任期 1 的条目，与 etcd 和 hashicorp/raft 相同。只适用于新的运行。
    *[other] ?
 }
 option-choice = { $name ->
@@ -158,6 +162,9 @@ option-choice = { $name ->
     [lease] 租约
     [local] 本地
     [follower] 由跟随者回答
+    [empty] 无
+    [configuration] 配置
+    [members] 每个成员一个
    *[log] 日志
 }
 panel-read-mode = { $mode ->
@@ -897,6 +904,7 @@ panel-example-group = { $group ->
     [surprises] 出人意料之处
     [reports] 来自真实系统的报告
     [seas] 几种海况
+    [systems] 真实系统的做法
    *[field] 来自实践
 }
 panel-example = { $name ->
@@ -950,6 +958,11 @@ panel-example = { $name ->
     [arcadedb-4081] ArcadeDB，2026：带着空磁盘归来
     [scylladb-30936] ScyllaDB，2026：配置被覆盖
     [openraft-1795] openraft，2026：带空洞的请求
+    [bootstrap] etcd：没有领导者的任期
+    [unanimous-start] NATS：多数派还不够
+    [silent-refusal] PySyncObj：不回复就是拒绝
+    [stand-after-loss] OVSDB：被隔离的领导者参选
+    [no-noop] libraft：不追加空操作的领导者
    *[chained] 连成一串的服务器
 }
 panel-figure-part = { $part ->
@@ -1018,6 +1031,16 @@ panel-figure-part = { $part ->
     [scylladb-30936-c] (c) S1 归来。它的条目被覆盖，于是退回到不含 S4 的配置。
     [openraft-1795-a] (a) S1 发送条目 4，并附上正确的 prevLogIndex 3。S3 的日志为空，因此拒绝。
     [openraft-1795-b] (b) S1 退回到条目 1，S3 收到完整的日志，没有空洞。
+    [bootstrap-a] (a) 每台服务器都在任期 1 为每个成员写了一个条目。S1 发起第一次选举，任期为 2。
+    [bootstrap-b] (b) S1 获胜，并提交索引 4 处的空操作条目。任期 1 从未有过领导者。
+    [unanimous-start-a] (a) S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选者。
+    [unanimous-start-b] (b) S3 启动，S1 以全票赢得下一次选举。
+    [silent-refusal-a] (a) S1 请求任期 2 的选票。S2 和 S3 处于任期 5，不作回复。
+    [silent-refusal-b] (b) S1 又徒劳地尝试任期 3。在 Raft 中，第一次拒绝就会让它得知任期 5。
+    [stand-after-loss-a] (a) S1 被隔离。它一察觉，就直接从领导者变为候选者。
+    [stand-after-loss-b] (b) S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
+    [no-noop-a] (a) S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
+    [no-noop-b] (b) 下一次写入属于任期 2，两个条目一并提交。
    *[figure-8-e] (e) 如果 S1 先把来自任期 4 的条目存到多数派上，两个条目都会提交，S5 再也无法获胜。
 }
 panel-example-about = { $name ->
@@ -1071,6 +1094,11 @@ panel-example-about = { $name ->
     [arcadedb-4081] 跟随者带着空磁盘归来，空闲的领导者却一直相信旧的 matchIndex。丢失磁盘的服务器必须以新身份重新加入（D3.8）。
     [scylladb-30936] 截断删除一个配置时，日志丢失了更早配置的位置。服务器总是使用仍在其日志中的最新配置（§6、D4.1）。
     [openraft-1795] 读取出错后，领导者把靠后的条目当作日志开头发送。条目必须紧接在 prevLogIndex 之后，一致性检查才能发现空洞（§5.3）。
+    [bootstrap] 每份日志都以任期 1 的条目开头，所以第一个领导者属于任期 2。
+    [unanimous-start] 在所有服务器都投票之前，新集群选不出领导者。
+    [silent-refusal] 被拒绝的候选者收不到任何回复，连自己的任期已过时也不知道。
+    [stand-after-loss] 失去多数派的领导者立即发起选举，之后迫使继任者退位。
+    [no-noop] 在客户端写入之前，较早任期的条目一直未提交。
    *[chained] 每台服务器只能收到邻居的消息，领导权可能不断从一台服务器转移到另一台。
 }
 
