@@ -13,6 +13,9 @@ pub const QUEUE_MAX: usize = 1000;
 /// How many finished requests a client remembers.
 const REMEMBERED: usize = 8;
 
+/// After this many retries at one instant, a client pauses. Without latency, it could otherwise keep time from ever advancing.
+const AT_ONCE_MAX: u32 = 256;
+
 /// A client. It has one request under way at a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
@@ -70,8 +73,23 @@ pub struct Call {
     pub believed: ServerId,
     /// How often it has asked.
     pub attempts: u32,
+    /// When it last retried without a pause, in microseconds, and how often at that instant.
+    at_once: (u64, u32),
     /// The event in which it asked last.
     pub cause: EventId,
+}
+
+impl Call {
+    /// Asks again at once, or after a pause if that has happened too often at this instant.
+    fn retry(&mut self, now_us: u64, pause_us: u64) -> Next {
+        let before = if self.at_once.0 == now_us { self.at_once.1 } else { 0 };
+        self.at_once = (now_us, before + 1);
+        if before < AT_ONCE_MAX {
+            return Next::Ask;
+        }
+        (self.asked, self.wake_us) = (false, now_us + pause_us);
+        Next::Wait
+    }
 }
 
 /// What a client goes by.
@@ -133,6 +151,7 @@ impl Client {
             asked: false,
             unanswered: 0,
             attempts: 0,
+            at_once: (now_us, 0),
             cause,
         });
         true
@@ -149,8 +168,11 @@ impl Client {
         manners: Manners,
         now_us: u64,
     ) -> Next {
-        let next = self.take_answer(from, serial, answer, manners, now_us);
-        if next == Next::Ask && self.gives_up(manners.most_us, now_us) { Next::Over } else { next }
+        match self.take_answer(from, serial, answer, manners, now_us) {
+            Next::Ask if self.gives_up(manners.most_us, now_us) => Next::Over,
+            Next::Ask => self.call.as_mut().map_or(Next::Wait, |call| call.retry(now_us, manners.pause_us)),
+            next => next,
+        }
     }
 
     fn take_answer(
