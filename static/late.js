@@ -174,9 +174,10 @@ const held = [];
 const isField = (target) => target instanceof Element && target.matches("input, textarea, select, [contenteditable]");
 
 const hold = (event) => {
-  if (event.target instanceof Element && event.target.closest("#late")) return;
   if (!(event.target instanceof Node) && !KEPT.includes(event.type)) return;
   event.stopImmediatePropagation();
+  // The notice's own button works at once. The module must not hear of it, since its listeners need the second half.
+  if (event.target.closest?.("#late button") && !/^(dragover|drop)$/.test(event.type)) return event.type === "click" && event.target.onclick();
   // Else the browser would open the file.
   if (["dragover", "drop"].includes(event.type)) event.preventDefault();
   if (!KEPT.includes(event.type)) return;

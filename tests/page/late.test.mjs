@@ -140,6 +140,7 @@ for (const [name, answer] of Object.entries(failures)) {
     await runs(page);
     await notice(page).getByRole("button", { name: "Try again" }).click();
     await started(page);
+    assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
     assert.equal(await notice(page).count(), 0);
     assert.equal(await page.getByRole("tab", { name: "What if" }).getAttribute("aria-selected"), "true");
   });

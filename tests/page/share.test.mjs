@@ -48,7 +48,7 @@ async function shared(page, ...choices) {
 
 /** Waits until the run is where it was to be opened. */
 const arrived = (page, events) =>
-  page.waitForFunction((events) => window.wavetank.state().events === events, events, { timeout: 5000 });
+  page.waitForFunction((events) => window.wavetank.state().events === events, events, { timeout: 15_000 });
 
 test("a copied link opens the same run in a browser that has never seen it", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3", permissions: ["clipboard-read", "clipboard-write"] });

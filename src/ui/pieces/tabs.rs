@@ -81,6 +81,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
     };
     html! {
         <section class="panel tabs" aria-label={say!("page-more").to_string()}>
+            <h2 class="unseen">{ say!("page-place", name = PLACES[place].0) }</h2>
             { for rows.map(show) }
             // A panel of its own for each tab, so that each begins at its top.
             <div key={TABS[current]} class="tab-panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{named}")} tabindex="0">
