@@ -140,7 +140,7 @@ impl<'a> Painter<'a> {
         for tick in ticks {
             if let Some(label) = tick.label {
                 // The first and the last stay inside.
-                let half = label.len() as f64 * 3.0;
+                let half = label.len() as f64 * 4.0;
                 let x = tick.x.clamp(half, (self.frame.plot() - half).max(half));
                 self.text(&label, x, y + AXIS - 6.0);
             }
