@@ -7,7 +7,7 @@ use wavetank::explore::together::{
     EXTENTS, Extent, Fact, Kind, PROPERTIES, RULES, Row, SERVERS, fewest, is_harmless, look, rows,
 };
 use wavetank::explore::{Bounds, Ended, Grain, Search, first_violations, search};
-use wavetank::learn::lesson::{Watch, experiment};
+use wavetank::learn::lesson::{Par, Watch, experiment};
 use wavetank::learn::together::document;
 use wavetank::raft::{Rule, Rules};
 use wavetank::timeline::{Recording, Run};
@@ -84,7 +84,13 @@ fn the_index_has_every_row_with_its_par() {
 fn every_pair_is_an_experiment_that_its_recording_solves() {
     for row in rows(&facts()) {
         let recording = recording(&row);
-        let lesson = experiment(&recording, &row.off, row.property, None, Some(row.gestures));
+        let lesson = experiment(
+            &recording,
+            &row.off,
+            row.property,
+            None,
+            Some(Par { gestures: row.gestures, proven: true }),
+        );
         let start = lesson.opening(0).unwrap();
         let mut watch = Watch::new(&start, vec![lesson.steps[0].goals[0].goal.clone()]);
         assert_eq!(watch.reached(), [false], "{}", row.name());
