@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use wavetank::foreign::account::{Account, Role, System, What};
-use wavetank::foreign::{Intake, Question, Standing, Verdict, judge, notes, standings, story, together};
+use wavetank::foreign::{
+    Intake, Question, Standing, Verdict, View, judge, notes, standings, story, together,
+};
 
 /// Files with their names.
 type Files = Vec<(String, Vec<u8>)>;
