@@ -74,7 +74,11 @@ const HANDS = {
     await onMessage(page, to, from, "deliver");
   },
   propose: (page, server) => onServer(page, server, "propose"),
-  at: (page, server) => onServer(page, server, "ask-server"),
+  // The button chooses its own key, which is x only in the client's first request.
+  at: async (page, server, word, key, value) => {
+    const fits = word !== "put" || (await page.locator(".ask input").getAttribute("placeholder")).startsWith(`${key}=`);
+    return fits ? onServer(page, server, "ask-server") : call(page, "act", { submit: { op: { put: { key, value } }, to: server } });
+  },
   manual: async (page, on = "on") => {
     const button = page.locator("[data-do=manual]").first();
     if ((await button.getAttribute("aria-pressed")) !== String(on === "on")) await button.click();
