@@ -304,7 +304,7 @@ mod tests {
     fn the_page_begins_with_the_servers_in_their_places() {
         let page = include_str!("../../../index.html");
         // Of a window of 1440 × 900, and of a phone of 390 × 844.
-        for (width, height) in [(1072.0, 480.0), (384.0, 408.0)] {
+        for (width, height) in [(1072.0, 480.0), (384.0, 376.0)] {
             let geometry = Geometry::new(5, 1, Room::new(width, height));
             let mut expected =
                 vec![format!("viewBox=\"0 0 {:.0} {:.0}\"", geometry.width(), geometry.height())];
