@@ -12,15 +12,15 @@ use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet};
 use crate::words::{Said, all, say};
 use serde::Serialize;
 
-/// What came of looking for a goal.
+/// The result of looking for a goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Sought {
     /// The fact after which it is first known to hold, as its place in [`Account::facts`].
     pub fact: Option<usize>,
-    /// At how many moments before that it does not hold.
+    /// The number of earlier moments at which it does not hold.
     pub refuted: usize,
-    /// At how many the files do not decide it.
+    /// The number of those at which the files do not decide it.
     pub undecided: usize,
     /// The words of the goal whose values were unknown then.
     pub missing: Vec<&'static str>,
@@ -138,7 +138,7 @@ impl<'a> Moment<'a> {
             matches!(self.account.system, System::Tester | System::Tlc | System::TlcJson | System::Itf);
         let down = self.replay.is_down(server);
         let up = if down { Some(false) } else { (watched || acts).then_some(true) };
-        // Whoever is behind may have crashed. A record of its own disproves that only if all records have one true order.
+        // A server in an older term may have crashed. A record of its own disproves that only if all records have one true order.
         let current =
             watched || standing.term == self.term || acts && self.account.system == System::EtcdTrace;
         let has_votes = self.replay.has_every_vote(server, standing.term);

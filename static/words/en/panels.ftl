@@ -1103,7 +1103,7 @@ panel-figure-part = { $part ->
     [arcadedb-4081-c] (c) S4 joins and catches up, although no client writes anything.
     [scylladb-30936-a] (a) S1 is cut off. It appends a configuration that adds S4, but can't commit it.
     [scylladb-30936-b] (b) S1 crashes. S2 is elected and commits a different entry at index 2.
-    [scylladb-30936-c] (c) S1 returns. Its entry is overwritten, and it falls back to the configuration without S4.
+    [scylladb-30936-c] (c) S1 returns. Its entry is overwritten, so S1 reverts to the configuration without S4.
     [openraft-1795-a] (a) S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it refuses.
     [openraft-1795-b] (b) S1 goes back to entry 1, and S3 receives the whole log without a gap.
     [bootstrap-a] (a) Each server has written one entry per member, in term 1. S1 starts the first election, for term 2.

@@ -61,7 +61,7 @@ pub struct Open {
     pub progress: Progress,
     /// Of a generated question: the wrong answers that were tried, in order.
     pub missed: Vec<usize>,
-    /// Whether a goal was reached with a rule or a tool that the step does not allow, or without the missing rule of an experiment.
+    /// Whether a goal was reached with a rule or a tool that the step does not allow, or in a way that the missing rule would not prevent.
     pub foul: bool,
     /// How many hints are shown.
     pub hints: usize,
