@@ -434,3 +434,36 @@ fn a_cluster_that_changes_all_the_time_is_well() {
         assert!(run.checker().committed().0 > 500);
     }
 }
+
+/// Three of four servers are up, a majority of both configurations, and none of them can be elected.
+#[test]
+fn no_leader_is_promised_where_the_newest_log_is_on_a_learner_whose_vote_is_needed() {
+    let mut run = still(&Setup::new(3, 1), LED);
+    let change = |run: &mut Run, change| {
+        act(run, Action::Change { change, at: Some(s(1)) });
+        settle(run);
+    };
+    replicate(&mut run, 1, 2);
+    act(&mut run, Action::Boot { server: s(4) });
+    change(&mut run, Change::Learner(s(4)));
+    [2, 3, 4, 4, 4].into_iter().for_each(|to| replicate(&mut run, 1, to));
+    // Only S1 has the entry that promotes S4, and only S4 receives the next leader's entry.
+    change(&mut run, Change::Add(s(4)));
+    drop_all(&mut run, |_| true);
+    elect_by(&mut run, 3, &[2]);
+    propose(&mut run, 3, "a");
+    replicate(&mut run, 3, 4);
+    crash(&mut run, 3);
+    drop_all(&mut run, |_| true);
+    assert_eq!([1, 2, 4].map(|n| log(&run, n)), ["222", "22", "223"]);
+
+    act(&mut run, Action::Manual { on: false });
+    wait(&mut run, 60_000);
+    assert_eq!(run.checker().leaders().count(), 2, "no server is elected after S3");
+    assert_eq!((run.checker().promised(), liveness(&run)), (None, None));
+
+    restart(&mut run, 3);
+    wait(&mut run, 60_000);
+    assert!(leader(&run).is_some());
+    assert_eq!((run.checker().promised(), liveness(&run)), (Some(set("1234")), None));
+}

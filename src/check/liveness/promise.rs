@@ -14,6 +14,9 @@
 //! links and its disk may be as bad as they like: once the majority hears a leader, no election can be won
 //! without one of those that hear it. Until then its clock counts: with timeouts that are too short for a reply
 //! it would start elections, and lose them, faster than the majority can hold one.
+//!
+//! One server of the majority must also be able to win. While a learner is being promoted, there may be none: see
+//! `has_winner`.
 
 use super::lines::Lines;
 use crate::raft::{Configuration, MAX_SERVERS, ServerId, ServerSet, Term, Timer, TimerRange, quorum};
@@ -121,7 +124,7 @@ impl Promise {
         let asks = |server: &&Server| may_stand(server) && (!pre_vote || may_win(server, lines));
         let hasty = some(world, heard).filter(asks).any(early);
         let voters = known.among(all).fold(ServerSet::EMPTY, |all, one| all.or(one.all_voters()));
-        let promised = !some(world, majority).any(early);
+        let promised = !some(world, majority).any(early) && has_winner(world, majority);
         promised.then_some(Promise { majority, heard, voters, hasty, bounds })
     }
 
@@ -254,6 +257,18 @@ fn may_stand(server: &Server) -> bool {
     let node = &server.node;
     let mut possible = node.log().configurations_from(node.commit()).chain([node.configuration()]);
     possible.any(|one| one.all_voters().contains(node.id()))
+}
+
+/// Whether these servers could elect one of their own (§5.4.1). Usually the one with the most up-to-date log can win.
+/// But if it is a learner in its own log and a voter in that of another server, it starts no election and refuses
+/// a vote that the other server needs. The cluster then has to wait for one more voter.
+fn has_winner(world: &World, servers: ServerSet) -> bool {
+    let end = |server: &Server| (server.node.log().last_term(), server.node.log().last_index());
+    some(world, servers).any(|candidate| {
+        let grant = some(world, servers).filter(|voter| end(voter) <= end(candidate));
+        let votes = grant.map(|voter| voter.node.id()).collect();
+        quorum::is_quorum(candidate.node.configuration(), votes) && may_stand(candidate)
+    })
 }
 
 fn voters_of(world: &World, id: ServerId) -> ServerSet {
