@@ -153,9 +153,12 @@ impl Node {
         self.advance_catch_up(step);
     }
 
-    /// Whether the configuration in force is committed, and this server has no vote in it.
+    /// Whether the configuration in force is committed, and this server has no vote in it. With
+    /// `configurationOnAppend` off, one that was just committed takes effect only at the end of the step, so a vote
+    /// in that one counts too.
     pub(super) fn is_removed(&self) -> bool {
-        self.log.configuration_index() <= self.commit && !self.configuration.all_voters().contains(self.id)
+        let voters = self.configuration.all_voters().or(self.log.configuration().all_voters());
+        self.log.configuration_index() <= self.commit && !voters.contains(self.id)
     }
 
     /// C_old,new is committed: whoever leads continues to C_new (§6), unless an administrator wants to do
