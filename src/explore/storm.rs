@@ -142,6 +142,7 @@ fn take_in_hand<J: Judge>(world: &mut World, more: bool, judge: &mut J, done: &m
     {
         act(world, action, judge, done);
         match world.is_manual() {
+            true if hand.interrupts() => {}
             true if hand.slow => drop(world.step(judge)),
             true => world.run_until(world.now_us(), judge),
             false => {}

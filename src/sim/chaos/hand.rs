@@ -34,7 +34,7 @@ enum Step {
     Repeat,
     /// A client asks a leader for something, and is answered if some of the others agree.
     Serve,
-    /// A leader adds a server, or removes one.
+    /// A leader adds a server, removes one, or replaces several.
     Reconfigure,
     /// A leader hands its leadership over.
     Transfer,
@@ -56,6 +56,8 @@ const MORE: [Step; 6] = [Reconfigure, Reconfigure, Reconfigure, Transfer, Snapsh
 #[derive(Clone, Debug)]
 enum Next {
     Act(Action),
+    /// The next action follows before any disk has finished a write.
+    AtOnce,
     /// The latest message on this way arrives, then the latest one back, so many in all.
     Talk(Endpoint, Endpoint, u8),
 }
@@ -98,7 +100,7 @@ impl Hand {
         loop {
             match self.next.pop() {
                 Some(Next::Act(action)) if world.check(&action).is_ok() => return Some(action),
-                Some(Next::Act(_)) => {}
+                Some(Next::Act(_) | Next::AtOnce) => {}
                 Some(Next::Talk(from, to, times)) => {
                     if let Some(message) = latest(world, from, to) {
                         if times > 1 {
@@ -116,6 +118,12 @@ impl Hand {
         }
     }
 
+    /// Whether the disks must not advance before its next action.
+    #[must_use]
+    pub fn interrupts(&self) -> bool {
+        matches!(self.next.last(), Some(Next::AtOnce))
+    }
+
     /// Chooses a step. What comes last in it is put down first.
     fn think(&mut self, world: &World) {
         let step = self.dice.pick(&self.steps);
@@ -127,6 +135,7 @@ impl Hand {
             (Elect, _) => self.elect(world, server),
             (Restart, _) => self.restart(server),
             (Deliver | Repeat, _) => self.deliver(world, step == Repeat),
+            (Snapshot, Some(leader)) if leader != server => self.compact(world, leader, server),
             (Snapshot, _) => self.act(Action::Snapshot { server }),
             (_, None) => {}
             (Replicate, Some(leader)) => {
@@ -134,6 +143,7 @@ impl Hand {
                 let heard = self.some_but(world, leader);
                 self.send(leader, heard, times);
             }
+            (Command, Some(leader)) if self.more && self.dice.one_in(2) => self.tear(world, leader, server),
             (Command, Some(leader)) => self.command(world, leader),
             (Serve, Some(leader)) => self.serve(world, &leaders, leader),
             (Reconfigure, Some(leader)) => self.change(world, leader),
@@ -170,10 +180,32 @@ impl Hand {
         let server = self.dice.server(world.servers().len() as u8);
         let members = world.server(leader).map(|leader| leader.node.configuration().members());
         let change = match members.is_some_and(|members| members.contains(server)) {
+            _ if self.dice.one_in(4) => {
+                let voters = self.dice.group(world.servers().len() as u8);
+                Change::Joint { voters, learners: ServerSet::EMPTY, manual: false }
+            }
             true => Change::Remove(server),
             false => Change::Add(server),
         };
         self.act(Action::Change { change, at: Some(leader) });
+    }
+
+    /// A follower crashes while it writes a new entry.
+    fn tear(&mut self, world: &World, leader: ServerId, server: ServerId) {
+        self.act(Action::Restart { server });
+        self.act(Action::Tear { server });
+        self.next.push(Next::AtOnce);
+        self.send(leader, [server].into_iter().collect(), 1);
+        self.command(world, leader);
+    }
+
+    /// A leader commits an entry without one follower, takes a snapshot, and sends it there twice. One copy stays in flight.
+    fn compact(&mut self, world: &World, leader: ServerId, behind: ServerId) {
+        self.send(leader, [behind].into_iter().collect(), 6);
+        self.act(Action::Send { from: leader, to: behind, empty: false });
+        self.act(Action::Snapshot { server: leader });
+        self.send(leader, world.ids().filter(|id| ![leader, behind].contains(id)).collect(), 4);
+        self.command(world, leader);
     }
 
     fn restart(&mut self, server: ServerId) {
