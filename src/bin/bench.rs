@@ -78,7 +78,7 @@ fn speed(workload: &str, every_us: u64) {
         "nobody looks on",
         "checks",
         "checks, events with guards, digest; no event kept",
-        "the same, 50,000 events kept (`Run`)",
+        "the same, 20,000 events kept (`Run`)",
     ];
     for (name, theirs) in lookers.iter().zip(&speeds) {
         let ratios: Vec<f64> = theirs.iter().zip(&speeds[0]).map(|(theirs, first)| theirs / first).collect();

@@ -46,8 +46,8 @@ pub use tape::Tape;
 use checkpoints::Checkpoint;
 
 use crate::check::{Checker, Violation};
-use crate::raft::{Guard, MAX_SERVERS};
-use crate::sim::{Action, Anyone, Audience, Digest, Event, EventId, Refusal, Setup, Stepped, What, World};
+use crate::raft::Guard;
+use crate::sim::{Action, Anyone, Audience, Digest, Event, EventId, Refusal, Setup, Stepped, World};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -116,23 +116,20 @@ struct Eyes {
     decided: Decided,
 }
 
-/// What each server decided last, by kind of event. Mostly it decides the same again, and the events share it.
+/// The latest lists of decisions, the one used last first. Followers mostly decide the same as each other, and the
+/// same as the last time, so their events share one list.
 #[derive(Clone, Debug, Default)]
-struct Decided([[Option<Arc<[Guard]>>; 3]; MAX_SERVERS as usize]);
+struct Decided([Arc<[Guard]>; 8]);
 
 impl Decided {
-    fn share(&mut self, event: &Event, guards: &[Guard]) -> Arc<[Guard]> {
-        let Some(server) = event.server.filter(|_| !guards.is_empty()) else { return guards.into() };
-        let kind = match event.what {
-            What::Delivered { .. } => 0,
-            What::Synced { .. } => 1,
-            _ => 2,
-        };
-        let last = &mut self.0[server.slot()][kind];
-        match last {
-            Some(last) if **last == *guards => Arc::clone(last),
-            _ => Arc::clone(last.insert(guards.into())),
-        }
+    fn share(&mut self, guards: &[Guard]) -> Arc<[Guard]> {
+        let oldest = self.0.len() - 1;
+        let place = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
+            self.0[oldest] = guards.into();
+            oldest
+        });
+        (0..place).rev().for_each(|at| self.0.swap(at, at + 1));
+        Arc::clone(&self.0[0])
     }
 }
 
@@ -149,7 +146,9 @@ impl Audience for Eyes {
         if self.keep == 0 {
             return;
         }
-        new.guards = self.decided.share(new, guards);
+        if !guards.is_empty() {
+            new.guards = self.decided.share(guards);
+        }
         if let Some(mut place) = oldest
             && let Some(old) = Arc::get_mut(&mut place)
         {

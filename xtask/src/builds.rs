@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Recordings that the other build makes. Only those count that both builds replay to the same digest.
+/// Recordings that the other build makes. Only those count that both builds replay to the same digest:
+/// with commit 5460f26, about one in twenty.
 const STORMS: &str = "1000";
 
 /// What is measured: the argument, what it is, and whether less is better.
