@@ -169,7 +169,7 @@ fn what_nobody_answers_is_unknown_and_what_nobody_takes_has_failed() {
     let lines = shell.poll(&run);
     let [Line::Error(text)] = lines.as_slice() else { panic!("{lines:?}") };
     assert!(text.contains("outcome unknown after") || text.contains("failed after"), "{text}");
-    assert!(text.contains("it may have taken effect, may still do so, or never will"), "{text}");
+    assert!(text.contains("it may have taken effect, may still do so, or may never do so"), "{text}");
     assert_eq!(others.len(), 4);
     assert_eq!(shell.poll(&run), [], "it is told once");
 }
@@ -349,7 +349,7 @@ fn rules_are_listed_and_switched() {
     assert_eq!(rows.len(), Rule::ALL.len());
     assert!(rows.iter().all(|row| row[1] == "on"));
     let text = answer(&mut run, "rule oneVotePerTerm off").unwrap();
-    assert!(text.contains("These are now off: ‘a server votes for at most one candidate"), "{text}");
+    assert!(text.contains("Now off: ‘a server votes for at most one candidate"), "{text}");
     assert!(!run.world().rules().is_on(Rule::OneVotePerTerm));
     answer(&mut run, "RULE onevoteperterm ON").unwrap();
     assert!(run.world().rules().is_on(Rule::OneVotePerTerm));

@@ -430,13 +430,13 @@ fn what_is_no_history_is_refused_with_the_place() {
         (r#"[{"client":1,"key":"x","op":"put","ok":true,"call":0,"ret":1}]"#, "put needs a ‘value’"),
         (
             r#"[{"client":1,"key":"x","op":"get","value":"1","out":"1","ok":true,"call":0,"ret":1}]"#,
-            "get has no ‘value’",
+            "get takes no ‘value’",
         ),
         (r#"[{"client":1,"key":"x","op":"get","ok":true,"call":0,"ret":1}]"#, "‘out’ is missing"),
         (r#"[{"client":1,"key":"x","op":"increment","ok":true,"call":0,"ret":1}]"#, "‘out’ is missing"),
         (
             r#"[{"client":1,"key":"x","op":"delete","expect":"1","ok":true,"call":0,"ret":1}]"#,
-            "delete has no ‘expect’",
+            "delete takes no ‘expect’",
         ),
         (
             r#"[{"client":1,"key":"x","op":"delete","out":"1","ok":true,"call":0,"ret":1}]"#,

@@ -749,7 +749,7 @@ fn who_was_elected_is_told_with_the_other_candidates() {
     let answer = Asked::from(Question::Server(AboutServer::ELECTED, s(1))).answer(&run);
     let [other] = &answer.points[..] else { panic!("{:?}", answer.points) };
     assert!(other.starts_with("S2 also started an election for term 2 at "), "{other}");
-    assert!(other.ends_with("and got the votes of S2."), "{other}");
+    assert!(other.ends_with("(votes: S2)."), "{other}");
 }
 
 #[test]

@@ -143,7 +143,9 @@ fn snapshots_torn_writes_lost_disks_clocks_and_lies() {
     let (mut run, leader, others) = settled();
     let [a, b, c, ..] = others[..] else { panic!("five servers") };
     assert!(
-        answer(&mut run, &format!("snapshot {leader}")).unwrap().contains("It covers the log up to entry 1")
+        answer(&mut run, &format!("snapshot {leader}"))
+            .unwrap()
+            .contains("The snapshot covers the log up to entry 1")
     );
     later(&mut run, 50);
     assert_eq!(

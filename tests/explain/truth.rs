@@ -70,7 +70,7 @@ fn a_vote_for_an_older_term_is_named_among_those_that_are_counted() {
     stand(&mut run, 1);
     deliver(&mut run, 2, 1);
     let text = last_delivered(&run, 1);
-    let expected = "S1 becomes leader in term 3 with the votes of S1 and S2, 2 of 3 servers. This includes the votes of S2 from an older term. A rule is off here: ";
+    let expected = "S1 becomes leader in term 3 with the votes of S1 and S2, 2 of 3 servers. This count includes S2, which voted in an older term. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 
@@ -244,7 +244,7 @@ fn a_server_that_asks_whether_it_would_win_counts_answers_to_older_questions_onl
         (&[][..], "S2's PreVote reply for term 2 has no effect: S1 is no longer waiting for it"),
         (
             &[Rule::DropStaleReplies],
-            "S1 has the PreVotes of S1 and S2, 2 of 3 servers. This includes the votes of S2 from an older term. It becomes a candidate in term 3",
+            "S1 has the PreVotes of S1 and S2, 2 of 3 servers. This count includes S2, which voted in an older term. It becomes a candidate in term 3",
         ),
     ] {
         let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F2 1", off);

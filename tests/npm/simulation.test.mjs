@@ -221,7 +221,7 @@ test("a run of an earlier meaning runs by this one, and says so where it differs
   }
   const differs = Simulation.from(file(1, other, end)).differs();
   assert.deepEqual([differs.semantics, differs.sameUntil.events, differs.by.events], [1, 0, 10]);
-  assert.match(differs.sentence, /no later than event 10 \(.*An earlier version made it/);
+  assert.match(differs.sentence, /no later than event 10 \(.*An earlier version made the run/);
   const unmarked = Simulation.from(file(1));
   assert.match(unmarked.differs().sentence, /no digests to compare with/);
   assert.equal(unmarked.differs().by, undefined);

@@ -83,7 +83,7 @@ test("what is wrong with a lesson is said as the command line says it", async (t
   // A lesson that can be read is opened, and played in the background.
   await choose(page, file(LESSON.replace("exchange S1 S2", "drop S1 S2")));
   await sheet(page).waitFor();
-  await flaws.getByText("my-vote.md:12: This solution does not reach the goal in line 11").waitFor({ timeout: 30_000 });
+  await flaws.getByText("my-vote.md:12: This solution does not reach the goal on line 11").waitFor({ timeout: 30_000 });
   await choose(page, file("\u0000".repeat(5000) + "\uffff`[*::---", "odd.md"));
   await flaws.getByText("odd.md can't be opened").waitFor();
   await choose(page, file("x".repeat(200_000), "long.md"));

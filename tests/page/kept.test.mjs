@@ -664,7 +664,7 @@ test("a run that an earlier version made and that runs differently stays as it w
   assert.equal(await page.locator(".notice").getByText("replays differently").count(), 0, "not a word");
 
   await page.evaluate((link) => { location.hash = link; }, other);
-  await note(page, "An earlier version made it (semantics 1; this version's is 2)");
+  await note(page, "An earlier version made the run (semantics 1; this version's is 2)");
   await note(page, "continuing here makes a copy");
   const before = await textOf(page, "Other");
   assert.deepEqual(JSON.parse(before).branches[0].marks, branch.marks, "as it was made");

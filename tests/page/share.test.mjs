@@ -130,7 +130,7 @@ test("every golden link opens on the page and comes to what it always did, or sa
     await arrived(page, events);
     assert.equal(await call(page, "digest"), digest, name);
     if (verdict === "same") continue;
-    const notice = notices(page).getByText("An earlier version made it").last();
+    const notice = notices(page).getByText("An earlier version made the run").last();
     const [from] = verdict.match(/\d+/);
     assert.match(await notice.textContent(), new RegExp(`the same up to event ${from} |^(?!.*the same up to)`), name);
   }

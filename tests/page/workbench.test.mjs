@@ -38,7 +38,7 @@ test("two leaders are said to be allowed", async (t) => {
   const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
   await call(page, "act", { partition: { groups: [[leader, others[0]], others.slice(1)] } });
   await call(page, "runFor", 1500);
-  await page.locator(".caption-allowed").getByText(`${leader} still believes that it leads, in an older term. Raft allows that`).waitFor();
+  await page.locator(".caption-allowed").getByText(`${leader} still believes that it is the leader, in an older term. Raft allows that`).waitFor();
 });
 
 test("every example opens, and says nothing of trouble", async (t) => {
@@ -130,7 +130,7 @@ for (const size of [{ width: 320, height: 568 }, { width: 390, height: 844 }, { 
     await stands(page, "half");
     const half = await sheetTop(page);
     assert.ok(half < low - 100);
-    const handle = page.getByRole("button", { name: "Panels: higher or lower" });
+    const handle = page.getByRole("button", { name: "Raise or lower the panels" });
     await handle.tap();
     await stands(page, "high");
     assert.ok((await sheetTop(page)) < half - 100);

@@ -22,7 +22,7 @@ act-present = { $on ->
    *[no] Present
 }
 act-present-hint = { $on ->
-    [yes] Return to the whole page
+    [yes] Return to the full page
    *[no] Show only the stage and the logs, in large type for an audience
 }
 act-present-key = Present: stage and logs in large type; arrow keys step

@@ -71,7 +71,7 @@ studio-about = { $part ->
         [yes] The page can demonstrate this solution.
        *[no] Now play the solution yourself.
     }
-    [goals] These things have come true. Choose those that count, and put them in your own words.
+    [goals] These conditions now hold. Choose the ones that count, and put them in your own words.
    *[reply] Play a mistake that learners will make, from the point where they begin. The page recognises it and gives your reply.
 }
 studio-turn = { $again ->
@@ -119,7 +119,7 @@ studio-try = Try it
 
 handout-no = Picture or file
 handout-yes = Handout for a class
-handout-about = Learners read the diagram and fill in what the logs contain at the end. The key is on a separate page. The handout ends at the moment that the page shows.
+handout-about = Learners read the diagram and fill in what the logs contain at the end. The answer key is on a separate page. The handout ends at the moment that the page shows.
 handout-from = Begins at (ms)
 handout-title-field = Title (optional)
 handout-preview = The handout, as it will be printed

@@ -108,7 +108,7 @@ console-no-workload = There are no background clients. ‘workload 3 clients 50m
 
 console-request-done = { $op } – completed in { $took }: { $output }
 console-request-failed = { $op } – failed after { $took }: it did not take effect and never will
-console-request-unknown = { $op } – outcome unknown after { $took }: it may have taken effect, may still do so, or never will
+console-request-unknown = { $op } – outcome unknown after { $took }: it may have taken effect, may still do so, or may never do so
 console-open-session = open a session
 console-missed = { $count ->
     [one] (1 earlier result is not shown.)
@@ -196,13 +196,13 @@ console-help = { $command ->
     [pause] Pause servers. Messages to them wait.
     [resume] Resume paused servers.
     [timeout] Make election timers expire now.
-    [state] Make a server a follower, candidate or leader by legal steps; load a state of the whole cluster as a new run; or show the current one.
+    [state] Make a server a follower, candidate or leader by legal steps; load a cluster state as a new run; or show the current state.
     [partition] Partition the network into groups. If you name one group, the other servers form the second.
     [cut] Cut the link from S1 to S2. The other direction keeps working.
     [mend] Restore the link from S1 to S2.
     [links] Cut links in a pattern such as bridge, or list the patterns.
     [schedule] Inject a fault repeatedly, each time for a while or permanently; stop one schedule or all; or list them.
-    [workload] Let background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
+    [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
     [send] Make S1 send S2 its current request. With empty, a leader sends a heartbeat even if entries are waiting.
     [heal] Restore all links.
     [config] Show the configuration that each server uses: voters, non-voting members, and the size of a quorum.

@@ -123,7 +123,7 @@ deed-rules-on = { $by ->
    *[ask] turn all rules on
 }
 deed-rules = { $by ->
-    [you] You changed the rules. These are now off: { $rules }
+    [you] You changed the rules. Now off: { $rules }
    *[ask] turn off { $rules }
 }
 deed-manual = { $by ->
@@ -145,7 +145,7 @@ deed-boot = { $by ->
 }
 deed-snapshot = { $by ->
     [you] You made { $server } take a snapshot
-   *[ask] take a snapshot of { $server }
+   *[ask] make { $server } take a snapshot
 }
 deed-tear = { $by ->
     [you] You crashed { $server } in the middle of a write
@@ -162,7 +162,7 @@ deed-clock = { $by ->
 deed-speed = { $speed ->
     [fast] { $percent }% fast
     [slow] { $percent }% slow
-   *[right] at the right speed
+   *[right] at normal speed
 }
 deed-disk = { $by ->
     [you] You changed { $server }'s disk
@@ -244,7 +244,7 @@ deed-torn = Its disk has complete entries up to { $index } and part of the next 
 deed-paused = Messages that arrive wait until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
 deed-booted = Its disk is empty and it does not belong to a cluster yet, so it waits to be added
-deed-snapshot-taken = It covers the log up to entry { $index }, and those entries are removed from the log once it is on disk
+deed-snapshot-taken = The snapshot covers the log up to entry { $index }, and those entries are removed from the log once it is on disk
 deed-leases-depend = Raft's safety does not depend on clocks, but leases do
 deed-stalled = Anything that depends on a write waits, and a crash in the meantime loses the write
 deed-unheard = { $to } no longer receives messages from { $from }
@@ -372,7 +372,7 @@ deed-read-follower = { $waits ->
     [yes] { $server } handles { $client }'s { $request } itself. Its request to { $leader } for a ReadIndex waits for its disk
    *[no] { $server } handles { $client }'s { $request } itself and first asks { $leader } for a ReadIndex
 }
-deed-redirects = { $server } is not the leader and redirects { $client } to { $leader } for its { $request }
+deed-redirects = { $server } is not the leader and redirects { $client }'s { $request } to { $leader }
 deed-turns-away = { $server } is not the leader, does not know who is, and rejects { $client }'s { $request }
 deed-waits-for-transfer = { $server } is transferring its leadership to { $to }, so { $client }'s { $request } waits
 deed-appended = { $sent ->
@@ -382,7 +382,7 @@ deed-appended = { $sent ->
 deed-index-asked = { $how ->
     [deposed] { $follower } asks { $leader } for a ReadIndex in term { $term }, which is newer than { $leader }'s term, so { $leader } becomes a follower
     [notLeader] { $follower } asks { $leader } for a ReadIndex, but { $leader } does not lead term { $term }
-    [waits] { $follower } asks { $leader } for a ReadIndex, which has to wait until { $leader } has committed an entry of its own term
+    [waits] { $follower } asks { $leader } for a ReadIndex. The reply has to wait until { $leader } has committed an entry of its own term
    *[noted] { $follower } asks { $leader } for a ReadIndex. { $leader } records commitIndex { $commit } and confirms that it is still the leader
 }
 deed-index-came = { $how ->
@@ -416,7 +416,7 @@ deed-outcome = { $outcome ->
 }
 deed-woke = { $timed_out ->
     [yes] { $client }'s request { $serial } has timed out
-   *[no] { $client } has paused long enough after its last attempt at request { $serial }
+   *[no] { $client } ends its pause after its last attempt at request { $serial }
 }
 deed-woke-asks = { $timed_out ->
     [yes] { $client }'s request { $serial } has timed out, so { $client } retries it with { $server }

@@ -12,13 +12,13 @@ cannot-fire-heartbeat = { $server } has no heartbeat timer; only candidates and 
 cannot-fire = { $server } has no such timer running
 cannot-step-down = { $server } is already a follower
 cannot-take-command = { $server } is not a leader, and only a leader accepts commands or has a nextIndex
-cannot-send = { $server } has no request to send to { $peer }; only candidates and leaders send requests
+cannot-send = { $server } has no request to send to { $peer }; only candidates and leaders send requests, and candidates ask only other voters
 cannot-send-heartbeat = { $server } is not a leader, and only a leader sends heartbeats
 cannot-send-before-snapshot = { $leader } no longer has the entry before { $follower }'s nextIndex; it sends { $follower } a snapshot instead
 cannot-no-message = the message { $message } is not in transit
 cannot-hold = the message { $message } is already held
 cannot-release = the message { $message } is not held
-cannot-duplicate-of-client = only messages between servers can be duplicated, not those of clients
+cannot-duplicate-of-client = only messages between servers can be duplicated, not client messages
 cannot-duplicate-again = the message { $message } has been duplicated 255 times, which is the maximum
 cannot-receive = { $receiver } cannot receive messages at the moment
 cannot-cut-itself = { $server } is always connected to itself
@@ -31,9 +31,9 @@ cannot-declined = { $server } refuses, because { $why }
 cannot-beyond-paper = this run is restricted to Figure 2 of the paper (option ‘paper’), which does not cover this
 cannot-already = that is already the case
 cannot-mislead-itself = { $leader } has no nextIndex for itself
-cannot-restrict-later = a run can only be restricted to Figure 2 from its start; begin a new one
+cannot-restrict-later = a run can only be restricted to Figure 2 from its start; start a new run
 cannot-tear = { $server } is not writing entries at the moment
-cannot-set-clock = a clock can be off by { $least } to { $most } millionths
+cannot-set-clock = a clock can be off by { $least } to { $most } parts per million
 cannot-stall-when-manual = time stands still in manual mode, where disks finish their writes at once; leave manual mode first
 cannot-queue = { $queued } requests are already waiting; let some of them finish first
 cannot-text-too-long = a key, value or text is { $bytes } bytes long; the maximum is { $most }
@@ -87,7 +87,7 @@ preset-sentence = { $preset ->
     [ring] The servers form a ring in which each one reaches a majority of the cluster through its direct links, but no two reach the same majority.
     [bridge] Two halves share one server, the only one that reaches both.
     [oneWay] The leader's messages reach all others, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow it forever and nothing is committed.
-    [quorumLoss] The servers are connected only through one hub, which is not the leader. From four servers on, the leader loses its quorum, and only the hub can win an election.
+    [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more servers, the leader loses its quorum, and only the hub can win an election.
     [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If its log is behind theirs, they must not vote for it (§5.4.1).
    *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader start elections again and again.
 }
@@ -99,7 +99,7 @@ cannot-out-of-range = { $name }: { $value } is out of range; use { $least } to {
 cannot-range-out-of-range = { $name }: { $from } to { $to } is out of range; use { $least } to { $most }
 cannot-reversed-range = { $name }: the range { $from } to { $to } is reversed; put the smaller value first
 cannot-workload-every = workloadEvery: { $value } is out of range; use 0 for none, or { $least } to { $most }
-cannot-more-than-paper = paper: this option restricts a run to Figure 2; set maxEntries to 1, turn on writeBeforeSend and leave out all other protocol options, or turn this one off
+cannot-more-than-paper = paper: this option restricts a run to Figure 2; set maxEntries to 1, turn on writeBeforeSend and leave out all other protocol options, or turn ‘paper’ off
 cannot-so-many-servers = a cluster cannot have { $servers } servers; use 1 to { $most }
 error-percent = { $number }%
 
@@ -135,7 +135,7 @@ error-expected-object = expected an object with fields
 # A cluster's state in shorthand, such as ‘S1:L2 112 c1 / S2 11’. The first text is the part with the error.
 error-state-at = ‘{ $part }’: { $why }
 error-state-order = ‘{ $part }’: { $next } comes next; list all servers in order, starting with S1
-error-state-empty = there is no server in it; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
+error-state-empty = it names no server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
 error-state-role = ‘{ $part }’: after the colon, write F, P, C, L or x, and then the term
 error-state-term = ‘{ $part }’: ‘{ $text }’ is not a term
 error-state-commit = ‘{ $part }’: ‘{ $text }’ is not a commitIndex such as c2
@@ -152,7 +152,7 @@ error-cluster-size = a cluster has 1 to { $most } servers
 # Why no run of Raft reaches a state. The section of the paper follows in parentheses, then a full stop.
 error-objection = { $why } ({ $section }).
 error-state-unreachable = With all rules on, Raft cannot reach this state from a fresh cluster of these servers
-error-candidate-has-entry = { $server } is a candidate in term { $term } but already has an entry of term { $term }. It received that from the leader of term { $term } or was that leader, so it can only be a candidate in a later term
+error-candidate-has-entry = { $server } is a candidate in term { $term } but already has an entry of term { $term }. It received that entry from the leader of term { $term } or was that leader, so it can only be a candidate in a later term
 error-two-leaders = { $a } and { $b } both lead term { $term }, but a server votes only once per term
 error-commits-differ = { $a } and { $b } have committed different entries at index { $index }
 error-logs-differ = { $a } and { $b } have entries of the same term at index { $equal } but not at index { $differ }. Logs that share an entry are identical up to that entry
@@ -178,7 +178,7 @@ error-had-newer-log = { $count ->
 error-empty-log = which was empty
 error-restart-forgets-commit = { $server } is a follower in term { $term }, which no other server has reached. So it was a candidate in that term itself and has restarted since, but a restart would have reset its commitIndex, which is { $commit }
 error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without entry { $commit }. A leader has every entry that was committed in earlier terms
-error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader }, the only leader that could have committed that entry, has not
+error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader }, the only leader that could have committed that entry, has not committed it
 error-commit-no-majority = { $server } has commitIndex { $commit }, but neither entry { $commit } nor a later one is on { $most } servers
 
 # Client histories from a file. The names between ‘’ are fields of the file.
@@ -191,9 +191,9 @@ error-history-expects-client = a client number (give each client a number; 0 mea
 error-history-expects-text-or-null = a string or null
 error-history-value = { $needed ->
     [yes] { $op } needs a ‘value’
-   *[no] { $op } has no ‘value’
+   *[no] { $op } takes no ‘value’
 }
-error-history-expect = { $op } has no ‘expect’
+error-history-expect = { $op } takes no ‘expect’
 error-history-no-ret = ‘ret’ is null, so there can be no ‘out’ or ‘ok’
 error-history-ret-before-call = ‘ret’ { $ret } is earlier than ‘call’ { $call }
 error-history-lacks = ‘{ $field }’ is missing, although the operation returned
@@ -214,12 +214,12 @@ error-kind = { $kind ->
     [Shiviz] a ShiViz log
     [EtcdTrace] a trace of etcd's Raft
     [Ovsdb] an OVSDB cluster file
-    [EtcdLog] a log of etcd
-    [Nats] a log of NATS
+    [EtcdLog] an etcd log
+    [Nats] a NATS log
     [NatsStatus] the status of a NATS server
     [Hashicorp] a log in the format of HashiCorp's programs
-    [Tlc] output of TLC
-    [TlcJson] a counterexample of TLC
+    [Tlc] TLC output
+    [TlcJson] a TLC counterexample
     [Itf] an ITF trace of a specification
     [Json] some other JSON
     [Binary] binary data
@@ -258,7 +258,7 @@ error-not-valid = { $what ->
    *[run] This is not a valid Wavetank run ({ $why }). Was it edited, or written by another program?
 }
 error-run-too-long = The file is { $bytes } bytes long; the maximum for a run is { $most }. Is it the right file?
-error-not-a-run = This is not a Wavetank run but { $kind }. The file of a run begins with { "{" } and has a field ‘wavetank’ or ‘format’; a link to a run contains #w1. Is this the right one?
+error-not-a-run = This is not a Wavetank run but { $kind }. A run file begins with { "{" } and has a field ‘wavetank’ or ‘format’; a link to a run contains #w1. Is this the right one?
 error-other-than-run = This is { $kind }, which cannot be replayed. { $instead }
 error-run-newer = This run uses format version { $version }, but this Wavetank only reads format versions up to { $known }. Reload the page, update the package, or open the run where it was made.
 error-run-no-version = This run claims to use format version { $version }, which never existed. Was the file edited?
@@ -285,7 +285,7 @@ error-text-too-long = { $what ->
     [name] the name has { $count } characters; the maximum is { $most }
    *[caption] a caption has { $count } characters; the maximum is { $most }
 }
-error-no-digest = a digest has 16 hexadecimal digits
+error-no-digest = a digest must have 16 hexadecimal digits
 error-recording-too-long = The recording is { $bytes } bytes long; the maximum is { $most }. Is it the right file?
 error-recording-newer = The recording has format { $format }, but this Wavetank only reads formats up to { $known }. Reload the page, update the package, or open the recording where it was made.
 error-recording-newer-meaning = The recording was made by a later version, which simulates differently (semantics { $semantics }; this Wavetank has { $known }). Reload the page, update the package, or open the recording where it was made.
@@ -334,7 +334,10 @@ error-no-event-to-seek = There is no event { $event } yet. Events so far: { $kno
 error-no-event = There is no event { $event } yet. Events so far: { $known }, numbered from 0.
 error-run-ends = The run ends at { $ms } ms. Use runFor to continue.
 error-not-a-setup = This is not a setup: { $why }. A setup looks like { "{" }servers: 5, seed: 7n{ "}" }; see the documentation.
-error-servers-differ = The start has { $start } servers, but `servers` is { $servers }. Leave `servers` out, or make both the same.
+error-servers-differ = The starting state has { $start } { $start ->
+    [one] server
+   *[other] servers
+}, but `servers` is { $servers }. Leave `servers` out, or make both the same.
 error-seed-not-safe = The seed { $seed } is not a whole number from 0 to { $safe }. Pass a larger one, up to { $most }, as a bigint or a string.
 error-number = { $name } must be a number from { $least } to { $most }.
 error-not-a-state = A state is a string such as "S1:L2 112 c1 / S2:F2 11 / S3:x1 1".

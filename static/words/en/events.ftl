@@ -133,7 +133,7 @@ event-would-win = { $majority ->
 }
 event-would-win-somehow = { $candidate } has enough PreVotes
 event-majority-of-answers = That is a majority of the servers that have replied: { $answered }
-event-stale-votes = This includes the votes of { $voters } from an older term
+event-stale-votes = This count includes { $voters }, which voted in an older term
 event-votes-counted-twice = With duplicates, that counts as { $counted } votes
 
 event-vote-without-effect = { $granted ->
@@ -227,7 +227,7 @@ event-installs-snapshot = replaces its state machine with { $from }'s snapshot u
 event-log-under-snapshot = { $log ->
     [kept] keeps any later entries in its log
     [lost] discards its whole log, including any later entries
-   *[differs] keeps nothing of its log because that entry is not in it
+   *[differs] discards its whole log because that entry is not in it
 }
 
 event-snapshot-installed = { $sends ->
@@ -236,7 +236,7 @@ event-snapshot-installed = { $sends ->
 }
 event-snapshot-wanted = { $sends ->
     [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the next chunk
-    [no] { $follower } has replied once more to an earlier chunk of the snapshot. { $leader } has already moved on
+    [no] { $follower } has replied again to an earlier chunk of the snapshot. { $leader } has already moved on
    *[unknown] { $leader } learns that { $follower } needs the snapshot from byte { $byte } on
 }
 event-takes-snapshot = { $server } takes a snapshot up to entry { $upto } and writes it to disk
@@ -311,7 +311,7 @@ event-sends-timeout-now = { $caught_up ->
 }
 event-leaves-by-transfer = { $leader } is not a voter in the committed configuration and transfers its leadership to { $to } before it steps down
 event-transfer-fails = { $manual ->
-    [yes] The timer of { $server }'s leadership transfer to { $to } was triggered manually
+    [yes] The timeout for { $server }'s leadership transfer to { $to } was triggered manually
    *[no] { $to } did not take over from { $server } within an election timeout
 }
 event-transfer-ends = { $leads_on ->
@@ -350,7 +350,7 @@ event-run-place = event { $event } ({ $time })
 event-run-differs-by = no later than { $by }
 event-run-differs-between = after { $same_until } and no later than { $by }
 event-run-differs = { $earlier ->
-    [yes] This run replays differently from when it was saved. The first difference comes { $place }. An earlier version made it (semantics { $made_by }; this version's is { $semantics }), and this one simulates some things differently.
-   *[no] This run replays differently from when it was saved. The first difference comes { $place }. It was made with this version's semantics ({ $semantics }), so either the file was changed or there is a bug.
+    [yes] This run replays differently from when it was saved. The first difference comes { $place }. An earlier version made the run (semantics { $made_by }; this version's is { $semantics }), and this one simulates some things differently.
+   *[no] This run replays differently from when it was saved. The first difference comes { $place }. The run was made with this version's semantics ({ $semantics }), so either the file was changed or there is a bug.
 }
 event-run-unmarked = An earlier version made this run (semantics { $made_by }; this version's is { $semantics }) and stored no digests to compare with, so it may run differently here.

@@ -24,10 +24,10 @@ foreign-file = { $system ->
     [NatsStatus] NATS status
     [PySyncObj] PySyncObj journal
     [Hashicorp] hashicorp/raft log
-    [Tlc] counterexample of TLC
-    [TlcJson] counterexample of TLC
+    [Tlc] TLC counterexample
+    [TlcJson] TLC counterexample
     [Itf] ITF trace
-    [Tester] page of the 6.5840 tester
+    [Tester] 6.5840 tester page
    *[Shiviz] ShiViz log
 }
 foreign-title-cluster = { $is_group ->
@@ -50,7 +50,7 @@ foreign-not-read = { $kind ->
     [History] This is { $what }. `wavetank check-history` checks whether it is linearizable.
     [Porcupine] This is { $what }. `wavetank check-history` checks whether it is linearizable.
     [Jepsen] This is { $what }. `wavetank check-history` checks whether a history is linearizable.
-   *[other] This is { $what }, not a Raft log that Wavetank can read. docs/foreign-files.md lists the files that it can.
+   *[other] This is { $what }, not a Raft log that Wavetank can read. docs/foreign-files.md lists the supported formats.
 }
 foreign-record-too-long = A single record is larger than 256 MB. Is the file damaged?
 foreign-gzip-damaged = This gzip file is damaged. Copy it again.
@@ -153,8 +153,8 @@ foreign-remark = { $text }
 foreign-end = The files end here
 foreign-event = { $server }: { $text }
 foreign-unseen = { $system ->
-    [Ovsdb] These files record what was on disk. They have no messages, crashes or restarts, and only a leader's writes have times.
-    [EtcdWal] Write-ahead logs record what was on disk. They have no messages. Times, restarts and leaders are in etcd's own logs from the same servers.
+    [Ovsdb] These files record what was on disk. They have no messages, crashes or restarts, and only a leader's writes have timestamps.
+    [EtcdWal] Write-ahead logs record what was on disk. They have no messages. Timestamps, restarts and leaders are in etcd's own logs from the same servers.
     [EtcdLog] etcd's log records elections and restarts. It has no entries and hardly any commits; the write-ahead logs in member/wal have them.
     [EtcdTrace] The trace has every message, but not the terms or contents of the entries.
     [Nats] The log records elections. It has no entries and hardly any commits.
@@ -167,7 +167,7 @@ foreign-unseen = { $system ->
     [Tester] The tester records its partitions, crashes and checks, but not the servers' votes or entries.
    *[Shiviz] The log says which events could affect which others, but nothing about terms, votes or entries.
 }
-foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the latter have times, and neither has the messages that carry entries.
+foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the latter have timestamps, and neither has the messages that carry entries.
 
 foreign-clock = { $server }'s clock was at least { $by } behind, as the order of causes and effects shows. Its timestamps have been corrected.
 
@@ -284,7 +284,7 @@ foreign-page-unknown = not in this log so far
 foreign-page-field = { $field ->
     [Term] Term
     [Role] Role
-    [Leader] Leader of term
+    [Leader] Leader of this term
     [Vote] Voted for
     [Last] Last log index
    *[Commit] commitIndex

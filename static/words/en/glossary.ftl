@@ -2,7 +2,7 @@
 
 term-glossary = Glossary
 term-glossary-hint = Look up a Raft term
-term-glossary-about = Terms with a dotted underline explain themselves when you point at them, tap them or move to them with Tab.
+term-glossary-about = Terms with a dotted underline show their definitions when you point at them, tap them or move to them with Tab.
 
 # As it stands in texts. Two names of one thing have a slash between them.
 term-name = { $term ->
@@ -43,7 +43,7 @@ term-sentence = { $term ->
     [majority] More than half of the voters. Any two majorities share at least one server, and Raft's safety rests on that.
     [committed] Guaranteed to be in the log of every future leader. Only committed entries are applied.
     [applied] Carried out by the state machine. Every server applies the same entries in the same order.
-    [state-machine] The program that the log is for: here, a key-value store. The same commands in the same order lead to the same state.
+    [state-machine] The program that executes the commands in the log: here, a key-value store. The same commands in the same order lead to the same state.
     [election-timeout] How long a follower waits to hear from a leader before it starts an election. Each wait is drawn at random, so that servers rarely start at the same moment.
     [heartbeat] An AppendEntries without entries. It tells followers that the leader is still there.
     [split-vote] An election in which several candidates divide the votes, so that none gets a majority. It ends with another timeout and a new term.
@@ -51,7 +51,7 @@ term-sentence = { $term ->
     [snapshot] The state machine's state as of a given entry. It replaces the log up to and including that entry.
     [configuration] The set of servers that belong to the cluster, and which of them vote.
     [joint] The step between two configurations, in which every decision needs a majority of the old voters and a majority of the new ones.
-    [learner] A server that receives the log but has no vote and counts towards no majority.
+    [learner] A server that receives the log but has no vote and does not count towards a majority.
     [transfer] A leader brings another server's log up to date and then asks it to start an election at once.
     [stickiness] A server that has recently heard from a leader ignores vote requests, so a removed server cannot disrupt the cluster.
     [lease] A span of time in which no other leader can be elected, provided that clock drift is bounded. During it, a leader answers reads on its own.
@@ -86,7 +86,7 @@ term-source = { $term ->
     [term] Figure 2, Rules for Servers: a server that sees a higher term adopts it and becomes a follower (§5.1).
     [leader] Figure 2, Rules for Servers: sends heartbeats, appends commands, and advances commitIndex (§5.3).
     [follower] Figure 2, Rules for Servers: answers requests, and becomes a candidate after an election timeout (§5.2).
-    [candidate] Figure 2, Rules for Servers: raises its term, votes for itself and sends RequestVote to all others (§5.2).
+    [candidate] Figure 2, Rules for Servers: increments its term, votes for itself and sends RequestVote to all others (§5.2).
     [log-entry] Figure 2, State: log[], on every server's disk; the first index is 1 (§5.3).
     [majority] Figure 2, Rules for Servers: needed to become leader and to advance commitIndex (§5.2, §5.3).
     [committed] Figure 2, Rules for Servers: the leader commits an entry of its own term once a majority has it (§5.3, §5.4).
@@ -114,11 +114,11 @@ term-source = { $term ->
     [lastApplied] Figure 2, State: in memory on every server. It begins at 0 and follows commitIndex.
     [nextIndex] Figure 2, State: in memory on leaders, for each other server. After an election it begins just after the leader's last entry.
     [matchIndex] Figure 2, State: in memory on leaders, for each other server. After an election it begins at 0.
-    [prevLogIndex] Figure 2, AppendEntries: a follower without an entry there refuses the request (§5.3).
-    [prevLogTerm] Figure 2, AppendEntries: a follower whose entry there has a different term refuses the request (§5.3).
+    [prevLogIndex] Figure 2, AppendEntries: a follower without an entry there rejects the request (§5.3).
+    [prevLogTerm] Figure 2, AppendEntries: a follower whose entry there has a different term rejects the request (§5.3).
     [leaderCommit] Figure 2, AppendEntries: a follower raises its commitIndex to it, but not beyond the last new entry.
     [lastLogIndex] Figure 2, RequestVote: decides which log is more up to date if the last terms are equal (§5.4).
-    [lastLogTerm] Figure 2, RequestVote: decides first which log is more up to date (§5.4).
+    [lastLogTerm] Figure 2, RequestVote: compared first to decide which log is more up to date (§5.4).
     [voteGranted] Figure 2, RequestVote: true if the request's term is not outdated, the server has not voted for another candidate in that term, and the candidate's log is at least as up to date as the server's.
     [AppendEntries] Figure 2 has a box for it: five steps for the receiver (§5.3).
     [RequestVote] Figure 2 has a box for it: two steps for the receiver (§5.2, §5.4).

@@ -3,13 +3,13 @@ history-is-none = this is not a history but { $kind }. { $instead }
 history-in-line = line { $line }: { $why }
 history-edn-end = the file ends in the middle of a value
 history-edn-deep = values are nested more than { $most } deep
-history-edn-bracket = ‘{ $bracket }’ closes nothing
+history-edn-bracket = ‘{ $bracket }’ has no matching opening bracket
 history-jepsen-event = an event needs :process, :type and :f
 history-jepsen-kind = ‘{ $kind }’ is not a type of event; use :invoke, :ok, :fail or :info
 history-not-invoked = process { $process } completes an operation that it never invoked. Is the beginning of the file missing?
 history-mixed-keys = some operations name a key and others do not
 history-cas-values = cas needs two values, [expected new]
-history-unknown-operation = ‘{ $name }’ is not an operation on a register or a key-value store. Only those can be checked: read, write, cas, get, put, append and delete
+history-unknown-operation = ‘{ $name }’ is not an operation on a register or a key-value store. Only these can be checked: read, write, cas, get, put, append and delete
 history-operation-number = Op { $number }
 history-page-cut = this Porcupine page has no data. Was it cut off?
 history-page-without = { $notes ->
@@ -30,12 +30,15 @@ history-failed = { $count ->
     [one] One operation failed and was left out, since it never took effect.
    *[other] { $count } operations failed and were left out, since they never took effect.
 }
-history-no-times = The file has no times. The times shown are event numbers.
+history-no-times = The file has no timestamps. The times shown are event numbers.
 
 # A history on the page.
 history-title = Client history
 history-reading = Reading …
-history-judging = Checked { $judged } of { $keys } keys in { $steps } steps …
+history-judging = Checked { $judged } of { $keys } { $keys ->
+    [one] key
+   *[other] keys
+} in { $steps } steps …
 history-progress = Progress of the check
 history-operations = { $count ->
     [one] One operation was checked.
@@ -56,7 +59,7 @@ history-picture-nobody = unknown
 history-picture-signs = Numbers: the order in which operations take effect. Dashed: never returned. Cross: has to come next but does not fit.
 
 # Runs for other programs: what they are called there, and what their formats cannot say.
-format-keys-left-out = Left out: { $keys }. The format cannot express some of the operations on these keys.
+format-keys-left-out = Left out: { $keys }. A key is left out if the format cannot express one of its operations.
 format-etcd-note = A Wavetank run. Its clock starts at 1000000000 s. PreVote, TimeoutNow and ReadIndex are not traced.
 format-itf-note = All variables of raft.tla except messages, elections, allLogs and voterLog. nextIndex and matchIndex are meaningful only for leaders.
 format-noop = no-op

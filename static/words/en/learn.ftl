@@ -6,7 +6,7 @@ lesson-flaw = line { $line }: { $what }
 
 lesson-too-long = The lesson is { $bytes } bytes long; the maximum is { $most }. Split it in two.
 lesson-no-title = A lesson begins with its title, such as “# Votes and terms”.
-lesson-no-minutes = The minutes are missing. Write a line such as “minutes: 5” below the title.
+lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
 lesson-no-number = “{ $name }” takes a whole number above 0, not “{ $found }”.
 lesson-misspelled = There is no { $kind } “{ $found }”. Did you mean “{ $near }”?
 lesson-unknown = There is no { $kind } “{ $found }”. Use { $known }.
@@ -33,7 +33,7 @@ lesson-goal = The condition can't be read: { $why }
 lesson-no-solution = This goal has no solution. Add a “solution” block with the commands that reach it.
 lesson-open-block = This block of commands is not closed. End it with a line of three backticks.
 lesson-no-state = This is not the state of a cluster: { $why }.
-lesson-no-time = “{ $found }” is not a time up to 60 s. Write 300ms or 2s.
+lesson-no-time = “{ $found }” is not a time of up to 60 s. Write 300ms or 2s.
 lesson-no-move = “{ $found }” is not a command for a run.
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
 lesson-too-much = By this point the run has more than { $most } events, so the lesson would take too long to open. Let less time pass, or use fewer clients.
@@ -48,8 +48,8 @@ lesson-never = This did not hold at any moment within 60 s: { $goal }.
 ## Lessons that do not do what they say
 
 lesson-goal-from-the-start = This goal is reached before the learner has done anything.
-lesson-goal-missed = This solution does not reach the goal in line { $line }: { $goal }.
-lesson-solution-called-wrong = The solution in line { $line } would get this reply.
+lesson-goal-missed = This solution does not reach the goal on line { $line }: { $goal }.
+lesson-solution-called-wrong = The solution on line { $line } would get this reply.
 lesson-wrong-way-leads-there = This “wrong” block reaches all goals.
 lesson-reply-never-given = No “wrong” block leads to this reply, so nothing shows that it is ever given. Add one.
 lesson-right-answers = { $count ->
@@ -124,10 +124,10 @@ learn-count = { $done ->
     [yes] Done in { $gestures }; par is { $par }.
    *[no] Par: { $par }. So far: { $gestures }.
 } A gesture is a timeout, a request with its reply, a write, a membership change, or a fault with its repair. A message that you hold for later counts twice.
-learn-par-open = This par is the shortest run known, so you may beat it.
+learn-par-open = This par comes from the shortest known run, so you may be able to beat it.
 learn-foul = { $experiment ->
-    [yes] This run does not count: it switches another rule, or the same happens with the missing rule on.
-   *[no] This run switches a rule or uses a tool that the step does not offer, so it does not count.
+    [yes] This run does not count: it turns another rule on or off, or the same thing happens with the missing rule on.
+   *[no] This run turns a rule on or off, or uses a tool that the step does not offer, so it does not count.
 } Press “Start over” to try again.
 quiz-try-again = That is not right. Try another answer. “Start over” restores the cluster.
 quiz-event = The event in question
@@ -153,7 +153,7 @@ learn-no-record = This file contains no lesson progress. Choose a file that you 
 ## The laboratory
 
 lab-name = The laboratory
-lab-about = Each experiment turns off one or two rules of Raft and tells you only which property is at risk. Violate it, then find out which rule would have stopped you.
+lab-about = Each experiment turns off one or two rules of Raft and tells you only which property is at risk. Violate that property, then find out which rule would have stopped you.
 lab-number = { $done ->
     [yes] { $number } ✓
    *[no] { $number }
@@ -182,22 +182,22 @@ lab-hint-section = { $count ->
 lab-hint-rule = What is different: { $off }
 lab-solved = The missing rule: { $title } ({ $section }).
 lab-repair = { $count ->
-    [one] Now replay your run with the rule on. It stops at the first step that the rule refuses.
-   *[other] Now replay your run with both rules on. It stops at the first step that one of them refuses, and says which.
+    [one] Now replay your run with the rule on. It stops at the first step that the rule forbids.
+   *[other] Now replay your run with both rules on. It stops at the first step that one of them forbids, and says which.
 }
 lab-repair-button = { $count ->
     [one] Turn the rule on and replay
    *[other] Turn both rules on and replay
 }
 lab-repair-hint = { $count ->
-    [one] Replay your run with the rule on, up to the first step that it refuses
-   *[other] Replay your run with both rules on, up to the first step that one of them refuses
+    [one] Replay your run with the rule on, up to the first step that it forbids
+   *[other] Replay your run with both rules on, up to the first step that one of them forbids
 }
 
 ## Figure 2
 
 figure2-title = Figure 2, live
-figure2-note = The rules of the paper's Figure 2, in our words. A rule lights up when it has just decided something. Click one to see its last decisions and its code.
+figure2-note = The rules of the paper's Figure 2, in our words. A rule lights up when it has just decided something. Click one to see its latest decisions and its code.
 figure2-ask = Which rule decided?
 figure2-question = { $what }. Which rule decided that? Click it.
 figure2-verdict = { $right ->
@@ -248,8 +248,8 @@ quiz-next-entries = { $count ->
    *[other] Entries { $first }–{ $last }
 }
 quiz-next-why = A new leader does not know what a follower has. It starts with nextIndex just past its own log, steps back until the logs match, and sends every entry from nextIndex on. (§5.3.)
-quiz-exists = Suppose that { $follower }'s log had entries of the terms `{ $log }`, and everything else were as you see it. Could Raft reach that state?
-quiz-exists-why = A follower may lack entries of the leader, and it may have uncommitted entries from other leaders. (§5.3, Figure 7.)
+quiz-exists = Suppose that { $follower }'s log had entries with the terms `{ $log }`, and everything else were as you see it. Could Raft reach that state?
+quiz-exists-why = A follower may lack some of the leader's entries, and it may have uncommitted entries from other leaders. (§5.3, Figure 7.)
 quiz-exists-run = From an empty cluster to that state
 quiz-safe = Can [entry { $index } in { $server }'s log]({ $server }:{ $index }) still be lost? Servers may crash and restart, but they keep their disks.
 quiz-safe-why = { $lost ->
@@ -258,7 +258,7 @@ quiz-safe-why = { $lost ->
 }
 quiz-safe-run = Entry { $index } is overwritten
 quiz-winners = Which servers could win an election now, if all running servers can reach each other?
-quiz-winners-why = A candidate needs votes from a majority of all servers, including those that are down. A server votes only for a log that is at least as up to date as its own: the later last term wins, then the longer log. (§5.4.1.)
+quiz-winners-why = A candidate needs votes from a majority of all servers, including those that are down. A server votes only for a candidate whose log is at least as up to date as its own: the later last term wins, then the longer log. (§5.4.1.)
 quiz-vote = { $candidate } times out and asks { $voter } for its vote. Does { $voter } vote for it? If not, choose the first reason that applies.
 quiz-vote-term = No, it is in a later term
 quiz-vote-taken = No, it has already voted in that term
@@ -290,7 +290,7 @@ sort-wrong = { $first ->
 sort-instead = This happens instead: { $instead }.
 sort-no-message = At that point, no message from { $from } to { $to } is on its way.
 sort-no-leader = At that point, { $server } isn't the leader and doesn't accept commands.
-sort-no-timer = At that point, { $server } has no election timeout.
+sort-no-timer = At that point, { $server } has no election timer running.
 sort-up = Move line { $line } up
 sort-down = Move line { $line } down
 sort-out = Leave out line { $line }: it can't happen

@@ -73,7 +73,7 @@ panel-preset-hint = { $name ->
     [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: a paused server does not time out
     [hashicorp] Timings and extensions as in hashicorp/raft 1.7. Not reproduced: leaders step down after only 0.5 s without a majority
     [raft-rs] Defaults of raft-rs 0.7 with ticks of 100 ms. Programs choose their own ticks, and TiKV also turns on PreVote and CheckQuorum
-    [ovsdb] Timings and extensions as in OVSDB 3.1. Not reproduced: a server that has already voted for another one replies
+    [ovsdb] Timings and extensions as in OVSDB 3.1. Not reproduced: a server does reply if it has already voted for another candidate
     [nats] Timings and extensions as in NATS 2.15. Not reproduced: the vote of a server with an empty log counts only if all servers vote, even in later elections
     [libraft] Timings and extensions as in Canonical's libraft 0.15. Not reproduced: a single voter leads without an election
     [pysyncobj] Timings and extensions as in PySyncObj 0.3.17. Not reproduced: leaders step down after 30 s without a majority
@@ -156,7 +156,7 @@ option-about = { $name ->
     [shape] How latencies are distributed over their range. With a long tail, most are short and a few are long, as in real networks.
     [loss] Raft must stay safe no matter how many messages are lost.
     [duplicate] Raft must stay safe when a message arrives twice.
-    [fsync] How long a write takes until it is on disk. Replies wait for it.
+    [fsync] How long a write takes to reach the disk. Replies wait for it.
     [unanimousStart] A candidate whose log is empty needs every vote, as in NATS.
     [bootstrap] Entries of term 1 that every log begins with, as in etcd and hashicorp/raft. Only for new runs.
    *[other] ?
@@ -300,7 +300,13 @@ panel-repair-hint = Replay this run with that change, up to the first step that 
 panel-no-rule-off = All rules were on in this run. Something outside Raft's assumptions, such as a lying disk or an impossible initial state, violated the property.
 panel-shrink-panel = Search for a shorter example
 panel-shrinking = Looking for a shorter example: this run has { $actions } actions.
-panel-shrinking-on = Looking for a shorter example: { $left } of { $actions } actions are left after { $tries } attempts.
+panel-shrinking-on = Looking for a shorter example: { $left } of { $actions } { $actions ->
+    [one] action
+   *[other] actions
+} left after { $tries } { $tries ->
+    [one] attempt
+   *[other] attempts
+}.
 panel-shrunk = { $left ->
     [one] One of the { $actions } actions is enough to violate { $property } ({ $tries } runs tried). Do you want to replace this run with the shorter one?
    *[other] { $left } of the { $actions } actions are enough to violate { $property } ({ $tries } runs tried). Do you want to replace this run with the shorter one?
@@ -334,7 +340,7 @@ panel-rules-off = { $count ->
     [one] ⚠ 1 rule is off · Turn on
    *[other] ⚠ { $count } rules are off · Turn on
 }
-panel-rules-off-hint = Turn on all rules again; these are off: { $rules }
+panel-rules-off-hint = Turn on all rules again; currently off: { $rules }
 panel-rule-needs-faults = Your run may never need this rule. ‘{ panel-show-me }’ opens a run that does, and ‘{ panel-hunt-start }’ under ‘Search’ tries random faults on yours.
 panel-rules-example = vote, §5.4.2, snapshot …
 panel-rules-count = { $count ->
@@ -423,12 +429,27 @@ panel-hunt-number = { $name ->
    *[seconds] Seconds of faults in each run
 }
 panel-hunt-start = Hunt from here
-panel-hunt-progress = { $runs } of { $all } runs, { $minutes } simulated minutes
-panel-hunt-none = No property was violated in { $runs } runs ({ $minutes } simulated minutes).
+panel-hunt-progress = { $runs } of { $all } { $all ->
+    [one] run
+   *[other] runs
+}, { $minutes } simulated { $minutes ->
+    [one] minute
+   *[other] minutes
+}
+panel-hunt-none = No property was violated in { $runs } { $runs ->
+    [one] run
+   *[other] runs
+} ({ $minutes } simulated { $minutes ->
+    [one] minute
+   *[other] minutes
+}).
 panel-hunt-found = { $property } was violated in run { $run }. { $what }
 panel-hunt-show = Open this run
 panel-hunt-title = { $property } violated by random faults
-panel-hunt-begun = Trying { $runs } runs with random faults from here. The result will appear here and in ‘Search’ under ‘What if’.
+panel-hunt-begun = Trying { $runs } { $runs ->
+    [one] run
+   *[other] runs
+} with random faults from here. The result will appear here and in ‘Search’ under ‘What if’.
 
 ## A state as text
 
@@ -523,7 +544,7 @@ panel-by-rule = Rule: { $rule } ({ $section }).
 panel-branches = Branches of this run
 panel-branches-note = Each branch is one continuation of this run. To create one, go back in time and change something. Other runs are under File, Runs.
 panel-branches-undo = Undo the last change here
-panel-branches-undo-hint = Undo the last renaming or deletion in this list
+panel-branches-undo-hint = Undo the last rename or deletion in this list
 panel-branch-length = { $actions ->
     [one] 1 action, { $length }
    *[other] { $actions } actions, { $length }
@@ -709,7 +730,7 @@ panel-majority = { $enough ->
    *[no] { $count } of { $voters } ({ $need } needed)
 }
 panel-votes = Votes
-panel-pre-votes = Pre-votes
+panel-pre-votes = PreVotes
 panel-copies = Copies of entry { $index }
 
 ## What is selected
@@ -820,7 +841,10 @@ panel-incoming = up to index { $index }, { $size } so far
 panel-line-session-of = Session of { $client }
 panel-session-ended = expired; last command: no. { $serial }
 panel-session-endless = last command: no. { $serial }
-panel-session-ends = last command: no. { $serial }; expires after { $entries } entries without one
+panel-session-ends = last command: no. { $serial }; expires after { $entries } { $entries ->
+    [one] entry
+   *[other] entries
+} without a new command
 panel-line-heard = Last message
 panel-heard = from { $from } at { $at }
 panel-line-waiting = Waiting for the disk
@@ -870,11 +894,11 @@ panel-message = { $kind ->
     [accepted] AppendEntries accepted
     [refused] AppendEntries rejected
     [PreVote] PreVote
-    [pre-vote] Pre-vote granted
-    [pre-vote-refused] Pre-vote refused
+    [pre-vote] PreVote granted
+    [pre-vote-refused] PreVote refused
     [InstallSnapshot] InstallSnapshot
     [installed] Snapshot installed
-    [snapshot-refused] InstallSnapshot refused
+    [snapshot-refused] InstallSnapshot rejected
     [chunk] Snapshot chunk received
     [TimeoutNow] TimeoutNow
     [ReadIndex] ReadIndex request
@@ -922,7 +946,7 @@ panel-conflict = conflict: term { $term } starts at index { $index }
 panel-log-short = the log ends before index { $index }
 panel-snapshot-more = send more, from byte { $offset }
 panel-snapshot-installed = everything that the snapshot covers is on disk
-panel-timeout-now = { $server } starts an election at once
+panel-timeout-now = { $server } should start an election at once
 panel-read-index = up to which index must I apply my log before I answer a read?
 panel-read-index-reply = apply the log up to index { $index } first
 panel-not-leader = not the leader
@@ -966,8 +990,8 @@ panel-invitation-examples = Examples
 panel-invitation-dismiss = Dismiss this invitation for good
 # More than one server leads, each in a term of its own.
 panel-caption-leaders = { $count ->
-    [one] { $older } still believes that it leads, in an older term. Raft allows that, but prevents an old leader from committing new entries.
-   *[other] { $older } still believe that they lead, in older terms. Raft allows that, but prevents old leaders from committing new entries.
+    [one] { $older } still believes that it is the leader, in an older term. Raft allows that, but prevents an old leader from committing new entries.
+   *[other] { $older } still believe that they are leaders, in older terms. Raft allows that, but prevents old leaders from committing new entries.
 }
 
 panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. The name of a rule works too, and shows what is violated without it.
@@ -1042,7 +1066,7 @@ panel-example = { $name ->
 }
 panel-figure-part = { $part ->
     [figure-7-f] (f) S7 leads terms 2 and 3, with a crash in between. It appends eight entries, and no other server receives any of them.
-    [figure-7-b] (b) S6 leads term 4. S3 receives S6's first entry, and no further one until term 8.
+    [figure-7-b] (b) S6 leads term 4. S3 receives S6's first entry, and no more until term 8.
     [figure-7-e] (e) S1, S2, S4 and S5 receive the second entry, too. S6 appends two more and crashes before it sends them.
     [figure-7-a] (a) S2 leads term 5, and S4 leads term 6. S4's second entry is the last that S2 receives.
     [figure-7-c] (c) S1 and S5 receive S4's third entry, too. S4 appends a fourth and crashes.
@@ -1077,15 +1101,15 @@ panel-figure-part = { $part ->
     [cloudflare-2020-b] (b) S1 can't win, but its higher term reaches S3 through S2. Now nobody leads.
     [cloudflare-2020-c] (c) S3 is elected again, and S1 deposes it again.
     [cloudflare-2020-d] (d) PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 stays leader.
-    [etcd-15247-a] (a) S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it leads.
+    [etcd-15247-a] (a) S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it is the leader.
     [etcd-15247-b] (b) S1 resumes, sees the higher term and steps down without committing anything.
-    [ratis-130-a] (a) A disk write takes 175 ms, and timers run out after 150 to 300 ms. Three terms pass without a leader.
+    [ratis-130-a] (a) A disk write takes 175 ms, and timers expire after 150 to 300 ms. Three terms pass without a leader.
     [ratis-130-b] (b) With timeouts of 1 to 2 s, the votes arrive in time and a leader is elected.
     [nebula-2419-a] (a) S3 is down. S2 votes for S1, but the reply is lost.
     [nebula-2419-b] (b) S1 asks again. S2 repeats its vote, and S1 leads term 1.
-    [cubefs-2428-a] (a) S3's log is longer than the leader's and conflicts with it. S3 refuses, and S1 lowers nextIndex.
+    [cubefs-2428-a] (a) S3's log is longer than the leader's and conflicts with it. S3 rejects the AppendEntries, and S1 lowers nextIndex.
     [cubefs-2428-b] (b) The logs match at entry 1. S3 replaces everything after it with S1's entries.
-    [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 refuses the request, but becomes a follower.
+    [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 rejects the request, but becomes a follower.
     [d-engine-340-b] (b) S1 repairs S3's log without another election.
     [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes in vain, and everyone stays in term 1.
     [hashicorp-512-b] (b) The link works again. S3 follows S1 without an election.
@@ -1104,7 +1128,7 @@ panel-figure-part = { $part ->
     [scylladb-30936-a] (a) S1 is cut off. It appends a configuration that adds S4, but can't commit it.
     [scylladb-30936-b] (b) S1 crashes. S2 is elected and commits a different entry at index 2.
     [scylladb-30936-c] (c) S1 returns. Its entry is overwritten, so S1 reverts to the configuration without S4.
-    [openraft-1795-a] (a) S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it refuses.
+    [openraft-1795-a] (a) S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it rejects the request.
     [openraft-1795-b] (b) S1 goes back to entry 1, and S3 receives the whole log without a gap.
     [bootstrap-a] (a) Each server has written one entry per member, in term 1. S1 starts the first election, for term 2.
     [bootstrap-b] (b) S1 wins and commits its no-op at index 4. Term 1 never had a leader.
@@ -1132,8 +1156,8 @@ panel-example-about = { $name ->
     [double-vote] A server that forgets its vote in a crash helps to elect two leaders in one term.
     [reply-too-early] A follower acknowledges an entry that its disk does not have yet, and then crashes.
     [applied-twice] The client retries because the reply was lost. Without sessions, its command takes effect again.
-    [removed-server] It no longer receives heartbeats, so it keeps starting elections.
-    [bug-2015] Two leaders change one server each without knowing of each other. This creates two majorities that do not overlap.
+    [removed-server] A removed server no longer receives heartbeats, so it keeps starting elections.
+    [bug-2015] Two leaders each add or remove one server without knowing of each other. This creates two majorities that do not overlap.
     [one-way] The leader reaches the others but hears none of them, so it leads forever and commits nothing. Turn on PreVote and CheckQuorum under Options, and compare.
     [quorum-loss] The leader has lost its quorum, and only one server can reach a majority. In 2020, a network that failed only in part disrupted Cloudflare's API for six hours.
     [constrained-election] The leader is cut off, and only one server reaches a majority. That server can win only if a majority's logs are no more up to date than its own.
@@ -1147,7 +1171,7 @@ panel-example-about = { $name ->
     [coyote-8] The candidate counted replies instead of voters, so a duplicated vote could complete a majority.
     [copycat-265] A follower with a leftover entry received a heartbeat with a higher commitIndex and committed its own entry.
     [ratis-1519] The leader took the end of a follower's log, reported in reply to a heartbeat, as proof that the logs match.
-    [c5-263] Followers confirmed heartbeats while they were still writing earlier entries to disk.
+    [c5-263] Followers acknowledged heartbeats while they were still writing earlier entries to disk.
     [openraft-1125] A new leader counted its first entry as stored before the write had finished.
     [etcd-7331] A new leader answered reads before it had committed an entry of its own term, so it could miss older commits.
     [openraft-1749] After a leadership transfer had begun, the old leader still answered reads under its lease.
@@ -1160,7 +1184,7 @@ panel-example-about = { $name ->
     [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing (§5.1), but don't cover what it decides outside the log.
     [ratis-130] A voter reset its timer before a slow disk write, and timed out just after the election. Votes must be stored first, so the timeout must be far longer than a write (§5.6).
     [nebula-2419] A candidate that asked twice in one term was refused the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
-    [cubefs-2428] A follower always refused with its own last index, so the leader kept sending the same request. After a refusal, nextIndex must go down (§5.3).
+    [cubefs-2428] A follower always put its own last index in its rejections, so the leader kept sending the same request. After a rejection, nextIndex must go down (§5.3).
     [d-engine-340] A candidate heard from the leader of its term, but stayed a candidate because their logs conflicted. It must become a follower whatever its log holds (§5.2).
     [hashicorp-512] A restarted server kept starting elections, and the others refused because they had a leader. That refusal is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
     [dragonboat-223] The chosen successor asked for PreVotes first, and the transfer did nothing. TimeoutNow must start an election at once, even though there is a leader (D3.10, D4.2.3).

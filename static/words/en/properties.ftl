@@ -132,7 +132,7 @@ property-state-after = { $state } after { $request }
 property-state-from-start = { $state }, as at the start
 property-or = { $some }, or { $next }
 property-reply-impossible = { $more ->
-    [0] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. The only possible value of { $key } is { $either }.
+    [0] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. At that point, { $key } could only be { $either }.
     [one] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or one more.
    *[other] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or { $more } more.
 }
@@ -162,7 +162,7 @@ goal-end = the end
 goal-too-long = the goal is { $bytes } bytes long; the maximum is { $most }
 goal-no-sign = ‘{ $sign }’ has no meaning in a goal
 goal-no-log = { $found } is not a log such as 9.10.12
-goal-close-parenthesis = it closes an earlier ‘(’
+goal-close-parenthesis = an earlier ‘(’ is still open
 goal-no-condition = a condition is missing here, such as ‘leaders >= 2’
 goal-unexpected = { $found } is not expected here
 goal-no-server = { $found } is not a server; use one of S1 to S{ $most }
@@ -277,8 +277,8 @@ goal-message = { $kind ->
     [requestVote] { $from }'s vote request to { $to } (term { $term })
     [granted] { $from }'s vote for { $to } (term { $term })
     [refused] { $from }'s refusal to vote for { $to } (term { $term })
-    [preVote] { $from }'s pre-vote request to { $to } (term { $term })
-    [preVoteReply] { $from }'s pre-vote reply to { $to } (term { $term })
+    [preVote] { $from }'s PreVote request to { $to } (term { $term })
+    [preVoteReply] { $from }'s PreVote reply to { $to } (term { $term })
     [heartbeat] { $from }'s heartbeat to { $to } (term { $term })
     [appendEntries] { $from }'s AppendEntries to { $to } (term { $term })
     [appendEntriesReply] { $from }'s AppendEntries reply to { $to } (term { $term })

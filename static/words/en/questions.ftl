@@ -111,7 +111,7 @@ answer-other-leads = { $server } is not the leader, because { $leader } leads te
 answer-newer-leader = { $server } does not know yet that { $leader } leads the newer term { $term }. As soon as it sees that term, it must step down (§5.1).
 answer-is-candidate = { $none ->
     [yes] { $server } is a candidate in term { $term } and has no votes yet. It needs { $enough } of { $of } votes.
-   *[no] { $server } is a candidate in term { $term } and has the votes of { $voters }. It needs { $enough } of { $of } votes.
+   *[no] { $server } is a candidate in term { $term } (votes so far: { $voters }). It needs { $enough } of { $of } votes.
 }
 answer-elected = { $majority ->
     [yes] { $server } was elected leader of term { $term } at { $at } with the votes of { $voters }. It needed { $enough } of { $of } votes.
@@ -145,9 +145,9 @@ answer-no-leader-in-term = { $over ->
    *[no] No server has won the election in term { $term } yet. Winning takes { $enough } of { $of } votes.
 }
 answer-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote.
-answer-timer-first = { $server } was the first to start an election for that term. Each server votes once per term, for the first candidate whose log is at least as up to date as its own.
-answer-rival = { $server } also started an election for term { $term } at { $at } and got the votes of { $voters }.
-answer-votes-of = { $candidate } got the votes of { $voters }.
+answer-timer-first = { $server } was the first to start an election for that term. Each server votes at most once per term, for the first candidate whose log is at least as up to date as its own.
+answer-rival = { $server } also started an election for term { $term } at { $at } (votes: { $voters }).
+answer-votes-of = Votes for { $candidate }: { $voters }.
 answer-empty-term = { $later ->
     [yes] No server has reached term { $term } yet.
    *[no] No election in term { $term } is known.
@@ -256,7 +256,7 @@ answer-will-not-arrive = As things stand, no reply will come from { $server }.
 
 answer-committed-before = { $whole ->
     [yes] Entry { $index } was already committed when this run began.
-   *[no] Entry { $index } is committed, but the time is no longer known.
+   *[no] Entry { $index } is committed, but the time of the commit is no longer known.
 }
 answer-does-not-know = { $up ->
     [yes] { $server } does not know that yet: its commitIndex is { $commit }.
@@ -287,7 +287,7 @@ answer-entry-was = { $op ->
 } It had been stored on { $copies }.
 answer-entry-had = The deleted entry was from term { $term }.
 answer-honest-loss = { $lost ->
-    [yes] It was never committed, so no reply depended on it.
+    [yes] It was never committed, so no client was told that it succeeded.
    *[no] It was committed. Correct Raft never deletes a committed entry.
 }
 
@@ -295,11 +295,11 @@ answer-no-entry = There is no such log entry at index { $index } now.
 answer-safe = No. Entry { $index } is committed, so every server that can win an election has it, and leaders never delete entries from their own logs (§5.4).
 answer-will-be-lost = Yes.
 answer-can-be-lost = { $committed ->
-    [yes] Yes. Entry { $index } is committed, but a rule is off, and { $winner } can still be elected without it and overwrite it.
+    [yes] Yes. Entry { $index } is committed, but a rule is off or a disk lies, and { $winner } can still be elected without it and overwrite it.
    *[no] Yes. Entry { $index } is not committed, and { $winner } can still be elected without it and overwrite it.
 } A search has just found a run that shows this.
 answer-undecided = { $committed ->
-    [yes] Entry { $index } is committed, but a rule is off, so nothing is certain. A search found no run that loses the entry.
+    [yes] Entry { $index } is committed, but a rule is off or a disk lies, so nothing is certain. A search found no run that loses the entry.
    *[no] Entry { $index } is not committed, so it is not safe yet. But a search from here found no run that loses it.
 }
 
@@ -323,7 +323,7 @@ answer-command-in-log = { $committed ->
     [yes] The command is entry { $index } on { $servers }, and it is committed.
    *[no] The command is entry { $index } on { $servers }, and it is not committed.
 }
-answer-command-nowhere = No log contains the command yet.
+answer-command-nowhere = No log contains the command at the moment.
 
 ## Progress
 
@@ -345,7 +345,7 @@ answer-terms-without-leader = { $one ->
 ## Messages
 
 answer-not-on-its-way = This message is not in transit now. Go to a moment when it is, and ask again.
-answer-does-not-arrive = the receiver cannot take it now
+answer-does-not-arrive = the destination cannot receive it now
 answer-cannot-try = That is not possible: { $why }.
 # Names of the two runs that are compared.
 answer-run-usual = the run as it is
@@ -371,7 +371,7 @@ answer-because = The deciding check: { $reason }.
 figure2-line = Figure 2, { $line ->
     [persistent] State: currentTerm, votedFor and the log are on disk before a server replies
     [appendTerm] AppendEntries, step 1: requests from older terms are rejected
-    [appendCheck] AppendEntries, step 2: the log must have an entry at prevLogIndex, from prevLogTerm
+    [appendCheck] AppendEntries, step 2: the log must have an entry at prevLogIndex whose term is prevLogTerm
     [appendConflict] AppendEntries, step 3: an entry that conflicts with a new one is deleted, with all that follow it
     [appendCommit] AppendEntries, step 5: commitIndex follows leaderCommit, but not past the last new entry
     [voteTerm] RequestVote, step 1: requests from older terms are refused
@@ -412,7 +412,7 @@ panel-line-acknowledged = Acknowledged by
 panel-message-cause = Why it was sent:
 panel-server-kept = On disk
 panel-server-memory = Only in memory
-panel-server-more = More to do
+panel-server-more = More actions
 panel-on-disk = { $disk } (in memory: { $memory })
 
 act-why-key = Ask why the last thing happened

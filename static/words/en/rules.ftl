@@ -364,8 +364,14 @@ why-reason = { $rule ->
     [learnersNotCounted] a majority of the voters has the log up to index { $left }, and with non-voting members counted it would be index { $right }
     [leaderOutsideNotCounted] a majority of the voters has the log up to index { $left }, and with the leader counted it would be index { $right }
     [learnersCatchUpFirst] { $left ->
-        [0] a new server may take up to { $right } rounds to catch up
-       *[other] catching up has taken { $left } of { $right } rounds
+        [0] a new server may take up to { $right } { $right ->
+            [one] round
+           *[other] rounds
+        } to catch up
+       *[other] catching up has taken { $left } of { $right } { $right ->
+            [one] round
+           *[other] rounds
+        }
     }
     [removedLeaderStepsDownAfterCommit] the leader is not a voter in the new configuration
     [snapshotOnlyIfNewer] { $held ->

@@ -295,7 +295,7 @@ diagram-follow-index = Index of the entry to follow
 diagram-follow-term = Term of the entry to follow
 diagram-term = term
 diagram-follow = Follow entry
-diagram-follow-about = From the client's request until every server has applied it
+diagram-follow-about = From the client's request until every server has applied the entry
 diagram-follow-which = Enter the index and the term of the entry to follow. Both must be 1 or higher.
 diagram-follow-this = Follow entry { $index } (term { $term })
 diagram-unfollow = Stop following
@@ -327,7 +327,7 @@ diagram-step = { $step ->
     [sent] { $who } sends the entry to { $to }
     [lost] the message from { $from } to { $to } is lost
     [stored] { $who } receives the entry from { $from } and appends it
-    [known] { $who } receives the entry, but already has it or refuses it
+    [known] { $who } receives the entry, but already has it or rejects it
     [durable] the entry is on { $who }'s disk
     [covered] a snapshot replaces the entry in { $who }'s log
     [committed] { $who } knows that the entry is committed
@@ -388,7 +388,7 @@ page-place = { $name ->
     [whatIf] What if
    *[cluster] Cluster
 }
-page-places = Places
+page-places = Panel groups
 page-tab = { $name ->
     [feed] Story
     [lessons] Lessons
@@ -434,10 +434,10 @@ page-divider = Width of the panels
 page-divider-hint = Drag to resize the panels, double-click to hide or show them
 page-keys = Help
 page-keys-list = Keys
-page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes into one order, and they keep working as long as a majority of them is up and connected. This is the Raft consensus algorithm, and you are watching a real run of it.
-page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and John Ousterhout, and D3.4 is one of Ongaro's dissertation.
+page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and you are watching a real run of it.
+page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and John Ousterhout, and D3.4 is a section of Ongaro's dissertation.
 page-help-learn = Lessons
-page-help-legend = What the signs mean
+page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
 page-keys-about = Tab and Enter also reach servers and buttons. Messages are listed under State.
 page-keys-tape = { $does ->
@@ -482,7 +482,7 @@ run-before-action = You are just before your last action. Play repeats it; any o
 run-nothing-to-undo = Nothing to undo.
 
 run-branched = You changed the past, so this is a new branch. The original is ‘{ $from }’ under Branches.
-run-branches-full = This run has { $most } branches, the maximum, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores it.
+run-branches-full = This run has { $most } branches, the maximum, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores the replaced branch.
 run-only-branch = This is the only branch. Start a new run instead.
 # In a branch's name: when it began.
 run-at-start = at the start
@@ -501,11 +501,11 @@ run-repair-refused-nothing = { $held ->
 
 run-from-link = Shared run. Your changes stay on this computer.
 run-link-not-opened = The link could not be opened. { $why }
-run-cannot-pack = This browser is too old to pack a run into a link. Save it as a file instead.
+run-cannot-pack = This browser is too old to pack a run into a link. Save the run as a file instead.
 run-not-saved = The browser did not save the file. Allow downloads and try again.
 
 run-failure = Wavetank has crashed
-run-failure-about = This is a bug in the page, not in Raft, and it is not your fault. Your run is not lost: reload the page to continue it. If that fails too, a new run starts and this one stays in the list of runs. To be safe, save it as a file.
+run-failure-about = This is a bug in the page, not in Raft, and it is not your fault. Your run is not lost: reload the page to continue it. If that fails too, a new run starts and this one stays in the list of runs. To be safe, save the run as a file.
 run-save = Save the run
 run-reload = Reload the page
 
@@ -541,11 +541,14 @@ run-worker-not-loaded = { $file } could not be loaded
 run-worker-failed = The worker failed ({ $why }). Your run is not affected. Try again.
 run-worker-unreadable = The worker's answer could not be read: { $why }.
 
-run-goal = The goal: { $why }.
+run-goal = The goal cannot be used: { $why }.
 run-found-and-lost = A run was found, but it cannot be replayed: { $why }. This is a bug in the page.
 run-search-no = No: it never happens within these limits. All reachable states were explored ({ $states } states), and no limit stopped the search.
 run-search-no-within = No: it never happens within these limits ({ $states } states explored). To search further, raise the limits for { $bounds }.
-run-search-steps = Not within { $steps } steps ({ $states } states explored). Allow more steps to find longer runs.
+run-search-steps = Not within { $steps } { $steps ->
+    [one] step
+   *[other] steps
+} ({ $states } states explored). Allow more steps to find longer runs.
 run-search-memory = Not within { $steps } steps. Memory ran out after { $states } states: allow more memory.
 run-search-memory-or = Not within { $steps } steps. Memory ran out after { $states } states: allow more memory, or lower the limits for { $bounds }.
 run-search-cancelled = Cancelled.
@@ -636,7 +639,7 @@ export-facts = Wavetank · time { $time } · seed { $seed } · { $servers ->
 }
 export-facts-rules-off = { export-facts } · without { $rules }
 
-export-paused = The run is paused while this is open.
+export-paused = The run is paused while this dialog is open.
 export-writing = Writing …
 export-progress = Progress of the export
 export-save = Save file
@@ -662,7 +665,7 @@ page-skip = { $to ->
 }
 page-tagline = Raft, live: servers that agree on one log
 page-rail = Story, details and tools
-page-rail-handle = Panels: higher or lower
+page-rail-handle = Raise or lower the panels
 page-files = File
 page-files-hint = Open, save and export runs
 page-guarantees = { $violated ->

@@ -141,7 +141,7 @@ answer-no-leader-in-term = { $over ->
    *[no] 任期 { $term } 的选举尚无结果。获胜需要 { $of } 票中的 { $enough } 票。
 }
 answer-every-vote = 启用选项 unanimousStart 后，日志为空的候选者需要全部选票。
-answer-timer-first = { $server } 最先发起了该任期的选举。每台服务器在一个任期内只投一票，投给第一个提出请求且日志足够新的候选人。
+answer-timer-first = { $server } 最先发起了该任期的选举。每台服务器在一个任期内最多投一票，投给第一个提出请求且日志足够新的候选人。
 answer-rival = { $server } 也在 { $at } 发起了任期 { $term } 的选举，获得了 { $voters } 的选票。
 answer-votes-of = { $candidate } 获得了 { $voters } 的选票。
 answer-empty-term = { $later ->
@@ -290,11 +290,11 @@ answer-no-entry = 索引 { $index } 处现在没有这样的日志条目。
 answer-safe = 不会。条目 { $index } 已提交，所以每台能赢得选举的服务器都拥有它，而领导者从不删除自己日志中的条目（§5.4）。
 answer-will-be-lost = 会。
 answer-can-be-lost = { $committed ->
-    [yes] 会。条目 { $index } 已提交，但有一条规则已停用，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
+    [yes] 会。条目 { $index } 已提交，但有规则已停用或有磁盘谎报，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
    *[no] 会。条目 { $index } 没有提交，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
 }刚刚找到了一次能说明这一点的运行。
 answer-undecided = { $committed ->
-    [yes] 条目 { $index } 已提交，但有一条规则已停用，所以没有把握。没有找到会丢失该条目的运行。
+    [yes] 条目 { $index } 已提交，但有规则已停用或有磁盘谎报，所以没有把握。没有找到会丢失该条目的运行。
    *[no] 条目 { $index } 没有提交，所以还不安全。但从当前状态出发，没有找到会丢失它的运行。
 }
 
@@ -318,7 +318,7 @@ answer-command-in-log = { $committed ->
     [yes] 该命令是 { $servers } 上的条目 { $index }，并且已提交。
    *[no] 该命令是 { $servers } 上的条目 { $index }，尚未提交。
 }
-answer-command-nowhere = 还没有日志含有该命令。
+answer-command-nowhere = 目前没有日志含有该命令。
 
 ## 进展
 
