@@ -248,7 +248,7 @@ fn histories_are_judged() {
         out,
         "2 operations: undecided.\n\
          0 steps were not enough for ‘x’. Raise --steps, or leave it out.\n\
-         Linearizable so far: 0 of 1 keys, after 0 steps.\n"
+         Linearizable so far: 0 of 1 key, after 0 steps.\n"
     );
     let (code, out) = judged(stale, &["--memory", "1kB"]);
     assert_eq!(code, 1, "nothing was to be remembered: {out}");
@@ -316,6 +316,12 @@ fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
         assert!(line.trim().split(' ').next().unwrap().parse::<u64>().unwrap() > 0, "{line}");
     }
     assert!(out.ends_with("All properties held.\n"), "{out}");
+}
+
+#[test]
+fn one_simulated_minute_is_singular() {
+    let out = ends(&["fuzz", "--seeds", "0..3", "--servers", "3", "--length", "1s"], 0);
+    assert!(out.contains(": 3 runs, 1 simulated minute.\n"), "{out}");
 }
 
 #[test]

@@ -296,9 +296,9 @@ pub fn lasting(time: Duration) -> String {
 /// What came of a shard, for people.
 fn told(path: &Path, shard: &Shard) -> String {
     let Shard { sums, from, .. } = shard;
-    let (runs, minutes) = (count(sums.runs, "run"), sums.simulated_us / 60_000_000);
-    let mut text =
-        format!("{}: seeds {from}..{}, {runs}, {minutes} simulated minutes.\n", path.display(), shard.next());
+    let (runs, minutes) =
+        (count(sums.runs, "run"), count(sums.simulated_us / 60_000_000, "simulated minute"));
+    let mut text = format!("{}: seeds {from}..{}, {runs}, {minutes}.\n", path.display(), shard.next());
     if let Some(end) = shard.end.filter(|_| !shard.is_done()) {
         let left = count(end.0 - shard.next(), "seed");
         text.push_str(&format!("{left} left. The same command continues there.\n"));

@@ -2,6 +2,7 @@
 
 use crate::input::{bytes, text};
 use crate::interrupt;
+use crate::limits::count;
 use crate::output::{CameOut, End, Progress, about, is_standard, not_over, report, say_beside, write};
 use clap::Args;
 use serde::Serialize;
@@ -48,7 +49,8 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
     let judgement = judge(&account.history, bounds, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
-            format!("{} of {} keys checked, {} steps, {mib} MiB", at.judged, at.keys, at.steps)
+            let (keys, steps) = (count(at.keys as u64, "key"), count(at.steps, "step"));
+            format!("{} of {keys} checked, {steps}, {mib} MiB", at.judged)
         });
         !interrupt::asked()
     });
@@ -71,10 +73,7 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
 
 /// The result for people.
 fn told(account: &Account, judgement: &Judgement, arguments: &Arguments) -> String {
-    let count = match account.history.0.len() {
-        1 => "1 operation".into(),
-        count => format!("{count} operations"),
-    };
+    let count = count(account.history.0.len() as u64, "operation");
     let verdict = match &judgement.verdict {
         Verdict::Yes => format!("{count}: linearizable.\n"),
         Verdict::No(failure) => format!("{count}: not linearizable.\n{}", told_of_failure(account, failure)),
@@ -124,7 +123,8 @@ fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
     };
     let steps = reached(Bound::Steps).map(|keys| {
         let steps = arguments.steps.unwrap_or(u64::MAX);
-        format!("{steps} steps were not enough for {keys}. Raise --steps, or leave it out.\n")
+        let were = if steps == 1 { "step was" } else { "steps were" };
+        format!("{steps} {were} not enough for {keys}. Raise --steps, or leave it out.\n")
     });
     let memory = reached(Bound::Memory).map(|keys| {
         let mb = arguments.memory / 1_000_000;
@@ -134,8 +134,10 @@ fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
         reached(Bound::Stopped).map(|keys| format!("Stopped before the search for {keys} was finished.\n"));
     let progress = judgement.progress;
     let judged = format!(
-        "Linearizable so far: {} of {} keys, after {} steps.\n",
-        progress.judged, progress.keys, progress.steps
+        "Linearizable so far: {} of {}, after {}.\n",
+        progress.judged,
+        count(progress.keys as u64, "key"),
+        count(progress.steps, "step")
     );
     [steps, memory, stopped, Some(judged)].into_iter().flatten().collect()
 }

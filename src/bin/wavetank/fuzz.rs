@@ -268,11 +268,11 @@ fn again(arguments: &Arguments, seed: u64) -> String {
 fn told(hunted: &Hunt, arguments: &Arguments, came: &Report) -> String {
     let seeds = &hunted.seeds;
     let mut text = format!(
-        "Seeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {} simulated minutes.\n",
+        "Seeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.\n",
         seeds.start,
         seeds.end,
         count(came.runs, "run"),
-        came.simulated_us / 60_000_000
+        count(came.simulated_us / 60_000_000, "simulated minute")
     );
     if came.cancelled {
         let _ = writeln!(

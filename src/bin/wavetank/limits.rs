@@ -93,7 +93,8 @@ pub fn look(within: &Search) -> Found {
     search(within, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
-            format!("{} steps deep, {} states, {} in the queue, {mib} MiB", at.depth, at.states, at.frontier)
+            let (steps, states) = (count(at.depth.into(), "step"), count(at.states, "state"));
+            format!("{steps} deep, {states}, {} in the queue, {mib} MiB", at.frontier)
         });
         true
     })

@@ -301,12 +301,12 @@ impl Merged {
     fn told(&self) -> String {
         let Merged { recipe, shards, repeated, runs, simulated_us, .. } = self;
         let mut text = format!(
-            "{} (wavetank {}, semantics {}): {}, {} simulated minutes in {} of work.\n",
+            "{} (wavetank {}, semantics {}): {}, {} in {} of work.\n",
             count(*shards as u64, "shard"),
             recipe.wavetank,
             recipe.semantics,
             count(*runs, "run"),
-            simulated_us / 60_000_000,
+            count(simulated_us / 60_000_000, "simulated minute"),
             lasting(Duration::from_millis(self.worked_ms))
         );
         if *repeated > 0 {

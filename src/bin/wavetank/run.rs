@@ -115,7 +115,7 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
     if let Some(against) = against_start(&recording.start) {
         let _ = writeln!(text, "Initial state: {against}");
     }
-    let _ = writeln!(text, "{} events in {}.", world.events(), Arg::Time(world.now_us()));
+    let _ = writeln!(text, "{} in {}.", count(world.events(), "event"), Arg::Time(world.now_us()));
     let leaders: Vec<String> =
         checker.leaders().map(|(term, leader)| format!("{leader} in term {term}")).collect();
     let more = leaders.len().saturating_sub(TERMS_MAX);
