@@ -12,7 +12,7 @@ use wavetank::questions::{
     AboutServer, Asked, Fate, Meant, Question, Slot, TERMS, about_event, about_message, about_server,
     arrival, find, now, story,
 };
-use wavetank::raft::{Index, Rule, ServerId, ServerSet, Term, Timer};
+use wavetank::raft::{Change, Index, Rule, ServerId, ServerSet, Term, Timer};
 use wavetank::sim::{Action, ClientId, Options, PacketName, Setup};
 use wavetank::timeline::{Actor, Run, Start, Target, Timeline};
 
@@ -788,4 +788,70 @@ fn a_deposed_leader_that_loses_an_entry_is_asked_about_the_entry_and_then_about_
     // A command stands for its index.
     assert_eq!(found(&run, "why was x=1 lost"), found(&run, "why was 1 lost"));
     assert_eq!(found(&run, "why was y=2 lost"), found(&run, "why was 1 lost"));
+}
+
+#[track_caller]
+fn says(run: &Run, question: Question, part: &str) {
+    let text = Asked::from(question).answer(run).text;
+    assert!(text.contains(part), "{text}");
+}
+
+#[test]
+fn a_single_voter_has_one_vote() {
+    let mut run = by_hand("S1:F1", &[]);
+    says(&run, Question::Server(AboutServer::WINS, s(1)), "with the vote of S1.");
+    stand(&mut run, 1);
+    says(&run, Question::Server(AboutServer::ELECTED, s(1)), "with the vote of S1. It needed 1 of 1 vote.");
+}
+
+#[test]
+fn a_joint_configuration_needs_two_majorities() {
+    let both = "2 of 3 new and 3 of 5 old voters";
+    let mut run = by_hand("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[]);
+    let change = Change::Joint { voters: ServerSet::first(3), learners: ServerSet::EMPTY, manual: true };
+    act(&mut run, Action::Change { change, at: None });
+    exchange(&mut run, 1, 2);
+    exchange(&mut run, 1, 2);
+    let mut stuck = run.clone();
+    (3..=5).for_each(|server| act(&mut stuck, Action::Crash { server: s(server) }));
+    says(&stuck, Question::Progress, both);
+    stand(&mut run, 2);
+    says(&run, Question::Server(AboutServer::LEADS, s(2)), both);
+    says(&run, Question::Term(Term(2)), both);
+    for voter in [3, 4] {
+        deliver(&mut run, 2, voter);
+        deliver(&mut run, voter, 2);
+    }
+    says(&run, Question::Server(AboutServer::ELECTED, s(2)), both);
+}
+
+#[test]
+fn several_leaders_are_called_harmless_only_where_they_are() {
+    let allowed = |run: Run| Asked::from(Question::Believes).answer(&run).text.contains("Raft allows");
+    let two = "S1:L1 / S2:L2 / S3:F2";
+    let mut lying = by_hand(two, &[]);
+    act(&mut lying, Action::SetDisk { server: s(3), lies: true, fsync: None });
+    assert!(allowed(by_hand(two, &[])));
+    let harmful = [
+        lying,
+        by_hand(two, &[Rule::RefuseStaleAppend]),
+        by_hand("S1:L1 / S2:L2 / S3:L2", &[]),
+        by_hand("S1:L1 / S2:L1 / S3:L2", &[]),
+    ];
+    assert_eq!(harmful.map(allowed), [false; 4]);
+}
+
+#[test]
+fn what_endangers_a_committed_entry_is_named() {
+    let (state, safe) = ("S1:L1 1 c1 / S2:F1 1 / S3:F1 1", Question::Safe(slot(1)));
+    let rule = format!("but the rule ‘{}’ is off", Rule::LogUpToDate.title());
+    let lie = |server| Action::SetDisk { server: s(server), lies: true, fsync: None };
+    let mut run = by_hand(state, &[Rule::LogUpToDate]);
+    says(&run, safe, &format!("{rule}, so"));
+    act(&mut run, lie(2));
+    says(&run, safe, &format!("{rule} and S2's disk lies, so"));
+    let mut run = by_hand(state, &[]);
+    act(&mut run, lie(2));
+    act(&mut run, lie(3));
+    says(&run, safe, "but the disks of S2 and S3 lie, so");
 }

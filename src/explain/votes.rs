@@ -127,9 +127,9 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
     let (voters, share) = (tally.voters, share(&configuration, tally.voters));
     let majority = quorum::is_quorum(&configuration, voters);
     let mut text = if pre {
-        say!("event-would-win", candidate, voters, share, majority)
+        say!("event-would-win", candidate, voters, votes = voters.len(), share, majority)
     } else {
-        say!("event-wins", candidate, term, voters, share, majority)
+        say!("event-wins", candidate, term, voters, votes = voters.len(), share, majority)
     };
     let answered = of(event, Rule::QuorumOfAll).filter(|guard| guard.broken()).map(|guard| guard.right);
     if let (false, Some(Value::Servers(answered))) = (majority, answered) {
@@ -179,7 +179,9 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
             // Only `unanimousStart` keeps a candidate with a majority from leading.
             let text = match quorum::is_quorum(&before.configuration, voters) {
                 true => say!("event-vote-not-all", voter, candidate, term, voters, share),
-                false => say!("event-vote-counted", voter, candidate, term, voters, share),
+                false => {
+                    say!("event-vote-counted", voter, candidate, term, voters, votes = voters.len(), share)
+                }
             };
             draft(doubts(text, &tally)).claim([claim])
         }

@@ -4,11 +4,13 @@ use super::answer::Answer;
 use super::figure2::Line;
 use super::view::{View, stands};
 use super::{AboutServer, Question, servers};
-use crate::explain::{Claim, ballot, why_vote, would_vote};
+use crate::explain::{Ballot, Claim, ballot, why_vote, would_vote};
 use crate::order::Map;
-use crate::raft::{Body, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum};
+use crate::raft::{
+    Body, Configuration, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
+};
 use crate::sim::{Brief, Content, Event, EventId, Server, What, World};
-use crate::words::{Arg, all, say};
+use crate::words::{Arg, Said, all, say};
 
 /// The most refused votes that a candidate is asked about.
 const REFUSALS_MAX: usize = 4;
@@ -127,14 +129,24 @@ pub(super) fn refusals(server: &Server) -> impl Iterator<Item = Question> {
     refused.iter().take(REFUSALS_MAX).map(move |voter| Question::Vote { voter, candidate })
 }
 
+/// How many "votes" or "voters" it takes: every one, or a majority. A joint configuration needs two (§6).
+pub(super) fn needed(configuration: &Configuration, what: &str, every: bool) -> Said {
+    let enough = |of| if every { of } else { quorum::majority_of(of) };
+    let (of, of_old) = (configuration.voters.len(), configuration.outgoing.len());
+    if configuration.is_joint() {
+        say!("answer-needed-joint", enough = enough(of), of, enough_old = enough(of_old), of_old)
+    } else {
+        say!("answer-needed", enough = enough(of), of, what)
+    }
+}
+
 /// What a candidate still needs.
-fn candidacy(server: &Server) -> Option<crate::words::Said> {
+fn candidacy(server: &Server) -> Option<Said> {
     let Role::Candidate { granted, .. } = server.node.role() else { return None };
-    let (enough, of) = quorum::needed(server.node.configuration());
-    let enough = if server.node.needs_every_vote() { of } else { enough };
+    let needed = needed(server.node.configuration(), "votes", server.node.needs_every_vote());
     let (id, term) = (server.node.id(), server.node.term());
     let none = granted.is_empty();
-    Some(say!("answer-is-candidate", server = id, term, none, voters = *granted, enough, of))
+    Some(say!("answer-is-candidate", server = id, term, none, voters = *granted, needed))
 }
 
 /// Whether an election timer expired by itself.
@@ -159,10 +171,10 @@ fn elected(view: View, id: ServerId) -> Answer {
     let at = Arg::Moment(event.at_us);
     let answer = match counted {
         Some((voters, majority)) => {
-            let (enough, of) = quorum::needed(&after.configuration);
             let unanimous = view.world().options().unanimous_start && before.last_index.0 == 0;
-            let enough = if unanimous && voters.len() == of { of } else { enough };
-            say!("answer-elected", server = id, term = after.term, at, voters, majority, enough, of)
+            let every = unanimous && voters == before.configuration.all_voters();
+            let (votes, needed) = (voters.len(), needed(&before.configuration, "votes", every));
+            say!("answer-elected", server = id, term = after.term, at, voters, votes, majority, needed)
         }
         None => say!("answer-elected-somehow", server = id, term = after.term, at),
     };
@@ -191,7 +203,7 @@ fn wins(view: View, id: ServerId) -> Answer {
         Err(why) => Answer::new(say!("answer-cannot-stand", why)),
         Ok(ballot) => {
             let text = match ballot.why_not() {
-                None => say!("answer-would-win", server = id, term = ballot.term, voters = ballot.granted),
+                None => would_win(id, &ballot),
                 Some(why) => say!("answer-would-lose", server = id, term = ballot.term, why),
             };
             let mut answer = Answer::new(text).line(Line::CandidateWins);
@@ -203,6 +215,11 @@ fn wins(view: View, id: ServerId) -> Answer {
     }
 }
 
+fn would_win(server: ServerId, ballot: &Ballot) -> Said {
+    let voters = ballot.granted;
+    say!("answer-would-win", server, term = ballot.term, voters, votes = voters.len())
+}
+
 /// Which servers would win an election now.
 pub(super) fn elections(view: View) -> Answer {
     let mut points = Vec::new();
@@ -211,7 +228,7 @@ pub(super) fn elections(view: View) -> Answer {
         let Ok(ballot) = ballot(view.world(), id) else { continue };
         if ballot.wins {
             winners.insert(id);
-            points.push(say!("answer-would-win", server = id, term = ballot.term, voters = ballot.granted));
+            points.push(would_win(id, &ballot));
         } else if let Some(why) = ballot.why_not() {
             points.push(say!("answer-would-lose", server = id, term = ballot.term, why));
         }
@@ -227,6 +244,7 @@ struct Candidacy {
     /// The event with which it became a candidate.
     event: EventId,
     at_us: u64,
+    configuration: Configuration,
     voters: ServerSet,
 }
 
@@ -236,10 +254,17 @@ fn candidates(view: View, term: Term) -> Vec<Candidacy> {
     let mut candidates = Vec::new();
     for event in view.events() {
         let change = event.server.zip(event.change.as_ref());
-        if let Some((id, _)) =
+        if let Some((id, change)) =
             change.filter(|(id, it)| stands(*id, &it.before, &it.after) && it.after.term == term)
         {
-            candidates.push(Candidacy { id, event: event.id, at_us: event.at_us, voters: ServerSet::EMPTY });
+            let (at_us, configuration) = (event.at_us, change.after.configuration);
+            candidates.push(Candidacy {
+                id,
+                event: event.id,
+                at_us,
+                configuration,
+                voters: ServerSet::EMPTY,
+            });
             votes.get_or_insert(id, ServerSet::EMPTY).insert(id);
         }
         let is_vote = matches!(&event.what, What::Delivered { content: Content::Raft(message), .. }
@@ -276,9 +301,8 @@ pub(super) fn term(view: View, term: Term) -> Answer {
         let later = term > newest;
         return Answer::new(say!("answer-empty-term", term, later));
     }
-    let (enough, of) =
-        view.world().servers().first().map_or((0, 0), |it| quorum::needed(it.node.configuration()));
-    let text = say!("answer-no-leader-in-term", term, over = term < newest, enough, of);
+    let needed = needed(&candidates[0].configuration, "votes", false);
+    let text = say!("answer-no-leader-in-term", term, over = term < newest, needed);
     let unanimous = view.world().options().unanimous_start.then(|| say!("answer-every-vote"));
     let answer = Answer::new(text).and_some(unanimous).line(Line::CandidateTimeout);
     let answer = candidates.iter().fold(answer, |answer, it| {

@@ -28,6 +28,7 @@ pub use figure2::Line;
 pub use find::{Meant, find};
 pub use meaning::TERMS;
 pub use offers::{about_client, about_entry, about_event, about_message, about_server, latest, now, why};
+pub use servers::harmless_leaders;
 pub use timeouts::reset_by;
 pub use what_if::{arrival, reply_to};
 

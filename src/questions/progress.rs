@@ -1,12 +1,12 @@
 //! Whether entries can be committed now, and what is in the way.
 
 use super::answer::Answer;
-use super::elections::{next_election, out_of_reach};
+use super::elections::{needed, next_election, out_of_reach};
 use super::figure2::Line;
 use super::view::{View, stands};
 use super::{AboutServer, Question};
 use crate::explain::ballot;
-use crate::raft::{ServerSet, Term, quorum};
+use crate::raft::{ServerSet, Term};
 use crate::words::{Said, all, say};
 
 /// Whether there is progress, or what is in its way.
@@ -31,9 +31,9 @@ pub(super) fn progress(view: View) -> Answer {
                 (server.node.id(), server.node.term(), server.node.configuration());
             let voters = configuration.all_voters();
             let reached = view.reached_by(leader).and(voters);
-            let (enough, of) = quorum::needed(configuration);
+            let needed = needed(configuration, "voters", false);
             let missing = out_of_reach(view, leader, voters.minus(reached));
-            Answer::new(say!("answer-no-quorum", leader, term, reached, enough, of, missing))
+            Answer::new(say!("answer-no-quorum", leader, term, reached, needed, missing))
                 .line(Line::LeaderCommits)
                 .then(Question::Elections)
         }

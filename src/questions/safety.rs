@@ -5,12 +5,12 @@ use super::entries::{is_committed, term_of};
 use super::figure2::Line;
 use super::view::View;
 use super::{AboutServer, Question, Slot};
-use crate::explain::ballot;
+use crate::explain::{ballot, rules_off};
 use crate::kv::Op;
-use crate::raft::{Body, Index, Message, Rule, ServerId, Term, Timer};
-use crate::sim::{Action, Content, Packet, Server};
+use crate::raft::{Body, Index, Message, Rule, ServerId, ServerSet, Term, Timer};
+use crate::sim::{Action, Content, Packet, Server, World};
 use crate::timeline::Run;
-use crate::words::say;
+use crate::words::{Arg, clauses, say};
 
 /// How often a server stands on the way to a loss.
 const ELECTIONS_MAX: u32 = 6;
@@ -21,9 +21,7 @@ const PATIENCE: u64 = 8;
 pub(super) fn safe(view: View, slot: Slot) -> Answer {
     let index = slot.index;
     let world = view.world();
-    // What leaders promise holds as long as all keep the rules, and disks what they say.
-    let sound =
-        world.rules().off().next().is_none() && !world.servers().iter().any(|server| server.disk.lies);
+    let sound = is_sound(world);
     let Some(term) = term_of(view, slot) else {
         if sound && slot.log.is_none() && view.run.checker().committed_at(index).is_some() {
             // Every server that has it has it in a snapshot.
@@ -40,15 +38,33 @@ pub(super) fn safe(view: View, slot: Slot) -> Answer {
     if committed && sound {
         return Answer::new(say!("answer-safe", index)).by(Rule::LogUpToDate).then(Question::Committed(slot));
     }
+    let causes = causes(world);
     let answer = match loss(view.run, index, term) {
         Some((winner, shown)) => {
-            let mut answer = Answer::new(say!("answer-can-be-lost", index, winner, committed));
+            let mut answer = Answer::new(say!("answer-can-be-lost", index, winner, committed, causes));
             answer.run = Some(Box::new(shown));
             answer.then(Question::Server(AboutServer::WINS, winner))
         }
-        None => Answer::new(say!("answer-undecided", index, committed)),
+        None => Answer::new(say!("answer-undecided", index, committed, causes)),
     };
     answer.line(Line::VoteGrant).then(Question::Committed(slot))
+}
+
+/// What leaders promise holds as long as all keep the rules, and disks what they say.
+pub(super) fn is_sound(world: &World) -> bool {
+    world.rules().off().next().is_none() && lying(world).is_empty()
+}
+
+fn lying(world: &World) -> ServerSet {
+    world.servers().iter().filter(|server| server.disk.lies).map(|server| server.node.id()).collect()
+}
+
+/// Why a world is not sound: the rules that are off, and the disks that lie.
+fn causes(world: &World) -> Arg {
+    let (count, servers) = (world.rules().off().count(), lying(world));
+    let rules = (count > 0).then(|| say!("answer-cause-rules", count, rules = rules_off(world.rules())));
+    let disks = (!servers.is_empty()).then(|| say!("answer-cause-disks", count = servers.len(), servers));
+    clauses(rules.into_iter().chain(disks))
 }
 
 /// Whether a log has the entry, or a snapshot that covers it.

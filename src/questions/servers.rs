@@ -2,11 +2,12 @@
 
 use super::answer::Answer;
 use super::figure2::Line;
+use super::safety::is_sound;
 use super::view::{View, stands};
 use super::{AboutServer, Question};
 use crate::explain::{Because, Claim, who_believes};
-use crate::raft::{RoleName, Rule, ServerId};
-use crate::sim::{Action, Brief, Event};
+use crate::raft::{Node, RoleName, Rule, ServerId, ServerSet};
+use crate::sim::{Action, Brief, Event, World};
 use crate::words::{Arg, say};
 
 impl AboutServer {
@@ -53,6 +54,18 @@ pub(super) fn down(view: View, id: ServerId) -> Answer {
     answer.then(Question::Server(AboutServer::SURVIVES, id))
 }
 
+/// Leaders of older terms, which look like a fault and are none. Nobody is called harmless while a rule is off, a disk lies, or
+/// two lead one term.
+#[must_use]
+pub fn harmless_leaders(world: &World) -> ServerSet {
+    let leaders = || world.servers().iter().filter(|it| it.up && it.node.is_leader()).map(|it| &it.node);
+    let shared = leaders().any(|one| leaders().filter(|other| other.term() == one.term()).count() > 1);
+    if shared || !is_sound(world) {
+        return ServerSet::EMPTY;
+    }
+    leaders().filter(|one| leaders().any(|other| other.term() > one.term())).map(Node::id).collect()
+}
+
 /// Which server each server considers the leader.
 pub(super) fn believes(view: View) -> Answer {
     let leaders = view.leaders();
@@ -61,8 +74,7 @@ pub(super) fn believes(view: View) -> Answer {
         None => Answer::new(say!("answer-nobody-leads")),
         Some((leader, term)) => Answer::new(say!("answer-leads", leader, term)),
     };
-    let older =
-        leaders.len() > 1 && leaders.iter().any(|it| Some(it.node.term()) < newest.map(|(_, term)| term));
+    let older = !harmless_leaders(view.world()).is_empty();
     let answer = answer.and_some(older.then(|| say!("answer-two-leaders")));
     let answer = who_believes(view.world()).into_iter().fold(answer, Answer::point);
     match newest {

@@ -92,7 +92,7 @@ fn a_majority_of_those_that_have_answered_is_called_that() {
     stand(&mut run, 1);
     let synced = run.events().iter().rev().find(|event| matches!(event.what, What::Synced { .. })).unwrap();
     let text = said(&run, synced);
-    let expected = "S1 has written its vote for itself in term 2 to disk. S1 becomes leader in term 2 although it has only the votes of S1, 1 of 3 servers. That is a majority of the servers that have replied: S1. A rule is off here: ";
+    let expected = "S1 has written its vote for itself in term 2 to disk. S1 becomes leader in term 2 although it has only the vote of S1, 1 of 3 servers. That is a majority of the servers that have replied: S1. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 

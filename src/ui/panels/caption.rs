@@ -1,14 +1,14 @@
 //! The line under the stage: the last thing that mattered, in a sentence, and the way to its reasons.
 
 use crate::explain::{Claim, Fate, Scene, is_headline, sentence};
-use crate::questions::{split_vote, why};
-use crate::raft::{RoleName, ServerId};
+use crate::questions::{harmless_leaders, split_vote, why};
+use crate::raft::ServerId;
 use crate::sim::{EventId, Server, World};
 use crate::timeline::Start;
 use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::tank::{Selected, Tank};
-use crate::words::{all, say};
+use crate::words::say;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -59,17 +59,6 @@ impl Latest {
     }
 }
 
-/// Leaders of older terms than the newest leader's, which look like a fault and are none. Two leaders of one term are one.
-fn deposed(tank: &Tank) -> Vec<ServerId> {
-    tank.with(|run| {
-        let leads = |server: &&Server| server.up && server.brief().role == RoleName::Leader;
-        let leaders: Vec<&Server> = run.world().servers().iter().filter(leads).collect();
-        let newest = leaders.iter().map(|server| server.node.term()).max();
-        let older = leaders.into_iter().filter(|server| Some(server.node.term()) < newest);
-        older.map(|server| server.node.id()).collect()
-    })
-}
-
 /// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).
 fn slow_disk(world: &World) -> Option<ServerId> {
     let mut running = world.servers().iter().filter(|server| server.up);
@@ -110,7 +99,7 @@ pub fn Caption() -> Html {
             latest.look(tank)
         }
     });
-    let deposed = use_view(deposed);
+    let deposed = use_view(|tank| tank.with(|run| harmless_leaders(run.world())));
     let split = use_view(|tank| tank.with(|run| split_vote(run.world())));
     let slow = use_view(move |tank| late.then(|| tank.with(|run| slow_disk(run.world()))).flatten());
     // A run that is told has words of its own.
@@ -145,7 +134,7 @@ pub fn Caption() -> Html {
                     <span class="caption-allowed">{ " " }{ say!("panel-caption-disk", server) }</span>
                 }
                 if !deposed.is_empty() {
-                    <span class="caption-allowed">{ " " }{ say!("panel-caption-leaders", older = all(deposed.iter().copied()), count = deposed.len()) }</span>
+                    <span class="caption-allowed">{ " " }{ say!("panel-caption-leaders", older = *deposed, count = deposed.len()) }</span>
                 }
             </p>
             if let Some(onclick) = why { <button type="button" class="button small" data-do="why" {onclick} title={say!("panel-caption-why-hint").to_string()}>{ say!("panel-caption-why") }</button> }

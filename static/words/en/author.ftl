@@ -104,7 +104,10 @@ studio-challenge = A challenge: { $gestures ->
    *[other] it takes { $gestures } gestures
 }
 studio-search = Is there a shorter solution?
-studio-searching = { $states } states searched
+studio-searching = { $states } { $states ->
+    [one] state
+   *[other] states
+} searched
 studio-shorter = { $gestures ->
     [one] 1 gesture is enough.
    *[other] { $gestures } gestures are enough.

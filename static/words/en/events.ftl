@@ -123,13 +123,25 @@ event-log-of-older-term = { $candidate }'s last entry is from term { $term }, an
 event-log-shorter = both logs end in term { $term }, { $candidate }'s at entry { $last } and { $voter }'s at entry { $own_last }
 
 event-wins = { $majority ->
-    [yes] { $candidate } becomes leader in term { $term } with the votes of { $voters }, { $share }
-   *[no] { $candidate } becomes leader in term { $term } although it has only the votes of { $voters }, { $share }
+    [yes] { $candidate } becomes leader in term { $term } with the { $votes ->
+        [one] vote
+       *[other] votes
+    } of { $voters }, { $share }
+   *[no] { $candidate } becomes leader in term { $term } although it has only the { $votes ->
+        [one] vote
+       *[other] votes
+    } of { $voters }, { $share }
 }
 event-wins-somehow = { $candidate } has enough votes and becomes leader in term { $term }
 event-would-win = { $majority ->
-    [yes] { $candidate } has the PreVotes of { $voters }, { $share }
-   *[no] { $candidate } has only the PreVotes of { $voters }, { $share }
+    [yes] { $candidate } has the { $votes ->
+        [one] PreVote
+       *[other] PreVotes
+    } of { $voters }, { $share }
+   *[no] { $candidate } has only the { $votes ->
+        [one] PreVote
+       *[other] PreVotes
+    } of { $voters }, { $share }
 }
 event-would-win-somehow = { $candidate } has enough PreVotes
 event-majority-of-answers = That is a majority of the servers that have replied: { $answered }
@@ -145,7 +157,10 @@ event-vote-without-effect = { $granted ->
    *[over] { $candidate } is no longer a candidate
 }
 event-vote-refused = { $candidate } learns that { $voter } refused to vote for it in term { $term }
-event-vote-counted = { $candidate } receives { $voter }'s vote. In term { $term } it has the votes of { $voters } ({ $share }), not yet a majority
+event-vote-counted = { $candidate } receives { $voter }'s vote. In term { $term } it has the { $votes ->
+    [one] vote
+   *[other] votes
+} of { $voters } ({ $share }), not yet a majority
 event-vote-not-all = { $candidate } receives { $voter }'s vote. In term { $term } it has the votes of { $voters } ({ $share }), but with an empty log it needs every vote
 event-vote-received = { $candidate } receives { $voter }'s vote, but does not have enough votes in term { $term } yet
 

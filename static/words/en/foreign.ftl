@@ -306,5 +306,8 @@ foreign-goal-step = The goal holds: { $goal }
 foreign-goal-holds = The goal first holds at { $place }.
 foreign-goal-holds-by = The goal holds at { $place }. It may have held earlier, where these files do not determine { $missing }.
 foreign-goal-never = The goal does not hold at any moment in these files.
-foreign-goal-undecided = The goal cannot be decided: it is never seen to hold, but at { $undecided } of { $moments } moments these files do not determine { $missing }.
+foreign-goal-undecided = The goal cannot be decided: it is never seen to hold, but at { $undecided } of { $moments } { $moments ->
+    [one] moment
+   *[other] moments
+} these files do not determine { $missing }.
 foreign-goal-servers = Goals work with up to { $most } servers, and these files name more.

@@ -38,7 +38,10 @@ history-reading = Reading …
 history-judging = Checked { $judged } of { $keys } { $keys ->
     [one] key
    *[other] keys
-} in { $steps } steps …
+} in { $steps } { $steps ->
+    [one] step
+   *[other] steps
+} …
 history-progress = Progress of the check
 history-operations = { $count ->
     [one] One operation was checked.

@@ -299,7 +299,10 @@ panel-repair-all = Turn on all rules and replay
 panel-repair-hint = Replay this run with that change, up to the first step that is then forbidden
 panel-no-rule-off = All rules were on in this run. Something outside Raft's assumptions, such as a lying disk or an impossible initial state, violated the property.
 panel-shrink-panel = Search for a shorter example
-panel-shrinking = Looking for a shorter example: this run has { $actions } actions.
+panel-shrinking = Looking for a shorter example: this run has { $actions } { $actions ->
+    [one] action
+   *[other] actions
+}.
 panel-shrinking-on = Looking for a shorter example: { $left } of { $actions } { $actions ->
     [one] action
    *[other] actions
@@ -308,9 +311,18 @@ panel-shrinking-on = Looking for a shorter example: { $left } of { $actions } { 
    *[other] attempts
 }.
 panel-shrunk = { $left ->
-    [one] One of the { $actions } actions is enough to violate { $property } ({ $tries } runs tried). Do you want to replace this run with the shorter one?
-   *[other] { $left } of the { $actions } actions are enough to violate { $property } ({ $tries } runs tried). Do you want to replace this run with the shorter one?
-}
+    [one] { $actions ->
+        [one] The only action
+       *[other] One of the { $actions } actions
+    } is
+   *[other] { $left } of the { $actions } { $actions ->
+        [one] action
+       *[other] actions
+    } are
+} enough to violate { $property } ({ $tries } { $tries ->
+    [one] run
+   *[other] runs
+} tried). Do you want to replace this run with the shorter one?
 panel-shrunk-title = Shortest run found that violates { $property }
 panel-shrunk-show = Show the shorter run
 panel-shrunk-leave = Keep this run
@@ -396,15 +408,30 @@ panel-search-rules-on = All rules are on.
 panel-search-rules-off = Rules that are off, as in this run: { $rules }.
 # The rate is 0 while it is not known.
 panel-search-progress = { $rate ->
-    [0] { $states } states explored up to depth { $depth }
-   *[other] { $states } states explored up to depth { $depth }, { $rate } states per second
+    [0] { $states } { $states ->
+        [one] state
+       *[other] states
+    } explored up to depth { $depth }
+   *[other] { $states } { $states ->
+        [one] state
+       *[other] states
+    } explored up to depth { $depth }, { $rate } { $rate ->
+        [one] state
+       *[other] states
+    } per second
 }
 panel-search-shortest = { $steps ->
     [one] Yes, in 1 step
    *[other] Yes. The shortest run has { $steps } steps
 } { $rate ->
-    [0] ({ $states } states explored).
-   *[other] ({ $states } states explored, { $rate } per second).
+    [0] ({ $states } { $states ->
+        [one] state
+       *[other] states
+    } explored).
+   *[other] ({ $states } { $states ->
+        [one] state
+       *[other] states
+    } explored, { $rate } per second).
 }
 panel-search-found = { $steps ->
     [one] Yes, in 1 step.

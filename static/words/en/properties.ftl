@@ -228,19 +228,58 @@ goal-no-snapshot = part of { $server }'s log is in a snapshot; write the terms o
 goal-logs-too-long = the logs are too long to search for
 goal-extent = terms up to { $terms }, logs up to { $logs }, restarts up to { $restarts }, held messages up to { $held }
 goal-run-constructed = This run was constructed directly; a shorter one may exist.
-goal-run-shortest = This is a shortest run ({ $states } states explored).
+goal-run-shortest = This is a shortest run ({ $states } { $states ->
+    [one] state
+   *[other] states
+} explored).
 goal-no-run-within = { $advised ->
-    [yes] Nothing rules out this state, but no run within these bounds reaches it (all { $states } states explored). The bounds excluded some steps; to go further, pass { $bounds }.
-   *[no] Nothing rules out this state, but no run within these bounds reaches it (all { $states } states explored).
+    [yes] Nothing rules out this state, but no run within these bounds reaches it ({ $states ->
+        [one] the only state
+       *[other] all { $states } states
+    } explored). The bounds excluded some steps; to go further, pass { $bounds }.
+   *[no] Nothing rules out this state, but no run within these bounds reaches it ({ $states ->
+        [one] the only state
+       *[other] all { $states } states
+    } explored).
 }
-goal-no-run-of-steps = No run of up to { $depth } steps reaches this state ({ $states } states explored).
+goal-no-run-of-steps = No run of up to { $depth } { $depth ->
+    [one] step
+   *[other] steps
+} reaches this state ({ $states } { $states ->
+    [one] state
+   *[other] states
+} explored).
 goal-no-run-in-memory = { $advised ->
-    [yes] No run of up to { $depth } steps reaches this state. Then the search ran out of memory ({ $mib } MiB, { $states } states explored). A longer run may exist. Tighter bounds mean fewer states; pass { $bounds }.
-   *[no] No run of up to { $depth } steps reaches this state. Then the search ran out of memory ({ $mib } MiB, { $states } states explored). A longer run may exist. Tighter bounds mean fewer states.
+    [yes] No run of up to { $depth } { $depth ->
+        [one] step
+       *[other] steps
+    } reaches this state. Then the search ran out of memory ({ $mib } MiB, { $states } { $states ->
+        [one] state
+       *[other] states
+    } explored). A longer run may exist. Tighter bounds mean fewer states; pass { $bounds }.
+   *[no] No run of up to { $depth } { $depth ->
+        [one] step
+       *[other] steps
+    } reaches this state. Then the search ran out of memory ({ $mib } MiB, { $states } { $states ->
+        [one] state
+       *[other] states
+    } explored). A longer run may exist. Tighter bounds mean fewer states.
 }
 goal-no-run-of-states = { $advised ->
-    [yes] No run of up to { $depth } steps reaches this state ({ $states } states explored). A longer run may exist; allow more states, or use tighter bounds: { $bounds }.
-   *[no] No run of up to { $depth } steps reaches this state ({ $states } states explored). A longer run may exist; allow more states.
+    [yes] No run of up to { $depth } { $depth ->
+        [one] step
+       *[other] steps
+    } reaches this state ({ $states } { $states ->
+        [one] state
+       *[other] states
+    } explored). A longer run may exist; allow more states, or use tighter bounds: { $bounds }.
+   *[no] No run of up to { $depth } { $depth ->
+        [one] step
+       *[other] steps
+    } reaches this state ({ $states } { $states ->
+        [one] state
+       *[other] states
+    } explored). A longer run may exist; allow more states.
 }
 
 # The steps of such a run, without a full stop.

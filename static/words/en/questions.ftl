@@ -110,12 +110,29 @@ answer-cannot-ask = It cannot ask now: { $why }.
 answer-other-leads = { $server } is not the leader, because { $leader } leads term { $term }.
 answer-newer-leader = { $server } does not know yet that { $leader } leads the newer term { $term }. As soon as it sees that term, it must step down (§5.1).
 answer-is-candidate = { $none ->
-    [yes] { $server } is a candidate in term { $term } and has no votes yet. It needs { $enough } of { $of } votes.
-   *[no] { $server } is a candidate in term { $term } (votes so far: { $voters }). It needs { $enough } of { $of } votes.
+    [yes] { $server } is a candidate in term { $term } and has no votes yet. It needs { $needed }.
+   *[no] { $server } is a candidate in term { $term } (votes so far: { $voters }). It needs { $needed }.
 }
+answer-needed = { $enough } of { $of } { $what ->
+    [voters] { $of ->
+        [one] voter
+       *[other] voters
+    }
+   *[votes] { $of ->
+        [one] vote
+       *[other] votes
+    }
+}
+answer-needed-joint = { $enough } of { $of } new and { $enough_old } of { $of_old } old voters
 answer-elected = { $majority ->
-    [yes] { $server } was elected leader of term { $term } at { $at } with the votes of { $voters }. It needed { $enough } of { $of } votes.
-   *[no] { $server } became leader of term { $term } at { $at } with only the votes of { $voters }. It should have needed { $enough } of { $of } votes.
+    [yes] { $server } was elected leader of term { $term } at { $at } with the { $votes ->
+        [one] vote
+       *[other] votes
+    } of { $voters }. It needed { $needed }.
+   *[no] { $server } became leader of term { $term } at { $at } with only the { $votes ->
+        [one] vote
+       *[other] votes
+    } of { $voters }. It should have needed { $needed }.
 }
 answer-elected-somehow = { $server } became leader of term { $term } at { $at }.
 answer-not-elected = { $leads ->
@@ -128,7 +145,10 @@ answer-not-elected = { $leads ->
        *[no] { $server } has not been elected recently.
     }
 }
-answer-would-win = { $server } would win an election for term { $term } with the votes of { $voters }.
+answer-would-win = { $server } would win an election for term { $term } with the { $votes ->
+    [one] vote
+   *[other] votes
+} of { $voters }.
 # $why is a list of sentences without the last full stop.
 answer-would-lose = { $server } would not win an election for term { $term }: { $why }.
 answer-cannot-stand = No: { $why }.
@@ -141,8 +161,8 @@ answer-winners = { $none ->
 }
 answer-led-term = { $server } was leader in term { $term }.
 answer-no-leader-in-term = { $over ->
-    [yes] No server won the election in term { $term }. Winning takes { $enough } of { $of } votes.
-   *[no] No server has won the election in term { $term } yet. Winning takes { $enough } of { $of } votes.
+    [yes] No server won the election in term { $term }. Winning takes { $needed }.
+   *[no] No server has won the election in term { $term } yet. Winning takes { $needed }.
 }
 answer-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote.
 answer-timer-first = { $server } was the first to start an election for that term. Each server votes at most once per term, for the first candidate whose log is at least as up to date as its own.
@@ -295,12 +315,20 @@ answer-no-entry = There is no such log entry at index { $index } now.
 answer-safe = No. Entry { $index } is committed, so every server that can win an election has it, and leaders never delete entries from their own logs (§5.4).
 answer-will-be-lost = Yes.
 answer-can-be-lost = { $committed ->
-    [yes] Yes. Entry { $index } is committed, but a rule is off or a disk lies, and { $winner } can still be elected without it and overwrite it.
+    [yes] Yes. Entry { $index } is committed, but { $causes }, and { $winner } can still be elected without it and overwrite it.
    *[no] Yes. Entry { $index } is not committed, and { $winner } can still be elected without it and overwrite it.
 } A search has just found a run that shows this.
 answer-undecided = { $committed ->
-    [yes] Entry { $index } is committed, but a rule is off or a disk lies, so nothing is certain. A search found no run that loses the entry.
+    [yes] Entry { $index } is committed, but { $causes }, so nothing is certain. A search found no run that loses the entry.
    *[no] Entry { $index } is not committed, so it is not safe yet. But a search from here found no run that loses it.
+}
+answer-cause-rules = { $count ->
+    [one] the rule { $rules } is off
+   *[other] the rules { $rules } are off
+}
+answer-cause-disks = { $count ->
+    [one] { $servers }'s disk lies
+   *[other] the disks of { $servers } lie
 }
 
 ## Clients
@@ -330,7 +358,7 @@ answer-command-nowhere = No log contains the command at the moment.
 answer-manual = In manual mode, time stands still and nothing happens by itself.
 answer-progress = Yes. { $leader } leads term { $term } and has a majority with the servers that it reaches ({ $reached }), so new entries can be committed.
 answer-leader-paused = Not at the moment: { $leader } leads term { $term }, but it is paused.
-answer-no-quorum = No. { $leader } leads term { $term } but can count only on { $reached }. To commit an entry, it needs { $enough } of { $of } voters, and it gets no replies from { $missing }.
+answer-no-quorum = No. { $leader } leads term { $term } but can count only on { $reached }. To commit an entry, it needs { $needed }, and it gets no replies from { $missing }.
 answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
     [yes] Only { $servers } could win an election now.
    *[no] { $servers } could each win an election now.

@@ -618,8 +618,17 @@ why-not-stored = { $known ->
    *[no] Entry { $index } is not known to be stored on any server.
 }
 why-needed = { $joint ->
-    [yes] It needs { $enough } of the { $of } new voters and { $enough_old } of the { $of_old } old voters, and there is no acknowledgement yet from { $missing } (§5.3, §6).
-   *[no] It needs { $enough } of { $of } voters, and there is no acknowledgement yet from { $missing } (§5.3).
+    [yes] It needs { $enough } of the { $of } new { $of ->
+        [one] voter
+       *[other] voters
+    } and { $enough_old } of the { $of_old } old { $of_old ->
+        [one] voter
+       *[other] voters
+    }, and there is no acknowledgement yet from { $missing } (§5.3, §6).
+   *[no] It needs { $enough } of { $of } { $of ->
+        [one] voter
+       *[other] voters
+    }, and there is no acknowledgement yet from { $missing } (§5.3).
 }
 why-absent = { $why ->
     [down] { $server } (down)
@@ -642,7 +651,10 @@ why-belief = { $role ->
 }
 
 # What differs between two runs, which have names.
-why-differs-length = { $a } ends at { $end_a } after { $events_a } events, and { $b } at { $end_b } after { $events_b }.
+why-differs-length = { $a } ends at { $end_a } after { $events_a } { $events_a ->
+    [one] event
+   *[other] events
+}, and { $b } at { $end_b } after { $events_b }.
 why-differs-leader = Term { $term } was led by { $one } in { $a } and by { $other } in { $b }.
 why-differs-server = { $server } is { $one } in { $a } and { $other } in { $b }.
 why-differs-log = From entry { $index } on, { $server }'s log has { $one } in { $a } and { $other } in { $b }.

@@ -32,7 +32,10 @@ stage-place = { $place ->
 }
 stage-receives-snapshot = receiving a snapshot
 stage-hands-over = transferring leadership to { $to }
-stage-entries = term { $term }, { $committed } of { $entries } entries committed
+stage-entries = term { $term }, { $committed } of { $entries } { $entries ->
+    [one] entry
+   *[other] entries
+} committed
 # Also stands under the server's name: short.
 stage-oddity = { $oddity ->
     [diskLies] disk lies
@@ -543,14 +546,35 @@ run-worker-unreadable = The worker's answer could not be read: { $why }.
 
 run-goal = The goal cannot be used: { $why }.
 run-found-and-lost = A run was found, but it cannot be replayed: { $why }. This is a bug in the page.
-run-search-no = No: it never happens within these limits. All reachable states were explored ({ $states } states), and no limit stopped the search.
-run-search-no-within = No: it never happens within these limits ({ $states } states explored). To search further, raise the limits for { $bounds }.
+run-search-no = No: it never happens within these limits. All reachable states were explored ({ $states } { $states ->
+    [one] state
+   *[other] states
+}), and no limit stopped the search.
+run-search-no-within = No: it never happens within these limits ({ $states } { $states ->
+    [one] state
+   *[other] states
+} explored). To search further, raise the limits for { $bounds }.
 run-search-steps = Not within { $steps } { $steps ->
     [one] step
    *[other] steps
-} ({ $states } states explored). Allow more steps to find longer runs.
-run-search-memory = Not within { $steps } steps. Memory ran out after { $states } states: allow more memory.
-run-search-memory-or = Not within { $steps } steps. Memory ran out after { $states } states: allow more memory, or lower the limits for { $bounds }.
+} ({ $states } { $states ->
+    [one] state
+   *[other] states
+} explored). Allow more steps to find longer runs.
+run-search-memory = Not within { $steps } { $steps ->
+    [one] step
+   *[other] steps
+}. Memory ran out after { $states } { $states ->
+    [one] state
+   *[other] states
+}: allow more memory.
+run-search-memory-or = Not within { $steps } { $steps ->
+    [one] step
+   *[other] steps
+}. Memory ran out after { $states } { $states ->
+    [one] state
+   *[other] states
+}: allow more memory, or lower the limits for { $bounds }.
 run-search-cancelled = Cancelled.
 run-hunt-violated = { $property } is already violated here. Go back to a moment before that, or turn all rules on and replay the run.
 run-search-bound = { $bound ->

@@ -107,12 +107,17 @@ answer-cannot-ask = 现在无法请求：{ $why }。
 answer-other-leads = { $server } 不是领导者，因为 { $leader } 是任期 { $term } 的领导者。
 answer-newer-leader = { $server } 还不知道 { $leader } 已是更新的任期 { $term } 的领导者。它一看到该任期就必须退位（§5.1）。
 answer-is-candidate = { $none ->
-    [yes] { $server } 是任期 { $term } 的候选人，尚未获得选票。它需要 { $of } 票中的 { $enough } 票。
-   *[no] { $server } 是任期 { $term } 的候选人，已获得 { $voters } 的选票。它需要 { $of } 票中的 { $enough } 票。
+    [yes] { $server } 是任期 { $term } 的候选人，尚未获得选票。它需要 { $needed }。
+   *[no] { $server } 是任期 { $term } 的候选人，已获得 { $voters } 的选票。它需要 { $needed }。
 }
+answer-needed = { $what ->
+    [voters] { $of } 个投票成员中的 { $enough } 个
+   *[votes] { $of } 票中的 { $enough } 票
+}
+answer-needed-joint = { $of } 个新投票成员中的 { $enough } 个，以及 { $of_old } 个旧投票成员中的 { $enough_old } 个
 answer-elected = { $majority ->
-    [yes] { $server } 于 { $at } 凭 { $voters } 的选票当选任期 { $term } 的领导者。它需要 { $of } 票中的 { $enough } 票。
-   *[no] { $server } 于 { $at } 成为任期 { $term } 的领导者，却只有 { $voters } 的选票。它本应需要 { $of } 票中的 { $enough } 票。
+    [yes] { $server } 于 { $at } 凭 { $voters } 的选票当选任期 { $term } 的领导者。它需要 { $needed }。
+   *[no] { $server } 于 { $at } 成为任期 { $term } 的领导者，却只有 { $voters } 的选票。它本应需要 { $needed }。
 }
 answer-elected-somehow = { $server } 于 { $at } 成为任期 { $term } 的领导者。
 answer-not-elected = { $leads ->
@@ -137,8 +142,8 @@ answer-winners = { $none ->
 }
 answer-led-term = 任期 { $term } 的领导者是 { $server }。
 answer-no-leader-in-term = { $over ->
-    [yes] 没有服务器赢得任期 { $term } 的选举。获胜需要 { $of } 票中的 { $enough } 票。
-   *[no] 任期 { $term } 的选举尚无结果。获胜需要 { $of } 票中的 { $enough } 票。
+    [yes] 没有服务器赢得任期 { $term } 的选举。获胜需要 { $needed }。
+   *[no] 任期 { $term } 的选举尚无结果。获胜需要 { $needed }。
 }
 answer-every-vote = 启用选项 unanimousStart 后，日志为空的候选者需要全部选票。
 answer-timer-first = { $server } 最先发起了该任期的选举。每台服务器在一个任期内最多投一票，投给第一个提出请求且日志足够新的候选人。
@@ -290,13 +295,15 @@ answer-no-entry = 索引 { $index } 处现在没有这样的日志条目。
 answer-safe = 不会。条目 { $index } 已提交，所以每台能赢得选举的服务器都拥有它，而领导者从不删除自己日志中的条目（§5.4）。
 answer-will-be-lost = 会。
 answer-can-be-lost = { $committed ->
-    [yes] 会。条目 { $index } 已提交，但有规则已停用或有磁盘谎报，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
+    [yes] 会。条目 { $index } 已提交，但{ $causes }，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
    *[no] 会。条目 { $index } 没有提交，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
 }刚刚找到了一次能说明这一点的运行。
 answer-undecided = { $committed ->
-    [yes] 条目 { $index } 已提交，但有规则已停用或有磁盘谎报，所以没有把握。没有找到会丢失该条目的运行。
+    [yes] 条目 { $index } 已提交，但{ $causes }，所以没有把握。没有找到会丢失该条目的运行。
    *[no] 条目 { $index } 没有提交，所以还不安全。但从当前状态出发，没有找到会丢失它的运行。
 }
+answer-cause-rules = 规则{ $rules }已停用
+answer-cause-disks = 服务器 { $servers } 的磁盘谎报
 
 ## 客户端
 
@@ -325,7 +332,7 @@ answer-command-nowhere = 目前没有日志含有该命令。
 answer-manual = 在手动模式下，时间停止，没有任何事情会自行发生。
 answer-progress = 能。{ $leader } 是任期 { $term } 的领导者，能联系到多数派 { $reached }，因此可以提交新条目。
 answer-leader-paused = 目前不能：{ $leader } 领导任期 { $term }，但它已暂停。
-answer-no-quorum = 不能。{ $leader } 是任期 { $term } 的领导者，但只能依靠 { $reached }。提交条目需要 { $of } 个投票成员中的 { $enough } 个，而它收不到 { $missing } 的回复。
+answer-no-quorum = 不能。{ $leader } 是任期 { $term } 的领导者，但只能依靠 { $reached }。提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
 answer-no-leader-yet = 目前不能，因为没有领导者。{ $one ->
     [yes] 现在只有 { $servers } 能赢得选举。
    *[no] { $servers } 现在都能赢得选举。
