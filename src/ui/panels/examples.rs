@@ -181,7 +181,7 @@ const GROUPS: [(&str, &[Example]); 6] = [
             ),
             ("etcd-15247", Opens::Retold("etcd-io/etcd#15247")),
             ("ratis-130", Opens::Retold("apache/ratis#130")),
-            ("nebula-2419", Opens::Retold("vesoft-inc/nebula#2419")),
+            ("willemt-116", Opens::Retold("willemt/raft#116")),
             ("cubefs-2428", Opens::Retold("cubefs/cubefs#2428")),
             ("d-engine-340", Opens::Retold("deventlab/d-engine#340")),
             ("hashicorp-512", Opens::Retold("hashicorp/raft#512")),

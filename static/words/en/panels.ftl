@@ -1023,7 +1023,7 @@ panel-example = { $name ->
     [cloudflare-2020] Cloudflare, 2020: a partial partition
     [etcd-15247] etcd, 2023: a leader stuck on its disk
     [ratis-130] Apache Ratis, 2020: elections outrun the disk
-    [nebula-2419] Nebula, 2020: a candidate asks twice
+    [willemt-116] willemt/raft, 2021: a candidate asks twice
     [cubefs-2428] CubeFS, 2023: a log that is never repaired
     [d-engine-340] d-engine, 2026: a candidate that won't give up
     [hashicorp-512] hashicorp/raft, 2022: asking for votes in vain
@@ -1081,8 +1081,8 @@ panel-figure-part = { $part ->
     [etcd-15247-b] (b) S1 resumes, sees the higher term and steps down without committing anything.
     [ratis-130-a] (a) A disk write takes 175 ms, and timers run out after 150 to 300 ms. Three terms pass without a leader.
     [ratis-130-b] (b) With timeouts of 1 to 2 s, the votes arrive in time and a leader is elected.
-    [nebula-2419-a] (a) S3 is down. S2 votes for S1, but the reply is lost.
-    [nebula-2419-b] (b) S1 asks again. S2 repeats its vote, and S1 leads term 1.
+    [willemt-116-a] (a) S3 is down. S2 votes for S1, but the reply is lost.
+    [willemt-116-b] (b) S1 asks again. S2 repeats its vote, and S1 leads term 1.
     [cubefs-2428-a] (a) S3's log is longer than the leader's and conflicts with it. S3 refuses, and S1 lowers nextIndex.
     [cubefs-2428-b] (b) The logs match at entry 1. S3 replaces everything after it with S1's entries.
     [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 refuses the request, but becomes a follower.
@@ -1159,7 +1159,7 @@ panel-example-about = { $name ->
     [cloudflare-2020] A faulty switch cut one etcd server off from the leader only, and its repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
     [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing (§5.1), but don't cover what it decides outside the log.
     [ratis-130] A voter reset its timer before a slow disk write, and timed out just after the election. Votes must be stored first, so the timeout must be far longer than a write (§5.6).
-    [nebula-2419] A candidate that asked twice in one term was refused the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
+    [willemt-116] A candidate that asked twice in one term was refused the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
     [cubefs-2428] A follower always refused with its own last index, so the leader kept sending the same request. After a refusal, nextIndex must go down (§5.3).
     [d-engine-340] A candidate heard from the leader of its term, but stayed a candidate because their logs conflicted. It must become a follower whatever its log holds (§5.2).
     [hashicorp-512] A restarted server kept starting elections, and the others refused because they had a leader. That refusal is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
