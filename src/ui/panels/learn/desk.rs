@@ -1,172 +1,23 @@
-//! The lesson that is open, for the whole page. It outlives the panels, and goes on while others are in sight.
+//! Plays the open lesson. It outlives the panels, and goes on while others are in sight.
 
-use super::progress::{self, Answer, Progress, Work};
-use super::{distance, pairs, texts};
-use crate::learn::lesson::{
-    Evidence, Flaw, Lesson, Par, Question, Quiz, Sorting, Step, Watch, all_of, experiment, parse, question,
-    sorting,
-};
-use crate::learn::own::OWN;
-use crate::raft::{Rule, Rules};
-use crate::timeline::{Recording, Run};
-use crate::ui::browser::fetch;
+use super::open::Open;
+use super::progress::{self, Answer, Work};
+use super::{distance, load};
+use crate::learn::lesson::{Evidence, Flaw, Watch, all_of};
+use crate::raft::Rules;
+use crate::timeline::Run;
 use crate::ui::browser::language::Language;
-use crate::ui::panels::rules_panel;
 use crate::ui::pieces::offered::offer;
-use crate::ui::runs::begin::fresh_seed;
 use crate::ui::tank::{Earlier, Tank, Tone, Withheld};
 use crate::words::{Said, say};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
-use std::rc::Rc;
 use std::sync::Arc;
 use wasm_bindgen_futures::spawn_local;
 
-/// By this begins the name of an experiment: the file of its recording comes after it.
-pub const LAB: &str = "lab:";
-/// The same for an experiment without two rules.
-pub const PAIR: &str = "pair:";
 /// The most steps of the run that are examined in one frame.
 const STEPS_MAX: u64 = 4000;
 /// The longest time that showing a predicted event takes, in real seconds.
 const SHOWN_S: f64 = 8.0;
-
-/// The names of questions without end: predictions, and events to be put in order. There is a new one each time.
-pub const QUIZ: &str = "quiz";
-/// See above.
-pub const SORT: &str = "sort";
-
-/// What an experiment of the laboratory has beside its lesson.
-pub struct Experiment {
-    /// The rules that are off.
-    pub rules: Vec<Rule>,
-    /// One way to violate the property.
-    recording: Recording,
-}
-
-/// What is open.
-#[derive(Clone)]
-pub struct Open {
-    /// The lesson.
-    pub lesson: Rc<Lesson>,
-    /// The language that it is written in.
-    language: &'static str,
-    /// Whether it is an experiment.
-    pub experiment: Option<Rc<Experiment>>,
-    /// Whether it has events to be put in order.
-    pub sorting: Option<Rc<Sorting>>,
-    /// Of a generated question: for each answer, the run that confirms or refutes it.
-    evidence: Rc<[Option<Evidence>]>,
-    /// How far it is.
-    pub progress: Progress,
-    /// Of a generated question: the wrong answers that were tried, in order.
-    pub missed: Vec<usize>,
-    /// Whether a goal was reached with a rule or a tool that the step does not allow, or in a way that the missing rule would not prevent.
-    pub foul: bool,
-    /// How many hints are shown.
-    pub hints: usize,
-    /// Whether the solution is being shown: what is reached meanwhile is not the learner's.
-    pub shown: bool,
-    /// Which of the foreseen wrong ways was taken.
-    pub wrong: Option<usize>,
-    /// How much the learner has done in this step.
-    pub acts: usize,
-    /// The same in gestures, as pars are counted.
-    pub gestures: u32,
-    /// How many gestures were counted, those after the goals included.
-    seen: u32,
-    /// How many actions there were at the beginning of the step, and how many events.
-    before: usize,
-    from: u64,
-    watch: Option<Watch>,
-}
-
-impl PartialEq for Open {
-    fn eq(&self, other: &Open) -> bool {
-        let seen = |open: &Open| {
-            (open.progress.clone(), open.hints, open.shown, open.wrong, open.acts, open.gestures)
-        };
-        Rc::ptr_eq(&self.lesson, &other.lesson)
-            && seen(self) == seen(other)
-            && (&self.missed, self.foul) == (&other.missed, other.foul)
-    }
-}
-
-impl Open {
-    /// The step that is open.
-    #[must_use]
-    pub fn step(&self) -> &Step {
-        &self.lesson.steps[self.progress.step.min(self.lesson.steps.len() - 1)]
-    }
-
-    /// What was predicted in it.
-    #[must_use]
-    pub fn answer(&self) -> Option<Answer> {
-        let own = |(step, _): &&(usize, Answer)| *step == self.progress.step;
-        self.progress.answers.iter().find(own).map(|(_, answer)| *answer)
-    }
-
-    /// Whether a goal of it was reached.
-    #[must_use]
-    pub fn is_reached(&self, goal: usize) -> bool {
-        self.progress.reached.contains(&(self.progress.step, goal))
-    }
-
-    /// Whether everything that it asks for is done.
-    #[must_use]
-    pub fn is_done(&self) -> bool {
-        let step = self.step();
-        (step.question.is_none() || self.answer().is_some())
-            && (0..step.goals.len()).all(|goal| self.is_reached(goal))
-    }
-
-    /// Whether the lesson is complete. Skipping its goals does not complete it.
-    fn is_complete(&self) -> bool {
-        let (steps, progress) = (&self.lesson.steps, &self.progress);
-        let solved =
-            |at: usize| (0..steps[at].goals.len()).all(|goal| progress.reached.contains(&(at, goal)));
-        (self.is_challenge() || progress.step + 1 == steps.len()) && (0..steps.len()).all(solved)
-    }
-
-    /// Whether the step has goals with a par.
-    #[must_use]
-    pub fn is_challenge(&self) -> bool {
-        self.lesson.par.is_some() && !self.step().goals.is_empty()
-    }
-
-    /// Whether there is another hint: a written one, or after those the distance to the goals.
-    #[must_use]
-    pub fn has_hint(&self) -> bool {
-        let searchable =
-            self.step().searchable || self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
-        self.hints < self.step().hints.len() || searchable && !self.is_done() && !self.shown
-    }
-
-    /// The run that confirms or refutes the learner's answer.
-    #[must_use]
-    pub fn evidence(&self) -> Option<&Evidence> {
-        let last = self.answer().map(|answer| answer.chosen).or(self.missed.last().copied());
-        self.evidence.get(last?)?.as_ref()
-    }
-
-    /// Whether it is a question without end.
-    #[must_use]
-    pub fn is_quiz(&self) -> bool {
-        is_endless(&self.progress.lesson)
-    }
-
-    /// Whether a solution can be shown.
-    #[must_use]
-    pub fn has_solution(&self) -> bool {
-        !self.step().solutions.is_empty() || self.experiment.is_some() && !self.step().goals.is_empty()
-    }
-
-    /// Whether something is left to be predicted, so that the rest of the step waits.
-    #[must_use]
-    pub fn asks(&self) -> Option<&Question> {
-        self.step().question.as_ref().filter(|_| self.answer().is_none())
-    }
-}
 
 thread_local! {
     static OPEN: RefCell<Option<Open>> = const { RefCell::new(None) };
@@ -243,119 +94,24 @@ fn fetch_lesson(tank: &Tank, name: String, then: impl FnOnce(&Tank) + 'static) {
     let tank = tank.clone();
     ASKED.set(name.clone());
     spawn_local(async move {
-        let found = found(&name).await;
+        let found = load::find(&name).await;
         if ASKED.with_borrow(|asked| *asked != name) {
             return;
         }
         match found {
-            Ok(Found { lesson, experiment, sorting, evidence }) => {
+            Ok(found) => {
                 if open().is_none() {
                     BEFORE.set(Some(tank.here()));
                 }
-                let goes_on = !is_endless(&name);
+                let goes_on = !load::is_endless(&name);
                 let progress = if goes_on { progress::of(&name) } else { progress::new(&name) };
-                OPEN.set(Some(Open {
-                    lesson: Rc::new(lesson),
-                    language: Language::spoken().code,
-                    experiment: experiment.map(Rc::new),
-                    sorting: sorting.map(Rc::new),
-                    evidence: evidence.into(),
-                    progress,
-                    missed: Vec::new(),
-                    foul: false,
-                    hints: 0,
-                    shown: false,
-                    wrong: None,
-                    acts: 0,
-                    gestures: 0,
-                    seen: 0,
-                    before: 0,
-                    from: 0,
-                    watch: None,
-                }));
+                OPEN.set(Some(Open::new(found, progress)));
                 progress::change(|record| record.open = Some(name).filter(|_| goes_on));
                 then(&tank);
             }
             Err(sentence) => tank.notify(Tone::Trouble, sentence),
         }
     });
-}
-
-/// A file of the lessons, in the language of the page.
-pub async fn file(name: &str) -> Result<String, String> {
-    fetch::text(&format!("lessons/{}/{name}", Language::spoken().code)).await
-}
-
-/// Whether there is a new one under this name each time.
-fn is_endless(name: &str) -> bool {
-    name == QUIZ || name == SORT
-}
-
-/// What was found under a name.
-struct Found {
-    lesson: Lesson,
-    experiment: Option<Experiment>,
-    sorting: Option<Sorting>,
-    evidence: Vec<Option<Evidence>>,
-}
-
-impl From<Lesson> for Found {
-    fn from(lesson: Lesson) -> Found {
-        Found { lesson, experiment: None, sorting: None, evidence: Vec::new() }
-    }
-}
-
-/// The lesson of that name, the experiment, or a new question.
-async fn found(name: &str) -> Result<Found, String> {
-    if name == QUIZ {
-        let quiz = question(fresh_seed().0, progress::look(|record| record.level));
-        let Quiz { lesson, evidence } = quiz.ok_or_else(|| say!("quiz-none").to_string())?;
-        return Ok(Found { evidence, ..lesson.into() });
-    }
-    if name == SORT {
-        let sorting = sorting(fresh_seed().0).ok_or_else(|| say!("quiz-none").to_string())?;
-        return Ok(Found { sorting: Some(sorting.clone()), ..sorting.lesson.into() });
-    }
-    if let Some(recorded) = name.strip_prefix(PAIR) {
-        let (pair, recording) = pairs::find(recorded).await?;
-        let lesson = experiment(
-            &recording,
-            &pair.rules,
-            pair.property,
-            None,
-            Some(Par { gestures: pair.par, proven: true }),
-        );
-        let experiment = Some(Experiment { rules: pair.rules, recording });
-        return Ok(Found { experiment, ..lesson.into() });
-    }
-    let Some(recorded) = name.strip_prefix(LAB) else {
-        let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
-        let read = |text: String| {
-            parse(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)).to_string())
-        };
-        if name.starts_with(OWN) {
-            let text = texts::text_of(name).ok_or_else(|| say!("own-gone").to_string())?;
-            return Ok(read(text)?.into());
-        }
-        if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
-            return Err(say!("learn-no-lesson").into());
-        }
-        return Ok(read(file(&format!("{name}.md")).await?)?.into());
-    };
-    let rows = rules_panel::rows().await?;
-    let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
-    let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
-        return Err(say!("learn-no-experiment").into());
-    };
-    let recording = rules_panel::recording(recorded).await?;
-    let lesson = experiment(&recording, &[row.rule], property, Some(row.story()), par(recorded).await);
-    Ok(Found { experiment: Some(Experiment { rules: vec![row.rule], recording }), ..lesson.into() })
-}
-
-/// The par of an experiment (`tests/pars.rs`).
-async fn par(recorded: &str) -> Option<Par> {
-    let pars = fetch::text("lessons/experiments.json").await.ok()?;
-    serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()
 }
 
 /// Closes the lesson. At its end the cluster is the learner's; who leaves earlier goes back to the run before.
@@ -379,35 +135,29 @@ pub fn next(tank: &Tank) {
         return begin(tank, &open.progress.lesson);
     }
     let Some(step) = open.lesson.steps.get(next) else { return close(tank) };
+    change(tank, |open| open.enter(next));
+    let is_fair = || {
+        let task = self::open().and_then(|open| open.task());
+        task.is_some_and(|task| step.goals.is_empty() || task.foul(&tank.recording()).is_none())
+    };
     let own = open.is_done()
         && !open.shown
-        && open
-            .lesson
-            .task(next)
-            .is_ok_and(|task| step.goals.is_empty() || task.foul(&tank.recording()).is_none())
+        && is_fair()
         && open.watch.is_some_and(|watch| tank.with(|run| watch.is_of(run)));
     // An experiment ends with the run in which the property was violated, whoever did that.
     if (own || open.experiment.is_some()) && step.opening.is_none() {
         tank.end_playback();
-        enter(tank, next);
         let run = tank.with(Run::clone);
         settle(tank, &run);
     } else {
-        go(tank, next);
+        again(tank);
     }
 }
 
 /// Goes to a step, with the run that belongs to it.
 pub fn go(tank: &Tank, step: usize) {
-    enter(tank, step);
+    change(tank, |open| open.enter(step));
     again(tank);
-}
-
-fn enter(tank: &Tank, step: usize) {
-    change(tank, |open| {
-        open.progress.step = step;
-        open.hints = 0;
-    });
 }
 
 /// The run at the beginning of the step. A prediction that was answered has happened already.
@@ -443,7 +193,7 @@ fn settle(tank: &Tank, run: &Run) {
         let step = open.step();
         let parts = step.goals.iter().chain(&step.wrong);
         offer(step.tools.clone());
-        let task = step.tools.as_ref().and_then(|_| open.lesson.task(open.progress.step).ok());
+        let task = step.tools.as_ref().and_then(|_| open.task());
         tank.withhold(
             task.map(|task| -> Withheld { Box::new(move |action| task.forbids(action).is_some()) }),
         );
@@ -633,7 +383,7 @@ pub fn follow(tank: &Tank) {
             let step = open.progress.step;
             let was_done = open.is_done();
             if !new.is_empty()
-                && let Ok(task) = open.lesson.task(step)
+                && let Some(task) = open.task()
             {
                 let run = tank.recording();
                 open.foul = task.foul(&run).is_some() || task.misses_the_point(&run);
@@ -654,7 +404,7 @@ pub fn follow(tank: &Tank) {
             }
             open.gestures = gestures;
             if open.is_challenge() && open.is_done() && !open.progress.looked {
-                let score = open.lesson.task(step).ok().and_then(|task| tank.with(|run| task.score(run)));
+                let score = open.task().and_then(|task| tank.with(|run| task.score(run)));
                 open.progress.best = open.progress.best.into_iter().chain(score).min();
             }
         });

@@ -1,5 +1,6 @@
 //! All lessons: what they are about, how long they take, and how far one is.
 
+use super::load;
 use super::pairs::{self, Pair};
 use super::shelf::OwnLessons;
 use super::{desk, progress, study};
@@ -47,7 +48,7 @@ thread_local! {
 
 async fn index() -> Result<Rc<Index>, String> {
     let language = Language::spoken().code;
-    let lessons = serde_json::from_str(&desk::file("index.json").await?);
+    let lessons = serde_json::from_str(&load::file("index.json").await?);
     let lessons = lessons.map_err(|why| say!("learn-unreadable", why = why.to_string()).to_string())?;
     let index =
         Index { language, lessons, experiments: rules_panel::rows().await?, pairs: pairs::all().await? };
@@ -144,7 +145,7 @@ pub fn Lessons() -> Html {
             <OwnLessons />
             <section class="laboratory">
                 <h3>{ say!("quiz-title") }</h3>
-                <p>{ say!("quiz-offer") }{ " " }{ asks(desk::QUIZ, say!("quiz-begin")) }{ " " }{ asks(desk::SORT, say!("sort-begin")) }</p>
+                <p>{ say!("quiz-offer") }{ " " }{ asks(load::QUIZ, say!("quiz-begin")) }{ " " }{ asks(load::SORT, say!("sort-begin")) }</p>
             </section>
             { laboratory(&tank, &rows, &record) }
             <p class="learn-record">
@@ -178,11 +179,11 @@ fn laboratory(tank: &Tank, index: &Index, record: &progress::Record) -> Html {
     let one = |property: Property| {
         let own = index.experiments.iter().filter(|row| row.property == Some(property));
         let files = own.filter_map(|row| row.recording.as_ref());
-        row(property.name(), files.map(|file| format!("{}{file}", desk::LAB)).collect())
+        row(property.name(), files.map(|file| format!("{}{file}", load::LAB)).collect())
     };
     let two = |property: Property| {
         let own = index.pairs.iter().filter(|pair| pair.property == property);
-        let names = own.map(|pair| format!("{}{}", desk::PAIR, pair.recording)).collect();
+        let names = own.map(|pair| format!("{}{}", load::PAIR, pair.recording)).collect();
         row(say!("lab-pairs", property = property.name()), names)
     };
     html! {

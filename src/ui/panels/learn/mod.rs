@@ -4,6 +4,8 @@
 mod desk;
 mod distance;
 mod list;
+mod load;
+mod open;
 mod own;
 mod pairs;
 mod progress;

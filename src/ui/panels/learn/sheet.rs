@@ -1,7 +1,8 @@
 //! The open step of a lesson: what it says, what it asks, and what is reached of its goals.
 
-use super::desk::{self, Open};
+use super::desk;
 use super::distance::Distance;
+use super::open::Open;
 use super::progress::{self, Answer};
 use super::prose::words;
 use super::reason::Reason;

@@ -1,0 +1,109 @@
+//! Loads a lesson by its name: a file beside the page, the user's own lesson, an experiment, or a generated question.
+
+use super::{pairs, progress, texts};
+use crate::learn::lesson::{
+    Evidence, Flaw, Lesson, Par, Quiz, Sorting, experiment, parse, question, sorting,
+};
+use crate::learn::own::OWN;
+use crate::raft::Rule;
+use crate::timeline::Recording;
+use crate::ui::browser::fetch;
+use crate::ui::browser::language::Language;
+use crate::ui::panels::rules_panel;
+use crate::ui::runs::begin::fresh_seed;
+use crate::words::say;
+use std::collections::BTreeMap;
+
+/// The prefix of an experiment's name. The file name of its recording follows.
+pub const LAB: &str = "lab:";
+/// The same for an experiment without two rules.
+pub const PAIR: &str = "pair:";
+/// The names of questions without end: predictions, and events to be put in order. There is a new one each time.
+pub const QUIZ: &str = "quiz";
+/// See above.
+pub const SORT: &str = "sort";
+
+/// What an experiment of the laboratory has beside its lesson.
+pub struct Experiment {
+    /// The rules that are off.
+    pub rules: Vec<Rule>,
+    /// One way to violate the property.
+    pub recording: Recording,
+}
+
+/// A file of the lessons, in the language of the page.
+pub async fn file(name: &str) -> Result<String, String> {
+    fetch::text(&format!("lessons/{}/{name}", Language::spoken().code)).await
+}
+
+/// Whether there is a new one under this name each time.
+pub fn is_endless(name: &str) -> bool {
+    name == QUIZ || name == SORT
+}
+
+/// What was found under a name.
+pub struct Found {
+    pub lesson: Lesson,
+    pub experiment: Option<Experiment>,
+    pub sorting: Option<Sorting>,
+    pub evidence: Vec<Option<Evidence>>,
+}
+
+impl From<Lesson> for Found {
+    fn from(lesson: Lesson) -> Found {
+        Found { lesson, experiment: None, sorting: None, evidence: Vec::new() }
+    }
+}
+
+/// The lesson of that name, the experiment, or a new question.
+pub async fn find(name: &str) -> Result<Found, String> {
+    if name == QUIZ {
+        let quiz = question(fresh_seed().0, progress::look(|record| record.level));
+        let Quiz { lesson, evidence } = quiz.ok_or_else(|| say!("quiz-none").to_string())?;
+        return Ok(Found { evidence, ..lesson.into() });
+    }
+    if name == SORT {
+        let sorting = sorting(fresh_seed().0).ok_or_else(|| say!("quiz-none").to_string())?;
+        return Ok(Found { sorting: Some(sorting.clone()), ..sorting.lesson.into() });
+    }
+    if let Some(recorded) = name.strip_prefix(PAIR) {
+        let (pair, recording) = pairs::find(recorded).await?;
+        let lesson = experiment(
+            &recording,
+            &pair.rules,
+            pair.property,
+            None,
+            Some(Par { gestures: pair.par, proven: true }),
+        );
+        let experiment = Some(Experiment { rules: pair.rules, recording });
+        return Ok(Found { experiment, ..lesson.into() });
+    }
+    let Some(recorded) = name.strip_prefix(LAB) else {
+        let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
+        let read = |text: String| {
+            parse(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)).to_string())
+        };
+        if name.starts_with(OWN) {
+            let text = texts::text_of(name).ok_or_else(|| say!("own-gone").to_string())?;
+            return Ok(read(text)?.into());
+        }
+        if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+            return Err(say!("learn-no-lesson").into());
+        }
+        return Ok(read(file(&format!("{name}.md")).await?)?.into());
+    };
+    let rows = rules_panel::rows().await?;
+    let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
+    let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
+        return Err(say!("learn-no-experiment").into());
+    };
+    let recording = rules_panel::recording(recorded).await?;
+    let lesson = experiment(&recording, &[row.rule], property, Some(row.story()), par(recorded).await);
+    Ok(Found { experiment: Some(Experiment { rules: vec![row.rule], recording }), ..lesson.into() })
+}
+
+/// The par of an experiment (`tests/pars.rs`).
+async fn par(recorded: &str) -> Option<Par> {
+    let pars = fetch::text("lessons/experiments.json").await.ok()?;
+    serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()
+}
