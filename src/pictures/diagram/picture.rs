@@ -264,7 +264,7 @@ impl Draft<'_> {
             {
                 let grid = StrokeLook { layer: 0, faded: false, colour: Colour::Faint, tenths: 6, dash: &[] };
                 self.stroke(grid, (at, TOP_PX - 8.0), (at, height));
-                self.words(at, TOP_PX - 12.0, 11, Colour::Soft, time(us, step_us));
+                self.words(at, TOP_PX - 12.0, 12, Colour::Soft, time(us, step_us));
                 (last_us, last_x) = (Some(us), at);
             }
             x += TICK_PX;
@@ -310,7 +310,7 @@ impl Draft<'_> {
                 y: y - 9.0,
                 starts: true,
                 bold: span.role == RoleName::Leader && span.up,
-                size: 11,
+                size: 12,
                 colour: Colour::Ink,
                 text: span.label(),
             });
@@ -400,7 +400,7 @@ impl Draft<'_> {
         self.mark(x, y, MarkLook { layer: 6, ..look(Shape::Badge, colour, !line.reply, 75) });
         let sign = if line.agrees { "" } else { "−" };
         let ink = if line.reply { Colour::Ink } else { colour.on() };
-        self.words(x, y + 3.8, 11, ink, format!("{}{sign}", line.kind.letter()));
+        self.words(x, y + 4.2, 12, ink, format!("{}{sign}", line.kind.letter()));
     }
 
     fn points(&mut self) {

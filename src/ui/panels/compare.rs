@@ -19,7 +19,7 @@ use yew::prelude::*;
 /// So many events are compared at a time, so that the page stays alive.
 const SLICE: u64 = 2000;
 /// The width of a tape and the height of a lane, in the picture's own units.
-const WIDTH: f64 = 360.0;
+const WIDTH: f64 = 280.0;
 const LANE: f64 = 14.0;
 /// Where the lanes begin: their names stand before them.
 const LEFT: f64 = 24.0;
@@ -211,7 +211,7 @@ fn tape(at: usize, picture: &Picture, name: &str, parted: Option<f64>) -> Html {
                     let y = LANE * lane as f64;
                     html! {
                         <g key={lane}>
-                            <text class="compare-name" x="0" y={(y + LANE - 4.0).to_string()}>{ format!("S{}", lane + 1) }</text>
+                            <text class="compare-name" x="0" y={(y + LANE - 2.5).to_string()}>{ format!("S{}", lane + 1) }</text>
                             { for stretches.iter().enumerate().map(|(n, stretch)| bar(n, y, stretch)) }
                         </g>
                     }
@@ -236,7 +236,7 @@ fn bar(n: usize, y: f64, stretch: &Stretch<Standing>) -> Html {
         <g key={n} class={term_class(term)}>
             <rect x={place(LEFT + x)} y={place(y + LANE - 1.0 - height)} width={place((end - x).max(0.5))} height={place(height)} />
             if end - x > 14.0 && point.what.role == RoleName::Leader && height > 0.0 {
-                <text x={place(LEFT + x + 3.0)} y={place(y + LANE - 4.0)}>{ term.to_string() }</text>
+                <text x={place(LEFT + x + 3.0)} y={place(y + LANE - 2.5)}>{ term.to_string() }</text>
             }
         </g>
     }

@@ -50,6 +50,11 @@ const COMPACT: f64 = 1.25;
 const SCALE_MAX: f64 = 1.25;
 /// The height of letters, in CSS pixels.
 const LETTERS: f64 = 13.5;
+/// The same on a very small stage. The smallest text, at 0.95 em, is then 12 pixels high.
+const LETTERS_MIN: f64 = 12.7;
+/// Before a narrow stage is drawn smaller than this, its ring gives up as much as [`SQUEEZE`] of its width.
+const SCALE_SMALL: f64 = 0.6;
+const SQUEEZE: f64 = 240.0;
 
 /// The place for the stage, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -104,9 +109,10 @@ impl Geometry {
             (false, _) => (1000.0, 520.0),
         };
         let of_clients = if clients > 2 && !compact { 80.0 * f64::from(clients) + 80.0 } else { 0.0 };
-        let scale =
-            (width / least_width).min(height / f64::max(least_height, of_clients)).clamp(0.25, SCALE_MAX);
-        let letters = (LETTERS / scale).clamp(11.0, 26.0).round();
+        let squeezed = if compact { 0.0 } else { (width / (least_width - SQUEEZE)).min(SCALE_SMALL) };
+        let across = (width / least_width).max(squeezed);
+        let scale = across.min(height / f64::max(least_height, of_clients)).clamp(0.25, SCALE_MAX);
+        let letters = (LETTERS / scale).clamp(11.0, 26.0).round().max((LETTERS_MIN / scale).ceil());
         Geometry {
             servers,
             compact,

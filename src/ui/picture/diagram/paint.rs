@@ -176,7 +176,7 @@ fn words(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette
         put(context, &words.text, words.x, words.y);
     }
     context.set_text_align("center");
-    context.set_font(&font(11, false));
+    context.set_font(&font(12, false));
     for fold in &picture.folds {
         for (n, text) in fold.text.iter().enumerate() {
             context.set_fill_style_str(palette.fill(Colour::Ink));

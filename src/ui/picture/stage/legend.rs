@@ -39,7 +39,7 @@ pub fn legend() -> Html {
         ),
         (
             icon(
-                r#"<circle class="crown-ring t1" r="40"/><circle class="body t1" r="33"/><path class="crown t1" d="M-12-12v-9l6 4.5 6-8 6 8 6-4.5v9z"/><text class="body-letter t1" y="16">S1</text>"#,
+                r#"<circle class="crown-ring t1" r="40"/><circle class="body t1" r="33"/><path class="crown t1" d="M-12-12v-9l6 4.5 6-8 6 8 6-4.5v9z"/><text class="body-letter t1 big" y="19">S1</text>"#,
             ),
             "leader",
         ),

@@ -79,7 +79,8 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
                     <text x={(-radius * 0.8).to_string()} y={(-radius * 0.95).to_string()}>{ "✕" }</text>
                 </g>
             }
-            <g transform={format!("scale({scale:.3})")}>
+            // Text keeps its size on a smaller server.
+            <g transform={format!("scale({scale:.3})")} font-size={format!("{:.3}em", 1.0 / scale.min(1.0))}>
                 <circle class="arc-track" r="50" />
                 { arcs(server) }
                 { glyphs::body(server) }

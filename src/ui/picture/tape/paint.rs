@@ -17,6 +17,9 @@ const HATCH: f64 = 6.0;
 const TICK: f64 = 1.5;
 /// A cross needs so much room.
 const CROSS: f64 = 8.0;
+/// The two fonts. Their capitals and digits fit into the lowest lane.
+const PLAIN: &str = "500 12px system-ui";
+const BOLD: &str = "700 12px system-ui";
 
 /// What else is shown than the tape itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -88,7 +91,7 @@ impl<'a> Painter<'a> {
         c.set_text_align("right");
         for (lane, id) in ServerId::first(self.frame.lanes as u8).enumerate() {
             let chosen = selected == Some(id);
-            self.font(if chosen { "700 11px system-ui" } else { "500 11px system-ui" });
+            self.font(if chosen { BOLD } else { PLAIN });
             c.set_fill_style_str(if chosen { &self.colours.accent } else { &self.colours.ink });
             self.text(&id.to_string(), GUTTER - 6.0, self.frame.top(lane) + self.frame.lane / 2.0 + 0.5);
         }
@@ -113,9 +116,9 @@ impl<'a> Painter<'a> {
             return;
         }
         self.hatch(from, to, STRIP, self.frame.axis() - STRIP, &self.colours.line);
-        if to - from > 110.0 {
+        if to - from > 120.0 {
             self.context.set_text_align("center");
-            self.font("500 11px system-ui");
+            self.font(PLAIN);
             self.context.set_fill_style_str(&self.colours.soft);
             self.text(self.unknown, f64::midpoint(from, to), (STRIP + self.frame.axis()) / 2.0);
         }
@@ -123,7 +126,7 @@ impl<'a> Painter<'a> {
 
     fn scale(&self, window: &Window) {
         let (c, y) = (self.context, self.frame.axis());
-        self.font("500 12px system-ui");
+        self.font(PLAIN);
         c.set_text_align("center");
         c.set_stroke_style_str(&self.colours.line);
         c.set_line_width(1.0);
@@ -214,33 +217,24 @@ impl<'a> Painter<'a> {
         let text = format!("{letter}{term}");
         // What began before the left edge is labelled at the edge.
         let room = stretch.end - stretch.x;
-        let needed = text.len() as f64 * 6.5 + 5.0;
+        let needed = text.len() as f64 * 8.5 + 5.0;
         if room < needed {
             return;
         }
         let c = self.context;
         c.set_text_align("left");
-        let filled = matches!(role, RoleName::Leader);
-        self.font(if filled { "700 10.5px system-ui" } else { "500 10px system-ui" });
-        let middle = self.frame.top(lane) + self.frame.lane / 2.0 + 0.5;
-        let ink = if filled { &self.colours.term(term.0).ink } else { &self.colours.ink };
-        if filled {
-            c.set_fill_style_str(ink);
+        self.font(if role == RoleName::Follower { PLAIN } else { BOLD });
+        let top = self.frame.top(lane);
+        let middle = top + self.frame.lane / 2.0 + 1.0;
+        if role == RoleName::Leader {
+            c.set_fill_style_str(&self.colours.term(term.0).ink);
             self.text(&text, stretch.x + 4.0, middle);
         } else if self.frame.lane >= 12.0 {
-            // Above the low bar, on the ground.
-            let y = if role == RoleName::Follower {
-                self.frame.top(lane) + self.frame.lane * 0.3
-            } else {
-                middle
-            };
-            if role != RoleName::Follower {
-                c.set_fill_style_str(&self.colours.ground);
-                c.fill_rect(stretch.x + 2.0, middle - 5.5, needed - 3.0, 11.0);
-            }
-            c.set_fill_style_str(ink);
-            self.font(if role == RoleName::Follower { "500 9px system-ui" } else { "700 10px system-ui" });
-            self.text(&text, stretch.x + 3.0, y);
+            // The bar is lower than the text, so it leaves a gap for it.
+            c.set_fill_style_str(&self.colours.ground);
+            c.fill_rect(stretch.x + 2.0, top, needed - 3.0, self.frame.lane);
+            c.set_fill_style_str(&self.colours.ink);
+            self.text(&text, stretch.x + 3.0, middle);
         }
     }
 
@@ -482,7 +476,7 @@ impl<'a> Painter<'a> {
         c.fill();
         c.set_fill_style_str(&self.colours.ground);
         c.set_text_align("center");
-        self.font("700 10px system-ui");
+        self.font(BOLD);
         self.text("!", spot.x + 5.0, 6.0);
     }
 
