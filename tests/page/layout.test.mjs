@@ -2,24 +2,31 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, running, started } from "./lib.mjs";
+import { call, drawn, harness, running, showPanel, started } from "./lib.mjs";
 
 const { open } = harness();
 
-/** Desktops, and one of them at twice its size. */
 const DESKS = [[1024, 768], [1280, 720], [1440, 900], [1920, 1080], [2560, 1440]];
-const PHONES = [[320, 640], [390, 844], [720, 450]];
+/** Phones, upright and on their side. 720 × 450 is also a desktop at 200 % zoom. */
+const PHONES = [[320, 640], [390, 844], [720, 450], [844, 390]];
+
+async function violate(page) {
+  await call(page, "act", { setRules: { off: ["oneVotePerTerm"] } });
+  for (const server of ["S1", "S3"]) await call(page, "act", { fire: { server, timer: "election" } });
+  await call(page, "runFor", 200);
+  await page.locator(".broken-panel").waitFor();
+}
 
 /** The states of the page, each with an address and what brings it about. */
 const STATES = {
   "a run": ["?seed=7", async () => {}],
-  "a violation": ["?seed=7", async (page) => {
-    await call(page, "act", { setRules: { off: ["oneVotePerTerm"] } });
-    for (const server of ["S1", "S3"]) await call(page, "act", { fire: { server, timer: "election" } });
-    await call(page, "runFor", 200);
+  "two leaders": ["?seed=7", async (page) => {
+    await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
+    await call(page, "runFor", 700);
   }],
-  "a walkthrough": ["?show=figure-8&step=3", async () => {}],
-  "a given state": ["?state=S1:L3%2011123/S2:F3%201112/S3:F3%2011", async () => {}],
+  "a violation": ["?seed=7", violate],
+  "a walkthrough": ["?show=figure-8&step=3", (page) => page.locator(".playback").waitFor()],
+  "a given state": ["?state=S1:L3%2011123/S2:F3%201112/S3:F3%2011", (page) => page.locator(".start-state").waitFor()],
   "a notice": ["?seed=7", async (page) => {
     await page.locator(".ask input").fill("what is this");
     await page.keyboard.press("Enter");
@@ -30,20 +37,35 @@ const STATES = {
   "a partition that is put together": ["?seed=7", async (page) => page.locator("[data-do=partition]").click()],
 };
 
-/** What of these elements is not in sight, and what stands over their middles. */
+/** What of these elements is not in sight, and what covers their top, middle or bottom. */
 const hidden = (page, selectors) =>
   page.evaluate((selectors) => selectors.flatMap((selector) => {
     const element = document.querySelector(selector);
     const { left, right, top, bottom } = element.getBoundingClientRect();
     if (top < -1 || left < -1 || bottom > innerHeight + 1 || right > innerWidth + 1) return [`${selector} is cut off: ${top} to ${bottom}`];
-    const at = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-    return element.contains(at) ? [] : [`${selector} is covered by ${at?.className}`];
+    const over = [top + 3, (top + bottom) / 2, bottom - 3].map((y) => document.elementFromPoint((left + right) / 2, y));
+    return over.filter((at) => !element.contains(at)).map((at) => `${selector} is covered by ${at?.getAttribute("class")}`);
   }), selectors);
+
+const underButton = (bodies) => bodies.some((body) => {
+  const { x, y, width, height } = body.getBoundingClientRect();
+  return document.elementFromPoint(x + width / 2, y + height / 2)?.closest("button");
+});
+
+/** Runs in the page before it loads, and notes small text on its canvases. */
+function watchCanvases() {
+  window.smallOnCanvas = new Set();
+  const { fillText } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.fillText = function (...values) {
+    if (Number(/([\d.]+)px/.exec(this.font)[1]) < 12) window.smallOnCanvas.add(`${this.canvas.className}: ${this.font}`);
+    fillText.apply(this, values);
+  };
+}
 
 /** Texts that are lower than twelve pixels, with their sizes. */
 const small = (page) =>
   page.evaluate(() => {
-    const found = [];
+    const found = [...window.smallOnCanvas];
     for (const element of document.querySelectorAll("#app *")) {
       const own = [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent.trim());
       if (!own || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
@@ -58,34 +80,122 @@ const small = (page) =>
     return found;
   });
 
-for (const [width, height] of DESKS) {
-  test(`stage and logs stay in sight in every state of the page, at ${width} × ${height}`, async (t) => {
+for (const [width, height] of [...PHONES, ...DESKS]) {
+  test(`stage, caption and logs stay in sight in every state of the page, at ${width} × ${height}`, async (t) => {
+    const phone = width <= 900;
+    const faults = [];
     for (const [name, [query, bring]] of Object.entries(STATES)) {
-      const page = await open(t, { query, size: { width, height } });
+      const prepare = (page) => page.addInitScript(watchCanvases);
+      const page = await open(t, { query, size: { width, height }, scale: phone ? 2 : 1, prepare });
       await call(page, "pause");
       if (query === "?seed=7") await call(page, "runFor", 400);
       await bring(page);
-      assert.deepEqual(await hidden(page, [".stage-panel", ".logs", ".strip"]), [], name);
-      assert.equal(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight), true, `${name}: the page scrolls`);
-      const share = await page.locator(".scene").evaluate((scene) => scene.getBoundingClientRect().height / innerHeight);
-      assert.ok(share >= 0.45, `${name}: the stage has ${share} of the height`);
-      assert.deepEqual(await small(page), [], name);
+      // On a phone, the row of things to do may have been scrolled to.
+      await page.locator(".layout").evaluate((layout) => layout.scrollTo(0, 0));
+      await drawn(page);
+      await page.waitForFunction(() => document.querySelector(".rail").getAnimations().length === 0);
+      const found = [...(await hidden(page, [".stage-panel", ".caption", ".logs", phone ? ".transport" : ".strip"])), ...(await small(page))];
+      const overflows = (it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1;
+      if (await page.locator("html").evaluate(overflows)) found.push("the page scrolls");
+      if (await page.locator(".caption-text").evaluate(overflows)) found.push("the caption is cut");
+      if (await page.locator(".server .body").evaluateAll(underButton)) found.push("a button covers a server");
+      const share = (await page.locator(".scene").boundingBox()).height / height;
+      if (share < (phone ? 0.23 : 0.45)) found.push(`the stage has ${share} of the height`);
+      faults.push(...found.map((fault) => `${name}: ${fault}`));
       await page.close();
     }
+    assert.deepEqual(faults, []);
   });
 }
 
-for (const [width, height] of PHONES) {
-  test(`on a phone the stage is whole above the sheet, and can be read, at ${width} × ${height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size: { width, height }, scale: 2 });
+/** The panels that the rail shows. */
+async function shown(page) {
+  await drawn(page);
+  const panels = [".lesson", ".playback ol", ".broken-panel", ".details", ".tab-panel"];
+  return page.evaluate((panels) => panels.filter((panel) => document.querySelector(panel)?.checkVisibility()), panels);
+}
+
+for (const [width, height] of [[390, 844], [1280, 720]]) {
+  test(`the rail shows one topic at a time, and a button leads back, at ${width} × ${height}`, async (t) => {
+    const page = await open(t, { query: "?seed=7", size: { width, height } });
+    const back = (name) => page.getByRole("button", { name: `Return to: ${name}` }).click();
     await call(page, "pause");
     await call(page, "runFor", 400);
-    assert.deepEqual(await hidden(page, [".stage"]), []);
-    assert.deepEqual(await small(page), []);
-    const sheet = await page.locator(".rail").evaluate((rail) => rail.getBoundingClientRect().top);
-    assert.ok((await page.locator(".stage").evaluate((stage) => stage.getBoundingClientRect().bottom)) <= sheet);
+    await page.keyboard.press("1");
+    await violate(page);
+    assert.deepEqual(await shown(page), [".broken-panel"]);
+    await page.keyboard.press("1");
+    assert.deepEqual(await shown(page), [".details"]);
+    await back("Violation");
+    assert.deepEqual(await shown(page), [".broken-panel"]);
+    await back("Story");
+    assert.deepEqual(await shown(page), [".tab-panel"]);
+    await back("Violation");
+    assert.deepEqual(await shown(page), [".broken-panel"]);
   });
 }
+
+test("a walkthrough's buttons and a lesson stay while a server is selected", async (t) => {
+  const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 1280, height: 720 } });
+  const next = page.getByRole("button", { name: "Next step" });
+  await next.waitFor();
+  assert.deepEqual(await shown(page), [".playback ol"]);
+  const place = await next.boundingBox();
+  await page.locator(".server").first().click();
+  assert.deepEqual(await shown(page), [".details"]);
+  assert.deepEqual(await next.boundingBox(), place);
+  await showPanel(page, "Lessons");
+  await page.locator("[data-lesson=votes]").click();
+  await page.locator(".lesson").waitFor();
+  assert.deepEqual(await shown(page), [".lesson"]);
+  await page.locator(".server").first().click();
+  assert.deepEqual(await shown(page), [".lesson", ".details"]);
+});
+
+test("a violation does not take the console away from a user who is typing", async (t) => {
+  const page = await open(t, { query: "?seed=7&off=oneVotePerTerm" });
+  await call(page, "pause");
+  await call(page, "runFor", 400);
+  await showPanel(page, "Console");
+  await page.locator(".console-input").focus();
+  for (const server of ["S1", "S3"]) await call(page, "act", { fire: { server, timer: "election" } });
+  await call(page, "runFor", 200);
+  assert.deepEqual(await shown(page), [".tab-panel"]);
+  await page.getByRole("button", { name: "Return to: Violation" }).waitFor();
+});
+
+// WCAG 2.3.1. A flash is a change and its reversal, so six changes a second are the limit.
+test("no server flashes more than three times a second, at any speed", async (t) => {
+  // The page sees 60 frames a second, however slow the machine is.
+  const prepare = (page) => page.addInitScript(() => {
+    const request = requestAnimationFrame;
+    let [frame, last] = [0, null];
+    window.requestAnimationFrame = (callback) => request((now) => {
+      if (now !== last) [frame, last] = [frame + 1, now];
+      callback((frame * 1000) / 60);
+    });
+  });
+  const page = await open(t, { query: "?seed=7", reducedMotion: true, prepare });
+  // Isolated servers start one term after another, and each term has another colour.
+  await call(page, "act", { partition: { groups: [["S1"], ["S2"], ["S3"], ["S4"], ["S5"]] } });
+  if (await page.getByRole("button", { name: "Play", exact: true }).isVisible()) await page.locator("[data-do=play]").click();
+  for (const speed of [0.1, 0.5, 1, 2, 10]) {
+    await call(page, "speed", speed);
+    const frames = await page.evaluate(async () => {
+      const fills = [];
+      while (fills.length < 200) {
+        await new Promise(requestAnimationFrame);
+        fills.push([...document.querySelectorAll(".server .body")].map((body) => getComputedStyle(body).fill));
+      }
+      return fills;
+    });
+    const most = Math.max(0, ...frames[0].flatMap((_, server) => {
+      const changes = [...frames.keys()].filter((n) => n > 0 && frames[n][server] !== frames[n - 1][server]);
+      return changes.map((first) => changes.filter((n) => n >= first && n < first + 60).length);
+    }));
+    assert.ok(most >= 1 && most <= 6, `${most} changes in one second at speed ${speed}`);
+  }
+});
 
 test("nothing moves when a leader is elected, a value is committed, time stops or another run can be gone back to", async (t) => {
   const page = await open(t, { query: "?seed=7", size: { width: 1280, height: 720 } });

@@ -45,7 +45,7 @@ async function twoLeaders(page) {
 const act = (page, action) => page.evaluate((action) => window.wavetank.act(action), action);
 const runFor = (page, ms) => page.evaluate((ms) => window.wavetank.runFor(ms), ms);
 /** After frames and colours have settled. */
-const settled = (page) => page.evaluate(() => new Promise((done) => setTimeout(done, 400)));
+export const settled = (page) => page.evaluate(() => new Promise((done) => setTimeout(done, 400)));
 
 const moment = (name, query, prepare, more = {}) => ({
   name,
@@ -130,7 +130,7 @@ export const moments = [
   }),
   moment("repaired", "?seed=7&off=oneVotePerTerm", async (page) => {
     await twoLeaders(page);
-    await page.getByRole("button", { name: /^Turn on oneVote/ }).click();
+    await page.getByRole("button", { name: "Turn the rule on and replay" }).click();
   }),
   moment("promise", "?seed=7&off=oneVotePerTerm", async (page) => {
     await twoLeaders(page);

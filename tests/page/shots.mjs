@@ -1,10 +1,10 @@
-// Takes a picture of each moment, in each size and each theme: FOLDER/moment-size-theme.png.
+// Takes a picture of each moment, in each size, theme and language: FOLDER/moment-size-theme-language.png.
 // node shots.mjs DIST FOLDER [MOMENT…]
 
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { SIZES, THEMES, launch, started, watch } from "./lib.mjs";
-import { moments } from "./moments.mjs";
+import { moments, settled } from "./moments.mjs";
 import { serve } from "./serve.mjs";
 
 const [dist = "dist", folder = "shots", ...names] = process.argv.slice(2);
@@ -23,7 +23,7 @@ await browser.close();
 await server.close();
 process.exitCode = faulty ? 1 : 0;
 
-/** Takes one picture; 1 if it could not be taken or something went wrong on the way, else 0. */
+/** Takes a picture in each language; 1 if they could not be taken or something went wrong on the way, else 0. */
 async function take(moment, size, viewport, theme) {
   const name = `${moment.name}-${size}-${theme}`;
   const context = await browser.newContext({ viewport, colorScheme: theme });
@@ -33,12 +33,18 @@ async function take(moment, size, viewport, theme) {
     await page.goto(server.url + (moment.query ?? ""));
     await started(page);
     await moment.prepare(page);
-    await page.screenshot({ path: join(folder, `${name}.png`), fullPage: moment.fullPage ?? false });
+    const shoot = (language) => page.screenshot({ path: join(folder, `${name}-${language}.png`), fullPage: moment.fullPage ?? false });
+    await shoot("en");
+    // Moments find their buttons by English names, so the language is switched afterwards. A dialog may cover the switch.
+    await page.locator("[data-do=language]").dispatchEvent("click");
+    await page.locator("html:lang(zh)").waitFor();
+    await settled(page);
+    await shoot("zh");
   } catch (error) {
     troubles.push(error.message);
   } finally {
     await context.close();
   }
-  console.log(troubles.length ? `${name}: ${troubles.join("; ")}` : `${name}.png`);
+  console.log(troubles.length ? `${name}: ${troubles.join("; ")}` : `${name}-{en,zh}.png`);
   return troubles.length ? 1 : 0;
 }

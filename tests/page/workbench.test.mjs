@@ -344,13 +344,13 @@ test("a request that waits for the one before says so", async (t) => {
   await page.locator(".notice").getByText(/^C1 will send the .*y.* after its current one\.$/).waitFor();
 });
 
-test("on a phone, what is refused is said below the stage", async (t) => {
+test("on a phone, what is refused is said above the stage", async (t) => {
   const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7" });
   await page.locator(".ask input").fill("nonsense here");
   await page.keyboard.press("Enter");
   const notice = await page.locator(".notice").first().boundingBox();
   const stage = await page.locator(".stage-panel").boundingBox();
-  assert.ok(notice.y >= stage.y + stage.height, JSON.stringify({ notice, stage }));
+  assert.ok(notice.y + notice.height <= stage.y, JSON.stringify({ notice, stage }));
 });
 
 test("each rule has a run that shows why it is needed, in sight at once", async (t) => {

@@ -24,14 +24,13 @@ const NOWHERE_MAX: usize = 10;
 /// The most annotations.
 const BANDS_MAX: usize = 20;
 
-/// The room that calls, returns and effects take, in pixels, and the height of a row.
+/// The room that calls and returns take, in pixels, and the height of a row.
 const STEP_PX: f64 = 12.0;
-const POINT_PX: f64 = 20.0;
 const ROW_PX: f64 = 40.0;
 /// About how wide a letter is, of the size in which operations are written.
-const LETTER_PX: f64 = 6.2;
+const LETTER_PX: f64 = 6.8;
 /// So far apart are the times above, at least.
-const TICK_PX: f64 = 84.0;
+const TICK_PX: f64 = 100.0;
 /// The longest words on a bar and beside a row, in letters.
 const WORDS_MAX: usize = 30;
 const NAME_MAX: usize = 18;
@@ -320,9 +319,9 @@ impl<'a> Layout<'a> {
                 self.picture.ticks.push((x, say!("time-us", number = at_us).into()));
             }
             for (bar, number) in effects {
-                x += POINT_PX;
                 // Of several keys the orders are parts of one, which the picture shows.
                 let number = if several { self.points.len() + 1 } else { number };
+                x += Point::width(number) + 4.0;
                 self.points.push((bar, Point { x, y: 0.0, number }));
             }
             if let Moment::Flash(bar) = moment {
@@ -389,6 +388,13 @@ impl Picture {
     #[must_use]
     pub fn stuck_at(&self) -> Option<f64> {
         self.bars.iter().find(|bar| bar.look == Look::Stuck).map(|bar| bar.from)
+    }
+}
+
+impl Point {
+    /// The width of the badge with this number.
+    fn width(number: usize) -> f64 {
+        8.0 + 8.0 * number.to_string().len() as f64
     }
 }
 

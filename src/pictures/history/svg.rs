@@ -29,7 +29,7 @@ pub fn svg(picture: &Picture) -> String {
     line(&mut out, format_args!(r#"<g transform="translate(0 {above:.0})">"#));
     rows(&mut out, picture);
     let signs = String::from(say!("history-picture-signs"));
-    text(&mut out, 12.0, picture.height + 20.0, r#"font-size="11""#, SOFT, &signs);
+    text(&mut out, 12.0, picture.height + 20.0, r#"font-size="12""#, SOFT, &signs);
     out.push_str("</g>\n</svg>\n");
     out
 }
@@ -68,7 +68,7 @@ fn rows(out: &mut String, picture: &Picture) {
                 r##"<path d="M{x:.1} {top:.1}V{bottom:.1}" stroke="#d5dee4" stroke-dasharray="2 3"/>"##
             ),
         );
-        text(out, x + 2.0, top - 4.0, r#"font-size="10""#, SOFT, words);
+        text(out, x + 2.0, top - 4.0, r#"font-size="12""#, SOFT, words);
     }
     for (words, y) in &picture.names {
         text(out, 12.0, y + 8.0, r#"font-size="12" font-weight="bold""#, INK, words);
@@ -109,7 +109,7 @@ fn band(out: &mut String, Band { from, to, y, words }: &Band, bottom: f64) {
             bottom - y + 11.0
         ),
     );
-    text(out, from + 3.0, *y, r#"font-size="11" font-style="italic""#, SOFT, words);
+    text(out, from + 3.0, *y, r#"font-size="12" font-style="italic""#, SOFT, words);
 }
 
 /// The words stand above the bar, the numbers on it.
@@ -130,7 +130,7 @@ fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
         ),
     );
     let font =
-        if *look == Look::Stuck { r#"font-size="11" font-weight="bold""# } else { r#"font-size="11""# };
+        if *look == Look::Stuck { r#"font-size="12" font-weight="bold""# } else { r#"font-size="12""# };
     text(out, from + 1.0, y - 6.0, font, if *look == Look::Stuck { BAD } else { INK }, words);
     if *look == Look::Stuck {
         let (x, y) = ((from + to) / 2.0, y + 6.0);
@@ -149,7 +149,7 @@ fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
 fn point(out: &mut String, Point { x, y, number }: &Point) {
     let y = y + 6.0;
     let digits = number.to_string();
-    let (width, size) = (12.0 + 4.0 * digits.len() as f64, if digits.len() > 3 { 7 } else { 9 });
+    let width = Point::width(*number);
     line(
         out,
         format_args!(
@@ -161,8 +161,8 @@ fn point(out: &mut String, Point { x, y, number }: &Point) {
     line(
         out,
         format_args!(
-            r##"<text x="{x:.1}" y="{:.1}" font-size="{size}" font-weight="bold" text-anchor="middle" fill="#ffffff">{digits}</text>"##,
-            y + 3.2
+            r##"<text x="{x:.1}" y="{:.1}" font-size="12" font-weight="bold" text-anchor="middle" fill="#ffffff">{digits}</text>"##,
+            y + 4.3
         ),
     );
 }

@@ -12,4 +12,5 @@ pub mod show;
 pub mod start;
 pub mod status;
 pub mod toolbars;
+mod topics;
 mod transport;

@@ -1,16 +1,14 @@
 //! What explains, beside the stage. On a phone it is a sheet over the foot of the page, which stands at one of three
 //! heights: only the names of the panels, half of the page, or all of it.
 
-use crate::timeline::Start;
+use super::topics::{self, Back};
 use crate::ui::panels::broken::{Broken, PlaybackPanel, ShrinkPanel};
 use crate::ui::panels::details::Details;
 use crate::ui::panels::learn::{self, Flaws, Sheet, Studio};
 use crate::ui::panels::shorthand::StartState;
-use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::page_state::use_page;
-use crate::ui::tank::Selected;
 use crate::words::say;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, PointerEvent};
 use yew::prelude::*;
@@ -52,17 +50,6 @@ impl Stop {
     }
 }
 
-/// What there is to read, besides the tabs.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Told {
-    selected: Option<Selected>,
-    violations: usize,
-    title: Option<Rc<str>>,
-    lesson: Option<usize>,
-    /// Whether the run began in a given state, not with empty logs.
-    given: bool,
-}
-
 /// Brings the sheet up to where it can be read.
 fn raise(stop: &UseStateHandle<Stop>) {
     if **stop == Stop::Low {
@@ -87,6 +74,7 @@ pub fn Explains() -> Html {
     html! {
         <>
             <Handle />
+            <Back />
             <StartState />
             // It comes first, so that its buttons do not move when a property is violated.
             <PlaybackPanel />
@@ -103,17 +91,11 @@ pub fn Explains() -> Html {
 /// Raises the sheet for whatever is chosen or happens to be explained, and for a tab that is asked for.
 #[hook]
 fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
-    let (tank, page) = (use_tank(), use_page());
-    let told = use_view(|tank| Told {
-        selected: tank.selected(),
-        violations: tank.unheeded().len(),
-        title: tank.playback().map(|it| it.title),
-        lesson: learn::open_step(),
-        given: tank.look(|timeline| timeline.recording().start != Start::Empty),
-    });
+    let page = use_page();
+    let told = use_view(|tank| (topics::open(tank), learn::open_step()));
     let (raised, place) = (stop.clone(), place.clone());
     use_effect_with(told, move |told| {
-        if **told != Told::default() {
+        if !told.0.is_empty() {
             raise(&raised);
         }
         if let Some(sheet) = sheet(&place) {
@@ -124,8 +106,6 @@ fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     use_effect_with(page.tabs_asked, move |asked| {
         if before.replace(*asked) != *asked {
             raise(&raised);
-            // There is room for one of them.
-            tank.select(None);
         }
     });
 }

@@ -105,6 +105,12 @@ fn repair(tank: &Tank, rules: &[Rule]) -> Result<(), RecordingError> {
     tank.repair_and_replay(Rules::without(&wanted))
 }
 
+/// Whether [`ShrinkPanel`] has anything to show.
+#[must_use]
+pub fn is_shrinking() -> bool {
+    desk::task().is_some_and(|task| matches!(*task.job, Job::Shrink(..)))
+}
+
 /// A recording that is being shrunk, or was: the small one is shown when the person wants it.
 #[component]
 pub fn ShrinkPanel() -> Html {
@@ -143,7 +149,7 @@ pub fn ShrinkPanel() -> Html {
         }
     };
     html! {
-        <section class="panel playback" aria-label={say!("panel-shrink-panel").to_string()}>
+        <section class="panel shrink" aria-label={say!("panel-shrink-panel").to_string()}>
             // While it goes on it changes too often to be read out.
             <p role={found.is_some().then_some("status")}>{ sentence }</p>
             <div class="actions">
@@ -185,13 +191,6 @@ pub fn PlaybackPanel() -> Html {
                 <span role="status">{ if view.over { say!("panel-recording-over") } else { say!("panel-recording-step", step = view.done, steps) } }</span>
                 <button type="button" class="button icon" onclick={does(Tank::end_playback)} aria-label={say!("panel-recording-close").to_string()} title={say!("panel-recording-close").to_string()}>{ "✕" }</button>
             </header>
-            if steps > 0 {
-                <ol ref={place} tabindex="0" aria-label={say!("panel-steps").to_string()}>
-                    { for view.marks.iter().enumerate().map(|(n, mark)| html! {
-                        <li key={n} class={classes!((n < view.done).then_some("done"))} aria-current={(n + 1 == view.done).then_some("step")}>{ &mark.text }</li>
-                    }) }
-                </ol>
-            }
             <div class="actions" role="group" aria-label={say!("panel-recording-buttons").to_string()}>
                 if steps > 0 {
                     <button type="button" class="button" aria-disabled={at_start} onclick={does(Tank::previous_mark)}>{ say!("panel-recording-back") }</button>
@@ -199,6 +198,13 @@ pub fn PlaybackPanel() -> Html {
                 }
                 <EarlierRun />
             </div>
+            if steps > 0 {
+                <ol ref={place} tabindex="0" aria-label={say!("panel-steps").to_string()}>
+                    { for view.marks.iter().enumerate().map(|(n, mark)| html! {
+                        <li key={n} class={classes!((n < view.done).then_some("done"))} aria-current={(n + 1 == view.done).then_some("step")}>{ &mark.text }</li>
+                    }) }
+                </ol>
+            }
         </section>
     }
 }

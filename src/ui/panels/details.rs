@@ -140,7 +140,7 @@ fn EventDetails(props: &EventProps) -> Html {
     };
     html! {
         <>
-            <p>{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()) }</p>
+            <p class="event-sentence">{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()) }</p>
             <Questions asked={vec![tank.with(|run| why(run, id))]} />
             { crate::ui::panels::feed::decisions(event) }
         </>

@@ -14,6 +14,7 @@ use crate::ui::words::sentence;
 use crate::ui::work::desk;
 use crate::ui::work::jobs::{Job, Wanted};
 use crate::words::say;
+use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{ClipboardEvent, Element, HtmlInputElement};
@@ -86,16 +87,27 @@ fn start_of(tank: &Tank) -> Option<String> {
     })
 }
 
+thread_local! {
+    /// The state whose note the user has closed.
+    static CLOSED: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// The state that [`StartState`] describes, if any.
+#[must_use]
+pub fn state_note(tank: &Tank) -> Option<String> {
+    start_of(tank).filter(|text| CLOSED.with_borrow(|closed| closed.as_ref() != Some(text)))
+}
+
 /// What there is to say of the state that the run begins with, until it is closed.
 #[component]
 pub fn StartState() -> Html {
-    let start = use_view(start_of);
-    let closed = use_state(|| None::<String>);
-    let Some(text) = (*start).clone().filter(|text| closed.as_ref() != Some(text)) else { return html! {} };
+    let tank = use_tank();
+    let note = use_view(state_note);
+    let Some(text) = (*note).clone() else { return html! {} };
     let objections = read(&text).map(|states| notation::objections(&states)).unwrap_or_default();
-    let close = {
-        let (closed, text) = (closed.clone(), text.clone());
-        move |_: MouseEvent| closed.set(Some(text.clone()))
+    let close = move |_: MouseEvent| {
+        CLOSED.set(start_of(&tank));
+        tank.touch();
     };
     html! {
         <section class={classes!("panel", "start-state", (!objections.is_empty()).then_some("impossible"))} aria-label={say!("panel-start-state").to_string()} data-possible={objections.is_empty().to_string()}>

@@ -255,7 +255,10 @@ pub fn Logs() -> Html {
                 let known = std::mem::replace(&mut *before.borrow_mut(), *last);
                 let end = (known + 1) as f64 * CELL - f64::from(element.client_width());
                 if *last > 0 && f64::from(element.scroll_left()) >= end - 2.0 * CELL {
-                    element.set_scroll_left(element.scroll_width());
+                    // A phone has no room for the empty columns at the end, only for the arrow of nextIndex.
+                    let width = element.client_width();
+                    let spare = if f64::from(width) < 5.0 * CELL { (1.4 * CELL) as i32 } else { 0 };
+                    element.set_scroll_left(element.scroll_width() - width - spare);
                 }
             }
             look();

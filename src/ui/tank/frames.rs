@@ -11,8 +11,9 @@ use std::rc::{Rc, Weak};
 const EVENTS_PER_FRAME: u64 = 3000;
 /// The most real time that one frame makes up for, after a hidden tab for instance.
 const FRAME_MS_MAX: f64 = 50.0;
-/// Above this speed of flow the page re-renders only so often (in milliseconds): nothing flashes.
-const CALM_MS: f64 = 120.0;
+/// The least time between two renderings while messages are too fast to follow. Six changes a second are three flashes, the limit of
+/// WCAG 2.3.1.
+const CALM_MS: f64 = 170.0;
 
 /// The moment of a frame.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -95,6 +95,7 @@ stage-legend-of-signs = { $sign ->
     [compacted] Entries replaced by a snapshot
     [progress] Leader's view of a follower: ▲ nextIndex, ● matchIndex
     [tapeRoles] Term tape: thin = follower, hatched = candidate, full = leader, with the term number
+    [tapeCut] Term tape: a line above a lane = on the larger side, but cut off from at least one server
     [tapeDown] Term tape: crash; slanted lines = cut off from the larger side
    *[tapeMarks] Term tape: action · commit · property violated
 }
@@ -663,6 +664,15 @@ page-skip = { $to ->
 page-tagline = Raft, live: servers that agree on one log
 page-rail = Story, details and tools
 page-rail-handle = Panels: higher or lower
+page-topic = { $name ->
+    [state] Initial state
+    [lesson] Lesson
+    [walkthrough] Steps
+    [violation] Violation
+    [shrink] Shorter run
+   *[flaws] Errors
+}
+page-topic-back = Return to: { $topic }
 page-files = File
 page-files-hint = Open, save and export runs
 page-guarantees = { $violated ->

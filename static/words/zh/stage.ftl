@@ -88,6 +88,7 @@ stage-legend-of-signs = { $sign ->
     [compacted] 已被快照替换的条目
     [progress] 领导者眼中的跟随者：▲ nextIndex，● matchIndex
     [tapeRoles] 任期时间轴：细 = 跟随者，斜纹 = 候选人，满 = 领导者，并标有任期号
+    [tapeCut] 任期时间轴：上方的细线 = 位于较大的一侧，但与至少一台服务器隔开
     [tapeDown] 任期时间轴：崩溃；斜线 = 与较大的一侧隔开
    *[tapeMarks] 任期时间轴：操作 · 提交 · 性质被违反
 }
@@ -607,6 +608,15 @@ page-skip = { $to ->
 page-tagline = Raft 实况：多台服务器就同一份日志达成一致
 page-rail = 经过、详情和工具
 page-rail-handle = 面板：升高或降低
+page-topic = { $name ->
+    [state] 初始状态
+    [lesson] 课程
+    [walkthrough] 步骤
+    [violation] 违反的性质
+    [shrink] 更短的运行
+   *[flaws] 错误
+}
+page-topic-back = 返回：{ $topic }
 page-files = 文件
 page-files-hint = 打开、保存和导出运行
 page-guarantees = { $violated ->

@@ -1,9 +1,8 @@
 //! All lessons: what they are about, how long they take, and how far one is.
 
-use super::load;
 use super::pairs::{self, Pair};
 use super::shelf::OwnLessons;
-use super::{desk, progress, study};
+use super::{desk, load, progress, study};
 use crate::check::Property;
 use crate::ui::browser::language::Language;
 use crate::ui::panels::rules_panel::{self, Row as Broken};

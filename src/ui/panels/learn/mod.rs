@@ -20,9 +20,9 @@ mod texts;
 
 pub use desk::open_step;
 pub use list::Lessons;
-pub use own::{Flaws, take_file};
-pub use sheet::Sheet;
-pub use studio::Studio;
+pub use own::{Flaws, has_flaws, take_file};
+pub use sheet::{Sheet, shows_prediction};
+pub use studio::{Studio, is_recording};
 
 use crate::ui::tank::Tank;
 

@@ -147,15 +147,10 @@ pub fn use_links(tank: &Tank) {
     });
 }
 
-/// Brings a panel into sight when it comes: on a phone, the sheet that it stands in may have been read further down.
-#[hook]
-pub fn use_top<T: PartialEq + 'static>(place: &NodeRef, shown: T) {
-    let place = place.clone();
-    use_effect_with(shown, move |_| {
-        if let Some(rail) = place.cast::<web_sys::Element>().and_then(|panel| panel.parent_element()) {
-            rail.set_scroll_top(0);
-        }
-    });
+/// Whether [`Flaws`] has anything to show.
+#[must_use]
+pub fn has_flaws() -> bool {
+    FOUND.with_borrow(Option::is_some)
 }
 
 /// What is wrong with the lesson that was opened last, as `wavetank lesson check` says it.
@@ -164,15 +159,13 @@ pub fn Flaws() -> Html {
     let tank = use_tank();
     use_links(&tank);
     let found = use_view(|_| FOUND.with_borrow(Clone::clone));
-    let place = use_node_ref();
-    use_top(&place, found.as_ref().clone());
     let Some(found) = &*found else { return Html::default() };
     let close = move |_: MouseEvent| {
         FOUND.set(None);
         tank.touch();
     };
     html! {
-        <section class="panel flaws" ref={place} role="alert" aria-label={say!("own-flaws").to_string()}>
+        <section class="panel flaws" role="alert" aria-label={say!("own-flaws").to_string()}>
             <header>
                 <h2>{ say!("own-flaws-title", file = found.file.as_str(), opened = found.opened) }</h2>
                 <button type="button" class="button small" onclick={close} aria-label={say!("own-flaws-close").to_string()}>{ say!("learn-close-mark") }</button>

@@ -23,7 +23,7 @@ const ACTS_MORE: usize = 2;
 #[component]
 pub fn Sheet() -> Html {
     let tank = use_tank();
-    let view = use_view(|tank| (desk::open(), is_happening(tank), is_shown(tank)));
+    let view = use_view(|tank| (desk::open(), is_happening(tank), shows_prediction(tank)));
     let place = use_node_ref();
     use_effect_with(tank.clone(), |tank| {
         desk::resume(tank);
@@ -134,7 +134,8 @@ fn is_happening(tank: &Tank) -> bool {
 }
 
 /// Whether the run on the stage is what was predicted.
-fn is_shown(tank: &Tank) -> bool {
+#[must_use]
+pub fn shows_prediction(tank: &Tank) -> bool {
     let title = say!("learn-happens").to_string();
     tank.playback().is_some_and(|playback| *playback.title == *title)
 }

@@ -1,6 +1,5 @@
 //! Recording a lesson by playing it: a list of what is to do, which knows where the author stands (`crate::learn::author`).
 
-use super::own::use_top;
 use super::{desk, own, progress, texts};
 use crate::learn::author::{Aim, Draft, Part, Proposal};
 use crate::timeline::{Recording, RecordingError};
@@ -59,6 +58,12 @@ fn change(tank: &Tank, change: impl FnOnce(&mut Desk)) {
     DESK.set(Some(Rc::new(desk)));
     VERSION.set(VERSION.get() + 1);
     tank.touch();
+}
+
+/// Whether the panel is open.
+#[must_use]
+pub fn is_recording() -> bool {
+    look().open
 }
 
 /// Opens the panel, with what was there before.
@@ -225,8 +230,6 @@ pub fn Studio() -> Html {
     let _ = use_view(|_| (VERSION.get(), desk::open_step().is_some()));
     let searched = use_view(|_| work::task().filter(|task| is_own(&task.job)));
     let now = look();
-    let place = use_node_ref();
-    use_top(&place, now.open);
     if !now.open || desk::open_step().is_some() {
         return Html::default();
     }
@@ -251,7 +254,7 @@ pub fn Studio() -> Html {
         }
     };
     html! {
-        <section class="panel lesson studio" ref={place} aria-label={say!("own-record").to_string()}>
+        <section class="panel lesson studio" aria-label={say!("own-record").to_string()}>
             <header>
                 <h2>{ say!("own-record") }</h2>
                 { button(&tank, "studio-close", say!("learn-close-mark"), false, close) }

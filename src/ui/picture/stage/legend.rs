@@ -118,6 +118,12 @@ pub fn legend() -> Html {
         ),
         (
             icon(
+                r#"<rect class="tape-thumb-bar t1" x="-42" y="8" width="84" height="12"/><path class="tape-crosses heavy" d="M-42-14h84"/>"#,
+            ),
+            "tapeCut",
+        ),
+        (
+            icon(
                 r#"<path class="tape-action" d="M-42-14h26L-29 10z"/><path class="tape-commit" d="M-4 16v-30M4 16v-30M12 16v-16"/><path class="tape-broken" d="M24 30v-60h22l-7 12 7 12h-18v36z"/>"#,
             ),
             "tapeMarks",
