@@ -3,10 +3,10 @@
 
 use super::easel::Easel;
 use super::sprites::Sprite;
-use super::view::{self, PacketView, Span, StageView, fraction};
+use super::view::{self, PacketView, StageView, fraction};
 use super::way::pose;
-use crate::raft::Timer;
-use crate::sim::{Endpoint, PacketName};
+use crate::raft::{ServerId, Timer};
+use crate::sim::{Endpoint, PacketName, World};
 use crate::ui::browser::math;
 use crate::ui::browser::prefs::theme_in_force;
 use crate::ui::picture::geometry::Point;
@@ -24,6 +24,8 @@ const ARC_PARTS: (f64, f64) = (100.0, 8.0);
 
 /// From this many messages on, they move by whole pixels. In a crowd, smoother motion is not worth its cost.
 const CROWD: usize = 50;
+/// In a crowd, arcs are written only this often, in real milliseconds. Each write makes the browser paint the stage again.
+const CROWD_ARCS_MS: f64 = 80.0;
 
 /// What moves, as it was when the world last changed.
 #[derive(Default)]
@@ -32,6 +34,8 @@ pub struct Painter {
     easel: Option<Easel>,
     flying: Vec<Flying>,
     arcs: Vec<Arc>,
+    /// Real milliseconds since the arcs were written.
+    arcs_ms: f64,
     /// How strong the flow of each link is, and its colour.
     flows: Vec<f64>,
     flow_colour: String,
@@ -53,10 +57,22 @@ struct Flying {
 /// A timer or a write.
 struct Arc {
     element: Element,
-    span: Span,
-    drains: bool,
-    /// How much of it is written, in parts.
+    server: ServerId,
+    /// None for the write.
+    timer: Option<Timer>,
+    /// How much of it is hidden, in percent.
     written: Option<u8>,
+}
+
+impl Arc {
+    /// When it began and when it ends, in microseconds. None if it is over: the elements may lag behind the world.
+    fn span(&self, world: &World) -> Option<(u64, u64)> {
+        let server = world.server(self.server)?;
+        match self.timer {
+            Some(timer) => server.timer(timer).map(|running| (running.from_us, running.fires_us)),
+            None => server.disk.queue.front().map(|write| (write.from_us, write.done_us)),
+        }
+    }
 }
 
 fn elements(root: &Element, selector: &str) -> Vec<Element> {
@@ -76,17 +92,17 @@ impl Painter {
         {
             easel.fit(view.geometry);
         }
-        let mut spans = Vec::new();
+        let mut shown = Vec::new();
         for server in &view.servers {
-            spans.extend(server.election.map(|span| (span, true)));
-            spans.extend(server.heartbeat.map(|span| (span, true)));
-            spans.extend(server.disk.map(|(span, _)| (span, false)));
+            shown.extend(server.election.then_some((server.id, Some(Timer::Election))));
+            shown.extend(server.heartbeat.then_some((server.id, Some(Timer::Heartbeat))));
+            shown.extend((server.writes > 0).then_some((server.id, None)));
         }
-        let arcs = elements(root, ".arc").into_iter().zip(spans);
+        let arcs = elements(root, ".arc").into_iter().zip(shown);
         // An arc that is still there need not be written again.
         let written = |element: &Element| element.get_attribute("stroke-dashoffset")?.parse().ok();
         self.arcs = arcs
-            .map(|(element, (span, drains))| Arc { written: written(&element), element, span, drains })
+            .map(|(element, (server, timer))| Arc { written: written(&element), element, server, timer })
             .collect();
         let same = |old: &Rc<StageView>| {
             (old.geometry, &old.places, old.flow) == (view.geometry, &view.places, view.flow)
@@ -108,19 +124,10 @@ impl Painter {
     /// Puts everything where it is at this moment.
     pub fn paint(&mut self, tank: &Tank, moment: Moment) {
         let Some(view) = self.view.clone() else { return };
-        // In flow the elements lag behind the world: timers come from there, up to a speed at which
-        // they would only flicker.
-        if view.flow {
-            self.refresh_arcs(tank, &view);
-        }
-        let parts = if self.steps { ARC_PARTS.1 } else { ARC_PARTS.0 };
-        for arc in &mut self.arcs {
-            let over = (fraction(arc.span.from_us, arc.span.to_us, moment.view_us) * parts).floor() / parts;
-            let hidden = ((if arc.drains { over } else { 1.0 - over }) * 100.0) as u8;
-            if arc.written.replace(hidden) != Some(hidden) {
-                // An attribute with a good name can be set.
-                let _ = arc.element.set_attribute("stroke-dashoffset", &hidden.to_string());
-            }
+        self.arcs_ms += moment.passed_ms;
+        let crowded = tank.is_playing() && moment.passed_ms > 0.0 && self.flying.len() >= CROWD;
+        if !crowded || self.arcs_ms >= CROWD_ARCS_MS {
+            self.write_arcs(tank, moment.view_us);
         }
         if self.seen.replace(tank.revision()) != Some(tank.revision()) {
             self.refresh_flying(tank, &view);
@@ -164,28 +171,22 @@ impl Painter {
         }
     }
 
-    fn refresh_arcs(&mut self, tank: &Tank, view: &StageView) {
-        let calm = tank.speed() > FLICKER_SPEED;
-        let mut arcs = self.arcs.iter_mut();
-        tank.with(|run| {
-            for (shown, server) in view.servers.iter().zip(run.world().servers()) {
-                let live = |timer, shown: Span| match server.timer(timer) {
-                    Some(running) if !calm => Span { from_us: running.from_us, to_us: running.fires_us },
-                    // Full: it says only that the timer runs.
-                    _ => Span { from_us: shown.from_us, to_us: u64::MAX },
-                };
-                let election = shown.election.map(|span| live(Timer::Election, span));
-                let heartbeat = shown.heartbeat.map(|span| live(Timer::Heartbeat, span));
-                for span in election.into_iter().chain(heartbeat) {
-                    if let Some(arc) = arcs.next() {
-                        arc.span = span;
-                    }
-                }
-                if shown.disk.is_some() {
-                    arcs.next();
-                }
+    /// A timer's arc drains, and a write's arc fills. At a speed at which they would flicker, they stay full.
+    fn write_arcs(&mut self, tank: &Tank, view_us: f64) {
+        self.arcs_ms = 0.0;
+        let full = tank.is_flow() && tank.speed() > FLICKER_SPEED;
+        let parts = if self.steps { ARC_PARTS.1 } else { ARC_PARTS.0 };
+        for arc in &mut self.arcs {
+            let span = tank.with(|run| arc.span(run.world())).filter(|_| !full);
+            let hidden = span.map_or(0, |(from_us, to_us)| {
+                let over = (fraction(from_us, to_us, view_us) * parts).floor() / parts;
+                ((if arc.timer.is_some() { over } else { 1.0 - over }) * 100.0) as u8
+            });
+            if arc.written.replace(hidden) != Some(hidden) {
+                // An attribute with a good name can be set.
+                let _ = arc.element.set_attribute("stroke-dashoffset", &hidden.to_string());
             }
-        });
+        }
     }
 
     /// Between two servers, a line that is as strong as there are messages.

@@ -151,11 +151,11 @@ fn label(server: &ServerView) -> String {
 fn arcs(server: &ServerView) -> Html {
     html! {
         <>
-            if server.election.is_some() {
+            if server.election {
                 <circle class={classes!("arc", "arc-election", words::term_class(server.term))} r="50"
                     pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
             }
-            if server.heartbeat.is_some() {
+            if server.heartbeat {
                 <circle class="arc arc-heartbeat" r="50" pathLength="100" stroke-dasharray="100 100"
                     transform="rotate(-90)" />
             }
@@ -165,7 +165,7 @@ fn arcs(server: &ServerView) -> Html {
 
 /// A write under way: a small disk that fills, with how many wait behind it.
 fn disk(server: &ServerView) -> Html {
-    let Some((_, behind)) = server.disk else { return html! {} };
+    let Some(behind) = server.writes.checked_sub(1) else { return html! {} };
     html! {
         <g class="disk" transform="translate(40 34)">
             <title>{ say!("stage-writes") }</title>

@@ -78,15 +78,6 @@ pub enum Vote {
     No,
 }
 
-/// A timer or a write as an arc.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Span {
-    /// From when.
-    pub from_us: u64,
-    /// To when.
-    pub to_us: u64,
-}
-
 /// A message that waits for the disk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WaitingView {
@@ -127,12 +118,12 @@ pub struct ServerView {
     pub handing: Option<ServerId>,
     /// What is unusual about its machine, by its key in the catalogue.
     pub oddity: Option<&'static str>,
-    /// The election timer.
-    pub election: Option<Span>,
-    /// The heartbeat timer.
-    pub heartbeat: Option<Span>,
-    /// The write under way, and how many wait behind it.
-    pub disk: Option<(Span, usize)>,
+    /// Whether the election timer runs. The painter reads how far it is, so a reset does not render the stage again.
+    pub election: bool,
+    /// Whether the heartbeat timer runs.
+    pub heartbeat: bool,
+    /// How many writes are under way.
+    pub writes: usize,
     /// Messages that wait for the disk.
     pub waiting: Vec<WaitingView>,
     /// Messages that wait for the server to go on.
@@ -162,9 +153,9 @@ impl ServerView {
             snapshot: None,
             handing: None,
             oddity: None,
-            election: None,
-            heartbeat: None,
-            disk: None,
+            election: false,
+            heartbeat: false,
+            writes: 0,
             waiting: Vec::new(),
             inbox: 0,
             selected: false,
@@ -322,8 +313,6 @@ fn server(
         }
         _ => Vec::new(),
     };
-    let span =
-        |timer| server.timer(timer).map(|running| Span { from_us: running.from_us, to_us: running.fires_us });
     ServerView {
         id,
         place: places[id.slot()],
@@ -339,11 +328,9 @@ fn server(
         snapshot: received(world, server),
         handing: brief.transferring.filter(|_| server.up),
         oddity: oddity(world, server),
-        election: span(Timer::Election),
-        heartbeat: span(Timer::Heartbeat),
-        disk: server.disk.queue.front().map(|pending| {
-            (Span { from_us: pending.from_us, to_us: pending.done_us }, server.disk.queue.len() - 1)
-        }),
+        election: server.timer(Timer::Election).is_some(),
+        heartbeat: server.timer(Timer::Heartbeat).is_some(),
+        writes: server.disk.queue.len(),
         waiting: server
             .waiting
             .iter()
