@@ -47,7 +47,7 @@ test("in Firefox: open, elect, write, crash, share, reload", { skip: !firefox &&
   page.on("console", (message) => message.type() === "error" && troubles.push(message.text()));
   await page.setViewport({ width: 1280, height: 800 });
   await page.goto(`${server.url}?seed=7`);
-  await page.waitForSelector("#boot", { hidden: true });
+  await page.waitForSelector("#boot, .boot-top, .boot-rest", { hidden: true });
   await until(page, here, "everything is there");
   await until(page, led, "a leader is elected");
 
@@ -65,14 +65,14 @@ test("in Firefox: open, elect, write, crash, share, reload", { skip: !firefox &&
   const link = await page.$eval(".share-link input", (input) => input.value);
 
   await page.reload();
-  await page.waitForSelector("#boot", { hidden: true });
+  await page.waitForSelector("#boot, .boot-top, .boot-rest", { hidden: true });
   await until(page, here, "everything is there after a reload");
   const after = await page.evaluate(() => window.wavetank.state());
   assert.equal(after.events, before.events, "a reload goes on where the run was");
 
   const other = await browser.newPage();
   await other.goto(link);
-  await other.waitForSelector("#boot", { hidden: true });
+  await other.waitForSelector("#boot, .boot-top, .boot-rest", { hidden: true });
   await until(other, here, "everything is there behind a link");
   const { actions } = await other.evaluate(() => window.wavetank.recording());
   assert.deepEqual(actions.map(({ action }) => Object.keys(action)[0]), ["submit", "crash"]);

@@ -141,13 +141,13 @@ export async function drawn(page) {
 /** Waits until the page runs, and all of it is there: what it showed while loading is gone. */
 export async function started(page) {
   await mounted(page);
-  const whole = () => (window.wavetankLate?.state ?? "here") === "here" && !document.querySelector(".tape-room, .is-early");
+  const whole = () => (window.wavetankLate?.state ?? "here") === "here" && !document.querySelector(".tape-room, .is-early, [data-drawing]");
   await page.waitForFunction(whole, null, { timeout: 15_000 });
 }
 
 /** Waits until the page runs, with its second half or without. */
 export async function mounted(page) {
-  await page.waitForSelector("#boot", { state: "detached", timeout: 15_000 });
+  await page.waitForSelector("#boot, .boot-top, .boot-rest, .rail > .feed-begin", { state: "detached", timeout: 15_000 });
 }
 
 /**

@@ -3,6 +3,7 @@
 
 use super::later::wait;
 use js_sys::{Promise, Reflect};
+use std::cell::RefCell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -22,20 +23,59 @@ pub async fn here() {
     }
 }
 
+thread_local! {
+    /// The parts that wait for their turn, and first of all the one that is being drawn.
+    static TURNS: RefCell<Vec<UseStateSetter<bool>>> = RefCell::default();
+}
+
+/// Draws a part after those that are already waiting. Yew draws all that is due in one task, and on a phone the parts together
+/// would block input for a fifth of a second. The root element has `data-drawing` until all are drawn.
+async fn in_turn(part: UseStateSetter<bool>) {
+    let first = TURNS.with_borrow(Vec::is_empty);
+    TURNS.with_borrow_mut(|turns| turns.push(part));
+    if !first {
+        return;
+    }
+    mark_drawing(true);
+    while let Some(part) = TURNS.with_borrow(|turns| turns.first().cloned()) {
+        wait(0).await;
+        part.set(true);
+        // Yew may leave the part's effects for another task.
+        wait(0).await;
+        TURNS.with_borrow_mut(|turns| turns.remove(0));
+    }
+    mark_drawing(false);
+}
+
+fn mark_drawing(drawing: bool) {
+    if let Some(root) = web_sys::window().and_then(|window| window.document()?.document_element()) {
+        // An attribute with a good name can be set.
+        let _ = root.toggle_attribute_with_force("data-drawing", drawing);
+    }
+}
+
+/// Whether a part may be drawn: at once if the page has both halves, and else in its turn.
+#[hook]
+fn use_turn(needs_second_half: bool) -> bool {
+    let due = use_state_eq(|| state().is_none_or(|state| state == "here"));
+    let (waits, part) = (!*due, due.setter());
+    use_effect_with((), move |()| {
+        if waits {
+            spawn_local(async move {
+                if needs_second_half {
+                    here().await;
+                }
+                in_turn(part).await;
+            });
+        }
+    });
+    *due
+}
+
 /// Whether everything is there: what is drawn only then takes no code of the first half.
 #[hook]
 pub fn use_late() -> bool {
-    let all = use_state_eq(|| state().is_none_or(|state| state == "here"));
-    let arrived = all.setter();
-    use_effect_with((), move |()| {
-        spawn_local(async move {
-            here().await;
-            // Each part is drawn in a task of its own, so that they don't add up to one long one.
-            wait(0).await;
-            arrived.set(true);
-        });
-    });
-    *all
+    use_turn(true)
 }
 
 /// What a [`Late`] holds.
@@ -46,12 +86,15 @@ pub struct LateProps {
     /// What is drawn until then.
     #[prop_or_default]
     pub meanwhile: Html,
+    /// Whether it belongs to the first half, and only lets the stage go first.
+    #[prop_or_default]
+    pub soon: bool,
 }
 
 /// Draws what it holds once everything is there.
 #[component]
 pub fn Late(props: &LateProps) -> Html {
-    if use_late() { props.children.clone() } else { props.meanwhile.clone() }
+    if use_turn(!props.soon) { props.children.clone() } else { props.meanwhile.clone() }
 }
 
 /// A file beside the page did not come: the loader looks whether the page was published anew, and says so.

@@ -6,7 +6,7 @@ use crate::ui::acts::{self, Scene};
 use crate::ui::browser::late::Late;
 use crate::ui::export::ExportDialog;
 use crate::ui::page::divider::Divider;
-use crate::ui::page::header::Header;
+use crate::ui::page::header::{Header, bare_header};
 use crate::ui::page::keys::{KeysDialog, use_keys};
 use crate::ui::page::pointed::Pointed;
 use crate::ui::page::rail::Explains;
@@ -160,7 +160,7 @@ pub fn App(props: &AppProps) -> Html {
     html! {
         <ContextProvider<Tank> key={language} context={props.tank.clone()}>
             <ContextProvider<Page> context={page}>
-                <Header />
+                <Late soon=true meanwhile={bare_header()}><Header /></Late>
                 // Stage and logs never leave the screen: what explains stands beside them, or in one line between them.
                 <main class="layout" id="main">
                     <div class="column-main">
@@ -169,12 +169,11 @@ pub fn App(props: &AppProps) -> Html {
                             <Diagram />
                         </div>
                         <Caption />
-                        <Logs />
-                        <Hands />
+                        <Late soon=true meanwhile={html! { <div class="boot-rest" /> }}><Logs /><Hands /></Late>
                     </div>
                     <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                         <Late><Explains /></Late>
-                        <Tabs {panels} />
+                        <Late soon=true meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin") }</p> }}><Tabs {panels} /></Late>
                     </aside>
                     <Late><Divider /></Late>
                     <div class="strip">

@@ -55,6 +55,15 @@ fn skip_to(selector: &str) {
     }
 }
 
+fn tagline() -> Html {
+    html! { <p class="tagline" data-short={say!("page-tagline-short").to_string()}>{ say!("page-tagline") }</p> }
+}
+
+/// The top of the page as index.html has it, without status and buttons.
+pub fn bare_header() -> Html {
+    html! { <header class="top boot-top"><h1 class="brand">{ "Wavetank" }</h1>{ tagline() }</header> }
+}
+
 /// The top of the page.
 #[component]
 pub fn Header() -> Html {
@@ -89,7 +98,7 @@ pub fn Header() -> Html {
                 </svg>
                 { "Wavetank" }
             </h1>
-            <p class="tagline" data-short={say!("page-tagline-short").to_string()}>{ say!("page-tagline") }</p>
+            { tagline() }
             <Status />
             <nav class="group" aria-label={say!("page-header").to_string()}>
                 <div class="row" role="toolbar">

@@ -31,6 +31,8 @@ async fn open(language: Option<&'static Language>, session: Option<String>) {
         Some(language) => language::speak(language).await.err(),
         None => None,
     };
+    // The first use of the browser's storage and the creation of the run take a task each.
+    wait(0).await;
     let props = match session {
         Some(id) => begin(Some(kept::resume(id).await)),
         None => begin(None),
