@@ -74,6 +74,7 @@ pub(super) fn written(said: &Said) -> String {
 }
 
 fn pattern_of(name: &str) -> Option<String> {
+    super::coverage::note(name);
     within(|known| known.spoken.pattern(name).or_else(|| known.english.pattern(name)).map(String::from))
 }
 

@@ -12,6 +12,7 @@
 mod catalogue;
 #[cfg(all(feature = "page", not(feature = "beside")))]
 mod chinese;
+mod coverage;
 #[cfg(not(feature = "beside"))]
 mod english;
 mod numbers;

@@ -1,6 +1,7 @@
 // What every page test needs: a browser, the page as it will be published, and an eye on what must
 // never happen whatever the test is about.
 
+import { appendFileSync } from "node:fs";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
@@ -69,6 +70,12 @@ export function harness() {
   return { open, server };
 }
 
+/** Records a message of the catalogue that the page has written (src/words/coverage.rs). */
+function recordMessage(line) {
+  const name = /^said (.+)/.exec(line.text())?.[1];
+  if (name) appendFileSync(process.env.WAVETANK_SAID, `${name} page\n`);
+}
+
 /** Opens the page and watches it until the test is over. */
 async function openPage(t, browser, server, options) {
   const context = await browser.newContext({
@@ -81,6 +88,7 @@ async function openPage(t, browser, server, options) {
     serviceWorkers: options.kept ? "allow" : "block",
     permissions: options.permissions ?? [],
   });
+  if (process.env.WAVETANK_SAID) context.on("console", recordMessage);
   const page = await context.newPage();
   drawAfterInput(page);
   const troubles = watch(page, server.url, options.expected ?? []);

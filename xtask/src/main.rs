@@ -43,6 +43,7 @@ Usage: cargo xtask <command>
   check [--only WHAT]                     fmt, clippy, floors, words, versions, docs
   pars                                    the fewest gestures of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
+  words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL] [--rubbish]     the optimised page in dist/, with its sizes
   weigh                                   what the page in dist/ consists of: by file, floor, family, function
   npm                                     the package for JavaScript programs, with its sizes
@@ -79,6 +80,7 @@ fn dispatch(arguments: &[String]) -> Outcome {
         "check" => Options::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
         "pars" => Options::parse(rest, &[], &[]).and_then(|_| pars::pars()),
         "words" => match rest {
+            [flag, file] if flag == "--unsaid" => words::unsaid(file),
             [code] => words::missing(code),
             _ => Err("name a language, such as `zh`.".into()),
         },

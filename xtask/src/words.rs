@@ -77,6 +77,23 @@ pub fn missing(code: &str) -> Outcome {
     }
 }
 
+/// `cargo xtask words --unsaid FILE`: lists the messages that no test wrote in a run with `WAVETANK_SAID=FILE`.
+pub fn unsaid(file: &str) -> Outcome {
+    let all = messages(&catalogue::language(ENGLISH)?.concat());
+    let unsaid = not_in(&project::read(file)?, &all);
+    unsaid.iter().for_each(|name| println!("{name}"));
+    println!("xtask: the tests wrote {} of {} messages.", all.len() - unsaid.len(), all.len());
+    Ok(())
+}
+
+/// The messages that a record lacks. tests/words.rs does not count, because it writes every message directly.
+fn not_in<'a>(record: &str, all: &'a Messages) -> Vec<&'a str> {
+    let lines = record.lines().filter_map(|line| line.split_once(' '));
+    let said: BTreeSet<&str> =
+        lines.filter(|(_, by)| !by.starts_with("words-")).map(|(name, _)| name).collect();
+    all.keys().map(String::as_str).filter(|name| !said.contains(name)).collect()
+}
+
 /// Where a language differs from English: messages that it lacks or that English does not have, arguments that English does not
 /// have or that are not shown. By what English only chooses among variants, another language need not.
 fn untranslated(english: &str, other: &str) -> Vec<String> {
@@ -219,6 +236,12 @@ fn names_in(pattern: &str, sign: Option<char>, counts: fn(&str) -> bool) -> BTre
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_message_that_only_the_test_of_the_catalogue_writes_is_unsaid() {
+        let all = messages("a = A\nb = B\nc = C\n");
+        assert_eq!(not_in("a page\na words-12\nb words-12\n", &all), ["b", "c"]);
+    }
 
     fn said(source: &str, file: &str) -> Vec<String> {
         let calls = calls(&tokens(source)).into_iter().map(|call| (format!("a.rs:{}", call.line), call));
