@@ -39,7 +39,7 @@ pub fn legend() -> Html {
         ),
         (
             icon(
-                r#"<circle class="crown-ring t1" r="40"/><circle class="body t1" r="33"/><path class="crown t1" d="M-12-12v-9l6 4.5 6-8 6 8 6-4.5v9z"/><text class="body-letter t1" y="16">S1</text>"#,
+                r#"<circle class="crown-ring t1" r="40"/><circle class="body t1" r="33"/><path class="crown t1" d="M-12-12v-9l6 4.5 6-8 6 8 6-4.5v9z"/><text class="body-letter t1 big" y="19">S1</text>"#,
             ),
             "leader",
         ),
@@ -115,6 +115,12 @@ pub fn legend() -> Html {
                 r#"<path class="tape-crosses heavy" d="M-40-14-16 10M-16-14-40 10"/><path class="tape-crosses heavy" d="M2 14 14-14M16 14 28-14M30 14 42-14"/>"#,
             ),
             "tapeDown",
+        ),
+        (
+            icon(
+                r#"<rect class="tape-thumb-bar t1" x="-42" y="8" width="84" height="12"/><path class="tape-crosses heavy" d="M-42-14h84"/>"#,
+            ),
+            "tapeCut",
         ),
         (
             icon(
