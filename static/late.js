@@ -60,7 +60,7 @@ const placeNow = () => {
 /** A file, or an error. */
 const answer = async (url, options) => {
   const response = await fetch(url, options);
-  if (!response.ok) throw new Error(`the server answered ${response.status}`);
+  if (!response.ok) throw new Error(`the server returned ${response.status}`);
   return response;
 };
 

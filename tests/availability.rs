@@ -250,7 +250,10 @@ fn a_transfer_whose_first_timeout_now_is_lost_still_ends_with_its_target_leading
 fn a_voter_of_the_old_configuration_is_refused_as_one_that_leaves() {
     let mut bench = settled(noop(), "123");
     bench.change(to_joint("145", true));
-    assert_eq!(bench.transfer(2), ["refused: S2 is leaving the configuration; choose a server that stays"]);
+    assert_eq!(
+        bench.transfer(2),
+        ["refused: S2 is leaving the configuration; choose a server that is staying"]
+    );
     assert_eq!(bench.transfer(9), ["refused: S9 has no vote, and only voters can be elected"]);
 }
 
@@ -578,6 +581,6 @@ fn a_message_has_255_copies_at_most_and_the_next_is_refused() {
     }
     assert_eq!(on_way(&run, 1, 2).len(), 256);
     let why = run.act(Action::Duplicate { message }).unwrap_err().to_string();
-    assert_eq!(why, format!("the message {message} has been duplicated 255 times, which is the maximum"));
+    assert_eq!(why, format!("the message {message} has reached the limit of 255 duplicates"));
     assert_eq!(on_way(&run, 1, 2).len(), 256);
 }

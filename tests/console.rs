@@ -169,7 +169,10 @@ fn what_nobody_answers_is_unknown_and_what_nobody_takes_has_failed() {
     let lines = shell.poll(&run);
     let [Line::Error(text)] = lines.as_slice() else { panic!("{lines:?}") };
     assert!(text.contains("outcome unknown after") || text.contains("failed after"), "{text}");
-    assert!(text.contains("it may have taken effect, may still do so, or may never do so"), "{text}");
+    assert!(
+        text.contains("it may have taken effect, may take effect later, or may never take effect"),
+        "{text}"
+    );
     assert_eq!(others.len(), 4);
     assert_eq!(shell.poll(&run), [], "it is told once");
 }

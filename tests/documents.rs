@@ -92,7 +92,7 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
         (
             "/branches/1/parent",
             json!(2),
-            "branch 2 has the ‘parent’ 2, counted from 0, but there is no such branch",
+            "branch 2 has the ‘parent’ 2, counting from 0, but there is no such branch",
         ),
         ("/branches/1/parent", json!(1), "branch 2 is its own ancestor"),
         ("/branches/0/parent", json!(1), "branch 1 is its own ancestor"),
@@ -101,30 +101,30 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
         ("/branches", json!([]), "it has no branch"),
         ("/branches", json!({}), "expected a list"),
         ("/branches", Value::Array(vec![branch; BRANCHES_MAX + 1]), "more than 64 branches"),
-        ("/current", json!(2), "‘current’ is branch 2, counted from 0"),
+        ("/current", json!(2), "‘current’ is branch 2, counting from 0"),
         ("/name", many(121), "the name has 121 characters; the maximum is 120"),
         ("/branches/0/name", many(121), "in branch 1, the name has 121 characters"),
         ("/branches/1/captions/0/text", many(2001), "a caption has 2,001 characters"),
         (
             "/branches/1/captions",
             json!([{"until": 5, "text": ""}, {"until": 4, "text": ""}]),
-            "the captions are not in the order",
+            "the captions are not in event order",
         ),
-        ("/branches/0/marks/1/events", json!(5), "the digests are not in the order"),
+        ("/branches/0/marks/1/events", json!(5), "the digests are not in event order"),
         ("/branches/0/marks/1/digest", json!("7"), "16 hexadecimal digits"),
         ("/branches/0/marks/1/digest", json!("+00000000000000f"), "16 hexadecimal digits"),
         ("/branches/0/marks/1/digest", json!(7), "line 1 column"),
         ("/branches/1/recording/setup/servers", json!(10), "Branch 2 of this run: The recording's setup"),
         ("/branches/1/recording/end/atUs", json!(7_200_000_001_u64), "the maximum is 7200 s"),
-        ("/branches/0/recording/format", json!(2), "Branch 1 of this run: The recording has format 2, but"),
+        ("/branches/0/recording/format", json!(2), "Branch 1 of this run: The recording uses format 2, but"),
         (
             "/branches/0/recording/semantics",
             json!(3),
             "Branch 1 of this run: The recording was made by a later",
         ),
-        ("/branches/1/recording/semantics", json!(3), "(semantics 3; this Wavetank has 2)"),
-        ("/branches/0/recording/format", json!(0), "have format 0, which never existed"),
-        ("/branches/0/recording/semantics", json!(0), "have semantics 0, which never existed"),
+        ("/branches/1/recording/semantics", json!(3), "(semantics 3; this version uses 2)"),
+        ("/branches/0/recording/format", json!(0), "use format 0, which never existed"),
+        ("/branches/0/recording/semantics", json!(0), "use semantics 0, which never existed"),
         ("/branches/0/recording/actions/0/action", json!({"explode": {}}), "explode"),
         (
             "/branches/0/recording/actions/0/action",
@@ -167,7 +167,7 @@ fn a_document_with_too_many_actions_is_refused_before_all_of_it_is_read() {
     // What comes after the fourth is not even looked at.
     let text = format!(r#"{{"wavetank":1,"branches":[{branch},{branch},{branch},{branch},"and so on"]}}"#);
     let why = Document::from_text(&text).unwrap_err().to_string();
-    assert!(why.contains("more than 200,000 actions in all branches"), "{why}");
+    assert!(why.contains("more than 200,000 actions across all branches"), "{why}");
 }
 
 #[test]

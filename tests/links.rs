@@ -158,7 +158,7 @@ fn a_broken_link_says_what_is_wrong_with_it() {
     assert!(bomb.len() < 5000);
     let long = "A".repeat(LINK_MAX);
     let table = [
-        (link.replacen("w1", "w2", 1), "version 2, but this Wavetank only reads versions up to 1"),
+        (link.replacen("w1", "w2", 1), "version 2, but this copy of Wavetank only reads versions up to 1"),
         (link.replacen("w1", "w99999999999999999999", 1), "only reads versions up to 1"),
         (link.replacen("w1", "w0", 1), "version 0, which never existed"),
         (link.replacen("w1.", "w1:", 1), "Character 3 of the link is ‘:’"),

@@ -48,7 +48,7 @@ fn timeouts_that_are_all_the_same_elect_nobody() {
     let told = falls(Rule::RandomisedTimeouts);
     assert!(
         told.contains(
-            "nothing has prevented S1, S2 and S3 from electing a lasting leader, yet their term keeps rising"
+            "nothing has prevented S1, S2 and S3 from electing a stable leader, yet their term keeps rising"
         ),
         "{told}"
     );
@@ -65,7 +65,7 @@ fn the_timer_rules() {
 fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_it_nothing_is_promised() {
     let told = falls(Rule::PreVote);
     assert!(
-        told.contains("prevented S1 and S2 from electing a lasting leader, yet their term keeps rising"),
+        told.contains("prevented S1 and S2 from electing a stable leader, yet their term keeps rising"),
         "{told}"
     );
     let run = with_options(Rule::PreVote, |options| options.pre_vote = false);
@@ -86,7 +86,7 @@ fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is
 fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_promised() {
     let told = falls(Rule::Stickiness);
     assert!(
-        told.contains("S1, S2 and S3 from electing a lasting leader, yet their term keeps rising"),
+        told.contains("S1, S2 and S3 from electing a stable leader, yet their term keeps rising"),
         "{told}"
     );
     let run = with_options(Rule::Stickiness, |options| options.stickiness = false);

@@ -94,7 +94,7 @@ fn a_run_that_goes_differently_says_from_which_event_and_time_on_and_why() {
             by.events,
             moment(by)
         ),
-        "An earlier version made the run (semantics 1; this version's is 2)".into(),
+        "The run was made by an earlier version (semantics 1; this version's is 2)".into(),
     ] {
         assert!(sentence.contains(&part), "{part}: {sentence}");
     }

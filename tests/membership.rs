@@ -160,11 +160,11 @@ fn no_change_begins_before_the_leader_has_committed_an_entry_of_its_own_term() {
 fn a_change_that_makes_no_sense_is_refused_and_changes_nothing() {
     let mut bench = settled("123");
     for (change, why) in [
-        (Change::Add(s(2)), "the configuration is already as requested"),
-        (Change::Remove(s(7)), "the configuration is already as requested"),
+        (Change::Add(s(2)), "that would not change the configuration"),
+        (Change::Remove(s(7)), "that would not change the configuration"),
         (Change::Leave, "the cluster is not in a joint configuration"),
         (to_joint("", false), "no voter would be left"),
-        (to_joint("123", true), "the configuration is already as requested"),
+        (to_joint("123", true), "that would not change the configuration"),
         (
             Change::Joint { voters: set("12"), learners: set("23"), manual: false },
             "a server cannot be both a voter and a non-voting member",

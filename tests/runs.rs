@@ -386,7 +386,7 @@ fn a_recording_of_a_newer_meaning_is_refused_for_its_meaning() {
     let newer = format!("{{\"format\":{FORMAT},\"semantics\":{},\"dreams\":[1,2]}}", SEMANTICS + 1);
     assert_eq!(Recording::from_json(&newer), Err(RecordingError::NewerMeaning(SEMANTICS + 1)));
     let why = RecordingError::NewerMeaning(9).to_string();
-    assert!(why.contains("(semantics 9; this Wavetank has 2)"), "{why}");
+    assert!(why.contains("(semantics 9; this version uses 2)"), "{why}");
     assert!(!why.contains("format"), "{why}");
 }
 

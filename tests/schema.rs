@@ -205,7 +205,7 @@ fn verdict(value: &Value) -> Option<bool> {
     match Document::from_text(&value.to_string()) {
         Ok(_) => Some(true),
         Err(DocumentError::Recording(why) | DocumentError::Branch(_, why)) if beyond_schema(&why) => None,
-        Err(DocumentError::Inconsistent(why)) if why.to_string().contains("counted from 0") => None,
+        Err(DocumentError::Inconsistent(why)) if why.to_string().contains("counting from 0") => None,
         Err(_) => Some(false),
     }
 }

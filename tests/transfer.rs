@@ -100,7 +100,10 @@ fn what_makes_no_sense_is_refused() {
     // Of a joint configuration only the new voters will do.
     let joint = Configuration { outgoing: set("123"), ..Configuration::of(set("145")) };
     let mut bench = Bench::of(options(), joint, 1, "").elected();
-    assert_eq!(bench.transfer(2), ["refused: S2 is leaving the configuration; choose a server that stays"]);
+    assert_eq!(
+        bench.transfer(2),
+        ["refused: S2 is leaving the configuration; choose a server that is staying"]
+    );
     assert!(has(&bench.transfer(4), "transfer timer"));
 }
 

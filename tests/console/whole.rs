@@ -54,7 +54,7 @@ fn a_server_that_is_added_is_started_first() {
     assert_eq!(voters(&run, s(6)), ServerSet::first(6), "the new one has heard of it");
     assert_eq!(
         answer(&mut run, "add S6").unwrap_err(),
-        format!("Nothing was done: {leader} refuses, because the configuration is already as requested.")
+        format!("Nothing was done: {leader} refuses, because that would not change the configuration.")
     );
     assert!(answer(&mut run, "add S9").unwrap_err().contains("the next unused server name is S7"));
     assert!(answer(&mut run, "remove s6").unwrap().contains("S1, S2, S3, S4 and S5 as entry 3"));
@@ -213,7 +213,7 @@ fn snapshots_torn_writes_lost_disks_clocks_and_lies() {
     for wrong in ["stall", "stall soon"] {
         let why = answer(&mut run, &format!("disk {c} {wrong}")).unwrap_err();
         assert!(
-            why.ends_with(&format!("Say how long the disk stalls, for example ‘disk {c} stall 2s’.")),
+            why.ends_with(&format!("Specify how long the disk stalls, for example ‘disk {c} stall 2s’.")),
             "{why}"
         );
     }

@@ -57,7 +57,7 @@ const STORIES: &[Story] = &[
         off: &[],
         script: |run| later(run, 1000),
         says: &[
-            "'s election timeout expired. It first asks in a PreVote whether it would win an election in term 2 (§5.2, D9.6).",
+            "'s election timeout expired. It starts a PreVote round to find out whether it would win an election in term 2 (§5.2, D9.6).",
             " a PreVote for term 2, which does not change S",
             " has the PreVotes of S2 and S3, 2 of 3 servers. It becomes a candidate in term 2 and requests votes once its term and vote are on disk (D9.6, §5.2).",
         ],
@@ -74,9 +74,9 @@ const STORIES: &[Story] = &[
             later(run, 100);
         },
         says: &[
-            "S2's election timeout was triggered manually. It first asks in a PreVote whether it would win an election in term 3 (§5.2, D9.6).",
+            "S2's election timeout was triggered manually. It starts a PreVote round to find out whether it would win an election in term 3 (§5.2, D9.6).",
             "S3 refuses S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
-            "S1 refuses S2 a PreVote for term 3: it is itself leader (D9.6).",
+            "S1 refuses S2 a PreVote for term 3: it is the leader itself (D9.6).",
             "S2 learns that S3 refused it a PreVote for term 3 (D9.6).",
         ],
     },
@@ -119,8 +119,8 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "S3 rejects S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
-            "S1 rejects S2's vote request for term 3 and stays in term 2: it is itself leader (D4.2.3).",
-            "S3 is open to a new election again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
+            "S1 rejects S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
+            "S3 will consider vote requests again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
         ],
     },
     Story {
@@ -140,7 +140,7 @@ const STORIES: &[Story] = &[
             "S1 is transferring its leadership to S3, so C1's request x←1 waits (D3.10).",
             "S3 receives S1's TimeoutNow (the request to start an election at once). It becomes a candidate in term 3 and requests votes once its term and vote are on disk (D3.10).",
             "A leader asked for this election, so S2 does not withhold its vote",
-            "S1 is no longer leader and rejects the waiting commands of C1",
+            "S1 is no longer leader and rejects the pending commands from C1",
         ],
     },
     Story {
@@ -185,7 +185,7 @@ const STORIES: &[Story] = &[
             "S2 adopts the configuration S1, S2, S3 and S4 at once",
             ", 3 of 4 servers. The configuration S1, S2, S3 and S4 is committed (§5.3, §5.4.2, §6).",
             "You asked the leader to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 leads until it is committed, but no longer counts itself",
-            "S1 steps down, because a configuration in which it is not a voter is committed (§5.3, §5.4.2, §6).",
+            "S1 steps down, because it is not a voter in the committed configuration (§5.3, §5.4.2, §6).",
         ],
     },
     Story {
@@ -336,7 +336,7 @@ const STORIES: &[Story] = &[
             "C1 sends S1 the request x? (under the leader's lease) (D6.4).",
             "C1's request x? (by ReadIndex) waits until S1 has committed an entry of its own term (D6.4).",
             "S1 records commitIndex 3 for C1's request x? (by ReadIndex) and checks with S2 and S3 that it is still the leader (D6.4).",
-            "A majority has confirmed that S1 is still leader, so it answers the reads of C1",
+            "A majority has confirmed that S1 is still leader, so it answers the reads from C1",
             "S1 holds a lease and answers C1's request x? (under the leader's lease) immediately, without checking that it is still the leader (D6.4.1).",
             "S1 answers C1's request x? (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
@@ -416,7 +416,7 @@ const STORIES: &[Story] = &[
             "You made S2's clock run at normal speed (D6.4.1).",
             "You changed S3's disk. It now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
             "You changed S3's disk. It no longer reports writes as complete before they are (D3.8).",
-            "You changed S3's disk. Each write now takes 100 ms to 200 ms. Anything that must be on this disk first waits that long, but a leader can commit with the help of the other servers' disks (D10.2.1).",
+            "You changed S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader can commit using the other servers' disks (D10.2.1).",
             "You could not make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
             "You changed S3's disk. It is as fast as the other servers' disks again. It now reports writes as complete before they are",
             "You stalled S3's disk for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
@@ -454,8 +454,8 @@ const STORIES: &[Story] = &[
             later(run, 100);
         },
         says: &[
-            "You wiped S3's disk. It returns under its old name without remembering its votes and entries, which is outside Raft's fault model. A rule is off here",
-            "S2 has written term 3 (not yet its vote) to disk. It requests votes from",
+            "You wiped S3's disk. It returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
+            "S2 has written term 3 (but not yet its vote) to disk. It requests votes from",
         ],
     },
 ];

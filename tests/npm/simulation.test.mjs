@@ -221,7 +221,7 @@ test("a run of an earlier meaning runs by this one, and says so where it differs
   }
   const differs = Simulation.from(file(1, other, end)).differs();
   assert.deepEqual([differs.semantics, differs.sameUntil.events, differs.by.events], [1, 0, 10]);
-  assert.match(differs.sentence, /no later than event 10 \(.*An earlier version made the run/);
+  assert.match(differs.sentence, /no later than event 10 \(.*The run was made by an earlier version/);
   const unmarked = Simulation.from(file(1));
   assert.match(unmarked.differs().sentence, /no digests to compare with/);
   assert.equal(unmarked.differs().by, undefined);
@@ -272,7 +272,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
     [() => run.runFor(-1), "BAD_ARGUMENT", /number from 0/],
     [() => run.runFor("x"), "BAD_ARGUMENT", /number from 0/],
     [() => run.runFor(NaN), "BAD_ARGUMENT", /number from 0/],
-    [() => run.runFor(7_200_000), "REFUSED", /7200000 ms at most/],
+    [() => run.runFor(7_200_000), "REFUSED", /at most 7200000 ms/],
     [() => run.runUntil("leaders ="), "BAD_ARGUMENT", /not a goal: column 10/],
     [() => run.runUntil("up(S8)"), "BAD_ARGUMENT", /no S8/],
     [() => run.runUntil(5), "BAD_ARGUMENT", /A goal is a string/],

@@ -97,7 +97,7 @@ test("branches are renamed, deleted, and brought back", async (t) => {
   await crash(page);
   const child = rows(page).nth(1);
   await button(child, /^Rename/).click();
-  await child.getByLabel("Name of the branch").fill("<b>S1</b> is gone");
+  await child.getByLabel("Branch name").fill("<b>S1</b> is gone");
   await page.keyboard.press("Enter");
   await child.getByText("<b>S1</b> is gone").waitFor();
   // The one in sight is left before it goes.

@@ -114,7 +114,7 @@ test("a change by joint consensus shows both majorities until it is left", async
   await page.getByLabel("Change S1 to").selectOption("outside");
   await page.getByLabel("Change S2 to").selectOption("learner");
   await page.getByLabel("Stay in the joint configuration").check();
-  await button(page, "Ask the leader for this change").click();
+  await button(page, "Ask the leader to make this change").click();
   await runFor(page, 300);
   await page.locator(".stage-hint", { hasText: "a majority of the old voters S1, S2, S3, S4 and S5 (left bracket)" }).waitFor();
   await count(page, ".servers .bracket.old", 5);
@@ -265,7 +265,7 @@ test("one server's disk is slow, has a range of its own, stalls, and is as the o
   await label(page, "S4", "slow disk");
   await page.getByText("100 ms to 200 ms on this disk").waitFor();
   await page.getByText(/elections can fail because of the disk/).waitFor();
-  const field = page.getByLabel("Write time of this disk, ms");
+  const field = page.getByLabel("Write time for this disk, ms");
   await field.fill("0.1");
   await field.press("Enter");
   await label(page, "S4", "fast disk");

@@ -93,7 +93,7 @@ test("an entry is followed from the request to every server, in words", async (t
   assert.match(await now(page).innerText(), /ms: /);
   await page.locator('.diagram-tools [name="index"]').fill("99999");
   await page.locator('[data-do="diagram-follow"]').click();
-  assert.match(await panel(page).innerText(), /No event in this stretch concerns this entry/);
+  assert.match(await panel(page).innerText(), /No event in this stretch involves this entry/);
   await page.locator('.diagram-tools [name="index"]').fill("<b>");
   await page.locator('[data-do="diagram-follow"]').click();
   await page.locator(".notices").getByText(/Both must be 1 or higher/).waitFor();
@@ -116,7 +116,7 @@ test("quiet stretches are folded, and unfold by button, by key and by click", as
     if (/hidden here/.test(await now(page).innerText())) break;
     await page.keyboard.press(key);
   }
-  assert.match(await now(page).innerText(), /^\d+ events without effect are hidden here, over .+\. Press Enter to show them\.$/);
+  assert.match(await now(page).innerText(), /^\d+ events with no effect are hidden here, spanning .+\. Press Enter to show them\.$/);
   await page.keyboard.press("Enter");
   assert.equal(await number(page, "folded"), folded - 1);
 });

@@ -305,7 +305,7 @@ test("a run is written in a worker: its end can be waited for or cancelled, and 
   await choose(page, "Trace");
   await page.locator("[data-do=export-save]").click();
   await dialog(page).getByText("Writing …").waitFor();
-  await dialog(page).getByRole("progressbar", { name: "Progress of the export" }).waitFor();
+  await dialog(page).getByRole("progressbar", { name: "Export progress" }).waitFor();
   assert.equal(await page.locator("[data-do=export-save]").isDisabled(), true);
   await page.locator("[data-do=export-cancel]").click();
   await dialog(page).getByText("Cancelled. Nothing was written.").waitFor();

@@ -401,7 +401,7 @@ test("dropped files are added as runs; a wrong one is named in a sentence, and h
   const mine = JSON.stringify({ ...recording, setup: { ...recording.setup, seed: "21" } });
   const before = await digest(page);
   await drop(page, [["one.json", mine], ["notes.txt", "milk, bread"], ["half.json", mine.slice(0, 400)], ["b.wavetank.json", mine]]);
-  await note(page, "2 runs were added to the list");
+  await note(page, "2 runs were added to the Runs list");
   await note(page, "‘notes.txt’ was not added.");
   await note(page, "‘half.json’ was not added.");
   assert.equal(await digest(page), before, "what ran is untouched");
@@ -612,7 +612,7 @@ test("a run of a version that this page does not know is in the list, with the r
   });
   await list(page);
   const texts = await until(page, (all) => all.length === 4, "all are there");
-  assert.match(texts.find((it) => it.startsWith("From tomorrow")), /uses format version 99, but this Wavetank only reads/);
+  assert.match(texts.find((it) => it.startsWith("From tomorrow")), /uses format version 99, but this copy of Wavetank only reads/);
   assert.match(texts.find((it) => it.includes("not a valid Wavetank run")), /^Unreadable run/);
   const tomorrow = row(page, "From tomorrow");
   for (const name of ["Open", "Duplicate"]) {
@@ -664,14 +664,14 @@ test("a run that an earlier version made and that runs differently stays as it w
   assert.equal(await page.locator(".notice").getByText("replays differently").count(), 0, "not a word");
 
   await page.evaluate((link) => { location.hash = link; }, other);
-  await note(page, "An earlier version made the run (semantics 1; this version's is 2)");
+  await note(page, "The run was made by an earlier version (semantics 1; this version's is 2)");
   await note(page, "continuing here makes a copy");
   const before = await textOf(page, "Other");
   assert.deepEqual(JSON.parse(before).branches[0].marks, branch.marks, "as it was made");
   assert.equal(JSON.parse(before).branches[0].recording.semantics, 1);
 
   await call(page, "act", crash("S4"));
-  await note(page, "You continue in a copy, ‘Other (copy)’.");
+  await note(page, "You are now working on a copy, ‘Other (copy)’.");
   const copy = JSON.parse(await textOf(page, "Other (copy)")).branches[0].recording;
   assert.equal(await textOf(page, "Other"), before, "not touched");
   assert.deepEqual([copy.semantics, copy.actions.length], [2, branch.recording.actions.length + 1]);

@@ -247,7 +247,7 @@ test("a recording file dropped onto the page is done again; a wrong one is refus
   await page.getByText("may have been cut off").first().waitFor();
   assert.equal(await call(page, "digest"), digest, "what ran is untouched");
   await drop(JSON.stringify({ ...JSON.parse(recording), format: 7 }));
-  await page.getByText(/this Wavetank only reads/).first().waitFor();
+  await page.getByText(/this copy of Wavetank only reads/).first().waitFor();
   assert.equal(await call(page, "digest"), digest);
 });
 

@@ -130,7 +130,7 @@ test("every golden link opens on the page and comes to what it always did, or sa
     await arrived(page, events);
     assert.equal(await call(page, "digest"), digest, name);
     if (verdict === "same") continue;
-    const notice = notices(page).getByText("An earlier version made the run").last();
+    const notice = notices(page).getByText("The run was made by an earlier version").last();
     const [from] = verdict.match(/\d+/);
     assert.match(await notice.textContent(), new RegExp(`the same up to event ${from} |^(?!.*the same up to)`), name);
   }
@@ -140,7 +140,7 @@ test("a broken link says what is wrong, and the run of the address begins", asyn
   const link = golden[5].link;
   const broken = [
     [link.slice(0, -30), /The end of the link is missing/],
-    [link.replace("w1.", "w7."), /version 7, but this Wavetank only reads/],
+    [link.replace("w1.", "w7."), /version 7, but this copy of Wavetank only reads/],
     [`${link.slice(0, 99)}!${link.slice(100)}`, /Character 100 of the link is ‘!’/],
     [`w1.${"A".repeat(40_000)}`, /40,003 characters; the maximum is 32,000/],
     ["w1.eJyrVkrOSCwqTs1RslKKjrWtBQAtfwVn", /changed in transit|The end of the link is missing/],
@@ -237,7 +237,7 @@ test("a wrong file says what is wrong, and what runs goes on", async (t) => {
     ["package.json", Buffer.from('{"name":"x","version":"1.0.0"}'), /This is not a Wavetank run/],
     ["empty.json", Buffer.from(""), /This is not a Wavetank run/],
     ["cut.json", Buffer.from('{"wavetank":1,"branches":[{"recording":{"format":1'), /This Wavetank run is incomplete \(EOF while parsing/],
-    ["newer.json", Buffer.from('{"wavetank":2}'), /version 2, but this Wavetank only reads/],
+    ["newer.json", Buffer.from('{"wavetank":2}'), /version 2, but this copy of Wavetank only reads/],
     ["markup.json", Buffer.from('{"wavetank":1,"branches":[{"<img src=x onerror=alert(1)>":1}]}'), /unknown field `<img src=x onerror=alert\(1\)>`/],
   ];
   for (const [name, buffer, words] of wrong) {

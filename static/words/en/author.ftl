@@ -43,7 +43,7 @@ own-not-kept = This browser could not store the lesson, so it will be gone when 
 own-link-too-long = This lesson is too long for a link. Save it as a file instead.
 own-flaws = What is wrong with the lesson
 own-flaws-title = { $opened ->
-    [yes] { $file } doesn't do everything that it says
+    [yes] { $file } doesn't do everything it claims to
    *[no] { $file } can't be opened
 }
 own-flaws-close = Close this list
@@ -65,14 +65,14 @@ studio-part = { $part ->
 studio-about = { $part ->
     [turn] { $done ->
         [yes] The learner begins at this moment. You can choose another one, and then play the solution again.
-       *[no] Bring the cluster into the state that the learner will find: crash servers, stop time, hold messages.
+       *[no] Set up the cluster as the learner should find it: crash servers, stop time, hold messages.
     }
     [solution] { $done ->
         [yes] The page can demonstrate this solution.
        *[no] Now play the solution yourself.
     }
     [goals] These conditions now hold. Choose the ones that count, and put them in your own words.
-   *[reply] Play a mistake that learners will make, from the point where they begin. The page recognises it and gives your reply.
+   *[reply] Act out a mistake that learners will make, from the point where they begin. The page recognises it and gives your reply.
 }
 studio-turn = { $again ->
     [yes] Begin here instead
@@ -80,12 +80,12 @@ studio-turn = { $again ->
 }
 studio-goal = { $again ->
     [yes] Use this solution instead
-   *[no] Here is the goal
+   *[no] Set the goal here
 }
 studio-back = Back to the beginning
 studio-wrong = This is the mistake
 studio-told-by = Recognised by
-studio-words = The goal { $goal } in your own words
+studio-words = Describe the goal { $goal } in your own words
 studio-field = { $name ->
     [title] Name of the lesson
     [task] The learner's task, and the reason for it
@@ -122,7 +122,7 @@ studio-try = Try it
 
 handout-no = Picture or file
 handout-yes = Handout for a class
-handout-about = Learners read the diagram and fill in what the logs contain at the end. The answer key is on a separate page. The handout ends at the moment that the page shows.
+handout-about = Learners read the diagram and fill in what the logs contain at the end. The answer key is on a separate page. The handout ends at the moment currently shown.
 handout-from = Begins at (ms)
 handout-title-field = Title (optional)
 handout-preview = The handout, as it will be printed
@@ -131,7 +131,7 @@ handout-title = What do the logs contain?
 handout-name = Name: ______________________________
 handout-before = The cluster at { $time }
 handout-happens = What happens next
-handout-after = Fill in the cluster at { $time }: the term and the command of each entry. Underline the entries that each server knows to be committed.
+handout-after = Fill in the cluster's state at { $time }: the term and the command of each entry. Underline the entries that each server knows to be committed.
 handout-key = Key: { $title }
 handout-solution = The cluster at { $time }
 handout-committed = Underlined twice: the server knows that the entry is committed.

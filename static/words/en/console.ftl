@@ -108,7 +108,7 @@ console-no-workload = There are no background clients. ‘workload 3 clients 50m
 
 console-request-done = { $op } – completed in { $took }: { $output }
 console-request-failed = { $op } – failed after { $took }: it did not take effect and never will
-console-request-unknown = { $op } – outcome unknown after { $took }: it may have taken effect, may still do so, or may never do so
+console-request-unknown = { $op } – outcome unknown after { $took }: it may have taken effect, may take effect later, or may never take effect
 console-open-session = open a session
 console-missed = { $count ->
     [one] (1 earlier result is not shown.)
@@ -168,9 +168,9 @@ console-not-a-role = ‘{ $word }’ is not a role. A server can be a follower, 
 console-cluster-size = A cluster has 1 to { $max } servers.
 console-not-a-state = This is not a state: { $why }.
 console-on-or-off = A rule is on or off, not ‘{ $word }’.
-console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at once, write ‘joint’ with all servers that the cluster should have.
+console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at once, write ‘joint’ followed by all the servers you want in the cluster.
 console-not-a-rate = ‘{ $word }’ is not a clock rate. Write +10% (fast), -10% (slow), 500ppm or 0 (exact).
-console-stall = Say how long the disk stalls, for example ‘disk { $server } stall 2s’.
+console-stall = Specify how long the disk stalls, for example ‘disk { $server } stall 2s’.
 console-not-a-disk = ‘{ $word }’ is not a disk setting. Use a write time such as 3s or 1-5ms, ‘common’, ‘stall 2s’, ‘lies’ or ‘honest’.
 console-not-a-server = ‘{ $word }’ is not a server. Use one of S1 to { $last }.
 console-two-servers = Name two different servers.
@@ -193,7 +193,7 @@ console-help = { $command ->
     [submit] Replicate any text as a command. If you name a server, it is asked first.
     [kill] Crash servers. Anything not yet on disk is lost.
     [restart] Restart crashed servers from their disks.
-    [pause] Pause servers. Messages to them wait.
+    [pause] Pause servers. Incoming messages are queued.
     [resume] Resume paused servers.
     [timeout] Make election timers expire now.
     [state] Make a server a follower, candidate or leader by legal steps; load a cluster state as a new run; or show the current state.
@@ -201,7 +201,7 @@ console-help = { $command ->
     [cut] Cut the link from S1 to S2. The other direction keeps working.
     [mend] Restore the link from S1 to S2.
     [links] Cut links in a pattern such as bridge, or list the patterns.
-    [schedule] Inject a fault repeatedly, each time for a while or permanently; stop one schedule or all; or list them.
+    [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
     [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
     [send] Make S1 send S2 its current request. With empty, a leader sends a heartbeat even if entries are waiting.
     [heal] Restore all links.
@@ -220,7 +220,7 @@ console-help = { $command ->
     [disk] Set how long each write to a disk takes (common: as on the others); make the disk stall; or make it lie about its writes, which is outside Raft's fault model, or be honest again.
     [option] Set an option, for example preVote on.
     [options] List all options with their values.
-    [fuzz] Continue from here with random faults, in 1000 runs or as many as you say, until a property is violated. With all, more kinds of faults occur.
+    [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With all, more kinds of faults occur.
     [rule] Turn a rule of Raft on or off.
     [rules] List all rules, and whether each is on.
     [history] List the commands typed so far.

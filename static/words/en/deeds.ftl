@@ -131,7 +131,7 @@ deed-manual = { $by ->
    *[ask] switch to manual mode
 }
 deed-automatic = { $by ->
-    [you] You left manual mode. Time runs again
+    [you] You left manual mode. Time is running again
    *[ask] leave manual mode
 }
 deed-propose = { $by ->
@@ -169,16 +169,16 @@ deed-disk = { $by ->
    *[ask] { $how ->
         [lies] make { $server }'s disk report writes too early
         [slow] make each write to { $server }'s disk take { $time }
-       *[usual] make { $server }'s disk like the other servers' disks
+       *[usual] make { $server }'s disk behave like the others
     }
 }
 deed-schedule = { $by ->
     [you] From now on, { $fault } every { $every }
-   *[ask] make it so that { $fault } every { $every }
+   *[ask] set up a schedule in which { $fault } every { $every }
 }
 deed-schedule-for = { $by ->
     [you] From now on, { $fault } every { $every }, for { $time } each time
-   *[ask] make it so that { $fault } every { $every }, for { $time } each time
+   *[ask] set up a schedule in which { $fault } every { $every }, for { $time } each time
 }
 # What a schedule does each time.
 deed-fault = { $fault ->
@@ -241,7 +241,7 @@ deed-state-entries = { $count ->
 deed-torn-removed = The checksum revealed an incomplete entry at the end of its log, which was removed
 deed-vote-waits = It does not vote for one election timeout, because a leader may hold a lease
 deed-torn = Its disk has complete entries up to { $index } and part of the next one
-deed-paused = Messages that arrive wait until it resumes
+deed-paused = Incoming messages are queued until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
 deed-booted = Its disk is empty and it does not belong to a cluster yet, so it waits to be added
 deed-snapshot-taken = The snapshot covers the log up to entry { $index }, and those entries are removed from the log once it is on disk
@@ -254,10 +254,10 @@ deed-links-left = { $some ->
    *[no] No links remain
 }
 deed-stepped-down = It is now a follower in the same term
-deed-wiped-same = It returns under its old name without remembering its votes and entries, which is outside Raft's fault model
+deed-wiped-same = It returns under its old name with no memory of its votes or entries, which is outside Raft's fault model
 deed-wiped-other = { $server } cannot return. Another server starts with an empty disk and a new name, and waits to be added
 deed-disk-unknown = It is honest and as fast as the other servers' disks
-deed-disk-slow = Each write now takes { $time }. Anything that must be on this disk first waits that long, but a leader can commit with the help of the other servers' disks
+deed-disk-slow = Each write now takes { $time }. Anything that depends on this disk is delayed by that much, but a leader can commit using the other servers' disks
 deed-disk-usual = It is as fast as the other servers' disks again
 deed-disk-lies = It now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed
 deed-disk-honest = It no longer reports writes as complete before they are
@@ -369,7 +369,7 @@ deed-submitted-later = { $client } will send the { $request } after its current 
 deed-submitted-later-to = { $client } will send { $server } the { $request } after its current one
 deed-read-local = { $server } answers { $client }'s { $request } immediately from its own state, which may be stale. It has applied its log up to entry { $applied }
 deed-read-follower = { $waits ->
-    [yes] { $server } handles { $client }'s { $request } itself. Its request to { $leader } for a ReadIndex waits for its disk
+    [yes] { $server } handles { $client }'s { $request } itself. It will ask { $leader } for a ReadIndex once its disk write finishes
    *[no] { $server } handles { $client }'s { $request } itself and first asks { $leader } for a ReadIndex
 }
 deed-redirects = { $server } is not the leader and redirects { $client }'s { $request } to { $leader }
@@ -416,7 +416,7 @@ deed-outcome = { $outcome ->
 }
 deed-woke = { $timed_out ->
     [yes] { $client }'s request { $serial } has timed out
-   *[no] { $client } ends its pause after its last attempt at request { $serial }
+   *[no] { $client } has finished waiting after its last attempt at request { $serial }
 }
 deed-woke-asks = { $timed_out ->
     [yes] { $client }'s request { $serial } has timed out, so { $client } retries it with { $server }

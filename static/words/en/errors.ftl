@@ -19,7 +19,7 @@ cannot-no-message = the message { $message } is not in transit
 cannot-hold = the message { $message } is already held
 cannot-release = the message { $message } is not held
 cannot-duplicate-of-client = only messages between servers can be duplicated, not client messages
-cannot-duplicate-again = the message { $message } has been duplicated 255 times, which is the maximum
+cannot-duplicate-again = the message { $message } has reached the limit of 255 duplicates
 cannot-receive = { $receiver } cannot receive messages at the moment
 cannot-cut-itself = { $server } is always connected to itself
 cannot-set-half-link = a link has two ends; give both, or neither to change all links
@@ -43,12 +43,12 @@ cannot-not-leader = it is not the leader
 cannot-while-transferring = it is transferring leadership to { $to }
 cannot-leads = it is already the leader
 cannot-lead-without-vote = { $server } has no vote, and only voters can be elected
-cannot-lead-when-leaving = { $server } is leaving the configuration; choose a server that stays
+cannot-lead-when-leaving = { $server } is leaving the configuration; choose a server that is staying
 cannot-during-change = the configuration change at index { $index } is not committed yet
 cannot-without-own-entry = it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once)
 cannot-while-catching-up = { $server } is still catching up and not yet a voter
 cannot-compact = nothing has been applied since the last snapshot, or a snapshot is being written
-cannot-change-nothing = the configuration is already as requested
+cannot-change-nothing = that would not change the configuration
 cannot-change-without-voters = no voter would be left
 cannot-change-when-joint = the cluster is in a joint configuration; leave it first
 cannot-leave-joint = the cluster is not in a joint configuration
@@ -61,7 +61,7 @@ cannot-schedule-so-long = a fault can last 1 µs to 600 s; leave the time out to
 cannot-schedule-end-of-transfer = a leadership transfer ends by itself; leave out the duration
 cannot-schedule-endless-stall = a disk cannot stall forever; give a duration
 cannot-no-server-runs = no server is running
-cannot-no-link-left = no link is left to cut
+cannot-no-link-left = there are no links left to cut
 cannot-partition-one = a single server has no links
 cannot-no-other-voter = no other voter is running
 cannot-so-many-clients = there can be up to { $most } background clients; 0 ends the workload
@@ -86,7 +86,7 @@ preset-sentence = { $preset ->
     [minorityLeader] The leader is cut off with a minority and cannot commit anything, while the others elect a new one if they are a majority.
     [ring] The servers form a ring in which each one reaches a majority of the cluster through its direct links, but no two reach the same majority.
     [bridge] Two halves share one server, the only one that reaches both.
-    [oneWay] The leader's messages reach all others, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow it forever and nothing is committed.
+    [oneWay] The leader's messages reach all the others, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow it forever and nothing is committed.
     [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more servers, the leader loses its quorum, and only the hub can win an election.
     [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If its log is behind theirs, they must not vote for it (§5.4.1).
    *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader start elections again and again.
@@ -104,7 +104,7 @@ cannot-so-many-servers = a cluster cannot have { $servers } servers; use 1 to { 
 error-percent = { $number }%
 
 # What options will lead to that one may not want.
-warning-heartbeat = The heartbeat interval is not shorter than the minimum election timeout. Followers can time out and depose a working leader again and again.
+warning-heartbeat = The heartbeat interval is at least as long as the minimum election timeout. Followers can time out and depose a working leader again and again.
 warning-slow-votes = Collecting votes can take as long as the shortest election timeout, so elections can fail.
 warning-equal-timeouts = All election timeouts are equal. Servers are likely to start elections at about the same time and split the vote.
 warning-no-check-quorum = { $pre_vote ->
@@ -119,7 +119,7 @@ warning-lease-without-stickiness = Leases need stickiness. Without it, servers m
 warning-reads-without-lease = Reads are set to use a lease, but leases are off, so they use ReadIndex.
 warning-no-noop = Without the no-op, a new leader cannot answer ReadIndex or lease reads or change the configuration until it has committed a client's command in its own term.
 warning-loss = At least half of all messages are lost. Expect little progress.
-warning-slow-disk = A candidate writes its own vote to disk before it requests votes, and a voter writes its vote before it replies (D3.8). Together with the messages, these writes can take as long as the shortest election timeout, so elections can fail because of the disk.
+warning-slow-disk = A candidate writes its own vote to disk before it requests votes, and a voter writes its vote before it replies (D3.8). Together with network delays, these writes can take as long as the shortest election timeout, so elections can fail because of the disk.
 warning-heartbeats-wait = With writeBeforeSend, heartbeats also wait for the leader's disk. While it writes, followers can time out and depose a working leader.
 
 # Names that somebody typed.
@@ -258,9 +258,9 @@ error-not-valid = { $what ->
    *[run] This is not a valid Wavetank run ({ $why }). Was it edited, or written by another program?
 }
 error-run-too-long = The file is { $bytes } bytes long; the maximum for a run is { $most }. Is it the right file?
-error-not-a-run = This is not a Wavetank run but { $kind }. A run file begins with { "{" } and has a field ‘wavetank’ or ‘format’; a link to a run contains #w1. Is this the right one?
+error-not-a-run = This is not a Wavetank run but { $kind }. A run file begins with { "{" } and has a field ‘wavetank’ or ‘format’; a link to a run contains #w1. Is this the right file or link?
 error-other-than-run = This is { $kind }, which cannot be replayed. { $instead }
-error-run-newer = This run uses format version { $version }, but this Wavetank only reads format versions up to { $known }. Reload the page, update the package, or open the run where it was made.
+error-run-newer = This run uses format version { $version }, but this copy of Wavetank only reads format versions up to { $known }. Reload the page, update the package, or open the run where it was made.
 error-run-no-version = This run claims to use format version { $version }, which never existed. Was the file edited?
 error-run-branch = Branch { $number } of this run: { $why }
 error-run-inconsistent = This run is inconsistent: { $why }. Was the file edited?
@@ -268,40 +268,40 @@ error-in-branch = in branch { $number }, { $why }
 error-no-branch = it has no branch
 error-too-many-branches = there are more than { $most } branches
 error-too-many-actions = there are more than { $most } actions
-error-too-many-actions-in-all = there are more than { $most } actions in all branches together
+error-too-many-actions-in-all = there are more than { $most } actions across all branches
 error-too-many-digests = there are more than { $most } digests
 error-too-many-captions = there are more than { $most } captions
 error-no-current-branch = { $count ->
-    [one] ‘current’ is branch { $current }, counted from 0, but there is only one branch
-   *[other] ‘current’ is branch { $current }, counted from 0, but there are only { $count } branches
+    [one] ‘current’ is branch { $current }, counting from 0, but there is only one branch
+   *[other] ‘current’ is branch { $current }, counting from 0, but there are only { $count } branches
 }
 error-opens-too-late = it opens after more than { $most } events, the maximum for a run
 error-forks-too-late = it forks after more than { $most } events, the maximum for a run
-error-no-parent = branch { $number } has the ‘parent’ { $parent }, counted from 0, but there is no such branch
+error-no-parent = branch { $number } has the ‘parent’ { $parent }, counting from 0, but there is no such branch
 error-own-parent = branch { $number } is its own ancestor
-error-digests-out-of-order = the digests are not in the order of their events
-error-captions-out-of-order = the captions are not in the order of their events
+error-digests-out-of-order = the digests are not in event order
+error-captions-out-of-order = the captions are not in event order
 error-text-too-long = { $what ->
     [name] the name has { $count } characters; the maximum is { $most }
    *[caption] a caption has { $count } characters; the maximum is { $most }
 }
 error-no-digest = a digest must have 16 hexadecimal digits
 error-recording-too-long = The recording is { $bytes } bytes long; the maximum is { $most }. Is it the right file?
-error-recording-newer = The recording has format { $format }, but this Wavetank only reads formats up to { $known }. Reload the page, update the package, or open the recording where it was made.
-error-recording-newer-meaning = The recording was made by a later version, which simulates differently (semantics { $semantics }; this Wavetank has { $known }). Reload the page, update the package, or open the recording where it was made.
-error-recording-no-format = The recording claims to have format 0, which never existed. Was the file edited?
-error-recording-no-meaning = The recording claims to have semantics 0, which never existed. Was the file edited?
+error-recording-newer = The recording uses format { $format }, but this copy of Wavetank only reads formats up to { $known }. Reload the page, update the package, or open the recording where it was made.
+error-recording-newer-meaning = The recording was made by a later version, which simulates differently (semantics { $semantics }; this version uses { $known }). Reload the page, update the package, or open the recording where it was made.
+error-recording-no-format = The recording claims to use format 0, which never existed. Was the file edited?
+error-recording-no-meaning = The recording claims to use semantics 0, which never existed. Was the file edited?
 error-recording-setup = The recording's setup is not valid: { $why }.
 error-recording-start = The recording's starting state is not valid: { $why }.
 error-recording-runs-too-long = The recording lasts { $time }; the maximum is { $most }. Make it end earlier.
 error-recording-out-of-order = Action { $number } of the recording is earlier than the one before it. Was the file edited?
-error-recording-too-many-events = More than { $events } events happen in the recording, which is too many to replay. Make it end earlier, or use longer timeouts.
+error-recording-too-many-events = The recording has more than { $events } events, which is too many to replay. Make it end earlier, or use longer timeouts.
 
 # Links to runs.
 error-link-would-be-too-long = This run is too long for a link: it would have { $count } characters, and the maximum is { $most }. Save the run as a file instead.
 error-link-of-too-much = This run is too long for a link: it takes { $count } bytes before compression, and the maximum is { $most }. Save the run as a file instead.
-error-link-newer = The link has version { $version }, but this Wavetank only reads versions up to { $known }. Reload the page, update the package, or open the link where it was made.
-error-link-no-version = The link claims to have version 0, which never existed. Copy the whole link again.
+error-link-newer = The link uses version { $version }, but this copy of Wavetank only reads versions up to { $known }. Reload the page, update the package, or open the link where it was made.
+error-link-no-version = The link claims to use version 0, which never existed. Copy the whole link again.
 error-link-too-long = The link has { $count } characters; the maximum is { $most }. Was it pasted twice? Copy it again, or ask for the run as a file.
 error-link-character = Character { $place } of the link is ‘{ $character }’, which is not valid in a link to a run. The link was changed in transit; copy the whole link again.
 error-link-cut-off = The end of the link is missing. Copy the whole link again. If a program shortens it, ask for the run as a file.
@@ -337,12 +337,12 @@ error-not-a-setup = This is not a setup: { $why }. A setup looks like { "{" }ser
 error-servers-differ = The starting state has { $start } { $start ->
     [one] server
    *[other] servers
-}, but `servers` is { $servers }. Leave `servers` out, or make both the same.
+}, but `servers` is { $servers }. Leave `servers` out, or make them match.
 error-seed-not-safe = The seed { $seed } is not a whole number from 0 to { $safe }. Pass a larger one, up to { $most }, as a bigint or a string.
 error-number = { $name } must be a number from { $least } to { $most }.
 error-not-a-state = A state is a string such as "S1:L2 112 c1 / S2:F2 11 / S3:x1 1".
-error-run-too-far = A run lasts { $most } ms at most, and this one has reached { $ms } ms.
-error-run-full = This run has more than { $most } events, which is the maximum.
+error-run-too-far = A run can last at most { $most } ms, and this one has reached { $ms } ms.
+error-run-full = This run has exceeded the limit of { $most } events.
 error-goal-type = A goal is a string such as "leaders = 1" (docs/goals.md), or a function.
 error-not-a-goal = This is not a goal: { $why }.
 error-goal-does-not-fit = The goal does not fit this cluster: { $why }.

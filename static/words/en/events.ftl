@@ -47,7 +47,7 @@ event-higher-term = { $then ->
 event-stale-reply = { $to } ignores { $from }'s { $request } reply: it answers a request from term { $asked }, and { $to } is now in term { $term }
 event-leads-on = { $to } receives { $from }'s { $request } from the higher term { $term }. It adopts that term, but does not reply and remains leader. In correct Raft, it would step down
 event-two-leaders = { $same ->
-    [yes] { $to } receives { $from }'s { $request } from term { $term }, in which it is itself leader. Nothing changes. In correct Raft, no term has two leaders
+    [yes] { $to } receives { $from }'s { $request } from term { $term }, in which it is also leader. Nothing changes. In correct Raft, no term has two leaders
    *[no] { $to } receives { $from }'s { $request } from term { $sent }, but is itself leader in term { $term }. Nothing changes. In correct Raft, it would reject the request
 }
 
@@ -78,8 +78,8 @@ event-keeps-waiting = { $heard ->
    *[no] It does not start an election: it has only just started, and a leader may still hold a lease
 }
 event-asks-for-pre-votes = { $again ->
-    [yes] It asks again in a PreVote whether it would win an election in term { $term }
-   *[no] It first asks in a PreVote whether it would win an election in term { $term }
+    [yes] It starts another PreVote round to find out whether it would win an election in term { $term }
+   *[no] It starts a PreVote round to find out whether it would win an election in term { $term }
 }
 event-knows-no-cluster = It does not belong to a cluster yet and waits to be added
 event-has-no-vote = It is not a voter, so it does not start an election
@@ -90,7 +90,7 @@ event-repeats-vote-request = { $pre ->
    *[no] { $server } still has no reply from { $to } and repeats its vote request
 }
 event-no-majority-yet = { $pre ->
-    [yes] { $server } has no majority for its PreVote yet
+    [yes] { $server } does not have enough PreVotes yet
    *[no] { $server } does not have enough votes in term { $term } yet
 }. { $why ->
     [waits] It repeats its request once its term and vote are on disk
@@ -112,7 +112,7 @@ event-ignores-vote-request = { $voter } rejects { $candidate }'s vote request fo
 event-leader-wants-election = A leader asked for this election, so { $voter } does not withhold its vote
 
 # Why a vote is refused; "it" is the voter.
-event-is-leader = it is itself leader
+event-is-leader = it is the leader itself
 event-heard-leader = it has recently heard from a leader
 event-just-started = it has only just started, and a leader may still hold a lease
 event-is-in-term = it is already in term { $term }
@@ -214,7 +214,7 @@ event-log-matches = { $follower } confirms to { $leader } that their logs match 
 event-acknowledged = { $leader } receives { $follower }'s acknowledgement of { $entries }
 event-log-differs = { $lowered ->
     [yes] { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again
-   *[no] { $follower }'s rejection answers an earlier AppendEntries. { $leader } has already moved on
+   *[no] { $follower }'s rejection refers to an earlier AppendEntries. { $leader } has already moved on
 }
 event-append-rejected = { $leader } learns that { $follower } rejected its AppendEntries
 event-leads-no-more = { $follower }'s { $request } reply has no effect: { $leader } is no longer leader
@@ -274,7 +274,7 @@ event-write-term = { $new ->
     [yes] the new term { $term }
    *[no] term { $term } without a vote
 }
-event-write-term-first = term { $term } (not yet its vote)
+event-write-term-first = term { $term } (but not yet its vote)
 
 # What follows once it is written; "it" is the server.
 event-compacts-log = It discards the log entries that the snapshot covers
@@ -299,7 +299,7 @@ event-configuration = { $why ->
 event-promotes = { $promoted } caught up and can now vote: { $server } adopts the configuration { $members } at once
 event-configuration-committed = The configuration { $members } is committed
 event-leaves-at-once = { $server } is not a voter in that configuration and steps down
-event-leaves = { $server } steps down, because a configuration in which it is not a voter is committed
+event-leaves = { $server } steps down, because it is not a voter in the committed configuration
 
 # $single: whether $learners is the one server that is to catch up.
 event-catch-up-fails = { $single ->
@@ -334,24 +334,24 @@ event-transfer-ends = { $leads_on ->
    *[no] { $server } cancels the transfer and steps down, because it is not a voter in the configuration
 }
 event-appends-what-waited = { $server } appends the commands that were waiting: { $entries }
-event-turns-waiting-away = { $server } is no longer leader and rejects the waiting commands of { $clients }
+event-turns-waiting-away = { $server } is no longer leader and rejects the pending commands from { $clients }
 
 event-quorum-check = { $leads_on ->
     [yes] { $leader } counts { $share } as recently active ({ $heard }) and remains leader
    *[no] { $leader } counts only { $share } as recently active ({ $heard }) and steps down
 }
-event-quorum-check-needless = { $server } no longer needs to check whether it reaches a majority
+event-quorum-check-needless = { $server } no longer needs to check whether it can reach a majority
 event-considers-votes-again = { $manual ->
-    [yes] { $server } is open to a new election again, because its stickiness timer was triggered manually
-   *[no] { $server } is open to a new election again, because it has not heard from a leader for the minimum election timeout
+    [yes] { $server } will consider vote requests again, because its stickiness timer was triggered manually
+   *[no] { $server } will consider vote requests again, because it has not heard from a leader for the minimum election timeout
 }
 
 event-lease-expires = { $server }'s lease, or its attempt to get one, has expired. Without a lease, { $server } answers reads with ReadIndex
 event-reads = { $confirmed ->
-    [yes] A majority has confirmed that { $server } is still leader, so it answers the reads of { $clients }
-   *[no] { $server } answers the reads of { $clients }
+    [yes] A majority has confirmed that { $server } is still leader, so it answers the reads from { $clients }
+   *[no] { $server } answers the reads from { $clients }
 }
-event-reads-by-lease = { $server } answers the reads of { $clients } under its lease
+event-reads-by-lease = { $server } answers the reads from { $clients } under its lease
 event-command-skipped = { $why ->
     [applied] A command that was already applied is not applied again
     [late] A command that arrived too late is not applied
@@ -365,7 +365,7 @@ event-run-place = event { $event } ({ $time })
 event-run-differs-by = no later than { $by }
 event-run-differs-between = after { $same_until } and no later than { $by }
 event-run-differs = { $earlier ->
-    [yes] This run replays differently from when it was saved. The first difference comes { $place }. An earlier version made the run (semantics { $made_by }; this version's is { $semantics }), and this one simulates some things differently.
+    [yes] This run replays differently from when it was saved. The first difference comes { $place }. The run was made by an earlier version (semantics { $made_by }; this version's is { $semantics }), and this one simulates some things differently.
    *[no] This run replays differently from when it was saved. The first difference comes { $place }. The run was made with this version's semantics ({ $semantics }), so either the file was changed or there is a bug.
 }
 event-run-unmarked = An earlier version made this run (semantics { $made_by }; this version's is { $semantics }) and stored no digests to compare with, so it may run differently here.

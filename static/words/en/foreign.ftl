@@ -73,8 +73,8 @@ foreign-missing-entries = { $count ->
 
 foreign-damage = { $place }: { $what }
 foreign-more-damage = { $count ->
-    [one] and 1 more damaged place
-   *[other] and { $count } more damaged places
+    [one] and damage in 1 more place
+   *[other] and damage in { $count } more places
 }
 
 # What was read of a file.
@@ -118,7 +118,7 @@ foreign-left-out = { $what ->
        *[other] { $count } facts beyond the limits for one file
     }
 }
-foreign-copy = everything, because { $file } has it too
+foreign-copy = everything, because { $file } has the same data
 
 # The story. No full stops: each sentence stands on a line of its own.
 foreign-starts = { $server } starts
@@ -160,7 +160,7 @@ foreign-unseen = { $system ->
     [Nats] The log records elections. It has no entries and hardly any commits.
     [NatsStatus] The status shows one moment. The servers' logs record what happened before.
     [PySyncObj] A journal has only the entries that are in the log now, and the file beside it has the last term and commitIndex. Neither records elections.
-    [Hashicorp] The log records elections. It has no entries or commits, and it has votes only at level DEBUG.
+    [Hashicorp] The log records elections. It has no entries or commits, and it has votes only at DEBUG level.
     [Tlc] These are the specification's states in order. Its messages are not read.
     [TlcJson] These are the specification's states in order. Its messages are not read.
     [Itf] These are the specification's states in order. Its messages are not read.
@@ -169,7 +169,7 @@ foreign-unseen = { $system ->
 }
 foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the latter have timestamps, and neither has the messages that carry entries.
 
-foreign-clock = { $server }'s clock was at least { $by } behind, as the order of causes and effects shows. Its timestamps have been corrected.
+foreign-clock = { $server }'s clock was at least { $by } behind, judging by the causal order of events. Its timestamps have been corrected.
 
 # Verdicts.
 foreign-up-to-date-votes = Up-to-date votes
@@ -295,7 +295,7 @@ foreign-page-role = { $role ->
     [PreCandidate] pre-candidate
    *[Follower] follower
 }
-foreign-page-faults = Dashed: candidate. Thin line: down. Triangle: a start. During a partition, only servers with the same letter reach each other.
+foreign-page-faults = Dashed: candidate. Thin line: down. Triangle: startup. During a partition, only servers with the same letter can reach each other.
 
 # Goals.
 foreign-goal = Goal

@@ -2,7 +2,7 @@
 
 term-glossary = Glossary
 term-glossary-hint = Look up a Raft term
-term-glossary-about = Terms with a dotted underline show their definitions when you point at them, tap them or move to them with Tab.
+term-glossary-about = Terms with a dotted underline show their definitions when you hover over them, tap them or move to them with Tab.
 
 # As it stands in texts. Two names of one thing have a slash between them.
 term-name = { $term ->
@@ -47,7 +47,7 @@ term-sentence = { $term ->
     [election-timeout] How long a follower waits to hear from a leader before it starts an election. Each wait is drawn at random, so that servers rarely start at the same moment.
     [heartbeat] An AppendEntries without entries. It tells followers that the leader is still there.
     [split-vote] An election in which several candidates divide the votes, so that none gets a majority. It ends with another timeout and a new term.
-    [no-op] An entry without a command. A new leader appends it to have an entry of its own term to commit.
+    [no-op] An entry without a command. A new leader appends one so that it has an entry of its own term to commit.
     [snapshot] The state machine's state as of a given entry. It replaces the log up to and including that entry.
     [configuration] The set of servers that belong to the cluster, and which of them vote.
     [joint] The step between two configurations, in which every decision needs a majority of the old voters and a majority of the new ones.
@@ -78,7 +78,7 @@ term-sentence = { $term ->
     [PreVote] Before a server starts an election, it asks whether a majority would vote for it. Asking does not increment any server's term.
     [CheckQuorum] A leader that does not hear from a majority for an election timeout steps down.
     [ReadIndex] A way to answer reads without a new log entry: the leader notes its commitIndex, confirms with a majority that it still leads, and answers once it has applied the log that far.
-   *[TimeoutNow] The message with which a leader asks another server to start an election at once.
+   *[TimeoutNow] The message a leader sends to ask another server to start an election at once.
 }
 
 # Where Figure 2 has it and what it says there; of what is not in it, where else to look.
@@ -86,12 +86,12 @@ term-source = { $term ->
     [term] Figure 2, Rules for Servers: a server that sees a higher term adopts it and becomes a follower (§5.1).
     [leader] Figure 2, Rules for Servers: sends heartbeats, appends commands, and advances commitIndex (§5.3).
     [follower] Figure 2, Rules for Servers: answers requests, and becomes a candidate after an election timeout (§5.2).
-    [candidate] Figure 2, Rules for Servers: increments its term, votes for itself and sends RequestVote to all others (§5.2).
+    [candidate] Figure 2, Rules for Servers: increments its term, votes for itself and sends RequestVote to all other servers (§5.2).
     [log-entry] Figure 2, State: log[], on every server's disk; the first index is 1 (§5.3).
     [majority] Figure 2, Rules for Servers: needed to become leader and to advance commitIndex (§5.2, §5.3).
     [committed] Figure 2, Rules for Servers: the leader commits an entry of its own term once a majority has it (§5.3, §5.4).
     [applied] Figure 2, Rules for Servers: while commitIndex is greater than lastApplied, the next entry is applied (§5.3).
-    [state-machine] Figure 2, Rules for Servers: it receives committed entries in the order of the log (§5.3).
+    [state-machine] Figure 2, Rules for Servers: it receives committed entries in log order (§5.3).
     [election-timeout] Figure 2, Rules for Servers: it is reset when the server hears from the current leader or grants a vote (§5.2).
     [heartbeat] Figure 2, Rules for Servers: sent right after the election and whenever the leader is idle (§5.2).
     [split-vote] Figure 2, Rules for Servers: a candidate whose election timeout expires starts another election (§5.2).

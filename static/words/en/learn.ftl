@@ -18,12 +18,12 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = This step has no text. Write a paragraph, or remove one of the “---” lines.
 lesson-open-mark = A “{ $mark }” opens here and is not closed in the same paragraph.
-lesson-rule-idle = “because” points at the rule { $rule }, but no server applies it in the “then” block. Point at the rule that decides.
+lesson-rule-idle = “because” points at the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
-lesson-no-reason = The rule that decides is missing. Write it below the answers, after “because: ”.
+lesson-no-reason = The deciding rule is missing. Write it below the answers, after “because: ”.
 lesson-second-question = A step can ask only one question. Put “---” between the two.
-lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it. Lists are not part of a lesson's text.
+lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it. Lesson text can't contain lists.
 lesson-reply-without-choice = Put a reply below the answer that it belongs to.
 lesson-reason-without-question = “because: ” belongs to a question, and this step has none.
 lesson-event-without-question = “then” is the event that a question is about, and this step has no question above it.
@@ -32,18 +32,18 @@ lesson-no-condition = The condition is missing: write “::” and a goal after 
 lesson-goal = The condition can't be read: { $why }
 lesson-no-solution = This goal has no solution. Add a “solution” block with the commands that reach it.
 lesson-open-block = This block of commands is not closed. End it with a line of three backticks.
-lesson-no-state = This is not the state of a cluster: { $why }.
+lesson-no-state = This is not a valid cluster state: { $why }.
 lesson-no-time = “{ $found }” is not a time of up to 60 s. Write 300ms or 2s.
 lesson-no-move = “{ $found }” is not a command for a run.
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
 lesson-too-much = By this point the run has more than { $most } events, so the lesson would take too long to open. Let less time pass, or use fewer clients.
-lesson-move-usage = Write it as in “{ $usage }”.
+lesson-move-usage = Use the form “{ $usage }”.
 lesson-refused = “{ $command }” did nothing. { $why }
 lesson-no-message = There is no message from { $from } to { $to }. { $count ->
     [0] No messages are in transit.
    *[other] In transit: { $ways }.
 }
-lesson-never = This did not hold at any moment within 60 s: { $goal }.
+lesson-never = This never became true within 60 s: { $goal }.
 
 ## Lessons that do not do what they say
 
@@ -92,8 +92,8 @@ learn-distance = { $count ->
     [one] You can reach the goal from here in one gesture.
    *[other] You can reach the goal from here in { $count } gestures.
 }
-learn-distance-searching = Searching for a way from here …
-learn-distance-unknown = The search found no way from here within its limits. Undo some steps, or start over.
+learn-distance-searching = Searching for a solution from here …
+learn-distance-unknown = The search found no solution from here within its limits. Undo some steps, or start over.
 learn-distance-failed = The search could not run. { $why }
 learn-which-rule = Which rule of Figure 2 decided that?
 learn-tell = Tell me
@@ -123,7 +123,7 @@ learn-par = { $best ->
 learn-count = { $done ->
     [yes] Done in { $gestures }; par is { $par }.
    *[no] Par: { $par }. So far: { $gestures }.
-} A gesture is a timeout, a request with its reply, a write, a membership change, or a fault with its repair. A message that you hold for later counts twice.
+} A gesture is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you hold for later counts twice.
 learn-par-open = This par comes from the shortest known run, so you may be able to beat it.
 learn-foul = { $experiment ->
     [yes] This run does not count: it turns another rule on or off, or the same thing happens with the missing rule on.
@@ -132,7 +132,7 @@ learn-foul = { $experiment ->
 quiz-try-again = That is not right. Try another answer. “Start over” restores the cluster.
 quiz-event = The event in question
 learn-best = Your best result is { $best }.
-learn-otherwise = This is taking more steps than it needs. You can ask for a hint or start over.
+learn-otherwise = This is taking more steps than necessary. You can ask for a hint or start over.
 quiz-give-up = Show the answer
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.
@@ -166,7 +166,7 @@ lab-task = { $count ->
 }
 lab-how = { $manual ->
     [yes] Time stands still: fire timers and deliver messages yourself, or turn off “Manual mode”.
-   *[no] Press Play to let time run.
+   *[no] Press Play to start the clock.
 }
 lab-how-disks = In “Manual mode”, every disk write finishes at once. To act during a write, turn that mode off and step from one event to the next.
 lab-goal-damage = { $damage ->
@@ -180,7 +180,7 @@ lab-hint-section = { $count ->
    *[other] Look for the missing rules in { $sections }.
 }
 lab-hint-rule = What is different: { $off }
-lab-solved = The missing rule: { $title } ({ $section }).
+lab-solved = This rule was missing: { $title } ({ $section }).
 lab-repair = { $count ->
     [one] Now replay your run with the rule on. It stops at the first step that the rule forbids.
    *[other] Now replay your run with both rules on. It stops at the first step that one of them forbids, and says which.
@@ -225,7 +225,7 @@ figure2-firing = { $server }: { $why }
 ## Questions without end
 
 quiz-title = Endless questions
-quiz-offer = Predict what Raft does in random states of a cluster. The simulator knows the answers.
+quiz-offer = Predict what Raft does in random cluster states. The simulator knows the answers.
 quiz-begin = Ask me
 quiz-about = A random run with crashes and lost messages has led to this state.
 quiz-none = No question was found. Try again.
@@ -275,17 +275,17 @@ quiz-append-why = A follower first checks the leader's term, and then whether it
 sort-title = What came first?
 sort-begin = Put events in order
 sort-about = From this state, six of the events below can happen one after another. The seventh can't happen, wherever you put it.
-sort-task = Put the six in an order in which they can happen, and leave out the seventh. An order is right if the cluster can go through it with nothing in between, and each event happens exactly as its line says. Several orders can be right.
+sort-task = Put the six events in an order in which they can happen, and leave out the seventh. An order is right if the cluster can go through it with nothing in between, and each event happens exactly as its line says. Several orders can be right.
 sort-command = A client's command reaches { $leader }, which appends it as entry { $index } (term { $term })
 sort-right = { $others ->
-    [one] Right: it can happen like this. There is one other right order.
-   *[other] Right: it can happen like this. There are { $others } other right orders.
+    [one] Right: it can happen like this. There is one other valid order.
+   *[other] Right: it can happen like this. There are { $others } other valid orders.
 }
 sort-missing = These events can happen in this order. But you left out one that can also happen: { $event }.
 # $why is one or more sentences. $first and $then are the numbers of two lines that stand the wrong way round; 0 if there are none.
 sort-wrong = { $first ->
     [0] Line { $line } can't happen there. { $why }
-   *[other] Line { $line } can't happen there. { $why } In every right order, line { $first } comes before line { $then }.
+   *[other] Line { $line } can't happen there. { $why } In every valid order, line { $first } comes before line { $then }.
 }
 sort-instead = This happens instead: { $instead }.
 sort-no-message = At that point, no message from { $from } to { $to } is on its way.

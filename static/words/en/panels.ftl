@@ -68,7 +68,7 @@ panel-preset = { $name ->
 panel-preset-hint = { $name ->
     [paper] Plain Figure 2 with election timeouts of 150–300 ms (§9.3)
     [raftscope] Plain Figure 2 with election timeouts of 100–200 ms
-    [figure2] Figure 2 and nothing beyond it, with one entry per message; only for new runs
+    [figure2] Figure 2 and nothing else, with one entry per message; only for new runs
     [etcd] Timings and extensions as in etcd 3.5. Not reproduced: a paused server does not time out
     [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: a paused server does not time out
     [hashicorp] Timings and extensions as in hashicorp/raft 1.7. Not reproduced: leaders step down after only 0.5 s without a majority
@@ -140,11 +140,11 @@ option-about = { $name ->
     [window] How many entries (not messages) may be in flight to a follower. 0: no pipelining, as in Figure 2.
     [writeBeforeSend] A leader writes entries to its own disk before it sends them, not at the same time.
     [paper] Restricts the run to Figure 2, with one entry per AppendEntries. This must be chosen before the run starts.
-    [catchUpRounds] New servers receive the log in at most this many rounds before they get a vote. 0: they vote at once.
-    [handOverOnRemoval] A leader that has been removed transfers leadership before it steps down, so that no election timeout passes without a leader.
+    [catchUpRounds] New servers have at most this many rounds to catch up before they get a vote. 0: they vote at once.
+    [handOverOnRemoval] A leader that has been removed transfers leadership before it steps down, so the cluster does not have to wait for an election timeout.
     [snapshotEvery] Take a snapshot after this many applied entries (§7 counts bytes). 0: only on request.
     [snapshotChunk] The maximum number of snapshot bytes in one message. 0: the whole snapshot.
-    [reads] The mode for reads that do not ask for a particular one.
+    [reads] The mode used for reads that do not specify one.
     [lease] Once a majority has replied, a leader may answer reads on its own for some time. Needs stickiness.
     [drift] The clock drift that leases allow for. Leases are shortened accordingly.
     [sessions] Clients open sessions, so that a command that is sent twice is applied only once.
@@ -230,7 +230,7 @@ panel-load-field = { $name ->
     [reads] Reads, %
     [increments] Increments, %
     [keys] Keys
-   *[hot] Requests to hot key k0, % (empty: all keys alike)
+   *[hot] Requests to hot key k0, % (empty: all keys equally)
 }
 panel-load-reads = Read mode
 
@@ -290,13 +290,13 @@ panel-continue-hint = Continue this run; it pauses again only if another propert
 panel-replay = Replay the last steps
 panel-replay-hint = Go back to the last steps of the servers involved and step through them
 panel-shrink = Find a shorter example
-panel-shrink-hint = Search for a shorter run that violates the same property; this run stays until you replace it
+panel-shrink-hint = Search for a shorter run that violates the same property; this run is kept until you replace it
 panel-repair = { $only ->
     [yes] Turn the rule on and replay
    *[no] Turn on { $rule } and replay
 }
 panel-repair-all = Turn on all rules and replay
-panel-repair-hint = Replay this run with that change, up to the first step that is then forbidden
+panel-repair-hint = Replay this run with that change, up to the first step that is no longer allowed
 panel-no-rule-off = All rules were on in this run. Something outside Raft's assumptions, such as a lying disk or an impossible initial state, violated the property.
 panel-shrink-panel = Search for a shorter example
 panel-shrinking = Looking for a shorter example: this run has { $actions } { $actions ->
@@ -347,7 +347,7 @@ panel-earlier-hint = { $branch ->
 
 ## Rules
 
-panel-rules-note = With any of these rules off, this is no longer Raft. Almost every rule has a run that shows why it is needed: Show me.
+panel-rules-note = With any of these rules off, this is no longer Raft. Almost every rule has a run that shows why it is needed: press ‘Show me’.
 panel-rules-off = { $count ->
     [one] ⚠ 1 rule is off · Turn on
    *[other] ⚠ { $count } rules are off · Turn on
@@ -373,7 +373,7 @@ panel-without-rule = Without this rule: { $rule }
 
 panel-search = Search
 panel-search-question = Can this ever happen?
-panel-search-typed = Something else, as typed below
+panel-search-typed = Something else (type it below)
 panel-search-goal = { $name ->
     [two-leaders] Two leaders at the same time
     [one-term] Two leaders in the same term
@@ -392,7 +392,7 @@ panel-search-fresh = From a fresh cluster of { $servers }
 panel-search-here = From the current state
 panel-search-limits = Limits
 panel-search-grain = Each step is
-panel-search-grain-call = a request with its reply
+panel-search-grain-call = a request and its reply
 panel-search-grain-message = a single message
 panel-search-number = { $name ->
     [servers] Servers
@@ -525,7 +525,7 @@ panel-table-applied = lastApplied
 panel-table-timer = Timer expires at
 panel-table-snapshot = 1 to { $last }
 panel-table-network = Network
-panel-table-no-cut = No link is cut.
+panel-table-no-cut = No links are cut.
 panel-table-cut = Messages from { $from } to { $to } are lost
 panel-table-messages = Messages in flight: { $count }
 panel-table-more = and { $count } more
@@ -541,7 +541,7 @@ panel-table-entry = { $committed ->
 
 ## The feed
 
-panel-feed = Events, latest last
+panel-feed = Events, oldest first
 panel-feed-earlier = Earlier events
 panel-feed-later = Later events
 panel-feed-show = Show this moment
@@ -579,14 +579,14 @@ panel-branch-length = { $actions ->
 panel-branch-from-start = Branches off ‘{ $from }’ at the start; { $length }
 panel-branch-from = Branches off ‘{ $from }’ at { $at }; { $length }
 panel-branch-show = { $current ->
-    [yes] This branch is shown
+    [yes] This is the current branch
    *[no] Show this branch where you left it
 }
 panel-branch-rename = Rename
 panel-branch-rename-it = Rename { $branch }
 panel-branch-delete = Delete
 panel-branch-delete-it = Delete { $branch }
-panel-branch-name = Name of the branch
+panel-branch-name = Branch name
 panel-branch-thumb = { $known ->
     [yes] { $branch }: leaders over time
    *[no] { $branch }: not replayed yet
@@ -608,7 +608,7 @@ panel-compare-cut = Only the first { $events } events of each branch were compar
 panel-compare-end = At the end
 panel-compare-same-end = No difference: servers, logs, state machines and replies to clients are the same.
 panel-compare-until = { $events ->
-    [0] The branches have no event in common.
+    [0] The branches have no events in common.
     [one] The first event is the same, at { $at }. Then:
    *[other] The first { $events } events are the same, until { $at }. Then:
 }
@@ -622,14 +622,14 @@ panel-compare-key = Full height: leader. Half height: candidate. Low: follower. 
 ## Stored runs
 
 panel-runs = Runs
-panel-runs-note = This browser stores every run automatically. Runs with a name stay until you delete them. Of the others, it keeps the { $unnamed } most recent, but only { $untouched } in which you did nothing. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
+panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them. Of the others, it keeps the { $unnamed } most recent, including at most { $untouched } with no actions. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
 panel-runs-add = Add from files
 panel-runs-add-hint = Add runs from files; you can also drop the files here
 panel-runs-loading = Loading …
 panel-runs-save-all = Save all
 panel-runs-save-all-hint = Save all runs as one file, which you can add here or in another browser
 panel-runs-delete-all = Delete all
-panel-runs-delete-all-hint = Delete all runs that no tab shows; you can undo this
+panel-runs-delete-all-hint = Delete all runs that are not open in a tab; you can undo this
 panel-runs-none-to-delete = the only runs here are open in a tab
 panel-runs-total = { $count ->
     [one] 1 run, { $size }.
@@ -692,7 +692,7 @@ panel-share-playing = { $playing ->
 panel-share-note = Nothing is uploaded: the link itself says how to replay the run.
 panel-share-file = { $branches ->
     [one] A file contains the whole run, even one that is too long for a link.
-   *[other] The link contains only the branch that is shown; a file contains all { $branches } branches.
+   *[other] The link contains only the current branch; a file contains all { $branches } branches.
 }
 panel-share-save = { $instead ->
     [yes] Save as a file instead
@@ -703,7 +703,7 @@ panel-link = Link
 panel-link-try = Try it in a new tab
 panel-link-copy = Copy link
 panel-link-length = { $count } characters.
-panel-link-long = Some chat and mail programs cut off links longer than 2,000 to 8,000 characters: test it, or send a file.
+panel-link-long = Some chat and email apps cut off links longer than 2,000 to 8,000 characters: test it, or send a file.
 
 ## The console
 
@@ -743,7 +743,7 @@ panel-member = { $is ->
    *[no] { "" }
 }
 panel-members-stay = Stay in the joint configuration until you leave it
-panel-members-ask = Ask the leader for this change
+panel-members-ask = Ask the leader to make this change
 panel-members-ask-hint = Every decision then needs both the old and the new majority, until the leader appends the new configuration (§6)
 panel-members-choose = Choose a new role for at least one server.
 # What is counted for each majority: votes, or servers that have an entry.
@@ -814,8 +814,8 @@ panel-mode-sending = snapshot, byte { $offset } of { $bytes }
 panel-store = State machine
 # The one value that has no key.
 panel-store-register = (register)
-panel-disk-speed = Write time of this disk, ms
-panel-disk-speed-note = How long a write takes on this disk. Empty: the time set under Options.
+panel-disk-speed = Write time for this disk, ms
+panel-disk-speed-note = How long a write takes on this disk. Leave empty to use the time set under Options.
 panel-disk-unchanged = { $server }'s disk was not changed: { $why }, or leave the field empty.
 
 ## Names and values in lists
@@ -825,8 +825,8 @@ panel-disk-unchanged = { $server }'s disk was not changed: { $why }, or leave th
 panel-line-state = State
 panel-line-term = Term
 panel-line-voted-for = Voted for
-panel-line-leader = Believed leader
-panel-line-believed = Believed leader
+panel-line-leader = Presumed leader
+panel-line-believed = Presumed leader
 panel-line-last = Last log entry
 panel-log-end = index { $index }, term { $term }
 panel-line-durable = On disk up to
@@ -951,9 +951,9 @@ panel-line-request = Request
 panel-line-reply = Reply
 panel-line-transfer = Leadership transfer
 panel-transfer-asked = yes, requested by the leader
-panel-line-next-term = Term of the election
+panel-line-next-term = Election term
 panel-line-configuration = Configuration
-panel-line-asked = Term of the request
+panel-line-asked = Request term
 panel-line-round = Heartbeat round
 panel-line-why = Reason
 panel-line-entries-asked = Entries in the request
@@ -974,7 +974,7 @@ panel-log-short = the log ends before index { $index }
 panel-snapshot-more = send more, from byte { $offset }
 panel-snapshot-installed = everything that the snapshot covers is on disk
 panel-timeout-now = { $server } should start an election at once
-panel-read-index = up to which index must I apply my log before I answer a read?
+panel-read-index = how far must I apply my log before I answer a read?
 panel-read-index-reply = apply the log up to index { $index } first
 panel-not-leader = not the leader
 panel-noop = no-op
@@ -1014,7 +1014,7 @@ panel-invitation-text = { $offer ->
    *[examples] The examples and lessons show the rest.
 }
 panel-invitation-examples = Examples
-panel-invitation-dismiss = Dismiss this invitation for good
+panel-invitation-dismiss = Don't show this tip again
 # More than one server leads, each in a term of its own.
 panel-caption-leaders = { $count ->
     [one] { $older } still believes that it is the leader, in an older term. Raft allows that, but prevents an old leader from committing new entries.
@@ -1024,18 +1024,18 @@ panel-caption-leaders = { $count ->
 panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. The name of a rule works too, and shows what is violated without it.
 panel-step-number = enter a number of steps
 panel-example-rule = Missing rule: { $rule }.
-panel-example-correct = The run shows correct Raft.
+panel-example-correct = In this run, Raft works as intended.
 panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
     [reports] Reports from real systems
     [seas] Seas to sail
-    [systems] As real systems do it
+    [systems] How real systems do it
    *[field] From the field
 }
 panel-example = { $name ->
     [figure-6] Figure 6: logs that lag behind
-    [figure-7] Figure 7: every way in which logs can differ
+    [figure-7] Figure 7: all the ways logs can differ
     [figure-8] Figure 8: a majority is not enough
     [figure-8-broken] Figure 8 without its rule
     [figure-10] Figure 10: two majorities at once
@@ -1098,7 +1098,7 @@ panel-figure-part = { $part ->
     [figure-7-a] (a) S2 leads term 5, and S4 leads term 6. S4's second entry is the last that S2 receives.
     [figure-7-c] (c) S1 and S5 receive S4's third entry, too. S4 appends a fourth and crashes.
     [figure-7-d] (d) S5 leads term 7, appends two entries and crashes.
-    [figure-7-all] (a) to (f): S1 is elected for term 8, and the logs of S2 to S7 are those of the figure.
+    [figure-7-all] (a) to (f): S1 is elected for term 8, and the logs of S2 to S7 match the figure.
     [figure-7-repaired] (a) to (f) are repaired: S1 has appended a command and replicated its log to all servers. Conflicting entries are gone, but S1 itself never deleted any.
     [figure-8-a] (a) S1 leads term 2 and has replicated its entry to S2 only.
     [figure-8-b] (b) S1 has crashed. S3 and S4 elect S5 for term 3, and S5 appends a different entry at index 2.
@@ -1138,7 +1138,7 @@ panel-figure-part = { $part ->
     [cubefs-2428-b] (b) The logs match at entry 1. S3 replaces everything after it with S1's entries.
     [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 rejects the request, but becomes a follower.
     [d-engine-340-b] (b) S1 repairs S3's log without another election.
-    [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes in vain, and everyone stays in term 1.
+    [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes but gets none, and everyone stays in term 1.
     [hashicorp-512-b] (b) The link works again. S3 follows S1 without an election.
     [dragonboat-223-a] (a) S1 hands over to S2, which skips PreVote and becomes a candidate in term 2.
     [dragonboat-223-b] (b) The others vote for S2 although they had a leader, and S2 takes over.
@@ -1162,7 +1162,7 @@ panel-figure-part = { $part ->
     [unanimous-start-a] (a) S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
     [unanimous-start-b] (b) S3 starts, and S1 wins the next election with every vote.
     [silent-refusal-a] (a) S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
-    [silent-refusal-b] (b) S1 tries term 3, in vain. In Raft, the first refusal would have told it about term 5.
+    [silent-refusal-b] (b) S1 tries term 3, with no luck. In Raft, the first refusal would have told it about term 5.
     [stand-after-loss-a] (a) S1 is cut off. When it notices, it goes straight from leader to candidate.
     [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
     [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
@@ -1171,7 +1171,7 @@ panel-figure-part = { $part ->
 }
 panel-example-about = { $name ->
     [figure-6] The leader is ahead; three followers lack entries. Press Play and watch the leader bring them up to date.
-    [figure-7] How the followers (a) to (f) of the figure get their logs, all in one run, and how the leader of term 8 repairs them.
+    [figure-7] How followers (a) to (f) in the figure get their logs, all in one run, and how the leader of term 8 repairs them.
     [figure-8] The five parts of the figure, (a) to (e). An entry from term 2 is on a majority, and is lost in one of two futures.
     [figure-8-broken] If a leader could commit an entry of an older term by counting copies, a committed entry could be lost.
     [figure-10] Switching straight to a new configuration lets the old and the new majority each elect a leader.
@@ -1181,19 +1181,19 @@ panel-example-about = { $name ->
     [old-leader-reads] A leader that was replaced, and does not know it, returns a stale value.
     [lease-drift] A leader trusts its lease longer than the others do, because its clock is slow.
     [double-vote] A server that forgets its vote in a crash helps to elect two leaders in one term.
-    [reply-too-early] A follower acknowledges an entry that its disk does not have yet, and then crashes.
+    [reply-too-early] A follower acknowledges an entry that is not on its disk yet, and then crashes.
     [applied-twice] The client retries because the reply was lost. Without sessions, its command takes effect again.
     [removed-server] A removed server no longer receives heartbeats, so it keeps starting elections.
-    [bug-2015] Two leaders each add or remove one server without knowing of each other. This creates two majorities that do not overlap.
+    [bug-2015] Two leaders each add or remove one server without knowing about each other. This creates two majorities that do not overlap.
     [one-way] The leader reaches the others but hears none of them, so it leads forever and commits nothing. Turn on PreVote and CheckQuorum under Options, and compare.
-    [quorum-loss] The leader has lost its quorum, and only one server can reach a majority. In 2020, a network that failed only in part disrupted Cloudflare's API for six hours.
+    [quorum-loss] The leader has lost its quorum, and only one server can reach a majority. In 2020, a partial network failure disrupted Cloudflare's API for six hours.
     [constrained-election] The leader is cut off, and only one server reaches a majority. That server can win only if a majority's logs are no more up to date than its own.
     [calm] Short delays and a steady stream of writes. Crash servers yourself and see how little happens.
     [swell] Messages take longer, some are lost, and now and then a link fails in one direction.
     [storm] Servers crash, pause and come back, and the network is partitioned and heals.
     [nightmare] Every leader soon crashes, one message in seven is lost, and disks stall. The logs still agree.
     [camunda-5356] A follower cleared its vote whenever it learned of a leader, so it could vote again in the same term.
-    [hazelcast-16643] A leader that had lost the majority became a follower in the same term and deleted its vote for itself.
+    [hazelcast-16643] A leader that had lost its majority became a follower in the same term and deleted its vote for itself.
     [raft-47] Term and vote were saved one after the other. A crash in between keeps the new term and loses the vote.
     [coyote-8] The candidate counted replies instead of voters, so a duplicated vote could complete a majority.
     [copycat-265] A follower with a leftover entry received a heartbeat with a higher commitIndex and committed its own entry.
@@ -1229,4 +1229,4 @@ panel-example-about = { $name ->
 }
 
 panel-feed-story = Only what matters
-panel-feed-story-hint = Hide heartbeats, single votes, acknowledgements and disk writes
+panel-feed-story-hint = Hide heartbeats, individual votes, acknowledgements and disk writes

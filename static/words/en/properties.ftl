@@ -49,7 +49,7 @@ property-voters-and-others = { $voters }, non-voting { $others }
 # How a property was violated. Each is one event's doing, told afterwards.
 property-took-effect-twice = { $client }'s command { $serial } took effect twice on { $server }: at index { $first } and again at index { $second }.
 property-not-on-majority = { $count ->
-    [0] { $server } committed entry { $index } (term { $term }) while it was on no voter's disk.
+    [0] { $server } committed entry { $index } (term { $term }) while it was not on any voter's disk.
     [one] { $server } committed entry { $index } (term { $term }) while only { $holders } had it on disk, which is not a majority of { $configuration }.
    *[other] { $server } committed entry { $index } (term { $term }) while only { $holders } had it on disk, which is not a majority of { $configuration }.
 }
@@ -87,7 +87,7 @@ property-snapshots-differ = { $first } and { $second } have both applied the log
 property-applied-other = At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied a different one, of term { $other }.
 
 # Liveness: what has not happened in time.
-property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a lasting leader, yet their term keeps rising: it was { $was } and is now { $is }.
+property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a stable leader, yet their term keeps rising: it was { $was } and is now { $is }.
 property-no-leader = For { $time }, nothing has prevented { $servers } from electing a leader, yet they have none in term { $term }.
 property-follower-behind = At { $at }, the leader { $leader } had entries up to { $index } in its log. { $follower } receives its messages, but has committed entries only up to { $commit }.
 property-no-reply = { $client } sent { $op } at { $at } and still has no reply, although { $leader } has led a majority since { $since } or earlier.
@@ -133,8 +133,8 @@ property-state-from-start = { $state }, as at the start
 property-or = { $some }, or { $next }
 property-reply-impossible = { $more ->
     [0] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. At that point, { $key } could only be { $either }.
-    [one] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or one more.
-   *[other] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or { $more } more.
+    [one] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or one other.
+   *[other] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or { $more } others.
 }
 property-reply-against-others = { $request } returned ‘{ $output }’ at { $at }, but earlier replies to other clients only allow ‘{ $seen }’.
 
@@ -142,9 +142,9 @@ property-reply-against-others = { $request } returned ‘{ $output }’ at { $at
 property-operation-of = { $client }'s { $op }
 property-operation-done = { $op } (called at { $call }, returned ‘{ $answer }’ at { $ret })
 property-operation-open = { $op } (called at { $call }, never returned)
-property-value-impossible = { $operation } fits nowhere among the operations on ‘{ $key }’. No order of the operations called before it returned produces { $value }.
-property-no-place-after = { $operation } fits nowhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves { $value }.
-property-no-place = { $operation } fits nowhere among the operations on ‘{ $key }’. In the longest valid order, the value before it is { $value }.
+property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations called before it returned produces { $value }.
+property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves { $value }.
+property-no-place = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value before it is { $value }.
 
 # Replies of the key-value store, and the one operation that has no short form.
 kv-open-session = open a session
@@ -178,11 +178,11 @@ goal-property-misspelled = { $found } is not a property; did you mean ‘{ $near
 goal-no-property = { $found } is not a property; the properties are { $known }
 goal-remembers-too-much = this goal has to remember { $bits } facts, and the maximum is { $most }; use shorter ranges or fewer variables in it
 goal-closes-nothing = this ‘)’ has no matching ‘(’
-goal-needs-connection = { $found } is not expected here; connect conditions with ‘and’ or ‘or’
+goal-needs-connection = { $found } is not expected here; join conditions with ‘and’ or ‘or’
 goal-too-many-values = there are too many values to try; use fewer variables, shorter ranges, or several ‘any …:’ joined by ‘and’
 goal-needs-sign = a ‘{ $sign }’ is missing here; { $why }
 goal-too-deep = parentheses and conditions are nested too deeply; the maximum is { $most } levels
-goal-needs-colon = the condition follows the variables after a colon, as in ‘any s: up(s)’
+goal-needs-colon = put a colon between the variables and the condition, as in ‘any s: up(s)’
 goal-needs-variable = a variable is missing before { $found }, as in ‘any s: up(s)’
 goal-reserved = { $found } is a reserved word; choose another name for the variable, such as s
 goal-variable-twice = there is already a variable { $found }; choose another name
@@ -191,12 +191,12 @@ goal-needs-range = write a range as 1..3
 goal-range-reversed = the range { $range } is reversed; put the smaller number first
 goal-needs-number = a number is missing before { $found }
 goal-number-too-large = { $found } is too large; the maximum is { $most } digits
-goal-condition-compared = a condition cannot be compared; connect conditions with ‘and’, ‘or’ or ‘not’
+goal-condition-compared = a condition cannot be compared; join conditions with ‘and’, ‘or’ or ‘not’
 goal-no-order = { $kind ->
-    [server] only numbers have an order, but this is a server; use = or !=
-    [role] only numbers have an order, but this is a role; use = or !=
-    [log] only numbers have an order, but this is a log; use = or !=
-   *[other] only numbers have an order; use = or !=
+    [server] only numbers can be ordered, but this is a server; use = or !=
+    [role] only numbers can be ordered, but this is a role; use = or !=
+    [log] only numbers can be ordered, but this is a log; use = or !=
+   *[other] only numbers can be ordered; use = or !=
 }
 goal-compares-two = only two things can be compared at a time; write ‘1 < x and x < 3’
 goal-number-no-log = { $number } is not a log; write the terms of its entries, such as 1122, or ‘empty’
@@ -300,7 +300,7 @@ goal-step-hold-reply = { $heartbeat ->
    *[no] { $from } sends { $to } a request; the reply is held in transit
 }
 goal-step-release = { $answered ->
-    [yes] { $message }, held until now, arrives, and the reply returns
+    [yes] { $message }, held until now, arrives, and the reply comes back
    *[no] { $message }, held until now, arrives
 }
 goal-step-mislead = { $leader }'s nextIndex for { $follower } is set to { $next } by hand

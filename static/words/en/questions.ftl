@@ -170,12 +170,12 @@ answer-rival = { $server } also started an election for term { $term } at { $at 
 answer-votes-of = Votes for { $candidate }: { $voters }.
 answer-empty-term = { $later ->
     [yes] No server has reached term { $term } yet.
-   *[no] No election in term { $term } is known.
+   *[no] There is no record of an election in term { $term }.
 }
 
 ## Timeouts and leaders that step down
 
-answer-timed-out = { $server }'s election timer expired at { $at }. It had run for { $after }, since { $why ->
+answer-timed-out = { $server }'s election timer expired at { $at }. It had been running for { $after }, since { $why ->
     [heard] { $server } last heard from the leader { $from }
     [voted] { $server } voted for { $from }
     [stood] { $server } started its previous election
@@ -209,7 +209,7 @@ answer-never-stepped-down = { $leads ->
     }
 }
 answer-saw-higher-term = { $server } stepped down at { $at } because it saw term { $saw }. Its own term, { $own }, was lower.
-answer-two-leaders = Several servers consider themselves the leader, each in a term of its own. Raft allows that: only the one with the newest term can replicate new entries to a majority.
+answer-two-leaders = Several servers consider themselves the leader, each in a different term. Raft allows that: only the one with the newest term can replicate new entries to a majority.
 
 ## What a crash would leave
 
@@ -252,7 +252,7 @@ answer-nothing-rejected = { $whole ->
     [yes] { $server } has never rejected AppendEntries.
    *[no] { $server } has not recently rejected AppendEntries.
 }
-answer-leader-goes-back = The leader then tries earlier entries until both logs agree.
+answer-leader-goes-back = The leader then tries earlier entries until the two logs agree.
 answer-nobody-sends = There is no leader to send anything to { $to }.
 answer-leader-itself = { $leader } is the leader and sends nothing to itself.
 answer-not-a-member = { $leader } sends nothing to { $to }, which is not in its configuration.
@@ -267,8 +267,8 @@ answer-next-entries = { $leader } sends { $to } { $one ->
     [0] Nothing comes before that in the log, so the consistency check cannot fail.
    *[other] { $to } accepts this only if its own entry { $prev } is from term { $term }.
 }
-answer-next-snapshot = { $leader } sends { $to } its snapshot up to entry { $upto } next. nextIndex for { $to } is { $next }, but the leader's log begins only at entry { $first } (§7).
-answer-sends-at = That is due by { $at }.
+answer-next-snapshot = { $leader } sends { $to } its snapshot up to entry { $upto } next. nextIndex for { $to } is { $next }, but the leader's log now begins at entry { $first } (§7).
+answer-sends-at = It is due to be sent by { $at }.
 # $server is such as "S2 (down)".
 answer-will-not-arrive = As things stand, no reply will come from { $server }.
 
@@ -356,7 +356,7 @@ answer-command-nowhere = No log contains the command at the moment.
 ## Progress
 
 answer-manual = In manual mode, time stands still and nothing happens by itself.
-answer-progress = Yes. { $leader } leads term { $term } and has a majority with the servers that it reaches ({ $reached }), so new entries can be committed.
+answer-progress = Yes. { $leader } leads term { $term } and forms a majority with the servers it can reach ({ $reached }), so new entries can be committed.
 answer-leader-paused = Not at the moment: { $leader } leads term { $term }, but it is paused.
 answer-no-quorum = No. { $leader } leads term { $term } but can count only on { $reached }. To commit an entry, it needs { $needed }, and it gets no replies from { $missing }.
 answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
@@ -376,7 +376,7 @@ answer-not-on-its-way = This message is not in transit now. Go to a moment when 
 answer-does-not-arrive = the destination cannot receive it now
 answer-cannot-try = That is not possible: { $why }.
 # Names of the two runs that are compared.
-answer-run-usual = the run as it is
+answer-run-usual = the original run
 answer-run-other = { $fate ->
     [dropped] the run without this message
     [late] the run with this message delayed
@@ -390,7 +390,7 @@ answer-what-if = { $count ->
 
 ## Events
 
-answer-event-forgotten = That event is no longer known.
+answer-event-forgotten = That event is no longer in memory.
 # $reason is a clause about what was compared.
 answer-because = The deciding check: { $reason }.
 
@@ -478,5 +478,5 @@ console-not-a-request = ‘{ $line }’ is a command for the console, not a requ
 console-no-request = { $near ->
     [none] ‘{ $line }’ was not sent, because it is not a request.
    *[other] ‘{ $line }’ was not sent, because it is not a request. Did you mean ‘{ $near }’?
-} ‘x=1’ writes, ‘x?’ reads, and ‘delete x’ deletes. Text in quotes is replicated as it is.
+} ‘x=1’ writes, ‘x?’ reads, and ‘delete x’ deletes. Text in quotes is replicated verbatim.
 console-taken-as-key = This sets the key ‘{ $key }’ to ‘{ $value }’. To make { $server } a { $role }, type ‘state { $server } { $role }’ in the console.

@@ -127,7 +127,7 @@ recording-without-rule = { $recording ->
     [stepDownOnHigherTerm] S1 leads term 2 and learns of term 3, which S2 leads. It adopts term 3 and keeps leading.
     [dropStaleReplies] Two votes for S1 from term 2 arrive while it is a candidate in term 3, and they count for term 3. The same two voters elect S5 in term 3.
     [randomisedTimeouts] All servers time out at the same moment and vote for themselves. This repeats in every election.
-    [voteTimerOnlyOnGrant] S1's log is too short to win, but its clock runs fast. Each of its vote requests resets the timers of the servers that could win.
+    [voteTimerOnlyOnGrant] S1's log is too short for it to win, but its clock runs fast. Each of its vote requests resets the timers of the servers that could win.
     [appendTimerOnlyCurrent] S1 leads an older term and does not learn that the term is over. Its heartbeats keep S3, which could win, from starting an election.
     [refuseStaleVoteRequest] A vote granted to a request from an older term has no effect. The reply carries the voter's later term, which ends the candidacy. A candidate that has reached the later term itself drops the reply because it answers an older request.
     [oneVotePerTerm] S2 votes for both S1 and S3 in the same term.
@@ -152,25 +152,25 @@ recording-without-rule = { $recording ->
     [commitAfterQuorum] S1 commits an entry that no other server has, and S2 is elected without it.
     [commitOnlyCurrentTerm] Figure 8: S1 is leader again in a later term, counts three copies of its entry from term 2, and commits it. S5, whose last entry has term 3, is then elected without that entry.
     [replyAfterFsync] S2 acknowledges an entry, crashes before the entry is on disk, and helps to elect S3, which lacks it.
-    [replyAfterFsync-heartbeat] S2 replies to a heartbeat that its log matches while it is still writing an entry. It crashes and helps to elect S3, which lacks the entry.
+    [replyAfterFsync-heartbeat] While still writing an entry, S2 answers a heartbeat and confirms that its log matches. It crashes and helps to elect S3, which lacks the entry.
     [termSurvivesCrash] S2 votes for S1, restarts in term 0, and votes for S3 in the term in which it has already voted for S1.
     [voteSurvivesCrash] S2 votes for S1, restarts without remembering its vote, and votes for S3 in the same term.
     [logSurvivesCrash] S2 has acknowledged a committed entry. It restarts with an empty log and helps to elect S3, which lacks the entry.
     [termAndVoteTogether] S2 sends its vote for S1 when its new term is on disk but its vote is not. It crashes and then votes for S3 in the same term.
-    [checksumEndsLog] S2 loses power while it writes an entry. After the restart it treats the fragment as a complete entry and applies something that no other server applies.
+    [checksumEndsLog] S2 loses power while writing an entry. After the restart it treats the fragment as a complete entry and applies something that no other server applies.
     [freshIdentity] S2 is one of two servers with a committed entry. It loses its disk, returns under its old name, and helps to elect S3, which lacks the entry.
     [preVote] S3 receives nothing, but all servers receive its messages. It starts one election after another, and each higher term deposes a leader that could serve all the others.
     [checkQuorum] The other servers hear S1, but S1 hears none of them. It cannot commit anything, and its heartbeats keep the others from electing a leader that can.
     [stickiness] S4 was removed but does not know it. It starts one election after another, and each higher term deposes a leader that could serve the whole cluster.
     [transferWaitsForCatchUp] S3 is asked to take over while it lacks ten entries. It starts an election, but no server may vote for it.
     [configurationOnAppend] After two configuration changes, S2 restarts and uses the old configuration of three servers. It gets two of those three votes, while S4 gets three of five.
-    [oneChangeAtATime] S1 adds S4 and S5 at the same time and is elected by three of five servers. Two of the original three, which know of neither change, elect S2.
+    [oneChangeAtATime] S1 adds S4 and S5 at the same time and is elected by three of five servers. Two of the original three, unaware of either change, elect S2.
     [changeAfterOwnTermCommit] The bug found in 2015: starting from four servers, S1 adds one and S2 removes one in a different term. The two new configurations have majorities that share no server.
     [jointPhase] The cluster grows from three to five servers in one step. Three of the five elect S1, and two of the original three elect S2.
     [learnersNotCounted] S1 commits an entry that only S1 and the non-voting member S4 have. S2 and S3 then elect a leader without it.
     [learnersCatchUpFirst] S3 is down when S4, whose log is still empty, becomes a voter. Nothing can be committed until S4 has received the whole log.
     [leaderOutsideNotCounted] S1 has removed itself but counts its own copy of an entry that otherwise only S2 has. S3 and S4 then elect a leader without it.
-    [removedLeaderStepsDownAfterCommit] S1 removes itself, steps down before S2 has received the change, and is shut down. S2 needs S1's vote forever.
+    [removedLeaderStepsDownAfterCommit] S1 removes itself, steps down before S2 has received the change, and is shut down. S2 waits forever for S1's vote.
     [snapshotOnlyIfNewer] A delayed copy of a snapshot makes S2 forget an entry that was committed after the snapshot.
     [snapshotKeepsSuffix] S2 installs a snapshot and discards the committed entry that follows it in the log.
     [snapshotCarriesConfiguration] A snapshot takes S2 past two configuration changes, but S2 still uses the old configuration of three servers. It gets two of those three votes, while S4 gets three of five.
@@ -183,7 +183,7 @@ recording-without-rule = { $recording ->
     [leaseNeedsStickiness] S2 has just heard from S1 but votes for S3 anyway. S1 then answers a read under its lease.
     [restartedVoterWaits] S2 has just heard from S1, restarts, and immediately votes for S3. S1 then answers a read under its lease.
     [countVotesOnce] S2's vote reaches S1 twice and is counted twice. With S1's own vote, that makes three of five. S3, S4 and S5 elect S5 in the same term.
-   *[preVoteLogUpToDate] S3 lacks an entry and does not receive the rare heartbeats of the leader S1. When S2 has not heard from S1 for a while, it grants S3 a PreVote. S3's higher term then deposes S1, although S3 can never win.
+   *[preVoteLogUpToDate] S3 lacks an entry and does not receive the infrequent heartbeats from S1, the leader. When S2 has not heard from S1 for a while, it grants S3 a PreVote. S3's higher term then deposes S1, although S3 can never win.
 }
 
 # Small words.
@@ -287,7 +287,7 @@ why-reason = { $rule ->
     [appendTimerOnlyCurrent] the AppendEntries has term { $left }, but the server is already in term { $right }
     [dropStaleReplies] { $held ->
         [yes] the reply answers a request for term { $left }, which is still current
-       *[no] the reply answers a request for term { $left }, but by now only replies for term { $right } count
+       *[no] the reply answers a request for term { $left }, but only replies for term { $right } count now
     }
     [refuseStaleAppend] { $held ->
         [yes] the leader's request has term { $left }, which is not older than the server's term { $right }
@@ -342,7 +342,7 @@ why-reason = { $rule ->
        *[other] the vote on disk is for { $left }
     }
     [logSurvivesCrash] the log on disk ends at index { $left }
-    [termAndVoteTogether] the server has both its term and its vote to save
+    [termAndVoteTogether] the server has to save both its term and its vote
     [checksumEndsLog] an interrupted write left part of an entry at index { $left }, and the log is complete up to index { $right }
     [freshIdentity] { $left } has lost its disk, and with it its term, vote and log
     [configurationOnAppend] { $held ->
@@ -483,7 +483,7 @@ why-refusal = { $rule ->
     [sessions] so the command is not applied, because it may have been applied before
     [readConfirmed] so the read waits, because another server may be the leader by now
     [readAfterOwnTermCommit] so the read waits, because more may be committed than the leader knows
-    [leaseBoundedByDrift] so the lease ends after the shorter time
+    [leaseBoundedByDrift] so the shorter duration applies
     [leaseGivenUpOnTransfer] so its lease is no longer valid
     [leaseNeedsStickiness] so the lease is not used
    *[restartedVoterWaits] so it does not vote for one election timeout, in case that leader holds a lease
@@ -506,7 +506,7 @@ why-anyway = { $rule ->
     [checkQuorum] so it keeps leading, although another leader may have been elected
     [stickiness] so it takes part in an election anyway
     [transferWaitsForCatchUp] so TimeoutNow is sent immediately
-    [randomisedTimeouts] so this one is { $right }, like every other
+    [randomisedTimeouts] so this one is { $right }, like all the others
     [voteTimerOnlyOnGrant] so the timer is reset anyway
     [appendTimerOnlyCurrent] so the election timer is reset anyway
     [dropStaleReplies] so it is processed anyway
@@ -528,7 +528,7 @@ why-anyway = { $rule ->
     [logSurvivesCrash] so the server restarts with a log that ends at index { $right }
     [termAndVoteTogether] so they are saved one after the other, and a crash can separate them
     [checksumEndsLog] so the fragment is treated as an entry
-    [freshIdentity] so it returns under its old name without remembering its votes and entries
+    [freshIdentity] so it returns under its old name with no memory of its votes or entries
     [configurationOnAppend] so the server uses the one known to be committed
     [oneChangeAtATime] so a second change starts while the first is in progress
     [changeAfterOwnTermCommit] so it starts a change, although an earlier leader's change may still be in progress
@@ -549,7 +549,7 @@ why-anyway = { $rule ->
     [sessions] so the command is applied without a session
     [readConfirmed] so the read is answered immediately, although another server may be the leader by now
     [readAfterOwnTermCommit] so the read is answered, although more may be committed than the leader knows
-    [leaseBoundedByDrift] so the lease ends after the longer time, although other clocks may run faster
+    [leaseBoundedByDrift] so the longer duration applies, although other clocks may run faster
     [leaseGivenUpOnTransfer] so it relies on its lease anyway
     [leaseNeedsStickiness] so the lease is used, although another leader may have been elected
    *[restartedVoterWaits] so it votes immediately, although that leader may hold a lease

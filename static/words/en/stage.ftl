@@ -64,7 +64,7 @@ stage-hint = Click a server, message or link to inspect or change it. Drag a ser
 stage-hint-sides = Click the servers that belong on side B, then cut the links.
 stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
 stage-hint-manual = Manual mode: time is stopped. Select a message to deliver it, or a server to fire its timer.
-stage-hint-flow = Too fast to show single messages; brighter links carry more traffic. Slow down to see each message.
+stage-hint-flow = Too fast to show individual messages; brighter links carry more traffic. Slow down to see each message.
 stage-hint-cut = Some links are cut. Drag a server back to the others, click a cut link to restore it, or heal the network.
 stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } (left bracket) and a majority of the new voters { $new } (dashed bracket, right).
 stage-drag-further = Drag { $server } further away to cut it off.
@@ -81,7 +81,7 @@ stage-legend-of-signs = { $sign ->
     [outside] Server that is not in the configuration
     [joint] Joint consensus: left bracket = votes in the old configuration, right = in the new one
     [crashed] Crashed server
-    [timer] Election timer: when the arc is empty, it expires. Thin arc: a leader's heartbeat timer
+    [timer] Election timer: expires when the arc is empty. Thin arc: a leader's heartbeat timer
     [vote] RequestVote
     [preVote] PreVote: trial vote, no state changes
     [append] AppendEntries, one square per entry. Small dot: heartbeat
@@ -178,7 +178,7 @@ tape-scale = { $by ->
     [time] Scale: time
    *[events] Scale: events
 }
-tape-scale-about = Switch the scale between time and events. In manual mode time stands still, so the tape moves only on the scale of events.
+tape-scale-about = Switch the scale between time and events. In manual mode time stands still, so the tape moves only on the event scale.
 tape-follow = Follow
 tape-follow-about = Keep the current moment in view
 tape-moment = Position in the run
@@ -240,19 +240,19 @@ tape-not-replayed-click = not replayed yet; click to go there
 tape-mark-leader = { $server } becomes leader in term { $term }
 tape-mark-commit = { $server } commits up to index { $index }
 tape-mark-action = { $refused ->
-    [yes] action without effect
+    [yes] action (no effect)
    *[no] action
 }
 tape-mark-action-on = { $refused ->
-    [yes] action on { $server }, without effect
+    [yes] action on { $server } (no effect)
    *[no] action on { $server }
 }
 tape-mark-fault = { $refused ->
-    [yes] scheduled fault, without effect
+    [yes] scheduled fault (no effect)
    *[no] scheduled fault
 }
 tape-mark-fault-on = { $refused ->
-    [yes] scheduled fault on { $server }, without effect
+    [yes] scheduled fault on { $server } (no effect)
    *[no] scheduled fault on { $server }
 }
 tape-mark-violation = Violated: { $property }
@@ -281,8 +281,8 @@ diagram-fold-about = { $count ->
    *[other] { $count } stretches contain only heartbeats that change nothing
 }
 diagram-folded = { $count ->
-    [one] 1 event without effect is hidden here, over { $time }. Press Enter to show it.
-   *[other] { $count } events without effect are hidden here, over { $time }. Press Enter to show them.
+    [one] 1 event with no effect is hidden here, spanning { $time }. Press Enter to show it.
+   *[other] { $count } events with no effect are hidden here, spanning { $time }. Press Enter to show them.
 }
 diagram-relations = What counts as past and future
 diagram-relation = { $relation ->
@@ -320,7 +320,7 @@ diagram-all-long = Whole cluster
 
 # The way of an entry.
 diagram-way = Entry { $index } (term { $term }), step by step
-diagram-way-empty = No event in this stretch concerns this entry. Load another stretch, or follow another entry.
+diagram-way-empty = No event in this stretch involves this entry. Load another stretch, or follow another entry.
 diagram-way-more = { $count ->
     [one] And 1 more step.
    *[other] And { $count } more steps.
@@ -443,7 +443,7 @@ page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and Joh
 page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
-page-keys-about = Tab and Enter also reach servers and buttons. Messages are listed under State.
+page-keys-about = Tab and Enter also work on servers and buttons. Messages are listed under State.
 page-keys-tape = { $does ->
     [row] in a row of buttons: previous or next button; Tab: next row
     [moves] on the term tape: previous or next event; Page Up and Page Down: next or previous commit
@@ -456,11 +456,11 @@ page-address-act = ‘do={ $act }’ in the address had no effect: { $why }.
 page-not-started = The page has not started yet. Try again.
 page-do-what = do: pass the name of an action, such as "play" or "crash S1".
 page-not-fetched = Could not fetch { $file } ({ $why }). Check the connection and try again.
-page-status-code = the server answered { $code }
+page-status-code = the server returned { $code }
 
 ## Runs
 
-run-nothing-happens = Nothing happens on its own now. Fire a timer, deliver a message, or bring a stopped server back.
+run-nothing-happens = Nothing more will happen on its own. Fire a timer, deliver a message, or bring a stopped server back.
 run-full = This run has reached its maximum length. Restart it, or go back and branch.
 run-too-many-actions = This run has reached the maximum of { $most } actions. Save it and start a new one.
 run-moment-too-far = That moment lies beyond { $most } events, the maximum length of a run.
@@ -486,7 +486,7 @@ run-before-action = You are just before your last action. Play repeats it; any o
 run-nothing-to-undo = Nothing to undo.
 
 run-branched = You changed the past, so this is a new branch. The original is ‘{ $from }’ under Branches.
-run-branches-full = This run has { $most } branches, the maximum, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores the replaced branch.
+run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores the replaced branch.
 run-only-branch = This is the only branch. Start a new run instead.
 # In a branch's name: when it began.
 run-at-start = at the start
@@ -516,23 +516,23 @@ run-reload = Reload the page
 run-restored = Your run was restored and is paused.
 run-copied = This run is open in another tab, so this tab continues with a copy, ‘{ $name }’.
 run-taken-over = Another tab has continued this run, so this tab continues with a copy, ‘{ $name }’.
-run-copy-of-earlier = The original, made by an earlier version, stays in the list (Runs). You continue in a copy, ‘{ $name }’.
-run-differs-protected = { $difference } The saved run stays unchanged in the list (Runs); continuing here makes a copy.
-run-made-room = The oldest unnamed runs were deleted to make room. Name a run (Runs) to keep it.
-run-failed-again = The run in this tab crashed the page again, so this is a new one. You can still save the old run as a file from the list (Runs).
+run-copy-of-earlier = The original, made by an earlier version, stays in the Runs list. You are now working on a copy, ‘{ $name }’.
+run-differs-protected = { $difference } The saved run stays unchanged in the Runs list; continuing here makes a copy.
+run-made-room = The oldest unnamed runs were deleted to make room. To keep a run, name it in the Runs list.
+run-failed-again = The run in this tab crashed the page again, so this is a new one. You can still save the old run as a file from the Runs list.
 run-gone-from-tab = The run in this tab is no longer in the browser's storage.
 run-unreadable-in-tab = The run in this tab cannot be opened again. { $why }
 run-gone = This run no longer exists. Another tab may have deleted it.
 run-storage = { $trouble ->
     [denied] This browser does not allow the page to store data, so runs are not kept. Save this one as a file before you close the tab.
-    [full] The browser's storage is full, so runs are no longer kept. Delete some (Runs), or save this one as a file.
+    [full] The browser's storage is full, so runs are no longer kept. Delete some in the Runs list, or save this one as a file.
    *[taken] This run is now open in another tab.
 }
 
 run-file-shown = The run from the file is open at the point where it was saved. Press Play to continue.
 run-files-added = { $count ->
-    [one] 1 run was added to the list (Runs).
-   *[other] { $count } runs were added to the list (Runs).
+    [one] 1 run was added to the Runs list.
+   *[other] { $count } runs were added to the Runs list.
 }
 run-file-not-added = ‘{ $file }’ was not added. { $why }
 run-file-too-large = The file is { $megabytes } MB; the maximum for a run is { $most } MB. Is it the right file?
@@ -540,7 +540,7 @@ run-file-unreadable = The file could not be read. Choose it again.
 
 # The worker, which searches, shrinks and exports. Bounds are called as in the form of the search.
 run-not-a-job = The worker could not read its job: { $why }.
-run-no-worker = No worker could be started. Check that the browser allows workers.
+run-no-worker = The worker could not be started. Check that the browser allows workers.
 run-worker-not-loaded = { $file } could not be loaded
 run-worker-failed = The worker failed ({ $why }). Your run is not affected. Try again.
 run-worker-unreadable = The worker's answer could not be read: { $why }.
@@ -645,7 +645,7 @@ export-png-too-large = PNG { $scale }×: too large
 export-too-large = A PNG of { $wide } × { $high } px is too large for browsers (at most { $side } px per side and { $millions } million px in total). Choose a smaller scale, a smaller part, or SVG.
 export-colours = Colours
 export-colour = { $colours ->
-    [screen] as on the screen
+    [screen] as on screen
     [light] light, for print
    *[dark] dark
 }
@@ -666,7 +666,7 @@ export-facts-rules-off = { export-facts } · without { $rules }
 
 export-paused = The run is paused while this dialog is open.
 export-writing = Writing …
-export-progress = Progress of the export
+export-progress = Export progress
 export-save = Save file
 export-copy = Copy
 export-cancel = Cancel
@@ -675,7 +675,7 @@ export-saved = Saved: { $file }
 export-copied = Copied.
 export-too-long-to-copy = The text is { $size } MB, but the clipboard takes at most { $most } MB. Save the file instead.
 export-no-clipboard = The browser did not allow access to the clipboard. Save the file instead.
-export-no-picture = The browser could not make the picture. Try again, or choose SVG.
+export-no-picture = The browser could not create the picture. Try again, or choose SVG.
 export-no-room = The browser has no room left for the file. Free some space and try again.
 export-no-diagram = The space-time diagram is not open. Close this dialog, press W, move to the part you want, and export again.
 export-too-long = The file would exceed { $megabytes } MB, the limit for exports in the browser. The export stopped at { $reached }; the run ends at { $end }. Save the run and export it on the command line, which has no such limit: wavetank export.
