@@ -252,7 +252,7 @@ fn reads_of_every_kind_are_answered() {
     for (line, says) in [
         ("get", "Usage: get KEY"),
         ("get a b", "Text with spaces goes in quotes."),
-        ("get a --mode", "is not a read mode. Write log, readIndex, lease, local or follower."),
+        ("get a --mode", "is not a read mode. Use log, readIndex, lease, local or follower."),
         ("get a --mode fast", "‘fast’ is not a read mode"),
         ("get a --at x", "‘x’ is not a server"),
         ("get a --from S1", "Usage: get KEY"),

@@ -307,3 +307,29 @@ test("a refused vote is in the story, and can be asked about without naming a se
   assert.match(await page.locator(".feed-rows").innerText(), /refuses/);
   assert.match(await ask(page, "why was a vote refused"), /^Why did S\d not vote for S\d\?$/);
 });
+
+test("a server's sessions are listed under its memory, and its snapshot under its disk", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "act", { setOptions: { sessions: true, snapshotEvery: 2, workloadEveryUs: 100_000 } });
+  await call(page, "runFor", 3000);
+  await page.locator(".stage .server .body").first().click({ force: true });
+  const under = (heading) => page.locator(`.details h3:text-is("${heading}") + *`).textContent();
+  assert.match(await under("Only in memory"), /Session of C2/);
+  assert.match(await under("On disk"), /Snapshot/);
+  assert.doesNotMatch(await under("On disk"), /Session/);
+});
+
+test("a follower's timer drains, and each heartbeat fills it again", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "runFor", 2000);
+  const drained = [];
+  for (let step = 0; step < 12; step += 1) {
+    await call(page, "runFor", 10);
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    drained.push(Number(await page.locator(".stage .arc-election").first().getAttribute("stroke-dashoffset")));
+  }
+  const changes = drained.slice(1).map((now, step) => Math.sign(now - drained[step]));
+  assert.deepEqual(new Set(changes), new Set([1, -1]), String(drained));
+});

@@ -177,7 +177,7 @@ console-two-servers = Name two different servers.
 console-not-a-share = ‘{ $word }’ is not a percentage. Write 50%, 0.1% or 200ppm.
 console-not-a-fault = ‘{ $word }’ can't be scheduled. These faults can: { $faults }.
 console-not-a-time = ‘{ $word }’ is not a time. Write 5s, 250ms or 800us.
-console-not-a-read-mode = ‘{ $word }’ is not a read mode. Write log, readIndex, lease, local or follower.
+console-not-a-read-mode = ‘{ $word }’ is not a read mode. Use log, readIndex, lease, local or follower.
 
 # What ‘help’ says of each command.
 console-help = { $command ->

@@ -107,8 +107,8 @@ deed-set-link = { $by ->
    *[ask] change the delay and loss of messages from { $from } to { $to }
 }
 deed-set-links = { $by ->
-    [you] You changed the delay and loss of messages on all links
-   *[ask] change the delay and loss of messages on all links
+    [you] You changed the default delay and loss rate of messages
+   *[ask] change the default delay and loss rate of messages
 }
 deed-mislead = { $by ->
     [you] You set { $leader }'s nextIndex for { $follower } to { $next }

@@ -838,7 +838,7 @@ panel-line-catch-up-timer = Catch-up round timeout
 panel-expires = expires at { $at }, reset at { $reset } { $why ->
     [heard] by { $from }'s request
     [voted] by the vote for { $from }
-    [stood] by its own candidacy
+    [stood] after the previous timeout
     [started] when it started
     [began] when the run began
    *[followed] when it became a follower

@@ -226,7 +226,7 @@ goal-no-such-message = no such message is in transit
 goal-no-pre-vote = the search does not cover PreVote, but { $server } is a pre-candidate; write C or F
 goal-no-snapshot = part of { $server }'s log is in a snapshot; write the terms of all entries
 goal-logs-too-long = the logs are too long to search for
-goal-extent = terms up to { $terms }, logs up to { $logs }, restarts up to { $restarts }, held messages up to { $held }
+goal-extent = term ≤ { $terms }, log length ≤ { $logs }, restarts ≤ { $restarts }, held messages ≤ { $held }
 goal-run-constructed = This run was constructed directly; a shorter one may exist.
 goal-run-shortest = This is a shortest run ({ $states } { $states ->
     [one] state

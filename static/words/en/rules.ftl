@@ -576,19 +576,19 @@ why-log-verdict = { $verdict ->
 why-vote = { $how ->
     [granted] { $voter } voted for { $candidate } because { $reason }
     [refused] { $voter } did not vote for { $candidate } because { $reason }
-    [anyway] { $voter } voted for { $candidate } with a rule off, although { $reason }
+    [anyway] { $voter } voted for { $candidate } because a rule was off, even though { $reason }
    *[unexplained] { $voter } voted for { $candidate }
 }
 why-pre-vote = { $how ->
     [granted] { $voter } said that it would vote for { $candidate } because { $reason }
     [refused] { $voter } said that it would not vote for { $candidate } because { $reason }
-    [anyway] { $voter } said that it would vote for { $candidate } with a rule off, although { $reason }
+    [anyway] { $voter } said that it would vote for { $candidate } because a rule was off, even though { $reason }
    *[unexplained] { $voter } said that it would vote for { $candidate }
 }
 why-would-vote = { $how ->
     [granted] { $voter } would vote for { $candidate } in term { $term } because { $reason }
     [refused] { $voter } would not vote for { $candidate } in term { $term } because { $reason }
-    [anyway] { $voter } would vote for { $candidate } in term { $term } with a rule off, although { $reason }
+    [anyway] { $voter } would vote for { $candidate } in term { $term } because a rule is off, even though { $reason }
    *[unexplained] { $voter } would vote for { $candidate } in term { $term }
 }
 why-own-vote = { $voter } would vote for itself

@@ -105,8 +105,8 @@ deed-set-link = { $by ->
    *[ask] 更改从 { $from } 到 { $to } 的消息延迟和丢失率
 }
 deed-set-links = { $by ->
-    [you] 你更改了所有链路的消息延迟和丢失率
-   *[ask] 更改所有链路的消息延迟和丢失率
+    [you] 你更改了默认的消息延迟和丢失率
+   *[ask] 更改默认的消息延迟和丢失率
 }
 deed-mislead = { $by ->
     [you] 你把 { $leader } 对 { $follower } 的 nextIndex 设为 { $next }

@@ -67,12 +67,13 @@ fn server_facts(tank: &Tank, id: ServerId) -> Option<ServerFacts> {
             kept.push(line("votedFor", both(some(disk.hard.voted_for), some(brief.voted_for))));
             let on_disk = end(disk.log.last_index(), disk.log.last_term());
             kept.push(line(say!("panel-line-last"), both(on_disk, end(brief.last_index, brief.last_term))));
-            kept.extend(snapshot_lines(server));
+            kept.extend(snapshot_line(server));
             if server.up {
                 memory.push(line("commitIndex", brief.commit));
                 memory.push(line("lastApplied", brief.applied));
                 memory.extend(leader_lines(server));
                 memory.extend(membership_lines(server));
+                memory.extend(machine_lines(server));
             }
         }
         if let Some((from, at_us)) = server.heard {
@@ -193,14 +194,17 @@ fn leader_lines(server: &Server) -> Vec<Line> {
     lines
 }
 
-/// Its snapshot, what it receives of one, and the sessions of its store.
-fn snapshot_lines(server: &Server) -> Vec<Line> {
+/// The snapshot on its disk.
+fn snapshot_line(server: &Server) -> Option<Line> {
+    let snapshot = server.disk.durable.snapshot.as_ref()?;
+    let (index, term) = (snapshot.index, snapshot.term);
+    let size = say!("panel-bytes", bytes = snapshot.data.len());
+    Some(line(say!("panel-line-snapshot"), say!("panel-snapshot", index, term, size)))
+}
+
+/// A snapshot that it is still receiving, and the sessions of its state machine.
+fn machine_lines(server: &Server) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
-    if let Some(snapshot) = server.node.snapshot() {
-        let (index, term) = (snapshot.index, snapshot.term);
-        let size = say!("panel-bytes", bytes = snapshot.data.len());
-        lines.push(line(say!("panel-line-snapshot"), say!("panel-snapshot", index, term, size)));
-    }
     if let Some((index, bytes)) = server.node.incoming() {
         let size = say!("panel-bytes", bytes);
         lines.push(line(say!("panel-line-incoming"), say!("panel-incoming", index, size)));
