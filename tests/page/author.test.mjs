@@ -65,6 +65,7 @@ test("a lesson file that is chosen or dropped starts as a lesson, and is there a
   await drop(page, file(LESSON.replace("My vote", "Another one")));
   await sheet(page).getByRole("heading", { name: "Another one" }).waitFor();
   await page.waitForFunction(() => document.querySelectorAll(".own-lessons [data-lesson]").length === 2);
+  await learn(page);
   await page.locator(".own-lessons [data-do=own-remove]").first().click();
   assert.equal(await page.locator(".own-lessons [data-lesson]").count(), 1);
   await page.locator("[data-do=own-undo]").click();

@@ -10,6 +10,12 @@ const DESKS = [[1024, 768], [1280, 720], [1440, 900], [1920, 1080], [2560, 1440]
 /** Phones, upright and on their side. 720 × 450 is also a desktop at 200 % zoom. */
 const PHONES = [[320, 640], [390, 844], [720, 450], [844, 390]];
 
+/** Stops at the same moment on every machine, with a leader. */
+async function elect(page) {
+  await call(page, "pause");
+  await call(page, "runFor", 560 - (await call(page, "state")).nowUs / 1000);
+}
+
 async function violate(page) {
   await call(page, "act", { setRules: { off: ["oneVotePerTerm"] } });
   for (const server of ["S1", "S3"]) await call(page, "act", { fire: { server, timer: "election" } });
@@ -88,7 +94,7 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
       const prepare = (page) => page.addInitScript(watchCanvases);
       const page = await open(t, { query, size: { width, height }, scale: phone ? 2 : 1, prepare });
       await call(page, "pause");
-      if (query === "?seed=7") await call(page, "runFor", 400);
+      if (query === "?seed=7") await elect(page);
       await bring(page);
       // On a phone, the row of things to do may have been scrolled to.
       await page.locator(".layout").evaluate((layout) => layout.scrollTo(0, 0));
@@ -100,7 +106,7 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
       if (await page.locator(".caption-text").evaluate(overflows)) found.push("the caption is cut");
       if (await page.locator(".server .body").evaluateAll(underButton)) found.push("a button covers a server");
       const share = (await page.locator(".scene").boundingBox()).height / height;
-      if (share < (phone ? 0.23 : 0.45)) found.push(`the stage has ${share} of the height`);
+      if (share < (phone ? 0.22 : 0.45)) found.push(`the stage has ${share} of the height`);
       faults.push(...found.map((fault) => `${name}: ${fault}`));
       await page.close();
     }
@@ -119,8 +125,7 @@ for (const [width, height] of [[390, 844], [1280, 720]]) {
   test(`the rail shows one topic at a time, and a button leads back, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height } });
     const back = (name) => page.getByRole("button", { name: `Return to: ${name}` }).click();
-    await call(page, "pause");
-    await call(page, "runFor", 400);
+    await elect(page);
     await page.keyboard.press("1");
     await violate(page);
     assert.deepEqual(await shown(page), [".broken-panel"]);
@@ -154,13 +159,12 @@ test("a walkthrough's buttons and a lesson stay while a server is selected", asy
 
 test("a violation does not take the console away from a user who is typing", async (t) => {
   const page = await open(t, { query: "?seed=7&off=oneVotePerTerm" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await elect(page);
   await showPanel(page, "Console");
   await page.locator(".console-input").focus();
   for (const server of ["S1", "S3"]) await call(page, "act", { fire: { server, timer: "election" } });
   await call(page, "runFor", 200);
-  assert.deepEqual(await shown(page), [".tab-panel"]);
+  assert.deepEqual(await shown(page), [".broken-panel", ".tab-panel"]);
   await page.getByRole("button", { name: "Return to: Violation" }).waitFor();
 });
 

@@ -38,6 +38,7 @@ test("a state that is typed is opened, paused, and can be copied again", async (
   const before = await call(page, "state");
   await page.waitForTimeout(300);
   assert.equal((await call(page, "state")).nowUs, before.nowUs, "time stands still");
+  await page.locator(".rail-back").click();
   await page.locator("[data-do=copy-state]").click();
   await page.getByText("Copied.").waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), POSSIBLE);

@@ -48,6 +48,7 @@ test("every example opens, and says nothing of trouble", async (t) => {
   assert.ok(names.length >= 16);
   for (const name of names) {
     const seen = JSON.stringify(await call(page, "document"));
+    await showPanel(page, "Examples");
     await page.locator(`[data-example=${name}]`).click();
     await page.waitForFunction((seen) => JSON.stringify(window.wavetank.document()) !== seen, seen);
     assert.equal(await page.locator(".notice.trouble").count(), 0, name);
@@ -266,7 +267,7 @@ async function lost(t) {
 
 test("a deleted entry leaves a ghost for two seconds, which answers why it was deleted", async (t) => {
   const { page, leader } = await lost(t);
-  const ghost = page.locator(".ghost").first();
+  const ghost = page.locator(".ghost", { hasText: `${leader} lost` });
   await ghost.waitFor();
   await caption(page).getByText("Raft allows this: only committed entries are permanent.").waitFor();
   assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost lost.1 .term 1. at index 1`));
