@@ -86,11 +86,13 @@ pub fn unsaid(file: &str) -> Outcome {
     Ok(())
 }
 
-/// The messages that a record lacks. tests/words.rs does not count, because it writes every message directly.
+/// The messages that a record lacks. Two test programs do not count, because they write every message directly.
 fn not_in<'a>(record: &str, all: &'a Messages) -> Vec<&'a str> {
     let lines = record.lines().filter_map(|line| line.split_once(' '));
-    let said: BTreeSet<&str> =
-        lines.filter(|(_, by)| !by.starts_with("words-")).map(|(name, _)| name).collect();
+    let said: BTreeSet<&str> = lines
+        .filter(|(_, by)| !by.starts_with("words-") && !by.starts_with("plurals-"))
+        .map(|(name, _)| name)
+        .collect();
     all.keys().map(String::as_str).filter(|name| !said.contains(name)).collect()
 }
 
