@@ -256,8 +256,7 @@ impl Line<'_> {
         let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
         let text = words.join(" ");
         match notation::parse(&text) {
-            Ok(states) if states.len() <= usize::from(MAX_SERVERS) => Ok(Command::Open(text)),
-            Ok(_) => Err(say!("console-cluster-size", max = u32::from(MAX_SERVERS))),
+            Ok(_) => Ok(Command::Open(text)),
             Err(why) => Err(say!("console-not-a-state", why)),
         }
     }

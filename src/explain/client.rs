@@ -156,8 +156,7 @@ pub(super) fn answered(event: &Event, name: PacketName, answer: &Answer, scene: 
         (Answer::NotLeader(Some(leader)), Some(next)) => {
             say!("deed-told-leader", server, client, leader = *leader, next)
         }
-        (Answer::NotLeader(None), Some(next)) => say!("deed-told-no-leader", server, client, next),
-        (Answer::NotLeader(_), None) => say!("deed-told-wait", server, client),
+        (Answer::NotLeader(_), _) => say!("deed-told-wait", server, client),
         (Answer::Done(_), Some(next)) if ended => say!("deed-told-session-ended", server, client, next),
         (Answer::Done(_), Some(next)) => say!("deed-told-session", server, client, next),
         _ => say!("deed-told-erased", server, client),

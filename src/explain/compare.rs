@@ -47,7 +47,7 @@ fn told(difference: &Difference, [a, b]: Pair<&str>) -> Said {
         }
         Difference::Broken(property, two) => {
             let [one, other] = two.map(|at| {
-                say!("why-property-state", violated = at.is_some(), at = Arg::Time(at.unwrap_or_default()))
+                say!("why-property-state", violated = at.is_some(), at = Arg::Moment(at.unwrap_or_default()))
             });
             say!("why-differs-property", property = property.to_string(), one, a, other, b)
         }

@@ -1,6 +1,5 @@
 //! The kinds of what happens.
 
-use crate::words::{Said, say};
 use serde::{Deserialize, Serialize};
 
 /// What kind of thing happened, to filter by.
@@ -37,12 +36,6 @@ impl Kind {
         Kind::Action,
         Kind::Fault,
     ];
-
-    /// Its name for people.
-    #[must_use]
-    pub fn label(self) -> Said {
-        say!("deed-kind", kind = self.name())
-    }
 
     /// Its name for programs.
     #[must_use]

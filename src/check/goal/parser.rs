@@ -320,10 +320,7 @@ impl Parser {
             self.next();
             parts.push((minus, self.of_kind(Kind::Number, Parser::primary)?));
         }
-        if parts.len() > 1 {
-            return Ok(Expr::Sum(parts));
-        }
-        parts.pop().map_or_else(|| self.fail(say!("goal-incomplete")), |(_, only)| Ok(only))
+        Ok(if parts.len() > 1 { Expr::Sum(parts) } else { parts.swap_remove(0).1 })
     }
 
     /// Something of that kind.

@@ -6,7 +6,7 @@ use crate::learn::lesson::Watch;
 use crate::raft::{Index, Node, RoleName, ServerId, Term};
 use crate::sim::Server;
 use crate::timeline::{Run, Script};
-use crate::words::{Said, say};
+use crate::words::{self, Said, say};
 use std::collections::BTreeSet;
 
 /// The most proposals: more are not read.
@@ -171,7 +171,8 @@ impl Change<'_> {
             let replaced = last < before || (first..=before.0).any(|index| !kept(Index(index)));
             if replaced && log.base_index().0 == 0 && last.0 <= LOG_MAX {
                 let terms = terms(&now.node);
-                let text = say!("author-log", server, terms = terms.as_str());
+                let each = words::all(log.iter().map(|entry| entry.term));
+                let text = say!("author-log", server, count = last.0, terms = each);
                 all.insert(0, (format!("log({server}) = {terms}"), text));
             } else if last > before {
                 let text = say!("author-last", server, count = last.0);

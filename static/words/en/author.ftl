@@ -8,7 +8,11 @@ author-leaders = { $count } servers lead at the same time
 author-leader = { $server } leads
 author-committed = Entry { $index } is committed
 author-equal = All logs are the same
-author-log = { $server }'s log has entries from terms { $terms }
+author-log = { $count ->
+    [0] { $server }'s log is empty
+    [one] { $server }'s log has one entry, from term { $terms }
+   *[other] { $server }'s log has entries from terms { $terms }
+}
 author-last = { $server }'s log reaches { $count ->
     [one] entry 1
    *[other] entry { $count }

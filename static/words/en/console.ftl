@@ -165,7 +165,6 @@ console-takes = { $kind ->
    *[choice] one of { $names }
 }
 console-not-a-role = ‘{ $word }’ is not a role. A server can be a follower, candidate or leader.
-console-cluster-size = A cluster has 1 to { $max } servers.
 console-not-a-state = This is not a state: { $why }.
 console-on-or-off = A rule is on or off, not ‘{ $word }’.
 console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at once, write ‘joint’ followed by all the servers you want in the cluster.

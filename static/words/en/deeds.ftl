@@ -288,18 +288,6 @@ deed-takes-over = { $caught_up ->
    *[no] { $leader } stops accepting commands and first sends { $to } the entries it lacks
 }
 
-# The kinds of events, to filter by.
-deed-kind = { $kind ->
-    [election] election
-    [replication] replication
-    [commit] commit
-    [client] client
-    [network] network
-    [disk] disk
-    [action] action
-   *[fault] fault
-}
-
 # Load by background clients. `mix` is a list of shares, `keys` the keys.
 deed-load-ends = The workload ends. Requests already in progress continue
 deed-load = { $clients ->
@@ -404,7 +392,6 @@ deed-answered-ended = { $server } tells { $client } that its session has ended
 deed-answered-last = { $server } replies to { $client }, which does not try again
 deed-answered-late = { $server }'s reply reaches { $client }, which is no longer waiting for it
 deed-told-leader = { $server } tells { $client } that { $leader } is the leader. { $client } now asks { $next }
-deed-told-no-leader = { $server } tells { $client } that it is not the leader. { $client } now asks { $next }
 deed-told-wait = { $server } tells { $client } that it is not the leader. { $client } waits briefly before it tries again
 deed-told-erased = { $server } tells { $client } that another entry has replaced its command in the log. { $client } will send it again
 deed-told-session-ended = { $server } tells { $client } that its session has ended. { $client } asks { $next } for a new one

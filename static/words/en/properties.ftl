@@ -123,7 +123,7 @@ property-fact-could-be = possible value of { $key }
 # Linearizability. An operation is written x←1 (put), x? (get) and so on.
 property-request = { $client }'s { $op } (sent at { $at })
 property-proposal = the proposed { $op } (at { $at })
-property-the-value = the value
+property-the-value = the unnamed key
 property-value = ‘{ $value }’
 property-nothing = nothing
 property-failed = failed
@@ -173,7 +173,7 @@ goal-unknown = { $found } is unknown
 goal-write = write { $example }
 goal-lost-needs-term = an entry is identified by index and term; write lost(2 of term 1)
 goal-needs-term = the word ‘term’ is missing here; write ‘2 of term 1’
-goal-needs-property = a property is missing before { $found }, such as ElectionSafety
+goal-needs-property = a property such as ElectionSafety is missing before { $found }
 goal-property-misspelled = { $found } is not a property; did you mean ‘{ $near }’?
 goal-no-property = { $found } is not a property; the properties are { $known }
 goal-remembers-too-much = this goal has to remember { $bits } facts, and the maximum is { $most }; use shorter ranges or fewer variables in it
@@ -200,7 +200,6 @@ goal-no-order = { $kind ->
 }
 goal-compares-two = only two things can be compared at a time; write ‘1 < x and x < 3’
 goal-number-no-log = { $number } is not a log; write the terms of its entries, such as 1122, or ‘empty’
-goal-incomplete = something is missing here
 goal-kind = { $found ->
     [truth] a condition
     [number] a number

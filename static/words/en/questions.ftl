@@ -194,7 +194,7 @@ answer-silence = { $why ->
     [by-hand] A message from { $leader } was dropped by hand at { $at }.
    *[lost] The network lost a message from { $leader } at { $at }.
 }
-answer-late-heartbeat = No heartbeat from { $leader } arrived in that time, although it sends one every { $interval }.
+answer-late-heartbeat = No heartbeat from { $leader } arrived in that time, although the heartbeat interval is { $interval }.
 answer-no-timeout = { $whole ->
     [yes] { $server } has never started an election.
    *[no] { $server } has not recently started an election.
@@ -288,7 +288,7 @@ answer-other-committed = { $server ->
 } Another entry, from term { $term }, is committed at that index. It will replace this one as soon as a leader gets through.
 answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }. { $leader }, the leader of term { $term }, { $has ->
     [yes] has a different entry at that index, from term { $other }. So this one cannot be committed while { $leader } leads, and it will be deleted once { $leader } reaches { $server }.
-   *[no] has no entry at that index, so it cannot commit this one. The entry will be replaced once { $leader } sends { $server } another for that index.
+   *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted once { $leader } sends { $server } a conflicting entry at or before that index.
 }
 answer-nothing-erased = { $server ->
     [none] { $whole ->

@@ -8,7 +8,10 @@ author-leaders = 有 { $count } 台服务器同时是领导者
 author-leader = { $server } 是领导者
 author-committed = 条目 { $index } 已提交
 author-equal = 所有日志都相同
-author-log = { $server } 的日志中各条目的任期为 { $terms }
+author-log = { $count ->
+    [0] { $server } 的日志为空
+   *[other] { $server } 的日志中各条目的任期为 { $terms }
+}
 author-last = { $server } 的日志到达条目 { $count }
 author-commit = { $server } 知道条目 { $index } 已提交
 author-follows = { $server } 跟随 { $leader }

@@ -141,7 +141,6 @@ console-takes = { $kind ->
    *[choice] { $names } 之一
 }
 console-not-a-role = “{ $word }”不是角色。服务器可以是 follower、candidate 或 leader。
-console-cluster-size = 一个集群有 1 到 { $max } 台服务器。
 console-not-a-state = 这不是状态：{ $why }。
 console-on-or-off = 规则只能为 on 或 off，不能为“{ $word }”。
 console-one-at-a-time = 一次只能添加或移除一台服务器（D4.1）。要一次更改多台，请写“joint”和集群应有的所有服务器。

@@ -280,17 +280,6 @@ deed-takes-over = { $caught_up ->
    *[no] { $leader } 停止接受命令，并先向 { $to } 发送它缺少的条目
 }
 
-deed-kind = { $kind ->
-    [election] 选举
-    [replication] 日志复制
-    [commit] 提交
-    [client] 客户端
-    [network] 网络
-    [disk] 磁盘
-    [action] 操作
-   *[fault] 故障
-}
-
 deed-load-ends = 负载停止。已经开始的请求会继续
 deed-load = { $clients ->
     [1] C2 每隔 { $every } 向{ $keys }发送一个请求：{ $mix }
@@ -394,7 +383,6 @@ deed-answered-ended = { $server } 告诉 { $client } 它的会话已结束
 deed-answered-last = { $server } 答复 { $client }，后者不再重试
 deed-answered-late = { $server } 的答复到达 { $client }，但后者已不再等待它
 deed-told-leader = { $server } 告诉 { $client } 领导者是 { $leader }。{ $client } 接下来询问 { $next }
-deed-told-no-leader = { $server } 告诉 { $client } 自己不是领导者。{ $client } 接下来询问 { $next }
 deed-told-wait = { $server } 告诉 { $client } 自己不是领导者。{ $client } 稍等片刻后重试
 deed-told-erased = { $server } 告诉 { $client } 它的命令在日志中已被另一个条目取代。{ $client } 会重新发送
 deed-told-session-ended = { $server } 告诉 { $client } 它的会话已结束。{ $client } 向 { $next } 请求新的会话

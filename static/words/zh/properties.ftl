@@ -116,7 +116,7 @@ property-fact-could-be = { $key } 的可能值
 
 property-request = { $client } 的 { $op }（发送于 { $at }）
 property-proposal = 直接提议的 { $op }（{ $at }）
-property-the-value = 该值
+property-the-value = 无名键
 property-value = “{ $value }”
 property-nothing = 无值
 property-failed = 失败
@@ -190,7 +190,6 @@ goal-no-order = { $kind ->
 }
 goal-compares-two = 一次只能比较两个值；请写“1 < x and x < 3”
 goal-number-no-log = { $number } 不是日志；请写出各条目的任期，例如 1122，或写“empty”
-goal-incomplete = 这里不完整
 goal-kind = { $found ->
     [truth] 条件
     [number] 数字

@@ -175,7 +175,7 @@ answer-silence = { $why ->
     [by-hand] { $leader } 的一条消息于 { $at } 被手动丢弃。
    *[lost] { $leader } 的一条消息于 { $at } 在网络中丢失。
 }
-answer-late-heartbeat = 在这段时间内没有收到 { $leader } 的心跳，尽管它每 { $interval } 发送一次。
+answer-late-heartbeat = 在这段时间内没有收到 { $leader } 的心跳，尽管心跳间隔为 { $interval }。
 answer-no-timeout = { $whole ->
     [yes] { $server } 从未发起选举。
    *[no] { $server } 最近没有发起选举。
@@ -268,7 +268,7 @@ answer-other-committed = { $server ->
 }在该索引处提交的是另一个条目，来自任期 { $term }。领导者一旦联系上，就会用它替换这个条目。
 answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own }。任期 { $term } 的领导者 { $leader }{ $has ->
     [yes] 在该索引处有另一个条目，来自任期 { $other }。因此只要 { $leader } 仍是领导者，这个条目就无法再提交；{ $leader } 联系上 { $server } 后，它会被删除。
-   *[no] 在该索引处没有条目，因此无法提交这个条目。{ $leader } 向 { $server } 发送该处的另一个条目后，它会被替换。
+   *[no] 在该索引处没有条目，因此无法提交这个条目。{ $leader } 向 { $server } 发送该索引处或更早的冲突条目后，它会被删除。
 }
 answer-nothing-erased = { $server ->
     [none] { $whole ->
