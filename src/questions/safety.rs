@@ -50,7 +50,7 @@ pub(super) fn safe(view: View, slot: Slot) -> Answer {
     answer.line(Line::VoteGrant).then(Question::Committed(slot))
 }
 
-/// What leaders promise holds as long as all keep the rules, and disks what they say.
+/// Whether Raft's guarantees apply now: every rule is on, and no disk lies.
 pub(super) fn is_sound(world: &World) -> bool {
     world.rules().off().next().is_none() && lying(world).is_empty()
 }

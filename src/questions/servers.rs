@@ -54,8 +54,8 @@ pub(super) fn down(view: View, id: ServerId) -> Answer {
     answer.then(Question::Server(AboutServer::SURVIVES, id))
 }
 
-/// Leaders of older terms, which look like a fault and are none. Nobody is called harmless while a rule is off, a disk lies, or
-/// two lead one term.
+/// Leaders of older terms, which Raft allows. The set is empty while a rule is off, a disk lies, or two servers lead the
+/// same term.
 #[must_use]
 pub fn harmless_leaders(world: &World) -> ServerSet {
     let leaders = || world.servers().iter().filter(|it| it.up && it.node.is_leader()).map(|it| &it.node);
