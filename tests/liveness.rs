@@ -467,3 +467,13 @@ fn no_leader_is_promised_where_the_newest_log_is_on_a_learner_whose_vote_is_need
     assert!(leader(&run).is_some());
     assert_eq!((run.checker().promised(), liveness(&run)), (Some(set("1234")), None));
 }
+
+/// S9 is a voter that is heard and hears no other voter, and PreVote is off. S5 was removed before S9 joined.
+#[test]
+fn a_disruptive_voter_needs_pre_vote_even_if_a_removed_server_does_not_know_it() {
+    let recording =
+        Recording::from_json(include_str!("liveness/unknown_voter.json")).expect("it is a recording");
+    let run = Run::replay(&recording).expect("it makes a run");
+    assert!(leader(&run).is_none() && term(&run, 9).0 > 30, "S9 keeps starting elections");
+    assert_eq!(liveness(&run), None);
+}

@@ -155,9 +155,12 @@ impl Promise {
             let leads = server.node.is_leader();
             let stands = leads || server.timer(Timer::Election).is_some();
             let id = server.node.id();
-            let voter = self.majority.iter().all(|member| voters_of(world, member).contains(id));
-            (!leads || options.check_quorum)
-                && (!stands || if voter { options.pre_vote } else { options.stickiness })
+            // The majority may disagree on whether it is a voter. Then both options are needed.
+            let held_back = |member| match voters_of(world, member).contains(id) {
+                true => options.pre_vote,
+                false => options.stickiness,
+            };
+            (!leads || options.check_quorum) && (!stands || self.majority.iter().all(held_back))
         };
         let recent = |server: &&Server| Some(server.node.term()) >= then;
         !some(world, self.heard).filter(recent).all(harmless)
