@@ -136,6 +136,19 @@ test("every golden link opens on the page and comes to what it always did, or sa
   }
 });
 
+test("a link opens even if the previous run is stored just before the page hears of the link", async (t) => {
+  const page = await open(t, { query: "?seed=9" });
+  const { name, link, ...made } = golden[5];
+  const { digest, events } = earlier.get(name) ?? made;
+  await call(page, "pause");
+  await page.evaluate((link) => {
+    location.hash = link;
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, link);
+  await arrived(page, events);
+  assert.equal(await call(page, "digest"), digest);
+});
+
 test("a broken link says what is wrong, and the run of the address begins", async (t) => {
   const link = golden[5].link;
   const broken = [

@@ -312,7 +312,7 @@ fn tick() {
         return;
     }
     note_moment();
-    resume::note_session();
+    resume::note_address();
     let (line, at_us) = with(|keeper| keeper.stored_at.get());
     let went_on = journal::moment().at.at_us != at_us;
     let ticks = with(|keeper| keeper.ticks.get()) + 1;
@@ -337,7 +337,7 @@ fn store_at_once() {
         return;
     }
     note_moment();
-    resume::note_session();
+    resume::note_address();
     spawn_local(store_now());
 }
 

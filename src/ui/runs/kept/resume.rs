@@ -48,9 +48,15 @@ fn asked() -> String {
     search + &part(location.as_ref().and_then(|location| location.hash().ok()))
 }
 
-/// Remembers which run this tab shows, and at which address; and that it is the run of this entry in the browser's history.
-pub(super) fn note_session() {
+/// Remembers which run this tab shows, and at which address.
+pub(super) fn note_address() {
     write(SESSION, &format!("{} {}", journal::id(), asked()));
+}
+
+/// [`note_address`], and marks this entry of the browser's history with the run. A timer must not do that: the entry may
+/// already belong to a link whose `hashchange` is still to come.
+pub(super) fn note_session() {
+    note_address();
     if let Some(history) = history() {
         // In a frame that has no history, *Back* leaves the page as it is.
         let _ = history.replace_state(&journal::id().into(), "");
