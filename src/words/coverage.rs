@@ -1,9 +1,18 @@
 //! Records which messages the tests write, in builds with `WAVETANK_SAID` (`docs/languages.md`). Other builds have none of this code.
 
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// The file that collects the names.
 const FILE: Option<&str> = option_env!("WAVETANK_SAID");
+
+static RECORDER: OnceLock<fn(&str)> = OnceLock::new();
+
+/// In a build that records messages, passes their names to this function instead of the file. The page has no files.
+pub fn record_with(recorder: fn(&str)) {
+    if FILE.is_some() {
+        RECORDER.get_or_init(|| recorder);
+    }
+}
 
 /// Records a message the first time that this program writes it.
 pub(super) fn note(name: &str) {
@@ -12,19 +21,15 @@ pub(super) fn note(name: &str) {
     let mut noted = NOTED.lock().unwrap_or_else(PoisonError::into_inner);
     if let Err(place) = noted.binary_search_by(|other| other.as_str().cmp(name)) {
         noted.insert(place, name.into());
-        record(file, name);
+        match RECORDER.get() {
+            Some(record) => record(name),
+            None => append(file, name),
+        }
     }
 }
 
-/// `tests/page/lib.mjs` copies these lines from the console to the file.
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
-fn record(_: &str, name: &str) {
-    web_sys::console::debug_1(&["said ", name].concat().into());
-}
-
 /// Appends a line with the message and the program. If that fails, the message counts as not covered.
-#[cfg(not(all(target_arch = "wasm32", feature = "page")))]
-fn record(file: &str, name: &str) {
+fn append(file: &str, name: &str) {
     use std::io::Write;
     let program = std::env::current_exe().unwrap_or_default();
     let line = format!("{name} {}\n", program.file_name().unwrap_or_default().display());

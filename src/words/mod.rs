@@ -22,5 +22,6 @@ mod written;
 pub use catalogue::{add, names, source, speak, spoken};
 #[cfg(all(feature = "page", not(feature = "beside")))]
 pub use chinese::CHINESE;
+pub use coverage::record_with;
 pub(crate) use said::say;
 pub use said::{Arg, Said, all, clauses};

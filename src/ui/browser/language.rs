@@ -49,6 +49,8 @@ impl Language {
 
 /// Has messages that are not known looked for among what the loader has fetched.
 pub fn begin() {
+    // `tests/page/lib.mjs` collects these lines.
+    words::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
     #[cfg(feature = "beside")]
     words::source(fetched);
 }
