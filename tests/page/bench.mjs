@@ -20,6 +20,7 @@ const measurements = [
   ["distinct states per second of a search, in the worker", search],
   ["frames, 9 servers and 200 messages on their way", () => frames({ entries: 0 })],
   ["frames, 9 servers, 200 messages and 200 log entries", () => frames({ entries: 200 })],
+  ...[2, 4].map((slower) => [`frames, 9 servers and 200 messages, CPU ${slower} times slower`, () => frames({ entries: 0, slower })]),
   ["diagram of 10,000 events, all in sight, frames while panning and zooming", () => diagram({ zoom: 0 })],
   ["diagram of 10,000 events, zoomed in, frames while panning and zooming", () => diagram({ zoom: 60 })],
   ["frames with the term tape of an hour in sight", tape],
@@ -105,15 +106,15 @@ async function simulation() {
  * a heartbeat each 40 ms. Taken from the browser's own trace: the script of a frame is its animation
  * frame with its microtasks; the main thread of a frame is all its tasks up to the next one.
  */
-async function frames({ entries }) {
+async function frames({ entries, slower = 1 }) {
   return fresh(async (page) => {
     await started(page);
     await page.evaluate(async (entries) => {
       const tank = window.wavetank;
       tank.pause();
       tank.runFor(5000);
+      const [server] = tank.state().leaders;
       for (let entry = 0; entry < entries; entry += 1) {
-        const [server] = tank.state().leaders;
         const op = { put: { key: `k${entry % 7}`, value: String(entry) } };
         tank.act({ propose: { server, op } });
       }
@@ -121,6 +122,7 @@ async function frames({ entries }) {
       tank.speed(0.05);
       tank.play();
     }, entries);
+    await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: slower });
     await page.waitForTimeout(1000);
     const messages = await page.evaluate(() => window.wavetank.state().messages.length);
     const events = await traced(page, 6000);
