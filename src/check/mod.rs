@@ -88,43 +88,36 @@ impl Checker {
     }
 
     /// Looks at what a step has changed.
-    #[inline]
     pub fn look(&mut self, world: &World, step: &Stepped) {
-        if step.client.is_some() {
-            self.look_at_client(world, step);
-        }
-        if step.acted || self.liveness.is_due(world) {
-            self.look_at_liveness(world, step);
+        self.look_at_client(world, step);
+        if let Some(finding) = self.liveness.look(world, step.acted) {
+            self.report(Property::Liveness, finding, step.event, world.now_us());
         }
         let Some((id, server)) = step.server.and_then(|id| Some((id, world.server(id)?))) else { return };
         self.looked += 1;
         if let Some(disordered) = order::disordered(server) {
             self.report(Property::Order, order::judge(id, disordered), step.event, world.now_us());
         }
-        let unchanged = step.log_from.is_none()
+        let known = &mut self.known[id.slot()];
+        if step.log_from.is_none()
             && !step.reborn
             && step.took_effect.is_empty()
-            && self.known[id.slot()].as_ref().is_some_and(|known| *known == Known::of(server));
-        if !unchanged || self.one_vote.is_pending(id, server) {
-            self.look_closely(world, server, step);
+            && known.as_ref().is_some_and(|known| *known == Known::of(server))
+            && !self.one_vote.is_pending(id, server)
+        {
+            return;
         }
-    }
-
-    #[inline(never)]
-    fn look_at_liveness(&mut self, world: &World, step: &Stepped) {
-        if let Some(finding) = self.liveness.look(world, step.acted) {
-            self.report(Property::Liveness, finding, step.event, world.now_us());
-        }
+        let now = Known::of(server);
+        let before = known.replace(now);
+        // A server that was never looked at has a life that begins here.
+        let step = &Stepped { reborn: step.reborn || before.is_none(), ..*step };
+        self.look_closely(world, server, step, before.unwrap_or(now), now);
     }
 
     /// Something has changed that a property may be about.
-    #[inline(never)]
-    fn look_closely(&mut self, world: &World, server: &Server, step: &Stepped) {
+    fn look_closely(&mut self, world: &World, server: &Server, step: &Stepped, before: Known, now: Known) {
         let Stepped { event, log_from, reborn, took_effect, .. } = *step;
-        let (node, now) = (&server.node, Known::of(server));
-        let before = self.known[node.id().slot()].replace(now);
-        // A server that was never looked at has a life that begins here.
-        let (reborn, before) = (reborn || before.is_none(), before.unwrap_or(now));
+        let node = &server.node;
         let look = &Look { world, event, server, node, id: node.id(), now, before, log_from, reborn };
         // What is remembered comes first where another property goes by it.
         let election_safety = self.election_safety.look(look);
@@ -160,7 +153,6 @@ impl Checker {
     }
 
     /// What a client asks and is told.
-    #[inline(never)]
     fn look_at_client(&mut self, world: &World, step: &Stepped) {
         let client = step.client.and_then(|id| world.clients().iter().find(|client| client.id == id));
         if let Some(finding) = client.and_then(|client| self.linearizability.look(client, step.event)) {
@@ -169,7 +161,6 @@ impl Checker {
     }
 
     /// The first time that a promise is broken is what counts: what follows is often only its echo.
-    #[cold]
     fn report(&mut self, property: Property, finding: Finding, event: EventId, at_us: u64) {
         if self.violations.iter().all(|violation| violation.property != property) {
             self.violations.push(finding.dated(property, event, at_us));

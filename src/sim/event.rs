@@ -69,12 +69,7 @@ impl Sent {
     /// Notes that one more has left.
     pub fn push(&mut self, name: PacketName) {
         match self {
-            Sent::One([first]) => {
-                // Room for a message to each of four followers.
-                let mut names = Vec::with_capacity(4);
-                names.extend([*first, name]);
-                *self = Sent::Several(names);
-            }
+            Sent::One([first]) => *self = Sent::Several(vec![*first, name]),
             Sent::Several(names) if names.is_empty() => *self = Sent::One([name]),
             Sent::Several(names) => names.push(name),
         }

@@ -29,7 +29,8 @@ pub struct Packet {
 /// How many messages left on one link in a bucket, for names and draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Count {
-    link: u8,
+    from: u8,
+    to: u8,
     in_bucket: u64,
     at_us: u64,
     at_instant: u32,
@@ -53,71 +54,44 @@ pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SER
     cuts
 }
 
-/// A number for one direction of a link.
-fn link_code(from: Endpoint, to: Endpoint) -> u8 {
-    from.code() << 4 | to.code()
-}
-
-/// Enough of a message to order it and to find it. Lists of tickets are much faster to search than the messages.
-#[derive(Clone, Copy, Debug)]
-struct Ticket {
-    arrives_us: u64,
-    slot: u32,
-    link: u8,
-}
-
-/// The messages that are not held, in the order of arrival. Among equal times, the one sent first comes first.
+/// When messages arrive, and their slots. Of messages that arrive at one time, the one sent first comes first.
 #[derive(Clone, Debug, Default)]
 struct Arrivals {
-    list: Vec<Ticket>,
-    /// How many of them, at the beginning of the list, have arrived. They leave it together.
+    /// In their order. A new one finds its place from the end, which is near.
+    list: Vec<(u64, u32)>,
+    /// How many of them, at the beginning of the list, are over. They leave it together.
     past: usize,
 }
 
 impl Arrivals {
-    /// Up to this many tickets are moved or searched one by one.
-    const FEW: usize = 16;
+    const PAST_MAX: usize = 32;
 
     #[inline]
-    fn coming(&self) -> &[Ticket] {
-        &self.list[self.past..]
-    }
-
-    #[inline]
-    fn first(&self) -> Option<Ticket> {
+    fn first(&self) -> Option<(u64, u32)> {
         self.list.get(self.past).copied()
     }
 
     #[inline]
-    fn insert(&mut self, ticket: Ticket) {
-        // A disk that has stalled releases hundreds of messages at once.
-        if self.coming().len() > Arrivals::FEW {
-            let before = self.coming().partition_point(|other| other.arrives_us <= ticket.arrives_us);
-            return self.list.insert(self.past + before, ticket);
-        }
-        let mut place = self.list.len();
-        self.list.push(ticket);
-        while place > self.past && self.list[place - 1].arrives_us > ticket.arrives_us {
-            self.list[place] = self.list[place - 1];
-            place -= 1;
-        }
-        self.list[place] = ticket;
+    fn insert(&mut self, arrives_us: u64, slot: u32) {
+        let later = self.list[self.past..].iter().rev().take_while(|(us, _)| *us > arrives_us).count();
+        self.list.insert(self.list.len() - later, (arrives_us, slot));
     }
 
     #[inline]
-    fn take_first(&mut self) -> Option<Ticket> {
+    fn take_first(&mut self) -> Option<(u64, u32)> {
         let first = self.first()?;
         self.past += 1;
-        if self.past >= Arrivals::FEW + self.list.len() / 2 {
+        if self.past == Arrivals::PAST_MAX {
             self.list.drain(..self.past);
             self.past = 0;
         }
         Some(first)
     }
 
-    fn remove(&mut self, slot: u32) -> Option<Ticket> {
-        let place = self.coming().iter().rposition(|ticket| ticket.slot == slot)?;
-        Some(self.list.remove(self.past + place))
+    fn forget(&mut self, slot: u32) {
+        self.list.drain(..self.past);
+        self.past = 0;
+        self.list.retain(|(_, other)| *other != slot);
     }
 }
 
@@ -145,7 +119,6 @@ pub struct Network {
     free: Vec<u32>,
     /// Their arrivals, without held messages.
     queue: Arrivals,
-    held: Vec<Ticket>,
     /// The bucket in which a message was sent last, and what was sent in it.
     counts: (u64, Vec<Count>),
 }
@@ -167,7 +140,6 @@ impl Network {
             slots: Vec::new(),
             free: Vec::new(),
             queue: Arrivals::default(),
-            held: Vec::new(),
             counts: (0, Vec::new()),
         }
     }
@@ -224,31 +196,10 @@ impl Network {
         self.slots.iter().flatten()
     }
 
-    /// The messages on their way in one direction, held ones included, in no particular order.
-    pub fn packets_between(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &Packet> {
-        self.tickets(from, to).filter_map(|ticket| self.of(ticket))
-    }
-
-    /// The messages that are held, in no particular order.
-    pub fn held(&self) -> impl Iterator<Item = &Packet> {
-        self.held.iter().filter_map(|ticket| self.of(ticket))
-    }
-
-    /// Late arrivals come first, because most searches are for a message that was just sent.
-    fn tickets(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &Ticket> {
-        let link = link_code(from, to);
-        self.queue.coming().iter().rev().chain(&self.held).filter(move |ticket| ticket.link == link)
-    }
-
-    #[inline]
-    fn of(&self, ticket: &Ticket) -> Option<&Packet> {
-        self.slots[ticket.slot as usize].as_ref()
-    }
-
     /// The message of that name.
     #[must_use]
     pub fn packet(&self, name: PacketName) -> Option<&Packet> {
-        self.slots[self.slot(name)? as usize].as_ref()
+        self.packets().find(|packet| packet.name == name)
     }
 
     /// Sends a message, which gets its name, its travel time and perhaps its doom by draws. It may
@@ -263,10 +214,10 @@ impl Network {
         cause: EventId,
         also: Option<EventId>,
     ) -> PacketName {
-        let (k, in_bucket) = self.count(link_code(from, to), now_us);
+        let (k, in_bucket) = self.count(from, to, now_us);
         let name = PacketName { from, to, sent_us: now_us, k, copy: 0 };
         let link = self.link(from, to);
-        let subject = u64::from(link_code(from, to));
+        let subject = u64::from(from.code()) << 4 | u64::from(to.code());
         let draw = |draws: Draws| draws.draw(subject, now_us / BUCKET_US, in_bucket);
         let travel = |draws| link.shape.within(draw(draws), link.latency.min_us, link.latency.max_us);
         let Fate { latency, loss, duplication, copy_latency } = self.draws;
@@ -301,21 +252,22 @@ impl Network {
     /// more.
     #[must_use]
     pub fn next_copy(&self, name: PacketName) -> Option<PacketName> {
-        let names = self.packets_between(name.from, name.to).map(|packet| packet.name);
-        let copies = names.filter(|other| (other.sent_us, other.k) == (name.sent_us, name.k));
+        let copies = self.packets().map(|packet| packet.name).filter(|other| {
+            (other.from, other.to, other.sent_us, other.k) == (name.from, name.to, name.sent_us, name.k)
+        });
         let copy = copies.map(|other| other.copy).max()?.checked_add(1)?;
         Some(PacketName { copy, ..name })
     }
 
     /// Ordinals of the next message on a link: at this instant, and in this bucket.
-    fn count(&mut self, link: u8, now_us: u64) -> (u32, u64) {
-        let bucket = now_us / BUCKET_US;
+    fn count(&mut self, from: Endpoint, to: Endpoint, now_us: u64) -> (u32, u64) {
+        let (from, to, bucket) = (from.code(), to.code(), now_us / BUCKET_US);
         let (last_bucket, counts) = &mut self.counts;
         // What is of an earlier bucket counts as nothing, so it can go.
         if std::mem::replace(last_bucket, bucket) != bucket {
             counts.clear();
         }
-        match counts.iter_mut().find(|count| count.link == link) {
+        match counts.iter_mut().find(|count| count.from == from && count.to == to) {
             Some(count) => {
                 count.in_bucket += 1;
                 count.at_instant = if count.at_us == now_us { count.at_instant + 1 } else { 0 };
@@ -323,7 +275,7 @@ impl Network {
                 (count.at_instant, count.in_bucket)
             }
             None => {
-                counts.push(Count { link, in_bucket: 0, at_us: now_us, at_instant: 0 });
+                counts.push(Count { from, to, in_bucket: 0, at_us: now_us, at_instant: 0 });
                 (0, 0)
             }
         }
@@ -335,11 +287,8 @@ impl Network {
             self.slots.push(None);
             self.slots.len() as u32 - 1
         });
-        let link = link_code(packet.name.from, packet.name.to);
-        let ticket = Ticket { arrives_us: packet.arrives_us, slot, link };
-        match packet.held {
-            true => self.held.push(ticket),
-            false => self.queue.insert(ticket),
+        if !packet.held {
+            self.queue.insert(packet.arrives_us, slot);
         }
         self.slots[slot as usize] = Some(packet);
     }
@@ -348,26 +297,21 @@ impl Network {
     #[inline]
     #[must_use]
     pub fn next_arrival_us(&self) -> Option<u64> {
-        self.queue.first().map(|ticket| ticket.arrives_us)
-    }
-
-    /// When the last message arrives that is not held.
-    #[must_use]
-    pub fn last_arrival_us(&self) -> Option<u64> {
-        self.queue.coming().last().map(|ticket| ticket.arrives_us)
+        self.queue.first().map(|(arrives_us, _)| arrives_us)
     }
 
     /// The next message that arrives and is not held.
     #[inline]
     #[must_use]
     pub fn next_to_arrive(&self) -> Option<&Packet> {
-        self.of(&self.queue.first()?)
+        let (_, slot) = self.queue.first()?;
+        self.slots[slot as usize].as_ref()
     }
 
     /// Takes the next message that arrives and is not held.
     #[inline]
     pub fn take_next(&mut self) -> Option<Packet> {
-        let slot = self.queue.take_first()?.slot;
+        let (_, slot) = self.queue.take_first()?;
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
@@ -375,15 +319,14 @@ impl Network {
     /// Takes the message of that name.
     pub fn take(&mut self, name: PacketName) -> Option<Packet> {
         let slot = self.slot(name)?;
-        self.queue.remove(slot);
-        self.held.retain(|ticket| ticket.slot != slot);
+        self.queue.forget(slot);
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
 
     fn slot(&self, name: PacketName) -> Option<u32> {
-        let is_it = |ticket: &&Ticket| self.of(ticket).is_some_and(|packet| packet.name == name);
-        self.tickets(name.from, name.to).find(is_it).map(|ticket| ticket.slot)
+        let is_it = |slot: &Option<Packet>| slot.as_ref().is_some_and(|packet| packet.name == name);
+        self.slots.iter().position(is_it).map(|slot| slot as u32)
     }
 
     /// Puts a message back on its way, to arrive then.
@@ -394,7 +337,7 @@ impl Network {
     /// Holds a message where it is.
     pub fn hold(&mut self, name: PacketName) {
         let Some(slot) = self.slot(name) else { return };
-        self.held.extend(self.queue.remove(slot));
+        self.queue.forget(slot);
         if let Some(packet) = &mut self.slots[slot as usize] {
             packet.held = true;
         }

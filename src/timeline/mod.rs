@@ -116,7 +116,7 @@ struct Eyes {
     decided: Decided,
 }
 
-/// The latest lists of decisions, the one used last first. Followers mostly decide the same as each other, and the
+/// Recent lists of decisions, most recently used first. Followers mostly decide the same as each other, and the
 /// same as the last time, so their events share one list.
 #[derive(Clone, Debug, Default)]
 struct Decided([Arc<[Guard]>; 8]);

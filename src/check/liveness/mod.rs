@@ -147,17 +147,13 @@ impl Liveness {
         self.judged
     }
 
-    /// Whether it is time to look at the world again.
-    pub(super) fn is_due(&self, world: &World) -> bool {
-        world.now_us() >= self.next_us
-    }
-
     /// Something has happened, perhaps that somebody acted.
+    #[inline]
     pub(super) fn look(&mut self, world: &World, acted: bool) -> Option<Finding> {
         if acted {
             self.begin(world, Promise::of(world, None));
         }
-        if self.is_due(world) { self.look_closely(world) } else { None }
+        if world.now_us() < self.next_us { None } else { self.look_closely(world) }
     }
 
     fn look_closely(&mut self, world: &World) -> Option<Finding> {

@@ -314,5 +314,6 @@ impl Hand {
 
 /// The message that was sent last on this way.
 fn latest(world: &World, from: Endpoint, to: Endpoint) -> Option<PacketName> {
-    world.network().packets_between(from, to).map(|packet| packet.name).max()
+    let names = world.network().packets().map(|packet| packet.name);
+    names.filter(|name| (name.from, name.to) == (from, to)).max()
 }

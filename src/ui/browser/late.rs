@@ -28,8 +28,8 @@ thread_local! {
     static TURNS: RefCell<Vec<UseStateSetter<bool>>> = RefCell::default();
 }
 
-/// Draws a part after those that are already waiting. Yew draws all that is due in one task, and on a phone the parts together
-/// would block input for a fifth of a second. The root element has `data-drawing` until all are drawn.
+/// Draws a part after those that are already waiting. Yew draws all that is due in one task, so the parts together
+/// would block input. The root element has `data-drawing` until all are drawn.
 async fn in_turn(part: UseStateSetter<bool>) {
     let first = TURNS.with_borrow(Vec::is_empty);
     TURNS.with_borrow_mut(|turns| turns.push(part));
@@ -54,7 +54,7 @@ fn mark_drawing(drawing: bool) {
     }
 }
 
-/// Whether a part may be drawn: at once if the page has both halves, and else in its turn.
+/// Whether a part may be drawn: at once if the page has both halves, otherwise in its turn.
 #[hook]
 fn use_turn(needs_second_half: bool) -> bool {
     let due = use_state_eq(|| state().is_none_or(|state| state == "here"));

@@ -53,7 +53,7 @@ pub(super) fn note_address() {
     write(SESSION, &format!("{} {}", journal::id(), asked()));
 }
 
-/// [`note_address`], and marks this entry of the browser's history with the run. A timer must not do that: the entry may
+/// Calls [`note_address`], and marks this entry of the browser's history with the run. A timer must not do that: the entry may
 /// already belong to a link whose `hashchange` is still to come.
 pub(super) fn note_session() {
     note_address();
