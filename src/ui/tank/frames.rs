@@ -80,10 +80,16 @@ impl Tank {
         self.changed();
     }
 
-    /// Notifies subscribers of a change in the next frame.
-    pub(super) fn changed(&self) {
+    /// Work in the background has made progress. Like the passing of time, this waits for `CALM_MS` while messages flow.
+    pub fn touch_calmly(&self) {
         self.0.revision.set(self.0.revision.get() + 1);
         self.wake();
+    }
+
+    /// Notifies subscribers of a change in the next frame, at any speed: the user is waiting for it.
+    pub(super) fn changed(&self) {
+        self.0.since_told_ms.set(CALM_MS);
+        self.touch_calmly();
     }
 
     pub(super) fn wake(&self) {

@@ -85,7 +85,7 @@ fn hear(tank: &Tank, number: u64, news: News, since_ms: f64) {
         // It is being called back right now, so it is dropped a little later.
         wasm_bindgen_futures::spawn_local(async move { drop(work) });
     }
-    tank.touch();
+    tank.touch_calmly();
 }
 
 /// Ends the job at once, and forgets it.

@@ -410,6 +410,6 @@ pub fn follow(tank: &Tank) {
         });
     } else if !caught_up {
         // The rest in the next frame.
-        tank.touch();
+        tank.touch_calmly();
     }
 }
