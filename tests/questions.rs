@@ -10,10 +10,10 @@ use wavetank::kv::Op;
 use wavetank::order::Map;
 use wavetank::questions::{
     AboutServer, Asked, Fate, Meant, Question, Slot, TERMS, about_event, about_message, about_server,
-    arrival, find, now, story,
+    arrival, find, now, reset_by, story,
 };
-use wavetank::raft::{Change, Index, Rule, ServerId, ServerSet, Term, Timer};
-use wavetank::sim::{Action, ClientId, Options, PacketName, Setup};
+use wavetank::raft::{Change, Index, RoleName, Rule, ServerId, ServerSet, Term, Timer};
+use wavetank::sim::{Action, ClientId, Options, PacketName, Server, Setup};
 use wavetank::timeline::{Actor, Run, Start, Target, Timeline};
 
 fn slot(index: u64) -> Slot {
@@ -854,4 +854,24 @@ fn what_endangers_a_committed_entry_is_named() {
     act(&mut run, lie(2));
     act(&mut run, lie(3));
     says(&run, safe, "but the disks of S2 and S3 lie, so");
+}
+
+#[test]
+fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() {
+    let mut transferred = elected(Options::default());
+    let to = s(leader(&transferred) % 3 + 1);
+    act(&mut transferred, Action::Transfer { to, at: None });
+    let pre_voted =
+        Run::new(&Setup { options: Options { pre_vote: true, ..Options::default() }, ..Setup::new(3, 1) });
+    for mut run in [transferred, pre_voted.unwrap()] {
+        let candidate = loop {
+            let stands = |server: &&Server| server.brief().role == RoleName::Candidate;
+            match run.world().servers().iter().find(stands) {
+                Some(server) => break server.node.id(),
+                None => run.step(),
+            };
+        };
+        let timer = run.world().server(candidate).unwrap().timer(Timer::Election).unwrap();
+        assert_eq!(reset_by(&run, candidate, &timer), ("candidate", None));
+    }
 }

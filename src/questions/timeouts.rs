@@ -86,11 +86,14 @@ fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
     let change = event.change.as_ref();
     // A leader that steps down waits for the next one, whether it votes for the candidate or not.
     let stepped_down = change.is_some_and(|change| change.before.role == RoleName::Leader && change.after.up);
+    let stands = change.is_some_and(|change| change.after.role != RoleName::Follower);
     let voted = |from| change.is_some_and(|change| change.after.voted_for == Some(from));
     match &event.what {
         What::Delivered { content: Content::Raft(message), .. } => match message.body {
             Body::AppendEntries { .. } | Body::InstallSnapshot { .. } => ("heard", Some(message.from)),
             Body::RequestVote { .. } if voted(message.from) => ("voted", Some(message.from)),
+            // The last pre-vote and a transfer both start an election without a timeout (D9.6, D3.10).
+            Body::PreVoteReply { .. } | Body::TimeoutNow if stands => ("candidate", None),
             _ => ("followed", None),
         },
         What::Fired { timer: Timer::Election } => ("stood", None),

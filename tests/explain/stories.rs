@@ -184,7 +184,7 @@ const STORIES: &[Story] = &[
             "You could not remove S2: S1 refuses, because the configuration change at index 4 is not committed yet (D4.1).",
             "S2 adopts the configuration S1, S2, S3 and S4 at once",
             ", 3 of 4 servers. The configuration S1, S2, S3 and S4 is committed (§5.3, §5.4.2, §6).",
-            "You asked the leader to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 leads until it is committed, but no longer counts itself",
+            "You asked the leader to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 leads until the configuration is committed, but no longer counts itself towards a majority",
             "S1 steps down, because it is not a voter in the committed configuration (§5.3, §5.4.2, §6).",
         ],
     },
@@ -284,7 +284,7 @@ const STORIES: &[Story] = &[
             later(run, 2000);
         },
         says: &[
-            "You made S1 take a snapshot. The snapshot covers the log up to entry 5, and those entries are removed from the log once it is on disk (§7).",
+            "You made S1 take a snapshot. The snapshot covers the log up to entry 5, and those entries are removed from the log once the snapshot is on disk (§7).",
             "You could not make S1 take a snapshot: S1 refuses, because nothing has been applied since the last snapshot, or a snapshot is being written.",
             "S1 has written its snapshot up to entry 5 to disk. It discards the log entries that the snapshot covers (§7, D3.8).",
             "a snapshot up to entry 5 and no log entries",

@@ -75,7 +75,7 @@ studio-about = { $part ->
         [yes] The page can demonstrate this solution.
        *[no] Now play the solution yourself.
     }
-    [goals] These conditions now hold. Choose the ones that count, and put them in your own words.
+    [goals] These conditions became true during your solution. Choose the ones that count, and put them in your own words.
    *[reply] Act out a mistake that learners will make, from the point where they begin. The page recognises it and gives your reply.
 }
 studio-turn = { $again ->

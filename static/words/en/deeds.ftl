@@ -244,7 +244,7 @@ deed-torn = Its disk has complete entries up to { $index } and part of the next 
 deed-paused = Incoming messages are queued until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
 deed-booted = Its disk is empty and it does not belong to a cluster yet, so it waits to be added
-deed-snapshot-taken = The snapshot covers the log up to entry { $index }, and those entries are removed from the log once it is on disk
+deed-snapshot-taken = The snapshot covers the log up to entry { $index }, and those entries are removed from the log once the snapshot is on disk
 deed-leases-depend = Raft's safety does not depend on clocks, but leases do
 deed-stalled = Anything that depends on a write waits, and a crash in the meantime loses the write
 deed-unheard = { $to } no longer receives messages from { $from }
@@ -276,8 +276,8 @@ deed-in-force = { $how ->
     [joint] It takes effect immediately. Until it is committed, majorities of both the old and the new voters are required
     [manual] It takes effect immediately. Until you leave it, majorities of both the old and the new voters are required
     [stepsDown] It takes effect immediately, and { $server } steps down
-    [counted] It takes effect immediately. { $server } leads until it is committed, and still counts itself
-    [notCounted] It takes effect immediately. { $server } leads until it is committed, but no longer counts itself
+    [counted] It takes effect immediately. { $server } leads until the configuration is committed, and still counts itself towards a majority
+    [notCounted] It takes effect immediately. { $server } leads until the configuration is committed, but no longer counts itself towards a majority
    *[now] It takes effect immediately
 }
 deed-stays-learner = { $server } remains a non-voting member, even after it has caught up
@@ -315,10 +315,10 @@ deed-read-mode = { $mode ->
 
 # Messages that do not arrive. `what` is one of the messages below.
 deed-dropped = { $reason ->
-    [lost] { $from }'s { $what } to { $to } is lost on the way
+    [lost] { $from }'s { $what } is lost on the way to { $to }
     [cut] { $from }'s { $what } does not reach { $to } because the link was cut
     [down] { $from }'s { $what } does not reach { $to }, which is down
-   *[byHand] { $from }'s { $what } to { $to } is lost because you dropped it
+   *[byHand] { $from }'s { $what } does not reach { $to } because you dropped it
 }
 deed-queued = { $from }'s { $what } waits because { $to } is paused
 deed-message = { $kind ->

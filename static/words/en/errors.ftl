@@ -133,17 +133,17 @@ error-expects-list = a list
 error-expected-object = expected an object with fields
 
 # A cluster's state in shorthand, such as ‘S1:L2 112 c1 / S2 11’. The first text is the part with the error.
-error-state-at = ‘{ $part }’: { $why }
-error-state-order = ‘{ $part }’: { $next } comes next; list all servers in order, starting with S1
+error-state-at = in ‘{ $part }’, { $why }
+error-state-order = in ‘{ $part }’, { $next } comes next; list all servers in order, starting with S1
 error-state-empty = it names no server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
-error-state-role = ‘{ $part }’: after the colon, write F, P, C, L or x, and then the term
-error-state-term = ‘{ $part }’: ‘{ $text }’ is not a term
-error-state-commit = ‘{ $part }’: ‘{ $text }’ is not a commitIndex such as c2
-error-state-snapshot = ‘{ $part }’: ‘{ $text }’ begins with a snapshot, which cannot be entered because its contents are unknown; write the terms of all entries
-error-state-log = ‘{ $part }’: ‘{ $text }’ is not a log such as 1122, or 9.10.12 for terms above 9
-error-state-surplus = ‘{ $part }’: ‘{ $text }’ is not expected here; write, for example, ‘{ $server }:F3 1123 c2’
+error-state-role = in ‘{ $part }’, after the colon, write F, P, C, L or x, and then the term
+error-state-term = in ‘{ $part }’, ‘{ $text }’ is not a term
+error-state-commit = in ‘{ $part }’, ‘{ $text }’ is not a commitIndex such as c2
+error-state-snapshot = in ‘{ $part }’, ‘{ $text }’ begins with a snapshot, which cannot be entered because its contents are unknown; write the terms of all entries
+error-state-log = in ‘{ $part }’, ‘{ $text }’ is not a log such as 1122, or 9.10.12 for terms above 9
+error-state-surplus = in ‘{ $part }’, ‘{ $text }’ is not expected here; write, for example, ‘{ $server }:F3 1123 c2’
 error-state-entries = { $server } has { $entries } entries; the maximum is { $most }
-error-state-terms-fall = { $server }'s log is out of order: the terms of its entries cannot decrease
+error-state-terms-fall = { $server }'s log is out of order; the terms of its entries cannot decrease
 error-state-later-entry = { $server } is in term { $term } but has an entry of a later term
 error-state-commits-more = { $server } has commitIndex { $commit } but its log ends at index { $entries }
 error-state-term-0 = { $server } cannot be a candidate or leader in term 0, before the first election

@@ -179,7 +179,7 @@ event-heartbeats = { $snapshots ->
    *[no] { $server } sends heartbeats, or missing entries, to { $to }
 }
 event-no-heartbeats = { $waits ->
-    [yes] { $server } sends AppendEntries to its followers once its term is on disk
+    [yes] { $server } sends AppendEntries to its followers once its disk write finishes
    *[no] { $server } has no followers to send heartbeats to
 }
 event-heartbeat-of-follower = { $server }'s heartbeat timer expired, but { $server } is not leader

@@ -217,7 +217,7 @@ foreign-compared = { $question ->
     }
 }
 foreign-missing = { $missing ->
-    [leaders] these files do not name any leader, or do not contain its entries
+    [leaders] these files name no leader, or contain no entries that a leader appended
     [votes] these files do not contain any votes
     [logEnds] these files do not give the last log index and term of voters and candidates
     [disks] these files do not say what was on disk

@@ -839,9 +839,10 @@ panel-expires = expires at { $at }, reset at { $reset } { $why ->
     [heard] by { $from }'s request
     [voted] by the vote for { $from }
     [stood] after the previous timeout
-    [started] when it started
+    [candidate] when the server started an election
+    [started] when the server started
     [began] when the run began
-   *[followed] when it became a follower
+   *[followed] when the server became a follower
 }
 panel-runs-out = expires at { $at }
 panel-line-voters = Configuration (voters)

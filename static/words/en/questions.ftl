@@ -178,7 +178,8 @@ answer-empty-term = { $later ->
 answer-timed-out = { $server }'s election timer expired at { $at }. It had been running for { $after }, since { $why ->
     [heard] { $server } last heard from the leader { $from }
     [voted] { $server } voted for { $from }
-    [stood] { $server } started its previous election
+    [stood] its previous election timeout
+    [candidate] { $server } started its previous election
     [started] { $server } was started
     [began] the run began
    *[followed] { $server } became a follower

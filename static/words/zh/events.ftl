@@ -148,7 +148,7 @@ event-heartbeats = { $snapshots ->
    *[no] { $server } 向 { $to } 发送心跳或缺少的条目
 }
 event-no-heartbeats = { $waits ->
-    [yes] 待任期落盘后，{ $server } 会向跟随者发送 AppendEntries
+    [yes] 待磁盘写入完成后，{ $server } 会向跟随者发送 AppendEntries
    *[no] { $server } 没有可以发送心跳的跟随者
 }
 event-heartbeat-of-follower = { $server } 的心跳定时器到期，但它不是领导者

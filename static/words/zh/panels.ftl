@@ -729,6 +729,7 @@ panel-expires = 于 { $at } 到期，{ $reset } 因{ $why ->
     [heard] 收到 { $from } 的请求而重置
     [voted] 投票给 { $from } 而重置
     [stood] 上一次超时而重置
+    [candidate] 发起选举而重置
     [started] 启动而开始计时
     [began] 运行开始而开始计时
    *[followed] 成为跟随者而重置

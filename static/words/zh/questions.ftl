@@ -159,7 +159,8 @@ answer-empty-term = { $later ->
 answer-timed-out = { $server } 的选举定时器于 { $at } 到期。它已计时 { $after }，起点是{ $why ->
     [heard] { $server } 最后一次收到领导者 { $from } 的消息
     [voted] { $server } 投票给 { $from }
-    [stood] { $server } 发起上一次选举
+    [stood] 上一次选举超时
+    [candidate] { $server } 发起上一次选举
     [started] { $server } 启动
     [began] 运行开始
    *[followed] { $server } 成为跟随者
