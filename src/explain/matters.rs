@@ -3,10 +3,58 @@
 
 use super::claim::{Claim, Fate};
 use super::kind::Kind;
-use super::sentence::Sentence;
-use crate::raft::RoleName;
-use crate::sim::{Change, Event, What};
+use super::scene::Scene;
+use super::sentence::{Sentence, sentence};
+use crate::raft::{Body, RoleName, Timer};
+use crate::sim::{Change, Content, Event, EventId, What};
 use crate::timeline::Run;
+
+/// The most events that are put into words in the search for a headline. Routine ones do not count.
+const TOLD_MAX: usize = 1000;
+
+/// Whether an event is one of the many that keep a cluster as it is: a heartbeat, its reply, or the loss of a message. Such an event
+/// never [`matters`], and recognising it takes no sentence, so a reader can skip thousands of them in a frame.
+#[must_use]
+pub fn is_routine(event: &Event) -> bool {
+    let usual = match &event.what {
+        What::Fired { timer } => *timer == Timer::Heartbeat,
+        What::Delivered { content: Content::Raft(message), .. } => {
+            matches!(message.body, Body::AppendEntries { .. } | Body::AppendEntriesReply { .. })
+        }
+        What::Dropped { .. } | What::Queued { .. } => true,
+        _ => false,
+    };
+    let same = |change: &Change| change.log_from.is_none() && change.before == change.after;
+    usual && event.change.as_ref().is_none_or(same)
+}
+
+/// The latest [headline](is_headline) from the event `since` on.
+#[must_use]
+pub fn headline(run: &Run, since: EventId) -> Headline {
+    let events = run.events().iter().rev().take_while(|event| event.id >= since);
+    for (told, event) in events.filter(|event| !is_routine(event)).enumerate() {
+        if told == TOLD_MAX {
+            return Headline::Unknown;
+        }
+        let said = sentence(event, Scene::of(run));
+        if is_headline(event, &said, run) {
+            return Headline::Found(said);
+        }
+    }
+    let forgotten = run.events().front().is_some_and(|first| first.id > since);
+    if forgotten { Headline::Unknown } else { Headline::NoNews }
+}
+
+/// The result of [`headline`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Headline {
+    /// The latest one.
+    Found(Sentence),
+    /// There has been none, so an earlier one still stands.
+    NoNews,
+    /// There may have been one, too long ago to find.
+    Unknown,
+}
 
 /// Whether an event belongs to the story of a run.
 #[must_use]

@@ -5,15 +5,13 @@ use super::elections::refusals;
 use super::replication::rejection;
 use super::view::View;
 use super::{AboutServer, Asked, Fate, Question, Slot, TERMS};
-use crate::explain::{is_headline, why_vote};
+use crate::explain::{Headline, headline, why_vote};
 use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
 use crate::sim::{Client, ClientId, Event, EventId, PacketName, What};
 use crate::timeline::Run;
 
 /// How many of the last votes are offered to be asked about.
 const VOTES_MAX: usize = 48;
-/// How many events are looked back through for one that mattered.
-const LOOK_BACK: usize = 1000;
 
 /// The question that an event answers, as of then; nothing where none fits better than why it happened.
 #[must_use]
@@ -60,9 +58,8 @@ pub fn why(run: &Run, id: EventId) -> Asked {
 /// Why the last thing happened that mattered; nothing where that is long ago.
 #[must_use]
 pub fn latest(run: &Run) -> Option<Asked> {
-    let view = View { run, upto: None };
-    let last = view.events().take(LOOK_BACK).find(|event| is_headline(event, &view.told(event), run));
-    last.map(|event| why(run, event.id))
+    let Headline::Found(said) = headline(run, EventId(0)) else { return None };
+    Some(why(run, said.about.event))
 }
 
 /// Questions about a server, the most asked first.

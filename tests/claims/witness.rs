@@ -4,7 +4,7 @@ use super::judge::{Moment, judge, lacks};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use wavetank::check::{Checker, Property, Violation};
-use wavetank::explain::{Scene, sentence};
+use wavetank::explain::{Scene, is_routine, matters, sentence};
 use wavetank::explore::Judge;
 use wavetank::raft::{
     Body, Guard, Message, Node, Observer, Role, RoleName, ServerId, ServerSet, Term, Timer,
@@ -88,6 +88,8 @@ impl Watch for Witness {
             .iter()
             .filter_map(|claim| judge(&moment, claim).err().map(|why| format!("{claim:?}: {why}")));
         let found = found.chain(lacks(&moment, &said.claims));
+        let skipped = is_routine(&event) && matters(&said);
+        let found = found.chain(skipped.then(|| "it matters, but is skipped as routine".into()));
         let found: Vec<String> =
             found.map(|why| format!("event {}: {}\n    {why}", event.id.0, text)).collect();
         self.wrong.extend(found);

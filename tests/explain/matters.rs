@@ -2,10 +2,10 @@
 
 use super::{by_hand, deliver, put, s, sentences};
 use std::sync::Arc;
-use wavetank::explain::{Filter, Kind, Scene, Sentence, is_headline, matters, sentence};
+use wavetank::explain::{Filter, Headline, Kind, Scene, Sentence, headline, is_headline, matters, sentence};
 use wavetank::kv::Op;
 use wavetank::raft::{Index, ServerId, Timer};
-use wavetank::sim::{Action, Event, Setup, What};
+use wavetank::sim::{Action, Event, EventId, Setup, What};
 use wavetank::timeline::Run;
 
 /// The sentences of a run: those of its story, and the others.
@@ -155,4 +155,15 @@ fn a_command_of_free_text_is_quoted() {
     run.act(Action::Propose { server: s(1), op: Op::Submit { text: "two".into() } }).unwrap();
     let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
     assert!(all.iter().any(|text| text.contains("the request ‘two’ directly")), "{all:#?}");
+}
+
+#[test]
+fn a_headline_is_found_behind_a_minute_of_heartbeats_and_is_unknown_once_the_trace_has_lost_it() {
+    let mut run = Run::new(&Setup::new(5, 7)).unwrap();
+    run.run_until(60_000_000);
+    let Headline::Found(said) = headline(&run, EventId(0)) else { panic!("the election was not found") };
+    assert!(said.to_string().contains("becomes leader in term 1"), "{said}");
+    assert_eq!(headline(&run, EventId(said.about.event.0 + 1)), Headline::NoNews);
+    run.run_until(600_000_000);
+    assert_eq!(headline(&run, EventId(0)), Headline::Unknown);
 }

@@ -410,3 +410,31 @@ test("the export dialog offers the reference of its formats, also under a sub-pa
   const address = await page.getByRole("link", { name: /format reference/ }).evaluate((link) => link.href);
   assert.match(await (await fetch(address)).text(), /^## Trace$/m);
 });
+
+test("caption and story tell of an election that lies a minute of heartbeats back", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "runFor", 400);
+  const [first] = (await call(page, "state")).leaders;
+  await call(page, "act", { crash: { server: first } });
+  await call(page, "runFor", 60_000);
+  const [second] = (await call(page, "state")).leaders;
+  assert.match(await page.locator(".caption").innerText(), new RegExp(`${second} becomes leader`));
+  assert.match(await page.locator(".feed").innerText(), new RegExp(`You crashed ${first}[^]*${second} becomes leader`));
+});
+
+test("a selection is shown in the next frame, also at a speed at which the picture changes only now and then", async (t) => {
+  // Frames follow each other by a millisecond, so the picture's own turn never comes during the test.
+  const prepare = (page) => page.addInitScript(() => {
+    const request = requestAnimationFrame;
+    let frame = 0;
+    window.requestAnimationFrame = (callback) => request((now) => callback(window.hurried ? (frame += 1) : now));
+  });
+  const page = await open(t, { query: "?seed=7", prepare });
+  await call(page, "speed", 1);
+  await page.evaluate(() => (window.hurried = true));
+  for (const server of ["S1", "S2", "S3"]) {
+    await page.getByRole("button", { name: new RegExp(`^${server}\\W`) }).first().press("Enter");
+    assert.deepEqual(await page.locator(".details h2").allInnerTexts(), [server]);
+  }
+});

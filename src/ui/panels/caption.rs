@@ -1,6 +1,6 @@
 //! The line under the stage: the last thing that mattered, in a sentence, and the way to its reasons.
 
-use crate::explain::{Claim, Fate, Scene, is_headline, sentence};
+use crate::explain::{Claim, Fate, Headline, headline};
 use crate::questions::{harmless_leaders, split_vote, why};
 use crate::raft::ServerId;
 use crate::sim::{EventId, Server, World};
@@ -11,9 +11,6 @@ use crate::ui::tank::{Selected, Tank};
 use crate::words::say;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// So many events are looked at in one frame: in a flood the newest say enough.
-const LOOKED_AT_MAX: u64 = 400;
 
 /// Something that mattered.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,18 +39,18 @@ impl Latest {
             if self.generation != tank.generation() || happened < self.next {
                 *self = Latest { generation: tank.generation(), next: 0, told: None };
             }
-            let first = self.next.max(happened.saturating_sub(LOOKED_AT_MAX));
-            let scene = Scene::of(run);
-            let newest = (first..happened).rev().find_map(|id| {
-                let event = run.event(EventId(id))?;
-                let said = sentence(event, scene);
-                let deletes = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted, .. });
-                let deleted = run.violations().is_empty() && said.claims.iter().any(deletes);
-                is_headline(event, &said, run)
-                    .then(|| Rc::new(Told { event: EventId(id), text: said.text.to_string(), deleted }))
-            });
+            match headline(run, EventId(self.next)) {
+                Headline::Found(said) => {
+                    let deletes = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted, .. });
+                    let deleted = run.violations().is_empty() && said.claims.iter().any(deletes);
+                    let (event, text) = (said.about.event, said.text.to_string());
+                    self.told = Some(Rc::new(Told { event, text, deleted }));
+                }
+                Headline::NoNews => {}
+                // The old sentence may no longer be true.
+                Headline::Unknown => self.told = None,
+            }
             self.next = happened;
-            self.told = newest.or_else(|| self.told.take());
             self.told.clone()
         })
     }

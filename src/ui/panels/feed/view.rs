@@ -1,7 +1,7 @@
 //! What the feed shows: a window of the trace, in words. Sentences are made once, for the events that
 //! are shown, and never for a whole trace.
 
-use crate::explain::{Filter, Scene, Sentence, sentence};
+use crate::explain::{Filter, Scene, Sentence, is_routine, sentence};
 use crate::sim::EventId;
 use crate::timeline::Run;
 use std::collections::VecDeque;
@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// How many rows there are at most.
 pub const ROWS_MAX: usize = 200;
-/// How many events are looked at, in one go, for rows that pass the filter.
+/// The most events that are put into words in one go, in the search for rows that pass the filter.
 const LOOKED_AT_MAX: usize = 4000;
 
 /// One row. Rows of one run with the same event are equal.
@@ -95,12 +95,13 @@ impl Cache {
         let scene = Scene::of(run);
         let caused = |id| run.violations().iter().any(|violation| violation.events.contains(&id));
         let mut rows = Vec::new();
-        for (looked_at, id) in events.rev().enumerate() {
+        let events = events.rev().filter_map(|id| run.event(EventId(id)));
+        let told = events.filter(|event| !(filter.story && is_routine(event)) || caused(event.id));
+        for (looked_at, event) in told.enumerate() {
             if looked_at == LOOKED_AT_MAX || rows.len() == ROWS_MAX {
                 self.rows.clear();
                 break;
             }
-            let Some(event) = run.event(EventId(id)) else { continue };
             let sentence = sentence(event, scene);
             let filter = if filter.story && caused(event.id) { filter.retold() } else { filter };
             if filter.passes(&sentence) {
