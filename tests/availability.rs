@@ -308,7 +308,7 @@ fn a_catch_up_whose_last_round_is_too_long_is_aborted_and_an_event_says_so() {
     assert!(matches!(event.what, What::Fired { timer: Timer::CatchUp }), "{:?}", event.what);
     let text = sentence(&event, Scene::of(&run)).to_string();
     assert!(text.starts_with(&format!("{id} cancels the membership change: S4 did not catch up")), "{text}");
-    assert!(text.contains("It stays a non-voting member"), "{text}");
+    assert!(text.contains("and stays a non-voting member"), "{text}");
     assert!(server(&run, id.number()).node.configuration().learners.contains(s(4)));
 }
 
@@ -376,7 +376,7 @@ fn an_election_timeout_under_a_millisecond_can_not_be_set_any_more_but_a_recordi
     };
     let recording = Run::new(&Setup { options: short(1), ..Setup::new(3, 1) }).unwrap().recording();
     assert!(Run::replay(&recording).is_ok());
-    let told = "election: 999 µs to 9 ms is out of range; use 1 ms to 600 s";
+    let told = "999 µs to 9 ms is out of range for election; use 1 ms to 600 s";
     assert_eq!(short(999).check_new().unwrap_err().to_string(), told);
     assert_eq!(short(1000).check_new(), Ok(()));
     let mut timeline = Timeline::new(&Setup::new(3, 1), Start::Empty).unwrap();

@@ -305,7 +305,7 @@ fn a_server_becomes_leader_candidate_or_follower_by_legal_means() {
         let text = answer(&mut run, &format!("state {id} leader")).unwrap();
         assert_eq!(leader(&run), Some(id), "{text}");
         assert!(
-            before == Some(id) || text.contains("after 1 election") || text.contains("elections"),
+            before == Some(id) || text.contains("after 1 attempt") || text.contains("attempts"),
             "{text}"
         );
         later(&mut run, 400);

@@ -207,14 +207,14 @@ fn what_a_disk_can_not_be_is_refused_in_a_sentence() {
     let range = |min_us, max_us| takes(2, TimerRange { min_us, max_us });
     assert_eq!(
         why(&run, range(5000, 1000)),
-        "fsync: the range 5 ms to 1 ms is reversed; put the smaller value first"
+        "the fsync range 5 ms to 1 ms is reversed; put the smaller value first"
     );
     assert_eq!(
         why(&run, range(0, 600_000_001)),
-        "fsync: 0 ms to 600.000001 s is out of range; use 0 ms to 600 s"
+        "0 ms to 600.000001 s is out of range for fsync; use 0 ms to 600 s"
     );
     let stall = |for_us| Action::StallDisk { server: s(2), for_us };
-    assert_eq!(why(&run, stall(0)), "stall: 0 ms is out of range; use 1 µs to 600 s");
+    assert_eq!(why(&run, stall(0)), "0 ms is out of range for stall; use 1 µs to 600 s");
     assert_eq!(why(&run, stall(u64::MAX)).split(';').next_back(), Some(" use 1 µs to 600 s"));
     assert_eq!(why(&run, takes(4, exactly(1))), "there is no S4; the servers are S1 to S3");
     assert_eq!(why(&run, stalls(4, 1)), "there is no S4; the servers are S1 to S3");

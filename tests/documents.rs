@@ -97,7 +97,11 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
         ("/branches/1/parent", json!(1), "branch 2 is its own ancestor"),
         ("/branches/0/parent", json!(1), "branch 1 is its own ancestor"),
         ("/branches/1/parent", json!(-1), "line 1 column"),
-        ("/branches/1/fork", json!(6_000_000), "in branch 2, it forks after more than 5,000,000 events"),
+        (
+            "/branches/1/fork",
+            json!(6_000_000),
+            "in branch 2, the fork comes after more than 5,000,000 events",
+        ),
         ("/branches", json!([]), "it has no branch"),
         ("/branches", json!({}), "expected a list"),
         ("/branches", Value::Array(vec![branch; BRANCHES_MAX + 1]), "more than 64 branches"),
@@ -114,13 +118,21 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
         ("/branches/0/marks/1/digest", json!("7"), "16 hexadecimal digits"),
         ("/branches/0/marks/1/digest", json!("+00000000000000f"), "16 hexadecimal digits"),
         ("/branches/0/marks/1/digest", json!(7), "line 1 column"),
-        ("/branches/1/recording/setup/servers", json!(10), "Branch 2 of this run: The recording's setup"),
+        (
+            "/branches/1/recording/setup/servers",
+            json!(10),
+            "Branch 2 of this run cannot be opened. The recording's setup",
+        ),
         ("/branches/1/recording/end/atUs", json!(7_200_000_001_u64), "the maximum is 7200 s"),
-        ("/branches/0/recording/format", json!(2), "Branch 1 of this run: The recording uses format 2, but"),
+        (
+            "/branches/0/recording/format",
+            json!(2),
+            "Branch 1 of this run cannot be opened. The recording uses format 2, but",
+        ),
         (
             "/branches/0/recording/semantics",
             json!(3),
-            "Branch 1 of this run: The recording was made by a later",
+            "Branch 1 of this run cannot be opened. The recording was made by a later",
         ),
         ("/branches/1/recording/semantics", json!(3), "(semantics 3; this version uses 2)"),
         ("/branches/0/recording/format", json!(0), "use format 0, which never existed"),
@@ -153,7 +165,10 @@ fn a_document_of_a_later_version_says_so_whatever_else_stands_in_it() {
         serde_json::from_str(&changed("/branches/1/recording/semantics", json!(3))).unwrap();
     newer["branches"][1]["recording"]["actions"] = json!([{"when": {"atUs": 0}, "action": {"freeze": {}}}]);
     let why = Document::from_text(&newer.to_string()).unwrap_err().to_string();
-    assert!(why.starts_with("Branch 2 of this run: The recording was made by a later version"), "{why}");
+    assert!(
+        why.starts_with("Branch 2 of this run cannot be opened. The recording was made by a later version"),
+        "{why}"
+    );
     assert!(why.contains("(semantics 3;"), "{why}");
 }
 

@@ -302,13 +302,13 @@ fn an_election_and_a_write_tell_their_story() {
             "{leader}'s election timeout expired. It becomes a candidate in term 1 and requests votes once its term and vote are on disk (§5.2)."
         ),
         format!("{leader} has written its vote for itself in term 1 to disk. It requests votes from S"),
-        format!(" votes for {leader} in term 1 and sends its reply once this is on disk (§5.2, §5.4.1)."),
+        format!(" votes for {leader} in term 1 and sends its reply after its disk write (§5.2, §5.4.1)."),
         format!(" to disk. It sends its vote to {leader} (§5.1, D3.8)."),
         format!("{leader} becomes leader in term 1 with the votes of S"),
         ", 2 of 3 servers (§5.2).".to_string(),
         format!("{leader} appends C1's request x←1 to its log as entry 1 (term 1) and sends it to S"),
         format!(
-            " receives {leader}'s AppendEntries, appends entry 1 and sends its reply once this is on disk (§5.3)."
+            " receives {leader}'s AppendEntries, appends entry 1 and sends its reply after its disk write (§5.3)."
         ),
         format!("{leader} commits entry 1: it counts copies on S"),
         ", 2 of 3 servers (§5.3, §5.4.2).".to_string(),
@@ -359,7 +359,7 @@ fn a_refused_action_says_why_nothing_came_of_it() {
     run.act(Action::Restart { server: s(1) }).unwrap_err();
     run.act(Action::Crash { server: s(7) }).unwrap_err();
     let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
-    assert!(all[0].starts_with("You could not restart S1: S1 is already running"), "{}", all[0]);
+    assert!(all[0].starts_with("You could not restart S1: S1 has not crashed"), "{}", all[0]);
     assert!(all[1].contains("there is no S7; the servers are S1 to S3"), "{}", all[1]);
 }
 
@@ -471,12 +471,12 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         (
             "S1:L1 / S2:L2 / S3:F2",
             &heartbeat,
-            "S1 receives S2's heartbeat, steps down as leader of term 1 (term 2 is higher), resets its election timer and sends its reply once this is on disk (§5.1, §5.2).",
+            "S1 receives S2's heartbeat, steps down as leader of term 1 (term 2 is higher), resets its election timer and sends its reply after its disk write (§5.1, §5.2).",
         ),
         (
             "S1:C1 / S2:L2 / S3:F2",
             &heartbeat,
-            "S1 receives S2's heartbeat, abandons its candidacy in term 1 (term 2 is higher), resets its election timer and sends its reply once this is on disk (§5.1, §5.2).",
+            "S1 receives S2's heartbeat, abandons its candidacy in term 1 (term 2 is higher), resets its election timer and sends its reply after its disk write (§5.1, §5.2).",
         ),
         (
             "S1:C2 / S2:L2 / S3:F2",
@@ -486,7 +486,7 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         (
             "S1:P1 / S2:L2 / S3:F2",
             &heartbeat,
-            "S1 receives S2's heartbeat, abandons its PreVote (term 2 is higher), resets its election timer and sends its reply once this is on disk (§5.1, §5.2).",
+            "S1 receives S2's heartbeat, abandons its PreVote (term 2 is higher), resets its election timer and sends its reply after its disk write (§5.1, §5.2).",
         ),
         (
             "S1:C1 / S2:L2 1 / S3:F2 1",
@@ -496,7 +496,7 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         (
             "S1:L1 / S2:F1 / S3:F1",
             &election,
-            "S1 steps down as leader of term 1 (term 2 is higher), votes for S2 in term 2 and sends its reply once this is on disk (§5.1, §5.2, §5.4.1).",
+            "S1 steps down as leader of term 1 (term 2 is higher), votes for S2 in term 2 and sends its reply after its disk write (§5.1, §5.2, §5.4.1).",
         ),
         (
             "S1:L1 1 / S2:F1 / S3:F1",

@@ -376,7 +376,7 @@ fn a_program_is_told_how_far_a_run_was_looked_for() {
 fn a_program_is_told_what_is_wrong_with_what_it_asks_for() {
     let state = "S1:F2 1 / S2:F2 1 / S3:F2";
     for (state, limits, expected) in [
-        ("", "{}", "The state cannot be read: it names no server"),
+        ("", "{}", "The state cannot be read: the text names no server"),
         ("S2", "{}", "S1 comes next"),
         ("S1:P1 / S2:F1 / S3:F1", "{}", "does not cover PreVote"),
         (state, "7", "The limits cannot be read"),

@@ -453,7 +453,7 @@ fn a_recording_that_makes_no_run_is_refused_in_a_sentence() {
             "\"election\": {\n        \"minUs\": 999999",
             "reversed",
         ),
-        ("\"heartbeatUs\": 50000", "\"heartbeatUs\": 1", "heartbeat: 1 µs is out of range"),
+        ("\"heartbeatUs\": 50000", "\"heartbeatUs\": 1", "1 µs is out of range for heartbeat"),
         ("\"heartbeatUs\": 50000", "\"heartbeatUs\": 1e300", "not a valid Wavetank recording"),
         ("\"heartbeatUs\": 50000", "\"heartBeat\": 50000", "unknown field `heartBeat`"),
         ("\"seed\": \"7\"", "\"seed\": \"-7\"", "is not a seed"),
@@ -461,7 +461,7 @@ fn a_recording_that_makes_no_run_is_refused_in_a_sentence() {
         ("\"seed\": \"7\"", "\"seed\": 7", "expected"),
         ("\"rulesOff\": []", "\"rulesOff\": [\"gravity\"]", "gravity"),
         ("\"start\": \"empty\"", "\"start\": {\"state\": \"S1:Q\"}", "starting state is not valid"),
-        ("\"start\": \"empty\"", "\"start\": {\"state\": \"\"}", "it names no server"),
+        ("\"start\": \"empty\"", "\"start\": {\"state\": \"\"}", "the text names no server"),
         ("\"release\"", "\"unhand\"", "unhand"),
         ("\"message\": \"S", "\"message\": \"X", "is not the name of a message"),
     ];

@@ -664,7 +664,7 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
     let misses = [
         (Action::Crash { server: nine }, "there is no S9; the servers are S1 to S3"),
         (Action::Crash { server: two }, "S2 has already crashed"),
-        (Action::Restart { server: one }, "S1 is already running"),
+        (Action::Restart { server: one }, "S1 has not crashed"),
         (Action::Restart { server: nine }, "there is no S9; the servers are S1 to S3"),
         (Action::Pause { server: three }, "S3 is paused; resume it first"),
         (Action::Pause { server: two }, "S2 has crashed; restart it first"),
@@ -690,11 +690,11 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
         (groups("19 23"), "there is no S9; the servers are S1 to S3"),
         (groups("123"), "that is already the case"),
         (Action::Heal, "that is already the case"),
-        (Action::SetLink { from: None, to: None, link }, "loss: 200% is out of range; use 0% to 100%"),
+        (Action::SetLink { from: None, to: None, link }, "200% is out of range for loss; use 0% to 100%"),
         (Action::SetLink { from: Some(one), to: None, link: Link::default() }, "a link has two ends"),
         (
             Action::SetOptions { options: options.into() },
-            "heartbeat: 0 ms is out of range; use 100 µs to 600 s",
+            "0 ms is out of range for heartbeat; use 100 µs to 600 s",
         ),
         (Action::SetRules { off: wavetank::raft::Rules::ALL_ON }, "that is already the case"),
         (Action::Manual { on: false }, "that is already the case"),

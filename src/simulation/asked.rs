@@ -421,7 +421,7 @@ mod tests {
             (r#"{"servers":40}"#, "40 servers"),
             (r#"{"servers":300}"#, "invalid value: integer `300`"),
             (r#"{"options":{"heartbeat":5}}"#, "unknown field `heartbeat`"),
-            (r#"{"options":{"heartbeatUs":0}}"#, "heartbeat: 0 ms is out of range"),
+            (r#"{"options":{"heartbeatUs":0}}"#, "0 ms is out of range for heartbeat"),
             (r#"{"options":7}"#, "invalid type"),
             (r#"{"rulesOff":["x"]}"#, "unknown variant `x`"),
             (r#"{"start":"S1:Q"}"#, "starting state"),

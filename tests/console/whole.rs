@@ -96,7 +96,7 @@ fn a_joint_change_is_begun_and_left() {
     let expected = ["2", "S1, S2, S3, S4 and S5, until ‘leave’", "S8", "2 of 3 and 3 of 5"];
     assert_eq!(row[2..], expected.map(String::from));
     let why = answer(&mut run, "remove S6").unwrap_err();
-    assert!(why.ends_with("leave it first. Run ‘leave’ first."), "{why}");
+    assert!(why.ends_with("leave it first. The command for that is ‘leave’."), "{why}");
     assert!(answer(&mut run, "leave").unwrap().contains("appends the configuration"));
     later(&mut run, 500);
     let (head, rows) = table(&mut run, "config");
@@ -129,7 +129,7 @@ fn leadership_is_handed_over() {
     assert!(answer(&mut run, "transfer S9").unwrap_err().contains("there is no S9"));
     later(&mut run, 200);
     let why = answer(&mut run, &format!("state {leader} leader")).unwrap_err();
-    assert!(why.ends_with(&format!("‘transfer {leader}’ transfers leadership to it.")), "{why}");
+    assert!(why.ends_with(&format!("‘transfer {leader}’ transfers leadership to {leader}.")), "{why}");
     texts(&mut run, &format!("kill {}", others[1]));
     run.run_until(run.world().now_us() + 160_000);
     if super::leader(&run).is_none() && role(&run, leader) == RoleName::Follower {
@@ -161,7 +161,7 @@ fn snapshots_torn_writes_lost_disks_clocks_and_lies() {
     );
     let why = answer(&mut run, &format!("tear {a}")).unwrap_err();
     assert!(
-        why.ends_with(&format!("is not writing entries at the moment. A write takes 500 µs to 1.5 ms. Make writes slower with ‘disk {a} 50ms’, or step until {a} writes entries.")),
+        why.ends_with(&format!("is not writing entries at the moment. A write takes 500 µs to 1.5 ms. Make writes slow with ‘disk {a} 50ms’, or step until {a} writes entries.")),
         "{why}"
     );
     run.act(Action::Propose { server: leader, op: Op::Set { value: "1".into() } }).unwrap();
@@ -346,11 +346,11 @@ fn every_option_is_listed_and_can_be_set() {
             "set lease maybe",
             "lease takes on or off, not ‘maybe’. Once a majority has replied, a leader may answer reads on its own",
         ),
-        ("set election 300-150ms", "Nothing was done: election: the range 300 ms to 150 ms is reversed"),
+        ("set election 300-150ms", "Nothing was done: the election range 300 ms to 150 ms is reversed"),
         ("set heartbeat soon", "heartbeat takes a time such as 50ms or 1.5s"),
         ("set loss 5", "loss takes a percentage such as 5%"),
-        ("set maxEntries 99999999999", "maxEntries takes a number"),
-        ("set maxEntries 0", "Nothing was done: maxEntries: 0 is out of range"),
+        ("set maxEntries 99999999999", "maxEntries takes a whole number"),
+        ("set maxEntries 0", "Nothing was done: 0 is out of range for maxEntries"),
         ("set preVote", "preVote is an option. Write ‘option preVote VALUE’ to set it, or use quotes"),
         ("option prevot on", "There is no option ‘prevot’. Did you mean ‘preVote’?"),
         ("option colour red", "There is no option ‘colour’. ‘options’ lists all options."),
@@ -367,7 +367,7 @@ fn every_option_is_listed_and_can_be_set() {
         ("prevote=on", "There is no command ‘prevote=on’. Did you mean ‘option preVote on’?"),
         ("prevot off", "There is no command ‘prevot’. Did you mean ‘option preVote off’?"),
         ("election", "There is no command ‘election’. Did you mean ‘option election VALUE’?"),
-        ("set loss 200%", "Nothing was done: loss: 200% is out of range; use 0% to 100%."),
+        ("set loss 200%", "Nothing was done: 200% is out of range for loss; use 0% to 100%."),
     ] {
         let why = answer(&mut run, line).unwrap_err();
         assert!(why.starts_with(says), "{line}: {why}");
@@ -470,7 +470,7 @@ fn links_fail_in_ways_that_have_names() {
     let told = answer(&mut run, "links ONEWAY").unwrap();
     assert_eq!(
         told,
-        "You cut links in the pattern ‘one way’. The remaining links are S1→S2, S1→S3 and S2–S3 (D6.2)."
+        "You cut links in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3 (D6.2)."
     );
     let (_, rows) = table(&mut run, "links");
     let names: Vec<&str> = rows.iter().map(|row| row[0].as_str()).collect();
@@ -510,7 +510,7 @@ fn faults_are_scheduled_shown_and_ended() {
         ("schedule explode 5s", "‘explode’ can't be scheduled. These faults can: crash, crashLeader, pause"),
         ("schedule crash", "Usage: schedule crash|crashLeader"),
         ("schedule crash 5 s", "Usage: schedule crash|crashLeader"),
-        ("schedule crash often", "‘often’ is not a time. Write 5s, 250ms or 800us."),
+        ("schedule crash often", "‘often’ is not a time above 0. Write 5s, 250ms or 800us."),
         ("schedule crash 0", "‘0’ is not a time"),
         ("schedule crash 5s for ever", "‘ever’ is not a time"),
         ("schedule links 5s", "There is no link preset ‘5s’."),

@@ -120,7 +120,7 @@ const STORIES: &[Story] = &[
         says: &[
             "S3 rejects S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
             "S1 rejects S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
-            "S3 will consider vote requests again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
+            "S3 is free to support a candidate again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
         ],
     },
     Story {
@@ -290,7 +290,7 @@ const STORIES: &[Story] = &[
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",
             "S3 needs the snapshot from byte 20 on, so S",
-            "'s snapshot up to entry 5, discards its whole log because that entry is not in it and sends its reply once this is on disk (§7).",
+            "'s snapshot up to entry 5, discards its whole log because that entry is not in it and sends its reply after its disk write (§7).",
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
     },
@@ -340,7 +340,7 @@ const STORIES: &[Story] = &[
             "S1 holds a lease and answers C1's request x? (under the leader's lease) immediately, without checking that it is still the leader (D6.4.1).",
             "S1 answers C1's request x? (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. It does not vote for one election timeout, because a leader may hold a lease (D3.8, D6.4.1).",
+            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. It waits one election timeout before it votes, because a leader may hold a lease (D3.8, D6.4.1).",
         ],
     },
     Story {
@@ -411,14 +411,14 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "You crashed S1 in the middle of a write. Its disk has complete entries up to 2 and part of the next one (D3.8).",
-            "The checksum revealed an incomplete entry at the end of its log, which was removed (D3.8).",
+            "It removes an incomplete entry that the checksum revealed at the end of its log (D3.8).",
             "You made S2's clock run 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
             "You made S2's clock run at normal speed (D6.4.1).",
-            "You changed S3's disk. It now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
-            "You changed S3's disk. It no longer reports writes as complete before they are (D3.8).",
-            "You changed S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader can commit using the other servers' disks (D10.2.1).",
+            "You changed S3's disk. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
+            "You changed S3's disk. The disk no longer reports writes as complete before they are (D3.8).",
+            "You changed S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
             "You could not make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
-            "You changed S3's disk. It is as fast as the other servers' disks again. It now reports writes as complete before they are",
+            "You changed S3's disk. It is as fast as the other servers' disks again. The disk now reports writes as complete before they are",
             "You stalled S3's disk for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
             "You wiped S4's disk. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
             "You could not restart S4: S4 has lost its disk",
@@ -454,7 +454,7 @@ const STORIES: &[Story] = &[
             later(run, 100);
         },
         says: &[
-            "You wiped S3's disk. It returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
+            "You wiped S3's disk. The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
             "S2 has written term 3 (but not yet its vote) to disk. It requests votes from",
         ],
     },

@@ -141,7 +141,7 @@ fn options_beyond_figure_2_do_not_go_with_paper() {
         let mut options = Options::paper();
         change(&mut options);
         let why = options.check().unwrap_err().to_string();
-        assert!(why.starts_with("paper: "), "{number}: {why}");
+        assert!(why.starts_with("the option ‘paper’ "), "{number}: {why}");
         assert_eq!(options.restricted_to_paper(), Options::paper(), "{number}");
     }
     // Timings, network, disks and clients are the world's, not the protocol's.

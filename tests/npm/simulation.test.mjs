@@ -262,7 +262,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
   const { run } = led({ seed: 7n });
   const before = run.digest();
   const table = [
-    [() => run.act({ restart: "S1" }), "REFUSED", /S1 is already running/],
+    [() => run.act({ restart: "S1" }), "REFUSED", /S1 has not crashed/],
     [() => run.act({ explode: {} }), "BAD_ARGUMENT", /not an action: unknown variant `explode`/],
     [() => run.act({ crash: "<b>" }), "BAD_ARGUMENT", /not a server/],
     [() => run.act({ crash: "S1", pause: "S2" }), "BAD_ARGUMENT", /names crash and pause/],
@@ -273,7 +273,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
     [() => run.runFor("x"), "BAD_ARGUMENT", /number from 0/],
     [() => run.runFor(NaN), "BAD_ARGUMENT", /number from 0/],
     [() => run.runFor(7_200_000), "REFUSED", /at most 7200000 ms/],
-    [() => run.runUntil("leaders ="), "BAD_ARGUMENT", /not a goal: column 10/],
+    [() => run.runUntil("leaders ="), "BAD_ARGUMENT", /not a goal \(column 10/],
     [() => run.runUntil("up(S8)"), "BAD_ARGUMENT", /no S8/],
     [() => run.runUntil(5), "BAD_ARGUMENT", /A goal is a string/],
     [() => run.runUntil("violated", { withinMs: -1 }), "BAD_ARGUMENT", /withinMs must be/],

@@ -87,7 +87,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
   await elect(page);
   const state = await call(page, "state");
   const table = [
-    ["act", [{ restart: { server: "S1" } }], "REFUSED", /S1 is already running/],
+    ["act", [{ restart: { server: "S1" } }], "REFUSED", /S1 has not crashed/],
     ["act", [{ crash: { server: "S7" } }], "REFUSED", /there is no S7/],
     ["act", [{ explode: {} }], "BAD_ARGUMENT", /not an action/],
     ["act", [{ crash: { server: "<b>" } }], "BAD_ARGUMENT", /not a server/],

@@ -343,7 +343,7 @@ test("text and PNG go to the clipboard; where it is refused, a sentence says wha
 test("time stands still while the dialog is open, and goes on afterwards as before", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await file(page, "Export");
-  await dialog(page).getByRole("img", { name: "Stage, as it will be exported" }).waitFor();
+  await dialog(page).getByRole("img", { name: "Export preview: Stage" }).waitFor();
   const now = () => page.evaluate(() => window.wavetank.state().nowUs);
   const then = await now();
   await page.waitForTimeout(200);

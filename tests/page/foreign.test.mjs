@@ -48,7 +48,7 @@ test("three files dropped at once are one cluster, with its leaders, its logs an
   assert.ok(!verdicts.some((text) => /violated/.test(text)), verdicts.join("\n"));
   // Before the first step there is only one server, and it leads nobody.
   await shown.getByRole("slider").press("Home");
-  assert.match(await shown.locator(".foreign-now").textContent(), /a uses a configuration with the voters a.*a\.db, line 2/);
+  assert.match(await shown.locator(".foreign-now").textContent(), /a uses a configuration in which a can vote.*a\.db, line 2/);
   assert.equal(await shown.locator(".foreign-logs .cell").count(), 0);
 });
 

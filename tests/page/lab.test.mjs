@@ -232,7 +232,7 @@ test("a shipped recording is shown from its start; played, it stops where the pr
   const page = await open(t, { query: "?seed=7" });
   await rules(page);
   await button(page, "Show me oneVotePerTerm").click();
-  await page.getByRole("heading", { name: /^Without this rule: / }).waitFor();
+  await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
   assert.equal(await events(page), 0);
   await button(page, "Next step").click();
   await page.getByText(/^step 1 of/).waitFor();

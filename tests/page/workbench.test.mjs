@@ -270,7 +270,7 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
   const ghost = page.locator(".ghost", { hasText: `${leader} lost` });
   await ghost.waitFor();
   await caption(page).getByText("Raft allows this: only committed entries are permanent.").waitFor();
-  assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost lost.1 .term 1. at index 1`));
+  assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost the entry lost.1 .term 1. at index 1`));
   await ghost.click();
   await page.locator(".details").getByText(/deleted/).first().waitFor();
   await call(page, "runFor", 2100);

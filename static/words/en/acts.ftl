@@ -141,7 +141,7 @@ act-wipe = { $outside ->
 }
 act-wipe-hint = { $outside ->
     [yes] Erase its disk but keep its name; this is outside Raft's fault model, so any property may be violated (D3.8)
-   *[no] Erase its disk; it cannot return, and a new, empty server waits to be added (D3.8)
+   *[no] Erase its disk; the server cannot return, and a new, empty one waits to be added (D3.8)
 }
 act-honest-disk = Make disk honest
 act-honest-disk-hint = Acknowledge writes only once they are on disk; earlier acknowledgements may still be false
@@ -171,9 +171,9 @@ act-cut-way-hint = Stop all messages from { $from } to { $to }
 act-mend-way = Restore
 act-mend-way-hint = Let messages from { $from } to { $to } through again
 act-send = Send request to { $to }
-act-send-hint = Send the next request now: RequestVote from a candidate, AppendEntries with the missing entries from a leader
+act-send-hint = Send the next request now, such as RequestVote from a candidate or AppendEntries with the missing entries from a leader
 act-send-heartbeat = Send heartbeat to { $to }
-act-send-heartbeat-hint = Send AppendEntries without entries, even if the follower lacks some; it still carries leaderCommit, and the follower still checks prevLogIndex and prevLogTerm
+act-send-heartbeat-hint = Send AppendEntries without entries, even if the follower lacks some; the request still carries leaderCommit, and the follower still checks prevLogIndex and prevLogTerm
 act-no-message = There are no messages in flight.
 
 ## The page
@@ -234,7 +234,7 @@ act-all-run = all servers are running
 act-no-side = side B is empty, so click at least one server to move it there
 act-change-under-way = the cluster has to leave joint consensus first (§6)
 act-unknown = there is no action called ‘{ $name }’, only { $names }
-act-needs-server = ‘{ $name }’ needs a server, as in ‘{ $name } S1’
+act-needs-server = ‘{ $name }’ needs a server, as in ‘{ $name } S1’, or two if it acts on a link
 act-no-server = there is no server ‘{ $server }’ in this run
 act-not-sent = The request was not sent: { $why }.
 act-select-first = { $kind ->

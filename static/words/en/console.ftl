@@ -8,8 +8,8 @@ console-refused = { $hint ->
     [already] Nothing to do: that is already the case.
     [commit] Nothing was done: { $why }. Run ‘put x 1’ first.
     [wait] Nothing was done: { $why }. Wait until that change is committed.
-    [leave] Nothing was done: { $why }. Run ‘leave’ first.
-    [add] Nothing was done: { $why }. Add it first.
+    [leave] Nothing was done: { $why }. The command for that is ‘leave’.
+    [add] Nothing was done: { $why }. Use ‘add’ to give that server a vote.
    *[none] Nothing was done: { $why }.
 }
 
@@ -117,16 +117,16 @@ console-missed = { $count ->
 
 # What a command answers beside the event that it brings about.
 
-console-tear = Nothing was done: { $why }. A write takes { $lasts }. Make writes slower with ‘disk { $server } 50ms’, or step until { $server } writes entries.
+console-tear = Nothing was done: { $why }. A write takes { $lasts }. Make writes slow with ‘disk { $server } 50ms’, or step until { $server } writes entries.
 console-leads = { $server } is already the leader.
 console-cannot-win = { $led ->
-    [yes] { $server } can't win now: { $why }. ‘transfer { $server }’ transfers leadership to it.
+    [yes] { $server } can't win now: { $why }. ‘transfer { $server }’ transfers leadership to { $server }.
    *[no] { $server } can't win now: { $why }.
 }
-console-manual-election = { $server } starts an election. Time is stopped, so deliver the requests and replies yourself.
+console-manual-election = { $server } times out. Time is stopped, so deliver the requests and replies yourself.
 console-elected = { $elections ->
-    [one] { $server } leads in term { $term } after 1 election in { $took } (§5.2).
-   *[other] { $server } leads in term { $term } after { $elections } elections in { $took } (§5.2).
+    [one] { $server } leads in term { $term } after 1 attempt in { $took } (§5.2).
+   *[other] { $server } leads in term { $term } after { $elections } attempts in { $took } (§5.2).
 }
 console-not-elected = { $server } did not win an election. Votes were split, lost or delayed.
 console-option-set = { $option } is now { $value }. { $does }
@@ -138,7 +138,7 @@ console-usage-text = Usage: { $usage } – { $does } Text with spaces goes in qu
 # Between two ways to write a command.
 console-or = { $some }  or  { $next }
 console-help-line = { $usage } – { $does }
-console-aliases = Other names: { $names }.
+console-aliases = Also called: { $names }.
 console-line-too-long = The line is { $bytes } bytes long; the maximum is { $max }.
 console-open-quote = A closing quote is missing. End the text with { $quote }.
 console-unknown = { $kind ->
@@ -158,7 +158,7 @@ console-option-without-value = { $option } is an option. Write ‘option { $opti
 console-wrong-value = { $option } takes { $takes }, not ‘{ $value }’. { $does }
 console-takes = { $kind ->
     [switch] on or off
-    [number] a number
+    [number] a whole number
     [share] a percentage such as 5%, 0.1% or 200ppm
     [time] a time such as 50ms or 1.5s
     [range] a range such as 150-300ms
@@ -175,7 +175,7 @@ console-not-a-server = ‘{ $word }’ is not a server. Use one of S1 to { $last
 console-two-servers = Name two different servers.
 console-not-a-share = ‘{ $word }’ is not a percentage. Write 50%, 0.1% or 200ppm.
 console-not-a-fault = ‘{ $word }’ can't be scheduled. These faults can: { $faults }.
-console-not-a-time = ‘{ $word }’ is not a time. Write 5s, 250ms or 800us.
+console-not-a-time = ‘{ $word }’ is not a time above 0. Write 5s, 250ms or 800us.
 console-not-a-read-mode = ‘{ $word }’ is not a read mode. Use log, readIndex, lease, local or follower.
 
 # What ‘help’ says of each command.

@@ -238,8 +238,8 @@ deed-state-entries = { $count ->
     [one] 1 log entry
    *[other] { $count } log entries
 }
-deed-torn-removed = The checksum revealed an incomplete entry at the end of its log, which was removed
-deed-vote-waits = It does not vote for one election timeout, because a leader may hold a lease
+deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
+deed-vote-waits = It waits one election timeout before it votes, because a leader may hold a lease
 deed-torn = Its disk has complete entries up to { $index } and part of the next one
 deed-paused = Incoming messages are queued until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
@@ -250,17 +250,17 @@ deed-stalled = Anything that depends on a write waits, and a crash in the meanti
 deed-unheard = { $to } no longer receives messages from { $from }
 deed-heard = { $to } can receive messages from { $from } again
 deed-links-left = { $some ->
-    [yes] The remaining links are { $links }
+    [yes] Remaining links: { $links }
    *[no] No links remain
 }
 deed-stepped-down = It is now a follower in the same term
-deed-wiped-same = It returns under its old name with no memory of its votes or entries, which is outside Raft's fault model
+deed-wiped-same = The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model
 deed-wiped-other = { $server } cannot return. Another server starts with an empty disk and a new name, and waits to be added
 deed-disk-unknown = It is honest and as fast as the other servers' disks
-deed-disk-slow = Each write now takes { $time }. Anything that depends on this disk is delayed by that much, but a leader can commit using the other servers' disks
+deed-disk-slow = Each write now takes { $time }. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks
 deed-disk-usual = It is as fast as the other servers' disks again
-deed-disk-lies = It now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed
-deed-disk-honest = It no longer reports writes as complete before they are
+deed-disk-lies = The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed
+deed-disk-honest = The disk no longer reports writes as complete before they are
 deed-proposed = { $sent ->
     [yes] It is entry { $index } (term { $term }), and { $server } sends it to { $to }
    *[no] It is entry { $index } (term { $term })
@@ -371,7 +371,7 @@ deed-index-asked = { $how ->
     [deposed] { $follower } asks { $leader } for a ReadIndex in term { $term }, which is newer than { $leader }'s term, so { $leader } becomes a follower
     [notLeader] { $follower } asks { $leader } for a ReadIndex, but { $leader } does not lead term { $term }
     [waits] { $follower } asks { $leader } for a ReadIndex. The reply has to wait until { $leader } has committed an entry of its own term
-   *[noted] { $follower } asks { $leader } for a ReadIndex. { $leader } records commitIndex { $commit } and confirms that it is still the leader
+   *[noted] { $follower } asks { $leader } for a ReadIndex. { $leader } records commitIndex { $commit } and checks that it is still the leader
 }
 deed-index-came = { $how ->
     [answers] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log that far and answers the read
@@ -393,7 +393,7 @@ deed-answered-last = { $server } replies to { $client }, which does not try agai
 deed-answered-late = { $server }'s reply reaches { $client }, which is no longer waiting for it
 deed-told-leader = { $server } tells { $client } that { $leader } is the leader. { $client } now asks { $next }
 deed-told-wait = { $server } tells { $client } that it is not the leader. { $client } waits briefly before it tries again
-deed-told-erased = { $server } tells { $client } that another entry has replaced its command in the log. { $client } will send it again
+deed-told-erased = { $server } tells { $client } that another entry has replaced its command in the log. { $client } will send the command again
 deed-told-session-ended = { $server } tells { $client } that its session has ended. { $client } asks { $next } for a new one
 deed-told-session = { $server } has opened a session for { $client }, which now sends its command to { $next }
 deed-outcome = { $outcome ->

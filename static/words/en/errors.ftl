@@ -3,11 +3,11 @@
 # Why an action would do nothing. Clauses without a full stop; they follow “Nothing was done: ”.
 cannot-no-server = there is no { $server }; the servers are S1 to { $last }
 cannot-while-down = { $server } has crashed; restart it first
-cannot-while-up = { $server } is already running
+cannot-while-up = { $server } has not crashed
 cannot-while-paused = { $server } is paused; resume it first
 cannot-resume = { $server } is not paused
 cannot-crash = { $server } has already crashed
-cannot-fire-election = { $server } has no election timer; leaders have none, nor do servers that cannot become candidates
+cannot-fire-election = { $server } has no election timer; leaders have none, and servers that cannot become candidates let theirs run out
 cannot-fire-heartbeat = { $server } has no heartbeat timer; only candidates and leaders have one
 cannot-fire = { $server } has no such timer running
 cannot-step-down = { $server } is already a follower
@@ -56,8 +56,8 @@ cannot-vote-and-learn = a server cannot be both a voter and a non-voting member
 
 # Faults that recur.
 cannot-end-schedule = no schedule for ‘{ $fault }’ is active
-cannot-schedule-so-often = a schedule can repeat every 1 ms to 600 s; 0 ends it
-cannot-schedule-so-long = a fault can last 1 µs to 600 s; leave the time out to make it permanent
+cannot-schedule-so-often = a schedule can repeat every 1 ms to 600 s
+cannot-schedule-so-long = a fault can last 1 µs to 600 s; omit the duration to make the fault permanent
 cannot-schedule-end-of-transfer = a leadership transfer ends by itself; leave out the duration
 cannot-schedule-endless-stall = a disk cannot stall forever; give a duration
 cannot-no-server-runs = no server is running
@@ -88,18 +88,18 @@ preset-sentence = { $preset ->
     [bridge] Two halves share one server, the only one that reaches both.
     [oneWay] The leader's messages reach all the others, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow it forever and nothing is committed.
     [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more servers, the leader loses its quorum, and only the hub can win an election.
-    [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If its log is behind theirs, they must not vote for it (§5.4.1).
-   *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader start elections again and again.
+    [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If that server's log is behind theirs, they must not vote for it (§5.4.1).
+   *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader time out again and again.
 }
 cannot-preset-so-few = ‘{ $preset }’ needs at least { $least } servers
 cannot-preset-without-leader = ‘{ $preset }’ is arranged around an active leader, and there is none; wait until one is elected
 
 # Options. The name is that of the option, as it is typed.
-cannot-out-of-range = { $name }: { $value } is out of range; use { $least } to { $most }
-cannot-range-out-of-range = { $name }: { $from } to { $to } is out of range; use { $least } to { $most }
-cannot-reversed-range = { $name }: the range { $from } to { $to } is reversed; put the smaller value first
-cannot-workload-every = workloadEvery: { $value } is out of range; use 0 for none, or { $least } to { $most }
-cannot-more-than-paper = paper: this option restricts a run to Figure 2; set maxEntries to 1, turn on writeBeforeSend and leave out all other protocol options, or turn ‘paper’ off
+cannot-out-of-range = { $value } is out of range for { $name }; use { $least } to { $most }
+cannot-range-out-of-range = { $from } to { $to } is out of range for { $name }; use { $least } to { $most }
+cannot-reversed-range = the { $name } range { $from } to { $to } is reversed; put the smaller value first
+cannot-workload-every = { $value } is out of range for workloadEvery; use 0 for none, or { $least } to { $most }
+cannot-more-than-paper = the option ‘paper’ restricts a run to Figure 2; set maxEntries to 1, turn on writeBeforeSend and leave out all other protocol options, or start a run without ‘paper’
 cannot-so-many-servers = a cluster cannot have { $servers } servers; use 1 to { $most }
 error-percent = { $number }%
 
@@ -134,8 +134,8 @@ error-expected-object = expected an object with fields
 
 # A cluster's state in shorthand, such as ‘S1:L2 112 c1 / S2 11’. The first text is the part with the error.
 error-state-at = in ‘{ $part }’, { $why }
-error-state-order = in ‘{ $part }’, { $next } comes next; list all servers in order, starting with S1
-error-state-empty = it names no server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
+error-state-order = { $next } comes next, not ‘{ $part }’; list all servers in order, starting with S1
+error-state-empty = the text names no server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
 error-state-role = in ‘{ $part }’, after the colon, write F, P, C, L or x, and then the term
 error-state-term = in ‘{ $part }’, ‘{ $text }’ is not a term
 error-state-commit = in ‘{ $part }’, ‘{ $text }’ is not a commitIndex such as c2
@@ -172,14 +172,14 @@ error-voted-for-itself = { $count ->
    *[other] { $who } voted for themselves
 }
 error-had-newer-log = { $count ->
-    [one] { $who } had a more up-to-date log than the one that leader was elected with, { $log }
-   *[other] { $who } had more up-to-date logs than the one that leader was elected with, { $log }
+    [one] { $who } had a more up-to-date log than the one the leader was elected with, { $log }
+   *[other] { $who } had more up-to-date logs than the one the leader was elected with, { $log }
 }
 error-empty-log = which was empty
 error-restart-forgets-commit = { $server } is a follower in term { $term }, which no other server has reached. So it was a candidate in that term itself and has restarted since, but a restart would have reset its commitIndex, which is { $commit }
 error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without entry { $commit }. A leader has every entry that was committed in earlier terms
 error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader }, the only leader that could have committed that entry, has not committed it
-error-commit-no-majority = { $server } has commitIndex { $commit }, but neither entry { $commit } nor a later one is on { $most } servers
+error-commit-no-majority = { $server } has commitIndex { $commit }, but its entry { $commit } is on fewer than { $most } servers
 
 # Client histories from a file. The names between ‘’ are fields of the file.
 error-history-unreadable = the history cannot be read: { $why }
@@ -262,7 +262,7 @@ error-not-a-run = This is not a Wavetank run but { $kind }. A run file begins wi
 error-other-than-run = This is { $kind }, which cannot be replayed. { $instead }
 error-run-newer = This run uses format version { $version }, but this copy of Wavetank only reads format versions up to { $known }. Reload the page, update the package, or open the run where it was made.
 error-run-no-version = This run claims to use format version { $version }, which never existed. Was the file edited?
-error-run-branch = Branch { $number } of this run: { $why }
+error-run-branch = Branch { $number } of this run cannot be opened. { $why }
 error-run-inconsistent = This run is inconsistent: { $why }. Was the file edited?
 error-in-branch = in branch { $number }, { $why }
 error-no-branch = it has no branch
@@ -276,7 +276,7 @@ error-no-current-branch = { $count ->
    *[other] ‘current’ is branch { $current }, counting from 0, but there are only { $count } branches
 }
 error-opens-too-late = it opens after more than { $most } events, the maximum for a run
-error-forks-too-late = it forks after more than { $most } events, the maximum for a run
+error-forks-too-late = the fork comes after more than { $most } events, the maximum for a run
 error-no-parent = branch { $number } has the ‘parent’ { $parent }, counting from 0, but there is no such branch
 error-own-parent = branch { $number } is its own ancestor
 error-digests-out-of-order = the digests are not in event order
@@ -344,7 +344,7 @@ error-not-a-state = A state is a string such as "S1:L2 112 c1 / S2:F2 11 / S3:x1
 error-run-too-far = A run can last at most { $most } ms, and this one has reached { $ms } ms.
 error-run-full = This run has exceeded the limit of { $most } events.
 error-goal-type = A goal is a string such as "leaders = 1" (docs/goals.md), or a function.
-error-not-a-goal = This is not a goal: { $why }.
+error-not-a-goal = This is not a goal ({ $why }).
 error-goal-does-not-fit = The goal does not fit this cluster: { $why }.
 error-state-unreadable = The state cannot be read: { $why }.
 error-limits-unreadable = The limits cannot be read: { $why }. Pass { "{" }terms, logs, restarts, messages, states{ "}" }.

@@ -6,7 +6,7 @@ event-more = { $first }. { $next }
 # "S4 receives S3's heartbeat, abandons its candidacy in term 1 and resets its election timer": $does is a list of clauses.
 event-does = { $server } { $does }
 # A clause.
-event-replies-later = sends its reply once this is on disk
+event-replies-later = sends its reply after its disk write
 # Stands behind everything else. $rule is the title of a rule.
 event-rule-off = A rule is off here: { $rule }
 event-bare = Something happened, but no details are known
@@ -214,7 +214,7 @@ event-log-matches = { $follower } confirms to { $leader } that their logs match 
 event-acknowledged = { $leader } receives { $follower }'s acknowledgement of { $entries }
 event-log-differs = { $lowered ->
     [yes] { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again
-   *[no] { $follower }'s rejection refers to an earlier AppendEntries. { $leader } has already moved on
+   *[no] { $leader } ignores { $follower }'s rejection, which refers to an earlier AppendEntries or to an entry that { $follower } has already acknowledged
 }
 event-append-rejected = { $leader } learns that { $follower } rejected its AppendEntries
 event-leads-no-more = { $follower }'s { $request } reply has no effect: { $leader } is no longer leader
@@ -259,7 +259,7 @@ event-takes-snapshot = { $server } takes a snapshot up to entry { $upto } and wr
 ## Disks
 
 event-written = { $lies ->
-    [yes] { $server } has written { $what } to disk, or so the disk claims
+    [yes] According to its disk, { $server } has written { $what }
    *[no] { $server } has written { $what } to disk
 }
 # What is written.
@@ -282,7 +282,7 @@ event-requests-votes = It requests votes from { $to }
 event-sends-vote = It sends its vote to { $to }
 event-sends-replies = { $count ->
     [one] It sends its reply to { $to }
-   *[other] It sends { $count } replies to { $to }
+   *[other] It sends { $count } messages to { $to }
 }
 event-sends-waiting = It sends its pending messages to { $to }
 
@@ -303,7 +303,7 @@ event-leaves = { $server } steps down, because it is not a voter in the committe
 
 # $single: whether $learners is the one server that is to catch up.
 event-catch-up-fails = { $single ->
-    [yes] { $leader } cancels the membership change: { $learners } did not catch up fast enough. It stays a non-voting member
+    [yes] { $leader } cancels the membership change: { $learners } did not catch up fast enough and stays a non-voting member
    *[no] { $leader } cancels the membership change: not all new servers caught up fast enough. They stay non-voting members
 }. Try again when the log is shorter or the network is faster
 event-round-too-long = { $single ->
@@ -342,8 +342,8 @@ event-quorum-check = { $leads_on ->
 }
 event-quorum-check-needless = { $server } no longer needs to check whether it can reach a majority
 event-considers-votes-again = { $manual ->
-    [yes] { $server } will consider vote requests again, because its stickiness timer was triggered manually
-   *[no] { $server } will consider vote requests again, because it has not heard from a leader for the minimum election timeout
+    [yes] { $server } is free to support a candidate again, because its stickiness timer was triggered manually
+   *[no] { $server } is free to support a candidate again, because it has not heard from a leader for the minimum election timeout
 }
 
 event-lease-expires = { $server }'s lease, or its attempt to get one, has expired. Without a lease, { $server } answers reads with ReadIndex

@@ -61,7 +61,7 @@ foreign-cut-off = the last record is incomplete, as after a crash
 foreign-hash = the record does not match its checksum and was skipped
 foreign-no-more-records = these bytes are not a record, so the rest of the file was not read
 foreign-no-record = these bytes are not a record and were skipped
-foreign-no-json = the record is not valid JSON and was skipped
+foreign-no-json = the record is not JSON of the expected form and was skipped
 foreign-no-header = the first record does not say which server wrote the file
 foreign-unknown-record = the record is of an unknown kind and was skipped
 foreign-no-value = a variable of this state has no valid TLA+ value
@@ -138,7 +138,7 @@ foreign-replaces = { $count ->
     [one] { $server } replaces entry { $from } (term { $was }) with a different one
    *[other] { $server } deletes entries { $from } to { $to } (the first is from term { $was }) and stores a different entry { $from }
 }
-foreign-voters = { $server } uses a configuration with the voters { $voters }
+foreign-voters = { $server } uses a configuration in which { $voters } can vote
 foreign-transfers = { $server } starts to transfer leadership to { $to }
 foreign-leaves = { $server } leaves the cluster
 foreign-pre-vote = { $granted ->

@@ -9,7 +9,7 @@ lesson-no-title = A lesson begins with its title, such as “# Votes and terms�
 lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
 lesson-no-number = “{ $name }” takes a whole number above 0, not “{ $found }”.
 lesson-misspelled = There is no { $kind } “{ $found }”. Did you mean “{ $near }”?
-lesson-unknown = There is no { $kind } “{ $found }”. Use { $known }.
+lesson-unknown = There is no { $kind } “{ $found }”. The choices are { $known }.
 lesson-kind = { $kind ->
     [head] header
     [tool] tool
@@ -29,7 +29,7 @@ lesson-reason-without-question = “because: ” belongs to a question, and this
 lesson-event-without-question = “then” is the event that a question is about, and this step has no question above it.
 lesson-undecided-choice = Is this answer right? Write “- [x] ” or “- [ ] ” before it, or add “::” and the condition that makes it right.
 lesson-no-condition = The condition is missing: write “::” and a goal after the sentence, as in “S1 leads :: role(S1) = leader” (docs/goals.md).
-lesson-goal = The condition can't be read: { $why }
+lesson-goal = The condition can't be read at { $why }
 lesson-no-solution = This goal has no solution. Add a “solution” block with the commands that reach it.
 lesson-open-block = This block of commands is not closed. End it with a line of three backticks.
 lesson-no-state = This is not a valid cluster state: { $why }.
@@ -38,7 +38,7 @@ lesson-no-move = “{ $found }” cannot be used here, because it does not act o
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
 lesson-too-much = By this point the run has more than { $most } events, so the lesson would take too long to open. Let less time pass, or use fewer clients.
 lesson-move-usage = Use the form “{ $usage }”.
-lesson-refused = “{ $command }” did nothing. { $why }
+lesson-refused = “{ $command }” failed. { $why }
 lesson-no-message = There is no message from { $from } to { $to }. { $count ->
     [0] No messages are in transit.
    *[other] In transit: { $ways }.
@@ -73,10 +73,10 @@ learn-close = Close the lesson
 learn-close-mark = ✕
 learn-select = Show it on the stage
 learn-question = Predict
-learn-watch = Your prediction: { $said } Now watch what happens.
+learn-watch = Your prediction: { $said } · Now watch what happens.
 learn-outcome = { $right ->
     [yes] Right: { $did }
-   *[no] Your prediction: { $said } What happened: { $did }
+   *[no] Your prediction: { $said } · Right answer: { $did }
 }
 learn-happens = What happens
 learn-solution = The solution
@@ -110,7 +110,7 @@ learn-next = { $label ->
     [next] Next
    *[skip] Skip
 }
-learn-unreadable = This lesson can't be opened: { $why }
+learn-unreadable = This lesson can't be opened ({ $why })
 learn-about = { $minutes } min · { $source }{ $state ->
     [done] {" "}· done ✓
     [begun] {" "}· started
@@ -263,11 +263,11 @@ quiz-vote = { $candidate } times out and asks { $voter } for its vote. Does { $v
 quiz-vote-term = No, it is in a later term
 quiz-vote-taken = No, it has already voted in that term
 quiz-vote-log = No, its log is more up to date
-quiz-vote-why = A server votes for a candidate if it is not in a later term, has not voted for another server in the candidate's term, and does not have a more up-to-date log. The line below the stage says what happened here. (Figure 2, RequestVote.)
+quiz-vote-why = A server grants its vote if it is not in a later term than the candidate, has not voted for another server in the candidate's term, and does not have a more up-to-date log. The line below the stage says what happened here. (Figure 2, RequestVote.)
 quiz-append = { $leader } has just been elected and sends its first AppendEntries to { $follower }, with nextIndex { $next }. What does { $follower } do?
 quiz-append-yes = It accepts
 quiz-append-no = It rejects the request, because its log doesn't match
-quiz-append-term = It rejects the request, because it is in a later term
+quiz-append-term = It rejects the request, because its own term is later
 quiz-append-why = A follower first checks the leader's term, and then whether its own log has an entry at prevLogIndex whose term is prevLogTerm. (Figure 2, AppendEntries, 1 and 2.)
 
 ## Events to be put in order

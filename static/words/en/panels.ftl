@@ -47,7 +47,7 @@ panel-unchanged = ‘{ $field }’ was not changed: { $why }.
 ## Options
 
 panel-options-key = § refers to the extended Raft paper, and D to Diego Ongaro's dissertation, ‘Consensus: Bridging Theory and Practice’.
-panel-options-note = Changes apply to this run from now on; running timers are not changed. ‘{ act-reset }’ and ‘{ act-new-seed }’ return to the options from ‘{ act-setup }’.
+panel-options-note = Changes apply to this run from now on; running timers are not changed. ‘{ act-reset }’ and ‘{ act-new-seed }’ return to the options that this run began with.
 panel-presets = Presets
 panel-preset = { $name ->
     [paper] Paper
@@ -129,7 +129,7 @@ option-label = { $name ->
 option-about = { $name ->
     [election] A server that does not hear from a leader for this long starts an election. Each timeout is drawn at random from this range.
     [heartbeat] How often an idle leader sends heartbeats.
-    [noop] A new leader appends an empty entry in its term, so that it can commit at once.
+    [noop] A new leader appends an empty entry in its term, so that it can commit earlier entries at once.
     [preVote] Before a server increments its term, it asks the others whether it could win an election.
     [checkQuorum] A leader that does not hear from a majority for an election timeout steps down.
     [stickiness] A server that hears from a leader ignores vote requests, so a removed server cannot depose the leader.
@@ -341,7 +341,7 @@ panel-earlier = { $branch ->
    *[no] Back to previous run
 }
 panel-earlier-hint = { $branch ->
-    [yes] Go back to the branch ‘{ $name }’ of this run; this one stays under What if, Branches
+    [yes] Go back to the branch ‘{ $name }’ of this run; the current branch stays under What if, Branches
    *[no] Go back to the previous run ({ $name }); this one stays under File, Runs
 }
 
@@ -367,7 +367,7 @@ panel-rules-unreadable = The list of demonstrations cannot be read ({ $why }). R
 panel-rule-off = When off: { $what }
 panel-show-me = Show me
 panel-show-rule = Show me { $rule }
-panel-without-rule = Without this rule: { $rule }
+panel-without-rule = Without the rule ‘{ $rule }’
 
 ## Search
 
@@ -622,7 +622,7 @@ panel-compare-key = Full height: leader. Half height: candidate. Low: follower. 
 ## Stored runs
 
 panel-runs = Runs
-panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them. Of the others, it keeps the { $unnamed } most recent, including at most { $untouched } with no actions. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
+panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them. Of the others, it keeps the { $unnamed } most recent with actions and the { $untouched } most recent without. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
 panel-runs-add = Add from files
 panel-runs-add-hint = Add runs from files; you can also drop the files here
 panel-runs-loading = Loading …
@@ -849,8 +849,8 @@ panel-line-voters = Configuration (voters)
 panel-line-old-voters = Old voters
 panel-line-new-voters = New voters
 panel-line-learners = Non-voting members
-panel-line-stickiness = Vote requests
-panel-stickiness = ignored until { $until } (D4.2.3)
+panel-line-stickiness = Leader presumed alive
+panel-stickiness = until { $until } (D4.2.3, D9.6)
 panel-line-lease = Lease until
 panel-line-reads = Pending reads
 panel-reads = { $count } (heartbeat round { $confirmed } of { $round } confirmed)
@@ -947,7 +947,7 @@ panel-line-status = Status
 panel-line-copy = Copy
 panel-line-number = Request number
 panel-line-read = Read mode
-panel-once = yes; takes effect at most once
+panel-once = yes; should take effect at most once
 panel-line-request = Request
 panel-line-reply = Reply
 panel-line-transfer = Leadership transfer
@@ -977,7 +977,7 @@ panel-snapshot-installed = everything that the snapshot covers is on disk
 panel-timeout-now = { $server } should start an election at once
 panel-read-index = how far must I apply my log before I answer a read?
 panel-read-index-reply = apply the log up to index { $index } first
-panel-not-leader = not the leader
+panel-not-leader = not the leader in the request's term
 panel-noop = no-op
 panel-unreadable = (unreadable)
 
@@ -993,14 +993,14 @@ panel-outcome-unknown = ? outcome unknown
 # The line under the stage.
 panel-caption = Caption
 # No candidate can get a majority in this term.
-panel-caption-split = Split vote: no candidate can win the election for term { $term }. The next election timeout starts another term.
+panel-caption-split = Split vote: no candidate can win the election for term { $term }. After the next election timeout, a server tries again.
 panel-caption-deleted = Raft allows this: only committed entries are permanent.
 panel-caption-begin = { $first ->
     [yes] These Raft servers replicate the same data. They elect a leader to put all writes in order.
    *[no] This run starts from a given state. Press Play, or do something to the cluster.
 }
 panel-caption-disk = { $server }'s disk is slow enough to make elections time out.
-panel-feed-warning = Without CheckQuorum, these options let a leader that receives nothing block all elections.
+panel-feed-warning = Without CheckQuorum, PreVote or stickiness lets a leader that receives nothing block all elections.
 panel-feed-warning-example = Show me
 panel-caption-why = Why?
 panel-caption-why-hint = Show the decisions behind this event
@@ -1110,7 +1110,7 @@ panel-figure-part = { $part ->
     [split-vote-c] (c) Both time out together again, and term 2 has no leader.
     [split-vote-d] (d) The same happens in term 3. Nothing is broken, but the cluster can't commit anything in the meantime.
     [split-vote-e] (e) Now S1 times out first. In term 4 it wins the votes of S3 and S4.
-    [two-leaders-a] (a) S1 leads term 1, but only S2 still hears it. Its new entry is on two of five servers.
+    [two-leaders-a] (a) S1 leads term 1, but only S2 still hears it. S1's new entry is on two of five servers.
     [two-leaders-b] (b) The others elect S3 for term 2. Now two servers lead, each in its own term.
     [two-leaders-c] (c) S3 commits an entry with S4 and S5. S1 cannot commit anything.
     [two-leaders-d] (d) The network heals. S1 sees the higher term and steps down, and its uncommitted entry is replaced.
@@ -1119,7 +1119,7 @@ panel-figure-part = { $part ->
     [snapshot-c] (c) S3 restarts. S1 no longer has entry 2, so S3 receives the snapshot.
     [snapshot-d] (d) Entry 5 follows as usual, and S3 applies it.
     [joint-consensus-a] (a) S1 appends the joint configuration as entry 2, and uses it at once.
-    [joint-consensus-b] (b) S4 and S5 store it. That makes three of the new five, but only one of the old three, so it is not committed.
+    [joint-consensus-b] (b) S4 and S5 store entry 2. That makes three of the new five, but only one of the old three, so the entry is not committed.
     [joint-consensus-c] (c) S2 completes the old majority. S1 commits entry 2 and appends the new configuration as entry 3.
     [joint-consensus-d] (d) Entry 3 is committed, and the change is complete.
     [slow-disk-a] (a) A write to S1's disk takes a second. Entry 2 is still committed within 50 ms, because S2 and S3 have stored it.
@@ -1149,7 +1149,7 @@ panel-figure-part = { $part ->
     [swarmkit-963-d] (d) S3 restarts and follows. No entry was lost.
     [redpanda-19966-a] (a) S1 commits its own removal and steps down. 100 ms later there is still no leader.
     [redpanda-19966-b] (b) S2 times out, is elected and commits an entry.
-    [redpanda-19966-c] (c) S2 is removed too, but hands over as it leaves. Within 50 ms of that commit, the next leader is elected.
+    [redpanda-19966-c] (c) S2 is removed too, but hands over as it leaves. Within 50 ms of the removal being committed, the next leader is elected.
     [arcadedb-4081-a] (a) S3 loses its disk, and the machine comes back empty as S4. S1's matchIndex still says that S3 has entry 1.
     [arcadedb-4081-b] (b) S3 is removed from the configuration.
     [arcadedb-4081-c] (c) S4 joins and catches up, although no client writes anything.

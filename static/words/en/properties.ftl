@@ -163,7 +163,7 @@ goal-too-long = the goal is { $bytes } bytes long; the maximum is { $most }
 goal-no-sign = ‘{ $sign }’ has no meaning in a goal
 goal-no-log = { $found } is not a log such as 9.10.12
 goal-close-parenthesis = an earlier ‘(’ is still open
-goal-no-condition = a condition is missing here, such as ‘leaders >= 2’
+goal-no-condition = a value or a condition is missing here, such as ‘leaders >= 2’
 goal-unexpected = { $found } is not expected here
 goal-no-server = { $found } is not a server; use one of S1 to S{ $most }
 goal-takes-parentheses = ‘{ $word }’ needs an argument in parentheses
@@ -172,7 +172,7 @@ goal-unknown-variable = { $found } is unknown; use one of S1 to S{ $most }, or p
 goal-unknown = { $found } is unknown
 goal-write = write { $example }
 goal-lost-needs-term = an entry is identified by index and term; write lost(2 of term 1)
-goal-needs-term = the word ‘term’ is missing here; write ‘2 of term 1’
+goal-needs-term = the word ‘term’ is missing here, as in ‘2 of term 1’
 goal-needs-property = a property such as ElectionSafety is missing before { $found }
 goal-property-misspelled = { $found } is not a property; did you mean ‘{ $near }’?
 goal-no-property = { $found } is not a property; the properties are { $known }

@@ -132,7 +132,7 @@ answer-elected = { $majority ->
    *[no] { $server } became leader of term { $term } at { $at } with only the { $votes ->
         [one] vote
        *[other] votes
-    } of { $voters }. It should have needed { $needed }.
+    } of { $voters }. Correct Raft requires { $needed }.
 }
 answer-elected-somehow = { $server } became leader of term { $term } at { $at }.
 answer-not-elected = { $leads ->
@@ -165,7 +165,7 @@ answer-no-leader-in-term = { $over ->
    *[no] No server has won the election in term { $term } yet. Winning takes { $needed }.
 }
 answer-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote.
-answer-timer-first = { $server } was the first to start an election for that term. Each server votes at most once per term, for the first candidate whose log is at least as up to date as its own.
+answer-timer-first = { $server } was the first to start an election for that term. In correct Raft, each server votes at most once per term, for the first candidate whose log is at least as up to date as its own.
 answer-rival = { $server } also started an election for term { $term } at { $at } (votes: { $voters }).
 answer-votes-of = Votes for { $candidate }: { $voters }.
 answer-empty-term = { $later ->
@@ -185,8 +185,8 @@ answer-timed-out = { $server }'s election timer expired at { $at }. It had been 
    *[followed] { $server } became a follower
 }.
 answer-timed-out-by-hand = { $server }'s election timeout was triggered by hand at { $at }.
-answer-no-majority = In that time, it did not win the election in term { $term }.
-answer-knew-no-leader = It knew of no leader.
+answer-no-majority = In that time, the server did not win the election in term { $term }.
+answer-knew-no-leader = The server knew of no leader.
 answer-silence = { $why ->
     [down] { $leader } has been down since { $at }, so no more heartbeats came.
     [paused] { $leader } has been paused since { $at }, so no more heartbeats came.
@@ -195,7 +195,7 @@ answer-silence = { $why ->
     [by-hand] A message from { $leader } was dropped by hand at { $at }.
    *[lost] The network lost a message from { $leader } at { $at }.
 }
-answer-late-heartbeat = No heartbeat from { $leader } arrived in that time, although the heartbeat interval is { $interval }.
+answer-late-heartbeat = No heartbeat from { $leader } arrived in that time. The heartbeat interval is { $interval }.
 answer-no-timeout = { $whole ->
     [yes] { $server } has never started an election.
    *[no] { $server } has not recently started an election.
@@ -266,10 +266,10 @@ answer-next-entries = { $leader } sends { $to } { $one ->
    *[no] entries { $next }–{ $upto }
 } next, because nextIndex for { $to } is { $next }. { $prev ->
     [0] Nothing comes before that in the log, so the consistency check cannot fail.
-   *[other] { $to } accepts this only if its own entry { $prev } is from term { $term }.
+   *[other] { $to } may accept this only if its own entry { $prev } is from term { $term }.
 }
 answer-next-snapshot = { $leader } sends { $to } its snapshot up to entry { $upto } next. nextIndex for { $to } is { $next }, but the leader's log now begins at entry { $first } (§7).
-answer-sends-at = It is due to be sent by { $at }.
+answer-sends-at = The message is due to be sent by { $at }.
 # $server is such as "S2 (down)".
 answer-will-not-arrive = As things stand, no reply will come from { $server }.
 
@@ -305,11 +305,11 @@ answer-overwritten = { $server } deleted its entry { $index } at { $at }, becaus
 answer-entry-was = { $op ->
     [none] { $creator } had appended the deleted entry in term { $term } at { $at }.
    *[other] { $creator } had appended the deleted entry ({ $op }) in term { $term } at { $at }.
-} It had been stored on { $copies }.
+} The entry had been stored on { $copies }.
 answer-entry-had = The deleted entry was from term { $term }.
 answer-honest-loss = { $lost ->
     [yes] It was never committed, so no client was told that it succeeded.
-   *[no] It was committed. Correct Raft never deletes a committed entry.
+   *[no] It is committed. In correct Raft, every future leader has it, even if a server loses its copy.
 }
 
 answer-no-entry = There is no such log entry at index { $index } now.
@@ -364,8 +364,8 @@ answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
     [yes] Only { $servers } could win an election now.
    *[no] { $servers } could each win an election now.
 }
-answer-next-election = The next election timer expires on { $server } at { $at }.
-answer-nobody-can-win = No. There is no leader, and no server could win an election. Servers running: { $active } of { $of }.
+answer-next-election = Among the servers that could win, the next election timer expires on { $server } at { $at }.
+answer-nobody-can-win = No. There is no leader, and no server could win an election now. Servers running: { $active } of { $of }.
 answer-terms-without-leader = { $one ->
     [yes] Term { $terms } ended without a leader.
    *[no] Terms { $terms } ended without a leader.
@@ -445,7 +445,7 @@ panel-server-more = More actions
 panel-on-disk = { $disk } (in memory: { $memory })
 
 act-why-key = Ask why the last thing happened
-act-nothing-happened = nothing has happened yet
+act-nothing-happened = there is no recent event to explain
 
 ## The palette
 

@@ -252,9 +252,9 @@ why-reason = { $rule ->
     }
     [quorumOfAll] { $held ->
         [yes] all voters have answered ({ $left })
-       *[no] the voters are { $left }, but only { $right } answered
+       *[no] the voters are { $left }, but not all have answered ({ $right } did)
     }
-    [candidateStepsBack] the candidate is in term { $left } and received a message from a leader
+    [candidateStepsBack] the server is in term { $left } and heard from a leader while asking for votes
     [stepDownOnHigherTerm] the server is in term { $left }, and the message has term { $right }
     [preVote] an election would raise the term from { $left } to { $right }
     [preVoteAsked] { $held ->
@@ -286,7 +286,7 @@ why-reason = { $rule ->
     }
     [appendTimerOnlyCurrent] the AppendEntries has term { $left }, but the server is already in term { $right }
     [dropStaleReplies] { $held ->
-        [yes] the reply answers a request for term { $left }, which is still current
+        [yes] the reply answers a request for term { $left }, and replies for that term still count
        *[no] the reply answers a request for term { $left }, but only replies for term { $right } count now
     }
     [refuseStaleAppend] { $held ->
@@ -435,12 +435,12 @@ why-refusal = { $rule ->
     [preVote] so the server first asks whether a majority would vote for it
     [preVoteAsked] so it would not vote
     [checkQuorum] so it steps down
-    [stickiness] so it does not take part in an election now
+    [stickiness] so the server does not take part in an election now
     [transferWaitsForCatchUp] so TimeoutNow is not sent yet
     [randomisedTimeouts] so this one is drawn at random from that range
     [voteTimerOnlyOnGrant] so the timer keeps running
     [appendTimerOnlyCurrent] so the election timer keeps running
-    [dropStaleReplies] so it is ignored
+    [dropStaleReplies] so this one is ignored
     [refuseStaleAppend] so the request is rejected
     [prevLogIndex] so the request is rejected
     [prevLogTerm] so the request does not pass the check
@@ -452,17 +452,17 @@ why-refusal = { $rule ->
     [matchFromRequest] so the reply acknowledges nothing beyond index { $left }
     [leaderCountsSelfWhenDurable] so the leader counts its own copy only up to index { $left }
     [commitAfterQuorum] { $left ->
-        [0] so nothing is committed
-       *[other] so nothing beyond index { $left } is committed
+        [0] so commitIndex does not advance
+       *[other] so commitIndex does not advance beyond { $left }
     }
-    [commitOnlyCurrentTerm] so it is not committed by counting replicas
-    [replyAfterFsync] so it is sent once the write is complete
+    [commitOnlyCurrentTerm] so the entry is not committed by counting replicas
+    [replyAfterFsync] so the message is sent once the write is complete
     [termSurvivesCrash] so the server restarts in that term
     [voteSurvivesCrash] so the server is still bound by it
     [logSurvivesCrash] so the server restarts with that log
     [termAndVoteTogether] so they are saved in a single write, and no crash can separate them
     [checksumEndsLog] so the checksum does not match and the fragment is removed
-    [freshIdentity] so it may not return under that name
+    [freshIdentity] so it may not return under its old name
     [configurationOnAppend] so the server uses the latest one
     [oneChangeAtATime] so the next change has to wait
     [changeAfterOwnTermCommit] so it may not change the configuration yet
@@ -491,25 +491,25 @@ why-refusal = { $rule ->
 
 why-anyway = { $rule ->
     [refuseStaleVoteRequest] so the request is processed as if it were current
-    [oneVotePerTerm] so it can vote for { $right } as well
+    [oneVotePerTerm] so the voter can vote for { $right } as well
     [logUpToDate] so the logs do not matter for the vote
     [preVoteLogUpToDate] so the logs do not matter for a PreVote
     [countVotesOnce] so the copy counts as another vote
     [lastTermFirst] so only the lengths are compared
     [lengthBreaksTies] so only the last terms are compared
-    [voteKeptWithinTerm] so it forgets that vote and may vote again
+    [voteKeptWithinTerm] so the server forgets that vote and may vote again
     [quorumOfAll] so a majority of the servers that answered is enough
-    [candidateStepsBack] so it remains a candidate
+    [candidateStepsBack] so the server keeps asking for votes
     [stepDownOnHigherTerm] so the server adopts the term but keeps its role
     [preVote] so the server starts the election without asking first
-    [preVoteAsked] so it says that it would vote
-    [checkQuorum] so it keeps leading, although another leader may have been elected
-    [stickiness] so it takes part in an election anyway
+    [preVoteAsked] so the voter says that it would vote
+    [checkQuorum] so the leader keeps leading, although another leader may have been elected
+    [stickiness] so the server takes part in an election anyway
     [transferWaitsForCatchUp] so TimeoutNow is sent immediately
     [randomisedTimeouts] so this one is { $right }, like all the others
     [voteTimerOnlyOnGrant] so the timer is reset anyway
     [appendTimerOnlyCurrent] so the election timer is reset anyway
-    [dropStaleReplies] so it is processed anyway
+    [dropStaleReplies] so the reply is processed anyway
     [refuseStaleAppend] so the leader's request is processed as if it were current
     [prevLogIndex] so the new entries go to the end of the log
     [prevLogTerm] so the difference is ignored
@@ -518,41 +518,41 @@ why-anyway = { $rule ->
     [truncateOnlyOnConflict] so everything after prevLogIndex is deleted
     [newTailReplacesSuffix] so what follows is kept, although it may not match the entries before it
     [commitUpToLastNew] so everything up to index { $right } counts as committed
-    [matchFromRequest] so the follower is assumed to have all of it
+    [matchFromRequest] so the follower is assumed to have the leader's whole log
     [leaderCountsSelfWhenDurable] so the leader counts its own copy up to index { $right }
     [commitAfterQuorum] so everything up to index { $right } counts as stored by a majority
-    [commitOnlyCurrentTerm] so it is committed by counting replicas, although a later leader may still replace it
-    [replyAfterFsync] so it is sent immediately
+    [commitOnlyCurrentTerm] so the entry is committed by counting replicas, although a later leader may still replace it
+    [replyAfterFsync] so the message is sent immediately
     [termSurvivesCrash] so the server restarts in term { $right }
-    [voteSurvivesCrash] so the server forgets it and may vote again
+    [voteSurvivesCrash] so the server forgets that vote and may vote again
     [logSurvivesCrash] so the server restarts with a log that ends at index { $right }
     [termAndVoteTogether] so they are saved one after the other, and a crash can separate them
     [checksumEndsLog] so the fragment is treated as an entry
-    [freshIdentity] so it returns under its old name with no memory of its votes or entries
+    [freshIdentity] so the server returns under its old name with no memory of its votes or entries
     [configurationOnAppend] so the server uses the one known to be committed
     [oneChangeAtATime] so a second change starts while the first is in progress
-    [changeAfterOwnTermCommit] so it starts a change, although an earlier leader's change may still be in progress
+    [changeAfterOwnTermCommit] so the leader starts a change, although an earlier leader's change may still be in progress
     [jointPhase] so the new configuration takes effect immediately, and its majorities need not overlap with the old ones
     [learnersNotCounted] so they are counted like voters
     [leaderOutsideNotCounted] so the leader counts itself, although it is not a voter
     [learnersCatchUpFirst] { $left ->
-        [0] so it becomes a voter immediately, even if its log is empty
+        [0] so the new server becomes a voter immediately, even if its log is empty
        *[other] so another round follows
     }
-    [removedLeaderStepsDownAfterCommit] so it steps down as soon as it has appended that configuration
+    [removedLeaderStepsDownAfterCommit] so the leader steps down as soon as it has appended that configuration
     [snapshotOnlyIfNewer] so the snapshot is installed anyway, and everything applied since is lost
-    [snapshotKeepsSuffix] so the entries after it are discarded too
+    [snapshotKeepsSuffix] so the entries after the snapshot are discarded too
     [snapshotCarriesConfiguration] so the server keeps its own
-    [snapshotCarriesSessions] so the server discards them, and a repeated command is applied again
+    [snapshotCarriesSessions] so the server keeps no sessions, and a repeated command is applied again
     [sessionsRepeated] so the command is applied again
     [sessionsLate] so the command is applied although it arrived too late
     [sessions] so the command is applied without a session
     [readConfirmed] so the read is answered immediately, although another server may be the leader by now
     [readAfterOwnTermCommit] so the read is answered, although more may be committed than the leader knows
     [leaseBoundedByDrift] so the longer duration applies, although other clocks may run faster
-    [leaseGivenUpOnTransfer] so it relies on its lease anyway
+    [leaseGivenUpOnTransfer] so the leader relies on its lease anyway
     [leaseNeedsStickiness] so the lease is used, although another leader may have been elected
-   *[restartedVoterWaits] so it votes immediately, although that leader may hold a lease
+   *[restartedVoterWaits] so the server votes immediately, although that leader may hold a lease
 }
 
 # The ends of two logs, and what follows (§5.4.1).
@@ -596,7 +596,7 @@ why-own-vote = { $voter } would vote for itself
 # Why a server could not win an election, in sentences behind a colon.
 why-no-majority = only { $voters } would vote for it
 why-would-refuse = { $voter } would refuse because { $reason }
-why-every-vote = with an empty log it needs every vote
+why-every-vote = With an empty log, a candidate needs every vote
 why-no-contact = { $servers } cannot be reached
 
 why-no-such-server = there is no { $server } (the last server is { $last })
@@ -610,7 +610,7 @@ why-committed = Entry { $index } is committed. { $server }'s commitIndex is { $c
 why-no-leader = There is no leader at the moment, and only a leader can commit entry { $index } (§5.3).
 why-no-entry = { $leader } is the leader but has no entry { $index }. Its log ends at index { $last }.
 why-old-term = Entry { $index } is stored by a majority ({ $voters }), but it is from term { $entry_term }, and { $leader } leads term { $term }. { $on ->
-    [yes] Entries from older terms are not committed by counting replicas. Entry { $index } is committed together with the first entry of term { $term } that a majority stores (§5.4.2).
+    [yes] Entries from older terms are not committed by counting replicas. Entry { $index } will be committed together with the first entry of term { $term } that a majority stores (§5.4.2).
    *[no] The rule against committing it by counting replicas is off, so the next acknowledgement of new entries will commit it (§5.4.2).
 }
 why-not-stored = { $known ->

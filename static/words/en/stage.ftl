@@ -81,7 +81,7 @@ stage-legend-of-signs = { $sign ->
     [outside] Server that is not in the configuration
     [joint] Joint consensus: left bracket = votes in the old configuration, right = in the new one
     [crashed] Crashed server
-    [timer] Election timer: expires when the arc is empty. Thin arc: a leader's heartbeat timer
+    [timer] Election timer: expires when the arc is empty. Thin arc: heartbeat or retry timer
     [vote] RequestVote
     [preVote] PreVote: trial vote, no state changes
     [append] AppendEntries, one square per entry. Small dot: heartbeat
@@ -132,7 +132,7 @@ log-all = Logs of all servers
 log-all-empty = Empty. Type x=1 and press Enter.
 log-disk-lost = disk lost
 log-snapshot = snapshot 1–{ $index }
-log-snapshot-about = { $server }: a snapshot replaces entries 1 to { $index }
+log-snapshot-about = { $server }: a snapshot replaces the log up to entry { $index }
 log-entry = { $server }, index { $index }: { $entry }, term { $term }; { $state ->
     [committed] committed
     [committedNotDurable] committed, but not yet on this server's disk
@@ -140,7 +140,7 @@ log-entry = { $server }, index { $index }: { $entry }, term { $term }; { $state 
    *[notDurable] not on disk yet, so a crash would lose it
 }
 # A ghost in the log: the entry that a server deleted a moment ago.
-log-ghost = { $server } lost { $entry } (term { $term }) at index { $index }. Click to ask why
+log-ghost = { $server } lost the entry { $entry } (term { $term }) at index { $index }. Click to ask why
 # In a cell of the log, at most 7 letters: the joint configuration, and the one after it (C-new in the paper).
 log-configuration = { $change ->
     [joint] joint
@@ -248,15 +248,15 @@ tape-mark-action-on = { $refused ->
    *[no] action on { $server }
 }
 tape-mark-fault = { $refused ->
-    [yes] scheduled fault (no effect)
-   *[no] scheduled fault
+    [yes] scheduled fault or repair (no effect)
+   *[no] scheduled fault or repair
 }
 tape-mark-fault-on = { $refused ->
-    [yes] scheduled fault on { $server } (no effect)
-   *[no] scheduled fault on { $server }
+    [yes] scheduled fault or repair on { $server } (no effect)
+   *[no] scheduled fault or repair on { $server }
 }
 tape-mark-violation = Violated: { $property }
-tape-mark-deleted = { $server } deletes its entries from index { $from } on
+tape-mark-deleted = { $server } loses its entries from index { $from } on
 tape-mark-snapshot = { $server }: snapshot up to index { $index }
 tape-mark-unserved = { $failed ->
     [yes] { $client }'s request { $request } failed
@@ -333,7 +333,7 @@ diagram-step = { $step ->
     [stored] { $who } receives the entry from { $from } and appends it
     [known] { $who } receives the entry, but already has it or rejects it
     [durable] the entry is on { $who }'s disk
-    [covered] a snapshot replaces the entry in { $who }'s log
+    [covered] { $who }'s snapshot now covers the entry
     [committed] { $who } knows that the entry is committed
     [applied] { $who } applies the entry
     [gone] { $who } no longer has the entry
@@ -545,7 +545,7 @@ run-worker-not-loaded = { $file } could not be loaded
 run-worker-failed = The worker failed ({ $why }). Your run is not affected. Try again.
 run-worker-unreadable = The worker's answer could not be read: { $why }.
 
-run-goal = The goal cannot be used: { $why }.
+run-goal = The goal cannot be used ({ $why }).
 run-found-and-lost = A run was found, but it cannot be replayed: { $why }. This is a bug in the page.
 run-search-no = No: it never happens within these limits. All reachable states were explored ({ $states } { $states ->
     [one] state
@@ -629,7 +629,7 @@ export-about = { $what ->
     [tla] With this module, TLC checks whether Ongaro's raft.tla allows the run. It needs a run with the option ‘paper’.
    *[recording] Everything needed to replay the run, on this page or on the command line.
 }
-export-preview = { $what }, as it will be exported
+export-preview = Export preview: { $what }
 export-reference = Download the format reference (Markdown)
 export-whole = Include the rest of the run
 export-filtered = Only events that match the filter

@@ -7,7 +7,7 @@ console-refused = { $hint ->
     [commit] 没有执行任何操作：{ $why }。请先执行“put x 1”。
     [wait] 没有执行任何操作：{ $why }。请等待该变更提交。
     [leave] 没有执行任何操作：{ $why }。请先执行“leave”。
-    [add] 没有执行任何操作：{ $why }。请先添加它。
+    [add] 没有执行任何操作：{ $why }。可用“add”让该服务器成为投票成员。
    *[none] 没有执行任何操作：{ $why }。
 }
 
@@ -105,8 +105,8 @@ console-cannot-win = { $led ->
     [yes] { $server } 现在无法获胜：{ $why }。可用“transfer { $server }”让领导者移交领导权。
    *[no] { $server } 现在无法获胜：{ $why }。
 }
-console-manual-election = { $server } 发起选举。时间已停住，请自行送达请求和回复。
-console-elected = 经过 { $elections } 次选举，历时 { $took }，{ $server } 成为任期 { $term } 的领导者（§5.2）。
+console-manual-election = { $server } 超时。时间已停住，请自行送达请求和回复。
+console-elected = 经过 { $elections } 次尝试，历时 { $took }，{ $server } 成为任期 { $term } 的领导者（§5.2）。
 console-not-elected = { $server } 没有赢得选举。选票被瓜分、丢失或迟到。
 console-option-set = { $option } 现在为 { $value }。{ $does }
 
@@ -134,7 +134,7 @@ console-option-without-value = { $option } 是选项。要设置它，请写“o
 console-wrong-value = { $option } 的值应为{ $takes }，而不是“{ $value }”。{ $does }
 console-takes = { $kind ->
     [switch] on 或 off
-    [number] 数字
+    [number] 整数
     [share] 百分比，例如 5%、0.1% 或 200ppm
     [time] 时间，例如 50ms 或 1.5s
     [range] 范围，例如 150-300ms
@@ -151,7 +151,7 @@ console-not-a-server = “{ $word }”不是服务器。请写 S1 到 { $last }�
 console-two-servers = 请指定两台不同的服务器。
 console-not-a-share = “{ $word }”不是百分比。请写 50%、0.1% 或 200ppm。
 console-not-a-fault = 不能定时触发“{ $word }”。可以定时触发的故障有：{ $faults }。
-console-not-a-time = “{ $word }”不是时间。请写 5s、250ms 或 800us。
+console-not-a-time = “{ $word }”不是大于 0 的时间。请写 5s、250ms 或 800us。
 console-not-a-read-mode = “{ $word }”不是读取方式。请写 log、readIndex、lease、local 或 follower。
 
 console-help = { $command ->

@@ -249,7 +249,7 @@ deed-stepped-down = 它现在是同一任期的跟随者
 deed-wiped-same = 它以原来的名字返回，却不记得自己的投票和条目，这超出了 Raft 的故障模型
 deed-wiped-other = { $server } 无法返回。另一台磁盘为空、名字不同的服务器启动，等待被添加
 deed-disk-unknown = 它如实应答，并与其他服务器的磁盘一样快
-deed-disk-slow = 现在每次写入耗时 { $time }。必须先写入此磁盘的一切都要等待这么久，但领导者可以借助其他服务器的磁盘来提交
+deed-disk-slow = 现在每次写入耗时 { $time }。必须先写入此磁盘的一切都要等待这么久，但领导者或许可以借助其他服务器的磁盘来提交
 deed-disk-usual = 它恢复到与其他服务器的磁盘一样快
 deed-disk-lies = 它现在会在写入完成之前就确认，这超出了 Raft 的故障模型，因此无法保证任何性质
 deed-disk-honest = 它不再在写入完成之前就确认
@@ -362,7 +362,7 @@ deed-index-asked = { $how ->
     [deposed] { $follower } 在任期 { $term } 中向 { $leader } 请求 ReadIndex，该任期高于 { $leader } 的任期，因此 { $leader } 变为跟随者
     [notLeader] { $follower } 向 { $leader } 请求 ReadIndex，但 { $leader } 不是任期 { $term } 的领导者
     [waits] { $follower } 向 { $leader } 请求 ReadIndex，这要等到 { $leader } 提交自己任期内的条目
-   *[noted] { $follower } 向 { $leader } 请求 ReadIndex。{ $leader } 记下 commitIndex { $commit }，并确认自己仍是领导者
+   *[noted] { $follower } 向 { $leader } 请求 ReadIndex。{ $leader } 记下 commitIndex { $commit }，并检查自己是否仍是领导者
 }
 deed-index-came = { $how ->
     [answers] { $leader } 确认 ReadIndex { $index }。{ $follower } 的日志已应用到该处，因此回答读请求

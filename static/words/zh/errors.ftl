@@ -3,11 +3,11 @@
 # 操作为何不起作用：不带句号的分句，接在“没有执行任何操作：”之后。
 cannot-no-server = 没有 { $server }；服务器为 S1 到 { $last }
 cannot-while-down = { $server } 已崩溃；请先重启它
-cannot-while-up = { $server } 已在运行
+cannot-while-up = { $server } 没有崩溃
 cannot-while-paused = { $server } 已暂停；请先恢复它
 cannot-resume = { $server } 没有暂停
 cannot-crash = { $server } 已经崩溃
-cannot-fire-election = { $server } 没有选举定时器；领导者以及不能成为候选人的服务器都没有
+cannot-fire-election = { $server } 没有选举定时器；领导者没有，不能成为候选人的服务器在它到期后也不再重启它
 cannot-fire-heartbeat = { $server } 没有心跳定时器；只有候选人和领导者才有
 cannot-fire = { $server } 没有正在计时的此类定时器
 cannot-step-down = { $server } 已经是跟随者
@@ -55,7 +55,7 @@ cannot-leave-joint = 集群不处于联合配置
 cannot-vote-and-learn = 一台服务器不能既是投票成员又是学习者
 
 cannot-end-schedule = 没有针对“{ $fault }”的定时故障
-cannot-schedule-so-often = 定时故障可以每隔 1 ms 到 600 s 重复；0 表示停止
+cannot-schedule-so-often = 定时故障可以每隔 1 ms 到 600 s 重复
 cannot-schedule-so-long = 一次故障可以持续 1 µs 到 600 s；省略时间则为永久
 cannot-schedule-end-of-transfer = 领导权转移会自行结束；请省略持续时间
 cannot-schedule-endless-stall = 磁盘不能永久卡住；请指定持续时间
@@ -88,7 +88,7 @@ preset-sentence = { $preset ->
     [oneWay] 领导者的消息能到达所有服务器，但它们的消息到不了领导者。没有 checkQuorum（D6.2）时，它们会永远追随它，而什么都无法提交。
     [quorumLoss] 服务器只通过一个中心相连，而它不是领导者。从四台服务器起，领导者失去多数派，只有中心能赢得选举。
     [constrainedElection] 领导者被隔开，其他服务器只与日志最旧的一台相连。若它的日志落后于它们，它们就不得投票给它（§5.4.1）。
-   *[chained] 服务器组成一条链，领导者位于一端。收不到领导者消息的服务器不断发起选举。
+   *[chained] 服务器组成一条链，领导者位于一端。收不到领导者消息的服务器不断超时。
 }
 cannot-preset-so-few = “{ $preset }”至少需要 { $least } 台服务器
 cannot-preset-without-leader = “{ $preset }”围绕正常工作的领导者布置，而目前没有；请等到选出领导者
@@ -98,7 +98,7 @@ cannot-out-of-range = { $name }：{ $value } 超出范围；请使用 { $least }
 cannot-range-out-of-range = { $name }：{ $from } 到 { $to } 超出范围；请使用 { $least } 到 { $most }
 cannot-reversed-range = { $name }：范围 { $from } 到 { $to } 颠倒了；请把较小的值放在前面
 cannot-workload-every = workloadEvery：{ $value } 超出范围；请使用 0（表示没有），或 { $least } 到 { $most }
-cannot-more-than-paper = paper：此选项把运行限制在 Figure 2 之内；请把 maxEntries 设为 1，启用 writeBeforeSend，并省略其他所有协议选项，或关闭此选项
+cannot-more-than-paper = paper：此选项把运行限制在 Figure 2 之内；请把 maxEntries 设为 1，启用 writeBeforeSend，并省略其他所有协议选项，或开始一次不带此选项的运行
 cannot-so-many-servers = 一个集群不能有 { $servers } 台服务器；请使用 1 到 { $most }
 error-percent = { $number }%
 
@@ -167,7 +167,7 @@ error-empty-log = 当时为空
 error-restart-forgets-commit = { $server } 是任期 { $term } 的跟随者，而没有其他服务器到达过该任期。因此它自己曾是该任期的候选人，此后又重启过，但重启会重置它的 commitIndex，而现在它为 { $commit }
 error-commit-later-leader = { $server } 的 commitIndex 为 { $commit }，但任期 { $term } 的领导者当选时没有该条目。后来的每个领导者都拥有所有已提交的条目
 error-commit-not-by-leader = { $server } 的 commitIndex 为 { $commit }，但唯一可能提交该条目的领导者 { $leader } 并没有提交它
-error-commit-no-majority = { $server } 的 commitIndex 为 { $commit }，但条目 { $commit } 及其后的条目都没有存储在 { $most } 服务器上
+error-commit-no-majority = { $server } 的 commitIndex 为 { $commit }，但它的条目 { $commit } 没有存储在 { $most } 服务器上
 
 # 来自文件的客户端历史。“”中的名称是文件中的字段。
 error-history-unreadable = 无法读取历史：{ $why }
@@ -249,7 +249,7 @@ error-not-a-run = 这不是 Wavetank 运行，而是{ $kind }。运行的文件�
 error-other-than-run = 这是{ $kind }，无法重放。{ $instead }
 error-run-newer = 此运行以版本 { $version } 保存，而此 Wavetank 只能读取到版本 { $known }。请重新加载页面、更新软件包，或在创建它的地方打开。
 error-run-no-version = 此运行声称版本为 { $version }，而该版本从未存在。文件是否被编辑过？
-error-run-branch = 此运行的分支 { $number }：{ $why }
+error-run-branch = 此运行的分支 { $number } 无法打开。{ $why }
 error-run-inconsistent = 此运行自相矛盾：{ $why }。文件是否被编辑过？
 error-in-branch = 在分支 { $number } 中，{ $why }
 error-no-branch = 它没有分支
@@ -325,7 +325,7 @@ error-not-a-state = 状态是字符串，例如 "S1:L2 112 c1 / S2:F2 11 / S3:x1
 error-run-too-far = 一次运行最长 { $most } ms，而本次运行已到 { $ms } ms。
 error-run-full = 本次运行的事件超过 { $most } 个，即达到上限。
 error-goal-type = 目标是字符串，例如 "leaders = 1"（docs/goals.md），或函数。
-error-not-a-goal = 这不是目标：{ $why }。
+error-not-a-goal = 这不是目标（{ $why }）。
 error-goal-does-not-fit = 目标不适合此集群：{ $why }。
 error-state-unreadable = 无法读取状态：{ $why }。
 error-limits-unreadable = 无法读取限制：{ $why }。请传入 { "{" }terms, logs, restarts, messages, states{ "}" }。

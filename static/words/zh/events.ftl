@@ -2,7 +2,7 @@
 
 event-more = { $first }。{ $next }
 event-does = { $server } { $does }
-event-replies-later = 等它落盘后再回复
+event-replies-later = 等写盘完成后再回复
 event-rule-off = 这里有一条规则已停用：{ $rule }
 event-bare = 发生了某件事，但没有已知的细节
 
@@ -180,7 +180,7 @@ event-log-matches = { $follower } 向 { $leader } 确认两者的日志到条目
 event-acknowledged = { $leader } 收到 { $follower } 对{ $entries } 的确认
 event-log-differs = { $lowered ->
     [yes] { $follower } 拒绝了 { $leader } 的 AppendEntries，所以 { $leader } 调低 { $follower } 的 nextIndex 并重试
-   *[no] { $follower } 拒绝的是较早的 AppendEntries。{ $leader } 已经继续向前
+   *[no] { $leader } 忽略 { $follower } 的拒绝，因为它针对的是较早的 AppendEntries，或 { $follower } 已确认过的条目
 }
 event-append-rejected = { $leader } 得知 { $follower } 拒绝了它的 AppendEntries
 event-leads-no-more = { $follower } 对 { $request } 的回复不起作用：{ $leader } 已不是领导者
@@ -245,7 +245,7 @@ event-requests-votes = 它向 { $to } 请求投票
 event-sends-vote = 它把选票发送给 { $to }
 event-sends-replies = { $count ->
     [1] 它向 { $to } 发送回复
-   *[other] 它向 { $to } 发送 { $count } 条回复
+   *[other] 它向 { $to } 发送 { $count } 条消息
 }
 event-sends-waiting = 它向 { $to } 发送等待中的消息
 

@@ -70,10 +70,10 @@ learn-close = 关闭课程
 learn-close-mark = ✕
 learn-select = 在舞台上显示
 learn-question = 预测
-learn-watch = 你的预测：{ $said } 现在看看会发生什么。
+learn-watch = 你的预测：{ $said } · 现在看看会发生什么。
 learn-outcome = { $right ->
     [yes] 正确：{ $did }
-   *[no] 你的预测：{ $said } 实际发生：{ $did }
+   *[no] 你的预测：{ $said } · 正确答案：{ $did }
 }
 learn-happens = 发生的事情
 learn-solution = 解法

@@ -41,7 +41,7 @@ panel-unchanged = “{ $field }”没有更改：{ $why }。
 ## 选项
 
 panel-options-key = § 指 Raft 论文的扩展版，D 指 Diego Ongaro 的博士论文《Consensus: Bridging Theory and Practice》。
-panel-options-note = 更改从现在起对本次运行生效；已在计时的定时器不变。“{ act-reset }”和“{ act-new-seed }”会恢复“{ act-setup }”中的选项。
+panel-options-note = 更改从现在起对本次运行生效；已在计时的定时器不变。“{ act-reset }”和“{ act-new-seed }”会恢复本次运行开始时的选项。
 panel-presets = 预设
 panel-preset = { $name ->
     [paper] 论文
@@ -121,7 +121,7 @@ option-label = { $name ->
 option-about = { $name ->
     [election] 服务器在这段时间内没有收到任何领导者的消息，就发起选举。每次超时时间都从此范围内随机选取。
     [heartbeat] 空闲的领导者多久发送一次心跳。
-    [noop] 新领导者在自己的任期内追加一个空条目，以便立即提交。
+    [noop] 新领导者在自己的任期内追加一个空条目，以便立即提交之前的条目。
     [preVote] 服务器在增加任期之前，先询问其他服务器自己能否赢得选举。
     [checkQuorum] 领导者在一个选举超时时间内没有收到多数派的消息，就会退位。
     [stickiness] 能收到领导者消息的服务器会忽略投票请求，因此被移除的服务器无法使领导者下台。
@@ -324,7 +324,7 @@ panel-rules-unreadable = 无法读取演示列表（{ $why }）。请重新加�
 panel-rule-off = 停用时：{ $what }
 panel-show-me = 演示
 panel-show-rule = 演示 { $rule }
-panel-without-rule = 没有这条规则时：{ $rule }
+panel-without-rule = 没有规则“{ $rule }”时
 
 ## 搜索
 
@@ -529,7 +529,7 @@ panel-compare-key = 满高：领导者。半高：候选人。低：跟随者。
 ## 保存的运行
 
 panel-runs = 运行记录
-panel-runs-note = 此浏览器会自动保存每次运行。已命名的运行会一直保留，直到你删除。其余的运行保留最近 { $unnamed } 次，其中你没有做任何操作的只保留 { $untouched } 次。总共可存放 { $megabytes } MB。要在此标签页中打开链接，请关闭此对话框，再把链接粘贴到页面任意位置。
+panel-runs-note = 此浏览器会自动保存每次运行。已命名的运行会一直保留，直到你删除。其余的运行中，有操作的保留最近 { $unnamed } 次，没有操作的保留最近 { $untouched } 次。总共可存放 { $megabytes } MB。要在此标签页中打开链接，请关闭此对话框，再把链接粘贴到页面任意位置。
 panel-runs-add = 从文件添加
 panel-runs-add-hint = 从文件添加运行；也可以把文件拖到这里
 panel-runs-loading = 正在加载…
@@ -739,8 +739,8 @@ panel-line-voters = 配置（投票成员）
 panel-line-old-voters = 旧投票成员
 panel-line-new-voters = 新投票成员
 panel-line-learners = 学习者
-panel-line-stickiness = 投票请求
-panel-stickiness = 在 { $until } 之前忽略（D4.2.3）
+panel-line-stickiness = 认为领导者仍在
+panel-stickiness = 直到 { $until }（D4.2.3，D9.6）
 panel-line-lease = 租约有效至
 panel-line-reads = 待回答的读请求
 panel-reads = { $count }（心跳轮次 { $round }，已确认到 { $confirmed }）
@@ -828,7 +828,7 @@ panel-line-status = 状态
 panel-line-copy = 副本
 panel-line-number = 请求编号
 panel-line-read = 读取方式
-panel-once = 是；最多生效一次
+panel-once = 是；应最多生效一次
 panel-line-request = 请求
 panel-line-reply = 回复
 panel-line-transfer = 领导权转移
@@ -858,7 +858,7 @@ panel-snapshot-installed = 快照所涵盖的内容已全部落盘
 panel-timeout-now = { $server } 应立即发起选举
 panel-read-index = 在回答读请求之前，我必须把日志应用到哪个索引？
 panel-read-index-reply = 先把日志应用到索引 { $index }
-panel-not-leader = 不是领导者
+panel-not-leader = 不是请求所在任期的领导者
 panel-noop = no-op
 panel-unreadable = （无法读取）
 
@@ -872,14 +872,14 @@ panel-outcome-failed = ✕ 失败
 panel-outcome-unknown = ? 结果未知
 
 panel-caption = 说明
-panel-caption-split = 选票分散：任期 { $term } 中已没有候选人能够获胜。下一次选举超时将开始新的任期。
+panel-caption-split = 选票分散：任期 { $term } 中已没有候选人能够获胜。下一次选举超时后，会有服务器再次尝试。
 panel-caption-deleted = Raft 允许这样做：只有已提交的条目才是永久的。
 panel-caption-begin = { $first ->
     [yes] 这些 Raft 服务器保存同一份数据的副本，并选出一个领导者来决定所有修改的顺序。
    *[no] 这次运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
 panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时。
-panel-feed-warning = 没有 CheckQuorum 时，这些选项会让一个收不到消息的领导者阻止所有选举。
+panel-feed-warning = 没有 CheckQuorum 时，预投票或领导者粘性会让一个收不到消息的领导者阻止所有选举。
 panel-feed-warning-example = 演示
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示此事件背后的判断

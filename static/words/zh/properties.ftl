@@ -153,7 +153,7 @@ goal-too-long = 目标有 { $bytes } 字节；上限为 { $most }
 goal-no-sign = “{ $sign }”在目标中没有意义
 goal-no-log = { $found }不是日志，日志的写法如 9.10.12
 goal-close-parenthesis = 它与前面的“(”配对
-goal-no-condition = 这里缺少条件，例如“leaders >= 2”
+goal-no-condition = 这里缺少值或条件，例如“leaders >= 2”
 goal-unexpected = 这里不应出现{ $found }
 goal-no-server = { $found }不是服务器；请写 S1 到 S{ $most }
 goal-takes-parentheses = “{ $word }”需要带括号的参数
@@ -162,7 +162,7 @@ goal-unknown-variable = 无法识别{ $found }；请写 S1 到 S{ $most }，或�
 goal-unknown = 无法识别{ $found }
 goal-write = 请写 { $example }
 goal-lost-needs-term = 条目由索引和任期共同确定；请写 lost(2 of term 1)
-goal-needs-term = 这里缺少“term”；请写“2 of term 1”
+goal-needs-term = 这里缺少“term”，例如“2 of term 1”
 goal-needs-property = { $found }之前缺少一项性质，例如 ElectionSafety
 goal-property-misspelled = { $found }不是性质；是指“{ $near }”吗？
 goal-no-property = { $found }不是性质；可用的性质有 { $known }

@@ -146,7 +146,7 @@ answer-no-leader-in-term = { $over ->
    *[no] 任期 { $term } 的选举尚无结果。获胜需要 { $needed }。
 }
 answer-every-vote = 启用选项 unanimousStart 后，日志为空的候选者需要全部选票。
-answer-timer-first = { $server } 最先发起了该任期的选举。每台服务器在一个任期内最多投一票，投给第一个提出请求且日志足够新的候选人。
+answer-timer-first = { $server } 最先发起了该任期的选举。在正确的 Raft 中，每台服务器在一个任期内最多投一票，投给第一个提出请求且日志足够新的候选人。
 answer-rival = { $server } 也在 { $at } 发起了任期 { $term } 的选举，获得了 { $voters } 的选票。
 answer-votes-of = { $candidate } 获得了 { $voters } 的选票。
 answer-empty-term = { $later ->
@@ -176,7 +176,7 @@ answer-silence = { $why ->
     [by-hand] { $leader } 的一条消息于 { $at } 被手动丢弃。
    *[lost] { $leader } 的一条消息于 { $at } 在网络中丢失。
 }
-answer-late-heartbeat = 在这段时间内没有收到 { $leader } 的心跳，尽管心跳间隔为 { $interval }。
+answer-late-heartbeat = 在这段时间内没有收到 { $leader } 的心跳。心跳间隔为 { $interval }。
 answer-no-timeout = { $whole ->
     [yes] { $server } 从未发起选举。
    *[no] { $server } 最近没有发起选举。
@@ -247,7 +247,7 @@ answer-next-entries = { $leader } 接下来向 { $to } 发送{ $one ->
    *[no] 条目 { $next }–{ $upto }
 }，因为 { $to } 的 nextIndex 为 { $next }。{ $prev ->
     [0] 在日志中，这之前没有任何条目，所以不会因日志不一致而遭拒绝。
-   *[other] 只有当 { $to } 自己的条目 { $prev } 来自任期 { $term } 时，它才会接受。
+   *[other] 只有当 { $to } 自己的条目 { $prev } 来自任期 { $term } 时，它才可以接受。
 }
 answer-next-snapshot = { $leader } 接下来向 { $to } 发送到条目 { $upto } 为止的快照。{ $to } 的 nextIndex 为 { $next }，而领导者的日志从条目 { $first } 才开始（§7）。
 answer-sends-at = 最迟于 { $at } 发送。
@@ -289,7 +289,7 @@ answer-entry-was = { $op ->
 answer-entry-had = 被删除的条目来自任期 { $term }。
 answer-honest-loss = { $lost ->
     [yes] 它从未提交，所以没有客户端得到过成功的答复。
-   *[no] 它已提交。在正确的 Raft 中不会发生这种情况。
+   *[no] 它已提交。在正确的 Raft 中，即使某台服务器丢失了自己的副本，以后的每个领导者也都拥有它。
 }
 
 answer-no-entry = 索引 { $index } 处现在没有这样的日志条目。
@@ -338,7 +338,7 @@ answer-no-leader-yet = 目前不能，因为没有领导者。{ $one ->
     [yes] 现在只有 { $servers } 能赢得选举。
    *[no] { $servers } 现在都能赢得选举。
 }
-answer-next-election = 下一个到期的选举定时器是 { $server } 的，时间为 { $at }。
+answer-next-election = 在能赢得选举的服务器中，下一个到期的选举定时器是 { $server } 的，时间为 { $at }。
 answer-nobody-can-win = 不能。目前没有领导者，也没有服务器能赢得选举。{ $of } 台服务器中有 { $active } 台在运行。
 answer-terms-without-leader = 任期 { $terms } 结束时没有选出领导者。
 
@@ -413,7 +413,7 @@ panel-server-more = 更多操作
 panel-on-disk = { $disk }（内存中：{ $memory }）
 
 act-why-key = 询问刚才的事情为什么发生
-act-nothing-happened = 还没有发生任何事情
+act-nothing-happened = 最近没有可解释的事件
 
 ## 查找
 

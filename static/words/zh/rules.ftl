@@ -236,7 +236,7 @@ why-reason = { $rule ->
         [yes] 全体投票成员都已答复（{ $left }）
        *[no] 投票成员为 { $left }，但只有 { $right } 已答复
     }
-    [candidateStepsBack] 候选人处于任期 { $left }，并收到了领导者的消息
+    [candidateStepsBack] 该服务器处于任期 { $left }，在请求选票时收到了领导者的消息
     [stepDownOnHigherTerm] 该服务器处于任期 { $left }，而消息的任期为 { $right }
     [preVote] 选举会使任期从 { $left } 升到 { $right }
     [preVoteAsked] { $held ->
@@ -268,7 +268,7 @@ why-reason = { $rule ->
     }
     [appendTimerOnlyCurrent] AppendEntries 的任期为 { $left }，而该服务器已处于任期 { $right }
     [dropStaleReplies] { $held ->
-        [yes] 回复针对的是任期 { $left } 的请求，该任期仍为当前任期
+        [yes] 回复针对的是任期 { $left } 的请求，该任期的回复仍然有效
        *[no] 回复针对的是任期 { $left } 的请求，而现在只有任期 { $right } 的回复有效
     }
     [refuseStaleAppend] { $held ->
@@ -422,12 +422,12 @@ why-refusal = { $rule ->
     [deleteConflicts] 因此删除冲突的条目
     [truncateOnlyOnConflict] 因此只删除冲突的条目
     [newTailReplacesSuffix] 因此冲突之后的所有条目也一并删除
-    [commitUpToLastNew] 因此不提交索引 { $left } 之后的任何条目
+    [commitUpToLastNew] 因此 commitIndex 不会推进到 { $left } 之后
     [matchFromRequest] 因此该回复不确认索引 { $left } 之后的任何条目
     [leaderCountsSelfWhenDurable] 因此领导者只计入自己到索引 { $left } 为止的副本
     [commitAfterQuorum] { $left ->
-        [0] 因此不提交任何条目
-       *[other] 因此不提交索引 { $left } 之后的任何条目
+        [0] 因此 commitIndex 不前进
+       *[other] 因此 commitIndex 不会推进到 { $left } 之后
     }
     [commitOnlyCurrentTerm] 因此不通过统计副本来提交它
     [replyAfterFsync] 因此等写入完成后再发送
@@ -473,7 +473,7 @@ why-anyway = { $rule ->
     [lengthBreaksTies] 因此只比较最后的任期
     [voteKeptWithinTerm] 因此它忘记了这次投票，可以再次投票
     [quorumOfAll] 因此只需已答复的服务器中的多数
-    [candidateStepsBack] 因此它仍是候选人
+    [candidateStepsBack] 因此该服务器继续请求选票
     [stepDownOnHigherTerm] 因此该服务器采用该任期，但保持原来的角色
     [preVote] 因此该服务器不先询问就发起选举
     [preVoteAsked] 因此它表示会投票

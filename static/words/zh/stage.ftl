@@ -71,7 +71,7 @@ stage-legend-of-signs = { $sign ->
     [outside] 不在配置中的服务器
     [joint] 联合共识：左括线 = 在旧配置中投票，右括线 = 在新配置中投票
     [crashed] 已崩溃的服务器
-    [timer] 选举定时器：圆弧走空时到期。细圆弧：领导者的心跳定时器
+    [timer] 选举定时器：圆弧走空时到期。细圆弧：心跳或重试定时器
     [vote] RequestVote
     [preVote] PreVote：预投票，不改变任何状态
     [append] AppendEntries，每个方块是一个条目。小圆点：心跳
@@ -226,15 +226,15 @@ tape-mark-action-on = { $refused ->
    *[no] 对 { $server } 的操作
 }
 tape-mark-fault = { $refused ->
-    [yes] 未起作用的定时故障
-   *[no] 定时故障
+    [yes] 未起作用的定时故障或修复
+   *[no] 定时故障或修复
 }
 tape-mark-fault-on = { $refused ->
-    [yes] { $server } 的定时故障，未起作用
-   *[no] { $server } 的定时故障
+    [yes] { $server } 的定时故障或修复，未起作用
+   *[no] { $server } 的定时故障或修复
 }
 tape-mark-violation = 被违反：{ $property }
-tape-mark-deleted = { $server } 从索引 { $from } 起删除其条目
+tape-mark-deleted = { $server } 从索引 { $from } 起失去其条目
 tape-mark-snapshot = { $server }：快照截至索引 { $index }
 tape-mark-unserved = { $failed ->
     [yes] { $client } 的请求 { $request } 失败
@@ -300,7 +300,7 @@ diagram-step = { $step ->
     [stored] { $who } 追加从 { $from } 收到的条目
     [known] { $who } 收到条目，但已经有了它，或拒绝了它
     [durable] 条目已写入 { $who } 的磁盘
-    [covered] { $who } 的日志中，快照替换了该条目
+    [covered] { $who } 的快照现已涵盖该条目
     [committed] { $who } 得知条目已提交
     [applied] { $who } 应用条目
     [gone] { $who } 不再有该条目
