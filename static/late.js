@@ -1,5 +1,5 @@
-// The loader of a page that was cut in two (docs/two-halves.md): starts the first half, has the second fetched right
-// after the first frame, and says so if it does not come. `cargo xtask dist` puts this in front of
+// The loader of a page that was cut in two (docs/two-halves.md): starts the first half, has the second fetched once
+// the first is drawn, and says so if it does not come. `cargo xtask dist` puts this in front of
 // wasm-bindgen's glue, in which `begin` and `imports` are its own functions, and fills in the names of files: LATE and STYLE,
 // WORDS and LATE_WORDS. Where the page ships whole, LATE and LATE_WORDS are empty. `trunk serve` does without.
 
@@ -102,9 +102,10 @@ export default async ({ module_or_path: url }) => {
   await nextTask();
   if (LATE && inPage && !late) {
     HELD.forEach((kind) => addEventListener(kind, hold, { capture: true, passive: false }));
-    requestAnimationFrame(() => setTimeout(attempt));
-    // A tab in the background has no frames. After a failure, people decide when to try again.
-    setTimeout(() => told.state === "waiting" && attempt(), 3000);
+    // Unpacking and validating the second half would take the processor from the first frames.
+    addEventListener("wavetank-drawn", () => requestAnimationFrame(() => setTimeout(firstAttempt)), { once: true });
+    // A tab in the background has no frames.
+    setTimeout(firstAttempt, 3000);
   } else if (inPage && !LATE) {
     style();
     stay();
@@ -138,6 +139,9 @@ const attempt = async (options) => {
     say("alert", "Part of Wavetank did not load. The cluster keeps running, but panels and tools are missing. Check the connection.", "Try again", again);
   }
 };
+
+/** After a failure, people decide when to try again. */
+const firstAttempt = () => told.state === "waiting" && attempt();
 
 const again = () => {
   if (told.state !== "failed") return;

@@ -45,6 +45,7 @@ async fn in_turn(part: UseStateSetter<bool>) {
         TURNS.with_borrow_mut(|turns| turns.remove(0));
     }
     mark_drawing(false);
+    tell_loader("wavetank-drawn");
 }
 
 fn mark_drawing(drawing: bool) {
@@ -99,7 +100,11 @@ pub fn Late(props: &LateProps) -> Html {
 
 /// A file beside the page did not come: the loader looks whether the page was published anew, and says so.
 pub fn missing() {
-    if let (Some(window), Ok(event)) = (web_sys::window(), web_sys::Event::new("wavetank-missing")) {
+    tell_loader("wavetank-missing");
+}
+
+fn tell_loader(event: &str) {
+    if let (Some(window), Ok(event)) = (web_sys::window(), web_sys::Event::new(event)) {
         // Nobody listens where nothing can be said.
         let _ = window.dispatch_event(&event);
     }
