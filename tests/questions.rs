@@ -875,3 +875,51 @@ fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() 
         assert_eq!(reset_by(&run, candidate, &timer), ("candidate", None));
     }
 }
+
+#[test]
+fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
+    says(&by_hand("S1:L1 / S2:F1 / S3:F2", &[]), Question::Progress, "the servers it can reach (S1 and S2)");
+    says(
+        &by_hand("S1:L1 / S2:F2 / S3:F2", &[]),
+        Question::Progress,
+        "No. S1 still leads term 1, but S2 and S3",
+    );
+}
+
+#[test]
+fn an_outdated_leader_is_not_said_to_delete_an_entry_of_a_later_term() {
+    let run = by_hand("S1:L1 / S2:F2 2 / S3:F2", &[]);
+    let text = Asked::from(Question::Committed(slot_of(2, 1))).answer(&run).text;
+    assert!(!text.contains("delete"), "{text}");
+}
+
+#[test]
+fn an_entry_that_a_crash_loses_is_not_put_down_to_a_rule() {
+    let mut run = elected(Options::default());
+    let id = s(leader(&run));
+    act(&mut run, Action::Propose { server: id, op: Op::Get { key: "x".into() } });
+    act(&mut run, Action::Crash { server: id });
+    let answer = Asked::from(Question::Erased(slot_of(id.number(), 1))).answer(&run);
+    assert!(answer.text.contains("You crashed"), "{}", answer.text);
+    assert_eq!(answer.rule, None);
+}
+
+#[test]
+fn a_timer_that_a_refused_vote_reset_says_so() {
+    let mut run =
+        state_with(&without(&Setup::new(3, 1), &[Rule::VoteTimerOnlyOnGrant]), "S1:F1 / S2:F1 1 / S3:F1 1");
+    stand(&mut run, 1);
+    run_for(&mut run, 25);
+    let timer = run.world().server(s(2)).unwrap().timer(Timer::Election).unwrap();
+    assert_eq!(reset_by(&run, s(2), &timer), ("refused", Some(s(1))));
+}
+
+#[test]
+fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
+    let mut run = elected(Options::default());
+    act(&mut run, Action::Boot { server: s(6) });
+    run_for(&mut run, 1000);
+    let timed_out = Question::Server(AboutServer::TIMED_OUT, s(6));
+    assert!(!about_server(&run, s(6)).contains(&timed_out));
+    says(&run, timed_out, "S6 has never started an election");
+}

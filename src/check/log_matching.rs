@@ -80,10 +80,19 @@ impl Seen {
         let Seen { on, event, .. } = *self;
         let term = entry.term;
         let sentence = if self.payload != entry.payload {
-            say!("property-other-content", index, term, first = on, second = id)
+            say!("property-other-content", index, term, first = on, second = id, same = on == id)
         } else {
             let was = self.before;
-            say!("property-other-predecessor", index, term, first = on, was, second = id, is = before)
+            say!(
+                "property-other-predecessor",
+                index,
+                term,
+                first = on,
+                was,
+                second = id,
+                is = before,
+                same = on == id
+            )
         };
         let label = |server| say!("property-fact-previous-term", server);
         Finding::new([on, id], sentence)

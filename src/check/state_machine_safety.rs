@@ -82,7 +82,7 @@ impl StateMachineSafety {
         };
         let Held { by, digest: known, event, .. } = *first;
         (known != digest).then(|| {
-            let sentence = say!("property-snapshots-differ", first = by, second = id, index);
+            let sentence = say!("property-snapshots-differ", first = by, second = id, index, same = by == id);
             let finding = Finding::new([by, id], sentence).at(index).since([event]);
             let label = |server| say!("property-fact-fingerprint", server);
             finding.value(label(by), known.to_string()).value(label(id), digest.to_string())
@@ -95,7 +95,8 @@ impl Applied {
     fn differs(&self, index: Index, entry: &Entry, id: ServerId) -> Finding {
         let Applied { entry: first, by, event } = self;
         let (one, other) = (first.term, entry.term);
-        let sentence = say!("property-applied-other", index, first = *by, one, second = id, other);
+        let sentence =
+            say!("property-applied-other", index, first = *by, one, second = id, other, same = *by == id);
         let finding = Finding::new([*by, id], sentence).at(index).since([*event]);
         let label = |server| say!("property-fact-applied", server);
         finding.value(label(*by), violation::entry(first)).value(label(id), violation::entry(entry))

@@ -154,7 +154,11 @@ pub(super) fn schedules(world: &World) -> Line {
         vec![
             schedule.fault.to_string(),
             time(schedule.every_us),
-            schedule.for_us.map_or_else(|| say!("console-permanent").into(), time),
+            match schedule.for_us {
+                Some(us) => time(us),
+                None if schedule.fault.ends() => say!("console-permanent").into(),
+                None => "–".into(),
+            },
             time(schedule.next_us - world.now_us()),
         ]
     };

@@ -184,7 +184,7 @@ fn tear(hands: &mut Hands, server: ServerId) -> Line {
             let world = hands.run.run().world();
             let own = world.server(server).and_then(|server| server.disk.fsync);
             let lasts = span(own.unwrap_or(world.options().fsync));
-            error(say!("console-tear", why, lasts, server))
+            error(say!("console-tear", why, lasts, server, manual = world.is_manual()))
         }
         Err(refusal) => why_not(&refusal),
     }

@@ -77,7 +77,7 @@ fn log(terms: &[Term], count: u64) -> Said {
         return say!("why-no-entries");
     }
     let more = count.saturating_sub(terms.len() as u64);
-    say!("why-log-terms", more, terms = notation::write_terms(terms))
+    say!("why-log-terms", one = count == 1, more, terms = notation::write_terms(terms))
 }
 
 fn knows(knows: &Knows) -> Said {

@@ -133,7 +133,9 @@ fn leaving(event: &Event, id: ServerId, now: Brief, scene: Scene) -> Option<Said
             } if now.voted_for == Some(*from) && vote_refused(&cause.guards).is_none() => {
                 say!("event-sends-vote", to)
             }
-            What::Delivered { .. } => say!("event-sends-replies", count = event.sent.len(), to),
+            What::Delivered { .. } if now.role != RoleName::Leader => {
+                say!("event-sends-replies", count = event.sent.len(), to)
+            }
             _ => say!("event-sends-waiting", to),
         },
         None => say!("event-sends-waiting", to),

@@ -252,7 +252,7 @@ fn to_server(done: Draft, event: &Event, action: &Action) -> Draft {
         Action::Crash { server } => crashed(done, *server, before, after),
         Action::Restart { server } => {
             let mut done = done
-                .and(say!("deed-restarted", state = found(after), commit = after.commit))
+                .and(say!("deed-restarted", state = found(*server, after), commit = after.commit))
                 .claim([Claim::Up { server: *server, up: true }]);
             if refused(event, Rule::ChecksumEndsLog).is_some() {
                 done = done.and(say!("deed-torn-removed"));
@@ -290,9 +290,10 @@ fn wiped(done: Draft, event: &Event, server: ServerId) -> Draft {
 }
 
 /// What a server has after a restart.
-fn found(now: Brief) -> Arg {
+fn found(server: ServerId, now: Brief) -> Arg {
     let covered = now.first_index.prev();
-    let vote = now.voted_for.map(|candidate| say!("deed-state-vote", candidate));
+    let vote =
+        now.voted_for.map(|candidate| say!("deed-state-vote", candidate, itself = candidate == server));
     let snapshot = (covered.0 > 0).then(|| say!("deed-state-snapshot", index = covered));
     let entries = say!("deed-state-entries", count = now.last_index.0 - covered.0);
     all([say!("deed-state-term", term = now.term)].into_iter().chain(vote).chain(snapshot).chain([entries]))

@@ -19,7 +19,9 @@ fn refusal(event: &Event, guard: &Guard, candidate: ServerId, scene: Scene) -> S
         (Rule::Stickiness | Rule::PreVote, ..) if before.role == RoleName::Leader => say!("event-is-leader"),
         (Rule::Stickiness | Rule::PreVote, ..) if heard_leader(event, scene) => say!("event-heard-leader"),
         (Rule::Stickiness | Rule::PreVote, ..) => say!("event-just-started"),
-        (Rule::OneVotePerTerm, Value::Server(Some(other)), _) => say!("event-voted-already", other),
+        (Rule::OneVotePerTerm, Value::Server(Some(other)), _) => {
+            say!("event-voted-already", other, itself = event.server == Some(other))
+        }
         (_, Value::End(term, last), Value::End(own_term, own_last)) => {
             behind(candidate, event.server, (term, last), (own_term, own_last))
         }

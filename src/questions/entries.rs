@@ -77,7 +77,8 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
     let leader = view.leaders().first().copied();
     if let (Some(server), Some(own), Some(leader)) = (slot.log, own, leader) {
         let there = leader.node.log().term_at(index);
-        if there != Some(own) && index > leader.node.log().base_index() {
+        // An outdated leader cannot delete an entry of a later term.
+        if there != Some(own) && own <= leader.node.term() && index > leader.node.log().base_index() {
             let (leader, term) = (leader.node.id(), leader.node.term());
             let has = there.is_some();
             let other = there.unwrap_or_default();
@@ -245,7 +246,9 @@ pub(super) fn erased(view: View, slot: Slot) -> Answer {
     let answer = Answer::new(deletion(view, event, server, index)).show([event.id]);
     let before = EventId(event.id.0.saturating_sub(1));
     let was = view.until(before).of(server).find_map(|(event, ..)| written(event, index));
-    let answer = answer.by(Rule::DeleteConflicts);
+    // A crash loses entries by no rule of Raft.
+    let by_leader = matches!(event.what, What::Delivered { .. });
+    let answer = if by_leader { answer.by(Rule::DeleteConflicts) } else { answer };
     let Some((term, _)) = was.filter(|_| event.id.0 > 0) else { return answer };
     let Story { created, op, copies, .. } = told(view.until(before), index, term);
     let op = op.map_or_else(|| "none".into(), |op| Arg::from(&op));

@@ -6,7 +6,9 @@ use super::figure2::Line;
 use super::view::{View, stands};
 use super::{AboutServer, Question};
 use crate::explain::ballot;
-use crate::raft::{ServerSet, Term};
+use crate::raft::quorum::is_quorum;
+use crate::raft::{Rule, ServerSet, Term};
+use crate::sim::Server;
 use crate::words::{Said, all, say};
 
 /// Whether there is progress, or what is in its way.
@@ -14,7 +16,10 @@ pub(super) fn progress(view: View) -> Answer {
     let manual = view.world().is_manual().then(|| say!("answer-manual"));
     let leaders = view.leaders();
     // Of two leaders the older one may still reach a majority that the newer one does not.
-    let serving = leaders.iter().find(|server| server.is_active() && view.reaches_majority(server));
+    let followers = |leader: &Server| view.reached_by(leader.node.id()).minus(later_than(view, leader));
+    let serves =
+        |leader: &Server| leader.is_active() && is_quorum(leader.node.configuration(), followers(leader));
+    let serving = leaders.iter().find(|leader| serves(leader));
     let answer = match (serving, leaders.first()) {
         (None, Some(server)) if !server.is_active() => {
             let (leader, term) = (server.node.id(), server.node.term());
@@ -22,9 +27,16 @@ pub(super) fn progress(view: View) -> Answer {
         }
         (Some(server), _) => {
             let (leader, term) = (server.node.id(), server.node.term());
-            let reached = view.reached_by(leader).and(server.node.configuration().all_voters());
+            let reached = followers(server).and(server.node.configuration().all_voters());
             let answer = Answer::new(say!("answer-progress", leader, term, reached));
             answer.line(Line::LeaderCommits).then(Question::Server(AboutServer::ELECTED, leader))
+        }
+        (None, Some(server)) if view.reaches_majority(server) => {
+            let (leader, term) = (server.node.id(), server.node.term());
+            let later = view.reached_by(leader).and(later_than(view, server));
+            Answer::new(say!("answer-leader-outdated", leader, term, later, one = later.len() == 1))
+                .by(Rule::RefuseStaleAppend)
+                .then(Question::Elections)
         }
         (None, Some(server)) => {
             let (leader, term, configuration) =
@@ -33,9 +45,17 @@ pub(super) fn progress(view: View) -> Answer {
             let reached = view.reached_by(leader).and(voters);
             let needed = needed(configuration, "voters", false);
             let missing = out_of_reach(view, leader, voters.minus(reached));
-            Answer::new(say!("answer-no-quorum", leader, term, reached, needed, missing))
-                .line(Line::LeaderCommits)
-                .then(Question::Elections)
+            Answer::new(say!(
+                "answer-no-quorum",
+                leader,
+                term,
+                any = !reached.is_empty(),
+                reached,
+                needed,
+                missing
+            ))
+            .line(Line::LeaderCommits)
+            .then(Question::Elections)
         }
         (None, None) => without_leader(view),
     };
@@ -43,6 +63,12 @@ pub(super) fn progress(view: View) -> Answer {
         Some(manual) => Answer::new(manual).join(answer),
         None => answer,
     }
+}
+
+/// The servers in a later term than a leader's. They reject its requests (§5.1).
+fn later_than(view: View, leader: &Server) -> ServerSet {
+    let later = view.world().servers().iter().filter(|server| server.node.term() > leader.node.term());
+    later.map(|server| server.node.id()).collect()
 }
 
 fn without_leader(view: View) -> Answer {

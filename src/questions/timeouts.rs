@@ -15,10 +15,7 @@ impl AboutServer {
     pub const TIMED_OUT: AboutServer = AboutServer {
         name: "timedOut",
         answer: timed_out,
-        fits: |view, server| {
-            let fired = |event: &Event| matches!(event.what, What::Fired { timer: Timer::Election });
-            view.of(server.node.id()).any(|(event, ..)| fired(event))
-        },
+        fits: |view, server| view.of(server.node.id()).any(|(event, ..)| begins_election(event)),
     };
 }
 
@@ -44,6 +41,10 @@ fn timed_out(view: View, id: ServerId) -> Answer {
     }
     let reset =
         event.causes[0].and_then(|cause| resetting(view.run, id, cause)).filter(|it| it.id < event.id);
+    if event.causes[0].is_some_and(|cause| view.run.event(cause).is_none()) {
+        // The trace no longer has the event that reset the timer.
+        return Answer::new(say!("answer-told", event = view.told(event).text)).line(line).show([event.id]);
+    }
     let from_us = reset.map_or(0, |reset| reset.at_us);
     let (why, from) = reset.map_or(("began", None), cause_of);
     let from = from.map_or_else(|| "none".into(), Arg::from);
@@ -63,9 +64,15 @@ fn timed_out(view: View, id: ServerId) -> Answer {
 
 /// Whether a server starts an election, or asks whether it would win one.
 fn begins_election(event: &Event) -> bool {
+    // A server that is no voter lets its timer run out, and remains a follower.
+    let Some(change) = event.change.as_ref().filter(|change| change.after.role != RoleName::Follower) else {
+        return false;
+    };
     match &event.what {
         What::Fired { timer } => *timer == Timer::Election,
-        What::Delivered { content: Content::Raft(message), .. } => matches!(message.body, Body::TimeoutNow),
+        What::Delivered { content: Content::Raft(message), .. } => {
+            matches!(message.body, Body::TimeoutNow) && change.after.term > change.before.term
+        }
         _ => false,
     }
 }
@@ -78,8 +85,10 @@ fn resetting(run: &Run, id: ServerId, cause: EventId) -> Option<&Event> {
 /// What reset a server's election timer, as the catalogue selects by it, and who had sent that.
 #[must_use]
 pub fn reset_by(run: &Run, id: ServerId, timer: &Running) -> (&'static str, Option<ServerId>) {
-    let began = timer.from_us == 0;
-    resetting(run, id, timer.cause).filter(|_| !began).map_or(("began", None), cause_of)
+    if timer.from_us == 0 {
+        return ("began", None);
+    }
+    resetting(run, id, timer.cause).map_or(("unknown", None), cause_of)
 }
 
 fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
@@ -92,11 +101,14 @@ fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
         What::Delivered { content: Content::Raft(message), .. } => match message.body {
             Body::AppendEntries { .. } | Body::InstallSnapshot { .. } => ("heard", Some(message.from)),
             Body::RequestVote { .. } if voted(message.from) => ("voted", Some(message.from)),
+            // Only with `voteTimerOnlyOnGrant` off.
+            Body::RequestVote { .. } if !stepped_down => ("refused", Some(message.from)),
             // The last pre-vote and a transfer both start an election without a timeout (D9.6, D3.10).
             Body::PreVoteReply { .. } | Body::TimeoutNow if stands => ("candidate", None),
             _ => ("followed", None),
         },
         What::Fired { timer: Timer::Election } => ("stood", None),
+        What::Fired { .. } if stands => ("candidate", None),
         What::Acted { .. } if !stepped_down => ("started", None),
         _ => ("followed", None),
     }

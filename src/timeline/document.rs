@@ -421,9 +421,9 @@ fn unreadable(why: serde_json::Error) -> DocumentError {
 /// Why a text that is neither a document nor a recording can't be opened.
 fn not_ours(text: &str) -> DocumentError {
     match recognise(text) {
-        kind @ (Kind::Empty | Kind::Run | Kind::Json | Kind::Binary | Kind::Text) => {
-            DocumentError::NotOurs(kind)
-        }
+        // It only looks like a run.
+        Kind::Run => DocumentError::NotOurs(Kind::Json),
+        kind @ (Kind::Empty | Kind::Json | Kind::Binary | Kind::Text) => DocumentError::NotOurs(kind),
         kind => DocumentError::Other(kind),
     }
 }

@@ -41,7 +41,8 @@ pub fn experiment(
             (say!("lab-goal", property = name.clone()), format!("violated({})", property.word()).parse().ok())
         }
     };
-    let sections: Vec<&str> = rules.iter().map(|rule| rule.section()).collect();
+    let mut sections: Vec<&str> = rules.iter().map(|rule| rule.section()).collect();
+    sections.dedup();
     let task = Step {
         prose: vec![
             text(say!("lab-task", count = rules.len(), property = name)),

@@ -359,7 +359,7 @@ fn is_word(text: &str) -> bool {
 
 fn count(text: &str) -> Result<u8, Said> {
     let count = text.trim().parse().ok().filter(|count| (1..=MAX_SERVERS).contains(count));
-    count.ok_or_else(|| say!("lesson-no-number", name = "servers", found = text))
+    count.ok_or_else(|| say!("lesson-no-count", most = u64::from(MAX_SERVERS), found = text))
 }
 
 fn seed(text: &str) -> Result<Seed, Said> {

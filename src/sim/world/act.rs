@@ -31,7 +31,11 @@ impl World {
             self.servers.get(id.slot()).ok_or(Refusal::NoSuchServer { server: id, servers })
         };
         let running = |id: ServerId| {
-            server(id).and_then(|s| if s.up { Ok(s) } else { Err(Refusal::Down { server: id }) })
+            server(id).and_then(|s| match (s.up, s.retired) {
+                (true, _) => Ok(s),
+                (false, true) => Err(Refusal::Retired { server: id }),
+                (false, false) => Err(Refusal::Down { server: id }),
+            })
         };
         let active = |id: ServerId| {
             running(id).and_then(|s| if s.paused { Err(Refusal::Paused { server: id }) } else { Ok(s) })
@@ -49,7 +53,7 @@ impl World {
                 ensure(!server(*id)?.up, Refusal::Up { server: *id })?;
                 ensure(!server(*id)?.retired, Refusal::Retired { server: *id })
             }
-            Action::Pause { server: id } => active(*id).map(drop),
+            Action::Pause { server: id } => ensure(!running(*id)?.paused, Refusal::Already),
             Action::Resume { server: id } => ensure(running(*id)?.paused, Refusal::NotPaused { server: *id }),
             Action::Fire { server: id, timer } => {
                 let runs = active(*id)?.timer(*timer).is_some();

@@ -68,7 +68,7 @@ pub fn Schedules() -> Html {
                         <input class="field" type="text" name="every" value={(*every).clone()} onchange={typed(&every)} autocomplete="off" />
                     </label>
                     if fault.ends() {
-                        <label><span>{ say!("panel-schedule-length") }</span>
+                        <label><span>{ say!("panel-schedule-length", optional = *fault != Fault::StallDisk) }</span>
                             <input class="field" type="text" name="for" value={(*length).clone()} onchange={typed(&length)} autocomplete="off" />
                         </label>
                     }

@@ -118,7 +118,8 @@ fn ShareForm() -> Html {
                         move || at.set(one)
                     })) }
                 </fieldset>
-                <fieldset>
+                // The address of a step says nothing about playing.
+                <fieldset disabled={*at == At::Step}>
                     <legend>{ say!("panel-share-run") }</legend>
                     { for [false, true].map(|one| choice("share-playing", say!("panel-share-playing", playing = one), one == *playing, {
                         let playing = playing.clone();

@@ -13,6 +13,7 @@ use crate::learn::lesson::{judge as judge_lesson, parse};
 use crate::raft::Rules;
 use crate::sim::notation;
 use crate::timeline::{Caption, Recording, Run};
+use crate::ui::words::sentence;
 use crate::words::{Arg, Said, all, say};
 use serde::{Deserialize, Serialize};
 use web_sys::File;
@@ -144,7 +145,7 @@ fn begin(wanted: &Wanted) -> Result<Run, String> {
         return explore::fresh(wanted.servers, wanted.rules_off).map_err(|error| error.to_string());
     };
     let run = Run::replay(recording).map_err(|error| error.to_string())?;
-    explore::at_rest(&run).map_err(|why| format!("{why}{}", say!("full-stop")))
+    explore::at_rest(&run).map_err(sentence)
 }
 
 fn not_a_goal(why: impl Into<Arg>) -> String {

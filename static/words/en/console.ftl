@@ -117,7 +117,10 @@ console-missed = { $count ->
 
 # What a command answers beside the event that it brings about.
 
-console-tear = Nothing was done: { $why }. A write takes { $lasts }. Make writes slow with ‘disk { $server } 50ms’, or step until { $server } writes entries.
+console-tear = { $manual ->
+    [yes] Nothing was done: { $why }. In manual mode, writes finish at once; leave that mode first.
+   *[no] Nothing was done: { $why }. A write takes { $lasts }. Make writes slow with ‘disk { $server } 50ms’, or step until { $server } writes entries.
+}
 console-leads = { $server } is already the leader.
 console-cannot-win = { $led ->
     [yes] { $server } can't win now: { $why }. ‘transfer { $server }’ transfers leadership to { $server }.

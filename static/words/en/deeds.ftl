@@ -231,7 +231,10 @@ deed-lost-memory = Its memory is lost, but the data on its disk remains
 # `state` lists what it has: term, vote, entries.
 deed-restarted = It has { $state }, and its commitIndex starts at { $commit } again
 deed-state-term = term { $term }
-deed-state-vote = a vote for { $candidate }
+deed-state-vote = { $itself ->
+    [yes] a vote for itself
+   *[no] a vote for { $candidate }
+}
 deed-state-snapshot = a snapshot up to entry { $index }
 deed-state-entries = { $count ->
     [0] no log entries
@@ -240,7 +243,10 @@ deed-state-entries = { $count ->
 }
 deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
 deed-vote-waits = It waits one election timeout before it votes, because a leader may hold a lease
-deed-torn = Its disk has complete entries up to { $index } and part of the next one
+deed-torn = { $index ->
+    [0] Its disk has part of the first entry
+   *[other] Its disk has complete entries up to { $index } and part of the next one
+}
 deed-paused = Incoming messages are queued until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
 deed-booted = Its disk is empty and it does not belong to a cluster yet, so it waits to be added

@@ -116,7 +116,10 @@ event-is-leader = it is the leader itself
 event-heard-leader = it has recently heard from a leader
 event-just-started = it has only just started, and a leader may still hold a lease
 event-is-in-term = it is already in term { $term }
-event-voted-already = it has already voted for { $other } in this term
+event-voted-already = { $itself ->
+    [yes] it has already voted for itself in this term
+   *[no] it has already voted for { $other } in this term
+}
 event-log-taken-for-old = it wrongly considers { $candidate }'s log out of date
 event-log-empty = { $candidate }'s log is empty, but { $voter }'s is not
 event-log-of-older-term = { $candidate }'s last entry is from term { $term }, and { $voter }'s is from term { $own_term }
@@ -307,8 +310,8 @@ event-catch-up-fails = { $single ->
    *[no] { $leader } cancels the membership change: not all new servers caught up fast enough. They stay non-voting members
 }. Try again when the log is shorter or the network is faster
 event-round-too-long = { $single ->
-    [yes] { $learners } did not catch up with { $leader } within an election timeout, so another round follows
-   *[no] Not all new servers caught up with { $leader } within an election timeout, so another round follows
+    [yes] { $learners } did not catch up with { $leader } in time, so another round follows
+   *[no] Not all new servers caught up with { $leader } in time, so another round follows
 }
 event-round-needless = { $leader } no longer needs to check whether new servers have caught up
 

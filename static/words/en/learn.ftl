@@ -8,6 +8,7 @@ lesson-too-long = The lesson is { $bytes } bytes long; the maximum is { $most }.
 lesson-no-title = A lesson begins with its title, such as “# Votes and terms”.
 lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
 lesson-no-number = “{ $name }” takes a whole number above 0, not “{ $found }”.
+lesson-no-count = “servers” takes a whole number from 1 to { $most }, not “{ $found }”.
 lesson-misspelled = There is no { $kind } “{ $found }”. Did you mean “{ $near }”?
 lesson-unknown = There is no { $kind } “{ $found }”. The choices are { $known }.
 lesson-kind = { $kind ->
@@ -248,7 +249,7 @@ quiz-next-entries = { $count ->
    *[other] Entries { $first }–{ $last }
 }
 quiz-next-why = A new leader does not know what a follower has. It starts with nextIndex just past its own log, steps back until the logs match, and sends every entry from nextIndex on. (§5.3.)
-quiz-exists = Suppose that { $follower }'s log had entries with the terms `{ $log }`, and everything else were as you see it. Could Raft reach that state?
+quiz-exists = Suppose that { $follower }'s log were `{ $log }`, written as the term of each entry, and everything else were as you see it. Could Raft reach that state?
 quiz-exists-why = A follower may lack some of the leader's entries, and it may have uncommitted entries from other leaders. (§5.3, Figure 7.)
 quiz-exists-run = From an empty cluster to that state
 quiz-safe = Can [entry { $index } in { $server }'s log]({ $server }:{ $index }) still be lost? Servers may crash and restart, but they keep their disks.

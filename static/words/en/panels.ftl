@@ -190,7 +190,10 @@ panel-read-mode = { $mode ->
 panel-schedules = Scheduled faults
 panel-schedule-fault = Fault
 panel-schedule-every = Every … ms
-panel-schedule-length = For … ms (empty: permanently)
+panel-schedule-length = { $optional ->
+    [yes] For … ms (empty: permanently)
+   *[no] For … ms
+}
 panel-schedule-short = The interval must be at least 1 ms.
 panel-schedule-bad = No schedule was started: { $why }.
 panel-schedule-stop = Stop: { $schedule }
@@ -311,6 +314,7 @@ panel-shrinking-on = Looking for a shorter example: { $left } of { $actions } { 
    *[other] attempts
 }.
 panel-shrunk = { $left ->
+    [0] The starting state is
     [one] { $actions ->
         [one] The only action
        *[other] One of the { $actions } actions
@@ -838,6 +842,8 @@ panel-line-catch-up-timer = Catch-up round timeout
 panel-expires = expires at { $at }, reset at { $reset } { $why ->
     [heard] by { $from }'s request
     [voted] by the vote for { $from }
+    [refused] by { $from }'s vote request, although the vote was refused
+    [unknown] by an event that is no longer in memory
     [stood] after the previous timeout
     [candidate] when the server started an election
     [started] when the server started

@@ -70,8 +70,14 @@ property-old-configuration = { $in_snapshot ->
 }
 property-leader-overwrote = { $leader }, the leader of term { $term }, overwrote or deleted entry { $index } of its own log.
 property-leader-lacks = { $leader } leads term { $term } without entry { $index } (term { $of_term }), which { $by } committed in term { $in_term }.
-property-other-content = Entry { $index } (term { $term }) has different contents on { $first } and { $second }.
-property-other-predecessor = Entry { $index } (term { $term }) follows an entry of term { $was } on { $first }, but one of term { $is } on { $second }.
+property-other-content = { $same ->
+    [yes] Entry { $index } (term { $term }) on { $first } has different contents than it had before.
+   *[no] Entry { $index } (term { $term }) has different contents on { $first } and { $second }.
+}
+property-other-predecessor = { $same ->
+    [yes] On { $first }, entry { $index } (term { $term }) used to follow an entry of term { $was }, but now follows one of term { $is }.
+   *[no] Entry { $index } (term { $term }) follows an entry of term { $was } on { $first }, but one of term { $is } on { $second }.
+}
 property-decreased = { $server }'s { $what } decreased from { $was } to { $is }.
 property-restarted-behind = { $server } restarted in term { $term }, although term { $on_disk } is on its disk.
 property-two-votes = { $itself ->
@@ -83,8 +89,14 @@ property-snapshot-not-applied = { $server }'s snapshot covers the log up to { $b
 property-applied-not-committed = { $server } applied entries up to { $applied }, but its commitIndex is only { $commit }.
 property-committed-not-there = { $server }'s commitIndex is { $commit }, but its log ends at { $last }.
 property-next-not-behind-match = { $leader } knows that { $peer }'s log matches its own up to entry { $matched }, but would send it entry { $next } next.
-property-snapshots-differ = { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.
-property-applied-other = At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied a different one, of term { $other }.
+property-snapshots-differ = { $same ->
+    [yes] { $first } has applied the log up to { $index } twice, and its two snapshots differ.
+   *[no] { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.
+}
+property-applied-other = { $same ->
+    [yes] At index { $index }, { $first } applied an entry of term { $one }, and later a different one, of term { $other }.
+   *[no] At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied a different one, of term { $other }.
+}
 
 # Liveness: what has not happened in time.
 property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a stable leader, yet their term keeps rising: it was { $was } and is now { $is }.

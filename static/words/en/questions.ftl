@@ -178,6 +178,7 @@ answer-empty-term = { $later ->
 answer-timed-out = { $server }'s election timer expired at { $at }. It had been running for { $after }, since { $why ->
     [heard] { $server } last heard from the leader { $from }
     [voted] { $server } voted for { $from }
+    [refused] { $server } refused to vote for { $from }
     [stood] its previous election timeout
     [candidate] { $server } started its previous election
     [started] { $server } was started
@@ -359,7 +360,17 @@ answer-command-nowhere = No log contains the command at the moment.
 answer-manual = In manual mode, time stands still and nothing happens by itself.
 answer-progress = Yes. { $leader } leads term { $term } and forms a majority with the servers it can reach ({ $reached }), so new entries can be committed.
 answer-leader-paused = Not at the moment: { $leader } leads term { $term }, but it is paused.
-answer-no-quorum = No. { $leader } leads term { $term } but can count only on { $reached }. To commit an entry, it needs { $needed }, and it gets no replies from { $missing }.
+answer-no-quorum = No. { $leader } leads term { $term } but { $any ->
+    [yes] can count only on { $reached }
+   *[no] reaches no voter
+}. To commit an entry, it needs { $needed }, and it gets no replies from { $missing }.
+answer-leader-outdated = No. { $leader } still leads term { $term }, but { $later } { $one ->
+    [yes] is
+   *[no] are
+} in a later term, and { $leader } has no majority without { $one ->
+    [yes] that server
+   *[no] them
+}. In correct Raft, a server rejects requests from an earlier term.
 answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
     [yes] Only { $servers } could win an election now.
    *[no] { $servers } could each win an election now.

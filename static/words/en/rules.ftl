@@ -56,7 +56,7 @@ rule-title = { $rule ->
     [leaseBoundedByDrift] a lease is shorter than the election timeout by the allowed clock drift
     [leaseGivenUpOnTransfer] a leader gives up its lease when it asks another server to take over
     [leaseNeedsStickiness] a lease is valid only if servers that hear from a leader refuse to vote
-    [restartedVoterWaits] with leases, a restarted server does not vote for one election timeout
+    [restartedVoterWaits] with leases, a restarted server waits one election timeout before it votes
     [countVotesOnce] a vote that arrives twice counts once
    *[preVoteLogUpToDate] a PreVote is granted only to a server whose log is at least as up to date as the voter's
 }
@@ -486,7 +486,7 @@ why-refusal = { $rule ->
     [leaseBoundedByDrift] so the shorter duration applies
     [leaseGivenUpOnTransfer] so its lease is no longer valid
     [leaseNeedsStickiness] so the lease is not used
-   *[restartedVoterWaits] so it does not vote for one election timeout, in case that leader holds a lease
+   *[restartedVoterWaits] so it waits one election timeout before it votes, in case that leader holds a lease
 }
 
 why-anyway = { $rule ->
@@ -679,7 +679,10 @@ why-state = { $role ->
    *[missing] absent
 }
 why-log-terms = { $more ->
-    [0] terms { $terms }
+    [0] { $one ->
+        [yes] one entry, of term { $terms }
+       *[no] terms { $terms }
+    }
    *[other] terms { $terms } and { $more } more
 }
 why-no-entries = no entries

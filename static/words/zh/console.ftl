@@ -99,7 +99,10 @@ console-request-unknown = { $op } – { $took } 后结果未知：可能已经�
 console-open-session = 打开会话
 console-missed = （另有 { $count } 条较早的结果未显示。）
 
-console-tear = 没有执行任何操作：{ $why }。一次写入需要 { $lasts }。可用“disk { $server } 50ms”放慢写入，或单步执行，直到 { $server } 写入条目。
+console-tear = { $manual ->
+    [yes] 没有执行任何操作：{ $why }。在手动模式下，写入会立即完成；请先退出该模式。
+   *[no] 没有执行任何操作：{ $why }。一次写入需要 { $lasts }。可用“disk { $server } 50ms”放慢写入，或单步执行，直到 { $server } 写入条目。
+}
 console-leads = { $server } 已经是领导者。
 console-cannot-win = { $led ->
     [yes] { $server } 现在无法获胜：{ $why }。可用“transfer { $server }”让领导者移交领导权。

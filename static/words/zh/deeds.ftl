@@ -224,7 +224,10 @@ deed-lost-vote = 它最新的任期或投票尚未落盘，因此丢失
 deed-lost-memory = 内存内容丢失，但磁盘上的内容仍在
 deed-restarted = 它拥有{ $state }，其 commitIndex 重新从 { $commit } 开始
 deed-state-term = 任期 { $term }
-deed-state-vote = 投给 { $candidate } 的选票
+deed-state-vote = { $itself ->
+    [yes] 投给自己的选票
+   *[no] 投给 { $candidate } 的选票
+}
 deed-state-snapshot = 到条目 { $index } 为止的快照
 deed-state-entries = { $count ->
     [0] 空的日志
@@ -232,7 +235,10 @@ deed-state-entries = { $count ->
 }
 deed-torn-removed = 校验和发现其日志末尾有残缺的条目，已将其删除
 deed-vote-waits = 它在一个选举超时时间内不投票，因为某个领导者可能持有租约
-deed-torn = 它的磁盘上有到 { $index } 为止的完整条目，以及下一个条目的一部分
+deed-torn = { $index ->
+    [0] 它的磁盘上有第一个条目的一部分
+   *[other] 它的磁盘上有到 { $index } 为止的完整条目，以及下一个条目的一部分
+}
 deed-paused = 到达的消息会等到它恢复运行
 deed-resumed = 它现在收到期间到达的消息
 deed-booted = 它的磁盘为空，不知道任何集群，因此等待被添加

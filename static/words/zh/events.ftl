@@ -100,7 +100,10 @@ event-is-leader = 它自己就是领导者
 event-heard-leader = 它最近收到过领导者的消息
 event-just-started = 它刚刚启动，而某个领导者可能仍持有租约
 event-is-in-term = 它已处于任期 { $term }
-event-voted-already = 它在该任期中已经投票给 { $other }
+event-voted-already = { $itself ->
+    [yes] 它在该任期中已经投票给自己
+   *[no] 它在该任期中已经投票给 { $other }
+}
 event-log-taken-for-old = 它认为 { $candidate } 的日志陈旧，但事实并非如此
 event-log-empty = { $candidate } 的日志为空，而 { $voter } 的不为空
 event-log-of-older-term = { $candidate } 的最后一个条目来自任期 { $term }，而 { $voter } 的来自任期 { $own_term }
@@ -268,8 +271,8 @@ event-catch-up-fails = { $single ->
    *[no] { $leader } 取消成员变更：并非所有新服务器都追赶得够快，它们仍为学习者
 }。请在日志较短或网络较快时重试
 event-round-too-long = { $single ->
-    [yes] { $learners } 未能在一个选举超时时间内追上 { $leader }，所以再进行一轮
-   *[no] 并非所有新服务器都在一个选举超时时间内追上了 { $leader }，所以再进行一轮
+    [yes] { $learners } 未能及时追上 { $leader }，所以再进行一轮
+   *[no] 并非所有新服务器都及时追上了 { $leader }，所以再进行一轮
 }
 event-round-needless = { $leader } 不再需要检查新服务器是否已追上
 

@@ -8,6 +8,7 @@ lesson-too-long = 该课程有 { $bytes } 字节，上限为 { $most }。请把�
 lesson-no-title = 课程须以标题开头，例如：# 投票与任期。
 lesson-no-minutes = 缺少时长。请在标题下方写一行，例如“minutes: 5”。
 lesson-no-number = “{ $name }”须为大于 0 的整数，而不是“{ $found }”。
+lesson-no-count = “servers”须为 1 到 { $most } 的整数，而不是“{ $found }”。
 lesson-misspelled = 没有名为“{ $found }”的{ $kind }。是否想写“{ $near }”？
 lesson-unknown = 没有名为“{ $found }”的{ $kind }。可以使用 { $known }。
 lesson-kind = { $kind ->

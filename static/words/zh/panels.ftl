@@ -180,7 +180,10 @@ panel-read-mode = { $mode ->
 panel-schedules = 定时故障
 panel-schedule-fault = 故障
 panel-schedule-every = 间隔，ms
-panel-schedule-length = 持续，ms（留空：永久）
+panel-schedule-length = { $optional ->
+    [yes] 持续，ms（留空：永久）
+   *[no] 持续，ms
+}
 panel-schedule-short = 间隔至少为 1 ms。
 panel-schedule-bad = 没有启动定时故障：{ $why }。
 panel-schedule-stop = 停止：{ $schedule }
@@ -286,7 +289,10 @@ panel-no-rule-off = 本次运行启用了所有规则。违反该性质的是超
 panel-shrink-panel = 搜索更短的示例
 panel-shrinking = 正在寻找更短的示例：本次运行有 { $actions } 次操作。
 panel-shrinking-on = 正在寻找更短的示例：经过 { $tries } 次尝试，{ $actions } 次操作中还剩 { $left } 次。
-panel-shrunk = { $actions } 次操作中的 { $left } 次就足以违反{ $property }（已尝试 { $tries } 次运行）。要用更短的运行替换本次运行吗？
+panel-shrunk = { $left ->
+    [0] 初始状态
+   *[other] { $actions } 次操作中的 { $left } 次
+}就足以违反{ $property }（已尝试 { $tries } 次运行）。要用更短的运行替换本次运行吗？
 panel-shrunk-title = 已找到的违反{ $property }的最短运行
 panel-shrunk-show = 显示更短的运行
 panel-shrunk-leave = 保留本次运行
@@ -728,6 +734,8 @@ panel-line-catch-up-timer = 追赶轮次超时
 panel-expires = 于 { $at } 到期，{ $reset } 因{ $why ->
     [heard] 收到 { $from } 的请求而重置
     [voted] 投票给 { $from } 而重置
+    [refused] 收到 { $from } 的投票请求（虽已拒绝）而重置
+    [unknown] 一个已不在内存中的事件而重置
     [stood] 上一次超时而重置
     [candidate] 发起选举而重置
     [started] 启动而开始计时

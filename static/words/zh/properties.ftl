@@ -66,8 +66,14 @@ property-old-configuration = { $in_snapshot ->
 }
 property-leader-overwrote = 任期 { $term } 的领导者 { $leader } 覆盖或删除了自己日志中的条目 { $index }。
 property-leader-lacks = { $leader } 是任期 { $term } 的领导者，却缺少条目 { $index }（任期 { $of_term }），而 { $by } 已在任期 { $in_term } 中提交了该条目。
-property-other-content = 任期 { $term } 的条目 { $index } 在 { $first } 和 { $second } 上内容不同。
-property-other-predecessor = 任期 { $term } 的条目 { $index }，在 { $first } 上其前一条目来自任期 { $was }，在 { $second } 上则来自任期 { $is }。
+property-other-content = { $same ->
+    [yes] { $first } 上任期 { $term } 的条目 { $index } 的内容与之前不同。
+   *[no] 任期 { $term } 的条目 { $index } 在 { $first } 和 { $second } 上内容不同。
+}
+property-other-predecessor = { $same ->
+    [yes] 在 { $first } 上，任期 { $term } 的条目 { $index } 的前一条目原先来自任期 { $was }，现在却来自任期 { $is }。
+   *[no] 任期 { $term } 的条目 { $index }，在 { $first } 上其前一条目来自任期 { $was }，在 { $second } 上则来自任期 { $is }。
+}
 property-decreased = { $server } 的 { $what } 从 { $was } 减小到 { $is }。
 property-restarted-behind = { $server } 重启后处于任期 { $term }，尽管它磁盘上的任期是 { $on_disk }。
 property-two-votes = { $itself ->
@@ -79,8 +85,14 @@ property-snapshot-not-applied = { $server } 的快照包含到 { $base } 为止�
 property-applied-not-committed = { $server } 应用了到 { $applied } 为止的条目，但它的 commitIndex 只有 { $commit }。
 property-committed-not-there = { $server } 的 commitIndex 为 { $commit }，但它的日志止于 { $last }。
 property-next-not-behind-match = { $leader } 已知 { $peer } 的日志与自己的日志到条目 { $matched } 为止一致，接下来却要向它发送条目 { $next }。
-property-snapshots-differ = { $first } 和 { $second } 都应用了到 { $index } 为止的日志，但它们的快照不同。
-property-applied-other = 在索引 { $index } 处，{ $first } 应用了任期 { $one } 的条目，而 { $second } 应用了另一个条目，其任期为 { $other }。
+property-snapshots-differ = { $same ->
+    [yes] { $first } 两次应用了到 { $index } 为止的日志，但两次的快照不同。
+   *[no] { $first } 和 { $second } 都应用了到 { $index } 为止的日志，但它们的快照不同。
+}
+property-applied-other = { $same ->
+    [yes] 在索引 { $index } 处，{ $first } 先应用了任期 { $one } 的条目，后来又应用了另一个条目，其任期为 { $other }。
+   *[no] 在索引 { $index } 处，{ $first } 应用了任期 { $one } 的条目，而 { $second } 应用了另一个条目，其任期为 { $other }。
+}
 
 property-elections-go-on = 在 { $time } 内，没有任何因素妨碍 { $servers } 选出稳定的领导者，但它们的任期仍在上升：从 { $was } 升到了 { $is }。
 property-no-leader = 在 { $time } 内，没有任何因素妨碍 { $servers } 选出领导者，但它们在任期 { $term } 中仍没有领导者。

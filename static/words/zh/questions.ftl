@@ -159,6 +159,7 @@ answer-empty-term = { $later ->
 answer-timed-out = { $server } 的选举定时器于 { $at } 到期。它已计时 { $after }，起点是{ $why ->
     [heard] { $server } 最后一次收到领导者 { $from } 的消息
     [voted] { $server } 投票给 { $from }
+    [refused] { $server } 拒绝投票给 { $from }
     [stood] 上一次选举超时
     [candidate] { $server } 发起上一次选举
     [started] { $server } 启动
@@ -333,7 +334,14 @@ answer-command-nowhere = 目前没有日志含有该命令。
 answer-manual = 在手动模式下，时间停止，没有任何事情会自行发生。
 answer-progress = 能。{ $leader } 是任期 { $term } 的领导者，能联系到多数派 { $reached }，因此可以提交新条目。
 answer-leader-paused = 目前不能：{ $leader } 领导任期 { $term }，但它已暂停。
-answer-no-quorum = 不能。{ $leader } 是任期 { $term } 的领导者，但只能依靠 { $reached }。提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
+answer-no-quorum = 不能。{ $leader } 是任期 { $term } 的领导者，但{ $any ->
+    [yes] 只能依靠 { $reached }
+   *[no] 联系不到任何投票成员
+}。提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
+answer-leader-outdated = 不能。{ $leader } 仍是任期 { $term } 的领导者，但 { $later } 已处于更高的任期，而没有{ $one ->
+    [yes] 这台服务器
+   *[no] 这些服务器
+}，{ $leader } 就凑不够多数派。在正确的 Raft 中，服务器会拒绝来自更早任期的请求。
 answer-no-leader-yet = 目前不能，因为没有领导者。{ $one ->
     [yes] 现在只有 { $servers } 能赢得选举。
    *[no] { $servers } 现在都能赢得选举。

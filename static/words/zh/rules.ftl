@@ -632,7 +632,10 @@ why-state = { $role ->
    *[missing] 不存在
 }
 why-log-terms = { $more ->
-    [0] 任期 { $terms }
+    [0] { $one ->
+        [yes] 一个任期为 { $terms } 的条目
+       *[no] 任期 { $terms }
+    }
    *[other] 任期 { $terms }，另有 { $more } 个
 }
 why-no-entries = 没有条目
