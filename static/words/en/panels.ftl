@@ -73,7 +73,7 @@ panel-preset-hint = { $name ->
     [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: a paused server does not time out
     [hashicorp] Timings and extensions as in hashicorp/raft 1.7. Not reproduced: leaders step down after only 0.5 s without a majority
     [raft-rs] Defaults of raft-rs 0.7 with ticks of 100 ms. Programs choose their own ticks, and TiKV also turns on PreVote and CheckQuorum
-    [ovsdb] Timings and extensions as in OVSDB 3.1. Not reproduced: a server does reply if it has already voted for another candidate
+    [ovsdb] Timings and extensions as in OVSDB 3.1, where servers usually refuse votes silently. Not reproduced: a server that has voted for another candidate sends a refusal
     [nats] Timings and extensions as in NATS 2.15. Not reproduced: the vote of a server with an empty log counts only if all servers vote, even in later elections
     [libraft] Timings and extensions as in Canonical's libraft 0.15. Not reproduced: a single voter leads without an election
     [pysyncobj] Timings and extensions as in PySyncObj 0.3.17. Not reproduced: leaders step down after 30 s without a majority

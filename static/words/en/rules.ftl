@@ -273,8 +273,8 @@ why-reason = { $rule ->
        *[no] the server has recently heard from a leader, is the leader itself, or has just restarted, and no leader requested this election
     }
     [transferWaitsForCatchUp] { $left ->
-        [0] the next leader is not known to have any entry yet, and this leader's log ends at index { $right }
-       *[other] the next leader's log is known to match up to index { $left }, and this leader's log ends at index { $right }
+        [0] the target server is not known to have any entries yet, and the leader's log ends at index { $right }
+       *[other] the target server's log is known to match up to index { $left }, and the leader's log ends at index { $right }
     }
     [randomisedTimeouts] { $held ->
         [yes] election timeouts are always { $left }

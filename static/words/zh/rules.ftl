@@ -255,8 +255,8 @@ why-reason = { $rule ->
        *[no] 该服务器最近收到过领导者的消息，或自己就是领导者，或刚刚重启，而且没有领导者要求这次选举
     }
     [transferWaitsForCatchUp] { $left ->
-        [0] 尚不知下一任领导者是否拥有任何条目，而现任领导者的日志止于索引 { $right }
-       *[other] 已知下一任领导者的日志到索引 { $left } 为止匹配，而现任领导者的日志止于索引 { $right }
+        [0] 尚不知目标服务器是否拥有任何条目，而领导者的日志止于索引 { $right }
+       *[other] 已知目标服务器的日志到索引 { $left } 为止匹配，而领导者的日志止于索引 { $right }
     }
     [randomisedTimeouts] { $held ->
         [yes] 选举超时始终为 { $left }
