@@ -666,7 +666,7 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
         (Action::Crash { server: two }, "S2 has already crashed"),
         (Action::Restart { server: one }, "S1 has not crashed"),
         (Action::Restart { server: nine }, "there is no S9; the servers are S1 to S3"),
-        (Action::Pause { server: three }, "S3 is paused; resume it first"),
+        (Action::Pause { server: three }, "that is already the case"),
         (Action::Pause { server: two }, "S2 has crashed; restart it first"),
         (Action::Resume { server: one }, "S1 is not paused"),
         (Action::Fire { server: one, timer }, "S1 has no election timer"),

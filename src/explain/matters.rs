@@ -18,14 +18,16 @@ const TOLD_MAX: usize = 1000;
 pub fn is_routine(event: &Event) -> bool {
     let usual = match &event.what {
         What::Fired { timer } => *timer == Timer::Heartbeat,
-        What::Delivered { content: Content::Raft(message), .. } => {
-            matches!(message.body, Body::AppendEntries { .. } | Body::AppendEntriesReply { .. })
-        }
+        What::Delivered { content: Content::Raft(message), .. } => match &message.body {
+            Body::AppendEntries { entries, .. } => entries.is_empty(),
+            body => matches!(body, Body::AppendEntriesReply { .. }),
+        },
         What::Dropped { .. } | What::Queued { .. } => true,
         _ => false,
     };
     let same = |change: &Change| change.log_from.is_none() && change.before == change.after;
-    usual && event.change.as_ref().is_none_or(same)
+    // During a transfer, any reply may be the one that sets off TimeoutNow (D3.10).
+    usual && event.change.as_ref().is_none_or(|change| same(change) && change.after.transferring.is_none())
 }
 
 /// The latest [headline](is_headline) from the event `since` on.

@@ -81,7 +81,7 @@ mod tests {
         assert!(set(|o| o.reads = ReadMode::ReadIndex).warnings()[0].contains("no-op"));
         assert!(set(|o| o.election = ms(300, 150)).check().unwrap_err().to_string().contains("reversed"));
         assert!(set(|o| o.election = ms(0, 150)).check().unwrap_err().to_string().contains("out of range"));
-        assert!(set(|o| o.heartbeat_us = 0).check().unwrap_err().to_string().starts_with("heartbeat"));
+        assert!(set(|o| o.heartbeat_us = 0).check().unwrap_err().to_string().contains("for heartbeat"));
         let told = |options: Options| options.check().unwrap_err().to_string();
         assert_eq!(
             told(set(|o| o.link.loss_ppm = 2_000_000)),

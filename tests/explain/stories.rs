@@ -220,7 +220,7 @@ const STORIES: &[Story] = &[
         says: &[
             "S4's election timeout was triggered manually. It does not belong to a cluster yet and waits to be added (D4.2.1).",
             "S1 appends the configuration S1, S2 and S3 (non-voting: S4) as entry 4 and sends it to S2, S3 and S4. It takes effect immediately. S4 receives the log and becomes a voter once it has caught up (D4.2.1).",
-            "S4 did not catch up with S1 within an election timeout, so another round follows (D4.2.1).",
+            "S4 did not catch up with S1 in time, so another round follows (D4.2.1).",
             "S4 caught up and can now vote: S1 adopts the configuration S1, S2, S3 and S4 at once",
         ],
     },

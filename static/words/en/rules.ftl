@@ -680,7 +680,7 @@ why-state = { $role ->
 }
 why-log-terms = { $more ->
     [0] { $one ->
-        [yes] one entry, of term { $terms }
+        [yes] one entry of term { $terms }
        *[no] terms { $terms }
     }
    *[other] terms { $terms } and { $more } more
