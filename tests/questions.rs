@@ -889,8 +889,7 @@ fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
 #[test]
 fn an_outdated_leader_is_not_said_to_delete_an_entry_of_a_later_term() {
     let run = by_hand("S1:L1 / S2:F2 2 / S3:F2", &[]);
-    let text = Asked::from(Question::Committed(slot_of(2, 1))).answer(&run).text;
-    assert!(!text.contains("delete"), "{text}");
+    says(&run, Question::Committed(slot_of(2, 1)), "is from term 2. S1 leads the earlier term 1");
 }
 
 #[test]

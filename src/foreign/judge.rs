@@ -289,12 +289,17 @@ impl<'a> Judge<'a> {
     fn matching(&mut self, Last { index, term }: Last, one: Seen, other: Seen) {
         self.count(LOG_MATCHING);
         let (first, second, facts) = (self.server(one.fact), self.server(other.fact), [one.fact, other.fact]);
+        let same = first == second;
         if one.content != other.content {
-            self.violated(LOG_MATCHING, facts, say!("property-other-content", index, term, first, second));
+            self.violated(
+                LOG_MATCHING,
+                facts,
+                say!("property-other-content", index, term, first, second, same),
+            );
         } else if let (Some(was), Some(is)) = (one.before, other.before)
             && was != is
         {
-            let sentence = say!("property-other-predecessor", index, term, was, first, is, second);
+            let sentence = say!("property-other-predecessor", index, term, was, first, is, second, same);
             self.violated(LOG_MATCHING, facts, sentence);
         }
     }

@@ -77,8 +77,12 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
     let leader = view.leaders().first().copied();
     if let (Some(server), Some(own), Some(leader)) = (slot.log, own, leader) {
         let there = leader.node.log().term_at(index);
-        // An outdated leader cannot delete an entry of a later term.
-        if there != Some(own) && own <= leader.node.term() && index > leader.node.log().base_index() {
+        if own > leader.node.term() {
+            let (leader, term) = (leader.node.id(), leader.node.term());
+            let text = say!("answer-later-than-leader", server, index, own, leader, term);
+            return Answer::new(text).line(Line::LeaderCommits).then(Question::Progress);
+        }
+        if there != Some(own) && index > leader.node.log().base_index() {
             let (leader, term) = (leader.node.id(), leader.node.term());
             let has = there.is_some();
             let other = there.unwrap_or_default();

@@ -88,7 +88,9 @@ pub fn reset_by(run: &Run, id: ServerId, timer: &Running) -> (&'static str, Opti
     if timer.from_us == 0 {
         return ("began", None);
     }
-    resetting(run, id, timer.cause).map_or(("unknown", None), cause_of)
+    // A server that replaces a wiped one starts in that one's event.
+    let otherwise = if run.event(timer.cause).is_some() { "started" } else { "unknown" };
+    resetting(run, id, timer.cause).map_or((otherwise, None), cause_of)
 }
 
 fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
@@ -108,6 +110,7 @@ fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
             _ => ("followed", None),
         },
         What::Fired { timer: Timer::Election } => ("stood", None),
+        // CheckQuorum, with `standAfterLoss`.
         What::Fired { .. } if stands => ("candidate", None),
         What::Acted { .. } if !stepped_down => ("started", None),
         _ => ("followed", None),

@@ -243,7 +243,7 @@ test("what Raft does not claim to survive says so, and what it does not", async 
   const { page } = await elected(t);
   await page.keyboard.press("4");
   await page.getByText("Snapshot, disk and clock").click();
-  assert.match(await button(page, /^Wipe disk/).getAttribute("title"), /a new, empty server waits to be added/);
+  assert.match(await button(page, /^Wipe disk/).getAttribute("title"), /a new, empty one waits to be added/);
   assert.match(await button(page, /^Make disk lie/).getAttribute("title"), /outside Raft's fault model/);
   await button(page, /^Slow down clock/).click();
   await label(page, "S4", "slow clock");

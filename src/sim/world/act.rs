@@ -253,6 +253,7 @@ impl World {
         };
         match self.server(id) {
             None => Err(Refusal::NoSuchServer { server: id, servers: self.servers.len() as u8 }),
+            Some(server) if server.retired => Err(Refusal::Retired { server: id }),
             Some(server) if !server.up => Err(Refusal::Down { server: id }),
             Some(server) if server.paused => Err(Refusal::Paused { server: id }),
             Some(_) => Ok(id),

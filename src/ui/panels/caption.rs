@@ -104,7 +104,11 @@ pub fn Caption() -> Html {
         let view = tank.playback()?;
         Some(view.marks.get(view.done.checked_sub(1)?)?.text.clone())
     });
-    let first = use_view(|tank| tank.look(|timeline| timeline.recording().start == Start::Empty));
+    // A given state is no longer worth a mention once the trace has lost the first events.
+    let first = use_view(|tank| {
+        let late = tank.with(|run| run.events().front().is_some_and(|event| event.id.0 > 0));
+        late || tank.look(|timeline| timeline.recording().start == Start::Empty)
+    });
     let why = (*told).as_ref().map(|told| {
         let (tank, id) = (tank.clone(), told.event);
         move |_: MouseEvent| {

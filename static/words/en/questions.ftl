@@ -288,6 +288,7 @@ answer-other-committed = { $server ->
     [none] Entry { $index } from term { $own } is not committed.
    *[other] { $server }'s entry { $index } is from term { $own } and is not committed.
 } Another entry, from term { $term }, is committed at that index. It will replace this one as soon as a leader gets through.
+answer-later-than-leader = { $server }'s entry { $index } is from term { $own }. { $leader } leads the earlier term { $term }, so the entry has to wait for another leader.
 answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }. { $leader }, the leader of term { $term }, { $has ->
     [yes] has a different entry at that index, from term { $other }. So this one cannot be committed while { $leader } leads, and it will be deleted once { $leader } reaches { $server }.
    *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted once { $leader } sends { $server } a conflicting entry at or before that index.

@@ -268,6 +268,7 @@ answer-other-committed = { $server ->
     [none] 来自任期 { $own } 的条目 { $index } 没有提交。
    *[other] { $server } 的条目 { $index } 来自任期 { $own }，没有提交。
 }在该索引处提交的是另一个条目，来自任期 { $term }。领导者一旦联系上，就会用它替换这个条目。
+answer-later-than-leader = { $server } 的条目 { $index } 来自任期 { $own }。{ $leader } 是更早的任期 { $term } 的领导者，因此该条目只能等待另一个领导者。
 answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own }。任期 { $term } 的领导者 { $leader }{ $has ->
     [yes] 在该索引处有另一个条目，来自任期 { $other }。因此只要 { $leader } 仍是领导者，这个条目就无法再提交；{ $leader } 联系上 { $server } 后，它会被删除。
    *[no] 在该索引处没有条目，因此无法提交这个条目。{ $leader } 向 { $server } 发送该索引处或更早的冲突条目后，它会被删除。
