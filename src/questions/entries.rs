@@ -76,14 +76,13 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
     let index = slot.index;
     let leader = view.leaders().first().copied();
     if let (Some(server), Some(own), Some(leader)) = (slot.log, own, leader) {
-        let there = leader.node.log().term_at(index);
-        if own > leader.node.term() {
-            let (leader, term) = (leader.node.id(), leader.node.term());
+        let (log, term, leader) = (leader.node.log(), leader.node.term(), leader.node.id());
+        let there = log.term_at(index);
+        if own > term {
             let text = say!("answer-later-than-leader", server, index, own, leader, term);
             return Answer::new(text).line(Line::LeaderCommits).then(Question::Progress);
         }
-        if there != Some(own) && index > leader.node.log().base_index() {
-            let (leader, term) = (leader.node.id(), leader.node.term());
+        if there != Some(own) && index > log.base_index() {
             let has = there.is_some();
             let other = there.unwrap_or_default();
             return Answer::new(say!(

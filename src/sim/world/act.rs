@@ -26,20 +26,9 @@ impl World {
     /// # Errors
     /// Why it would not.
     pub fn check(&self, action: &Action) -> Result<(), Refusal> {
-        let server = |id: ServerId| {
-            let servers = self.servers.len() as u8;
-            self.servers.get(id.slot()).ok_or(Refusal::NoSuchServer { server: id, servers })
-        };
-        let running = |id: ServerId| {
-            server(id).and_then(|s| match (s.up, s.retired) {
-                (true, _) => Ok(s),
-                (false, true) => Err(Refusal::Retired { server: id }),
-                (false, false) => Err(Refusal::Down { server: id }),
-            })
-        };
-        let active = |id: ServerId| {
-            running(id).and_then(|s| if s.paused { Err(Refusal::Paused { server: id }) } else { Ok(s) })
-        };
+        let server = |id| self.existing(id);
+        let running = |id| self.running(id);
+        let active = |id| self.active(id);
         let message =
             |name: PacketName| self.network.packet(name).ok_or(Refusal::NoSuchMessage { message: name });
         let ensure = |held: bool, refusal: Refusal| if held { Ok(()) } else { Err(refusal) };
@@ -251,13 +240,26 @@ impl World {
             Some(id) => id,
             None => leaders.max_by_key(|s| s.node.term()).map(|s| s.node.id()).ok_or(Refusal::NoLeader)?,
         };
-        match self.server(id) {
-            None => Err(Refusal::NoSuchServer { server: id, servers: self.servers.len() as u8 }),
-            Some(server) if server.retired => Err(Refusal::Retired { server: id }),
-            Some(server) if !server.up => Err(Refusal::Down { server: id }),
-            Some(server) if server.paused => Err(Refusal::Paused { server: id }),
-            Some(_) => Ok(id),
+        self.active(id).map(|_| id)
+    }
+
+    fn existing(&self, id: ServerId) -> Result<&Server, Refusal> {
+        self.server(id).ok_or(Refusal::NoSuchServer { server: id, servers: self.servers.len() as u8 })
+    }
+
+    /// A server that has not crashed.
+    fn running(&self, id: ServerId) -> Result<&Server, Refusal> {
+        match self.existing(id)? {
+            server if server.up => Ok(server),
+            server if server.retired => Err(Refusal::Retired { server: id }),
+            _ => Err(Refusal::Down { server: id }),
         }
+    }
+
+    /// A server that has neither crashed nor been paused.
+    fn active(&self, id: ServerId) -> Result<&Server, Refusal> {
+        let server = self.running(id)?;
+        if server.paused { Err(Refusal::Paused { server: id }) } else { Ok(server) }
     }
 
     /// The server whose state an action changes by itself.

@@ -1,0 +1,138 @@
+//! Answers in rare states, where the usual sentence would be false.
+
+use super::*;
+use common::until;
+use wavetank::questions::reset_by;
+use wavetank::raft::RoleName;
+
+#[track_caller]
+fn says(run: &Run, question: Question, part: &str) {
+    let text = Asked::from(question).answer(run).text;
+    assert!(text.contains(part), "{text}");
+}
+
+#[test]
+fn a_single_voter_has_one_vote() {
+    let mut run = by_hand("S1:F1", &[]);
+    says(&run, Question::Server(AboutServer::WINS, s(1)), "with the vote of S1.");
+    stand(&mut run, 1);
+    says(&run, Question::Server(AboutServer::ELECTED, s(1)), "with the vote of S1. It needed 1 of 1 vote.");
+}
+
+#[test]
+fn a_joint_configuration_needs_two_majorities() {
+    let both = "2 of 3 new and 3 of 5 old voters";
+    let mut run = by_hand("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[]);
+    let change = Change::Joint { voters: ServerSet::first(3), learners: ServerSet::EMPTY, manual: true };
+    act(&mut run, Action::Change { change, at: None });
+    exchange(&mut run, 1, 2);
+    exchange(&mut run, 1, 2);
+    let mut stuck = run.clone();
+    (3..=5).for_each(|server| act(&mut stuck, Action::Crash { server: s(server) }));
+    says(&stuck, Question::Progress, both);
+    stand(&mut run, 2);
+    says(&run, Question::Server(AboutServer::LEADS, s(2)), both);
+    says(&run, Question::Term(Term(2)), both);
+    for voter in [3, 4] {
+        deliver(&mut run, 2, voter);
+        deliver(&mut run, voter, 2);
+    }
+    says(&run, Question::Server(AboutServer::ELECTED, s(2)), both);
+}
+
+#[test]
+fn several_leaders_are_called_harmless_only_where_they_are() {
+    let allowed = |run: Run| Asked::from(Question::Believes).answer(&run).text.contains("Raft allows");
+    let two = "S1:L1 / S2:L2 / S3:F2";
+    let mut lying = by_hand(two, &[]);
+    act(&mut lying, Action::SetDisk { server: s(3), lies: true, fsync: None });
+    assert!(allowed(by_hand(two, &[])));
+    let harmful = [
+        lying,
+        by_hand(two, &[Rule::RefuseStaleAppend]),
+        by_hand("S1:L1 / S2:L2 / S3:L2", &[]),
+        by_hand("S1:L1 / S2:L1 / S3:L2", &[]),
+    ];
+    assert_eq!(harmful.map(allowed), [false; 4]);
+}
+
+#[test]
+fn what_endangers_a_committed_entry_is_named() {
+    let (state, safe) = ("S1:L1 1 c1 / S2:F1 1 / S3:F1 1", Question::Safe(slot(1)));
+    let rule = format!("but the rule ‘{}’ is off", Rule::LogUpToDate.title());
+    let lie = |server| Action::SetDisk { server: s(server), lies: true, fsync: None };
+    let mut run = by_hand(state, &[Rule::LogUpToDate]);
+    says(&run, safe, &format!("{rule}, so"));
+    act(&mut run, lie(2));
+    says(&run, safe, &format!("{rule} and S2's disk lies, so"));
+    let mut run = by_hand(state, &[]);
+    act(&mut run, lie(2));
+    act(&mut run, lie(3));
+    says(&run, safe, "but the disks of S2 and S3 lie, so");
+}
+
+#[test]
+fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() {
+    let mut transferred = elected(Options::default());
+    let to = s(leader(&transferred) % 3 + 1);
+    act(&mut transferred, Action::Transfer { to, at: None });
+    let pre_voted =
+        Run::new(&Setup { options: Options { pre_vote: true, ..Options::default() }, ..Setup::new(3, 1) });
+    for mut run in [transferred, pre_voted.unwrap()] {
+        let candidate = |run: &Run| {
+            let mut servers = run.world().servers().iter();
+            servers.find(|server| server.brief().role == RoleName::Candidate).map(|server| server.node.id())
+        };
+        until(&mut run, 1000, "a candidate", |run| candidate(run).is_some());
+        let candidate = candidate(&run).unwrap();
+        let timer = run.world().server(candidate).unwrap().timer(Timer::Election).unwrap();
+        assert_eq!(reset_by(&run, candidate, &timer), ("candidate", None));
+    }
+}
+
+#[test]
+fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
+    says(&by_hand("S1:L1 / S2:F1 / S3:F2", &[]), Question::Progress, "the servers it can reach (S1 and S2)");
+    says(
+        &by_hand("S1:L1 / S2:F2 / S3:F2", &[]),
+        Question::Progress,
+        "No. S1 still leads term 1, but S2 and S3",
+    );
+}
+
+#[test]
+fn an_outdated_leader_is_not_said_to_delete_an_entry_of_a_later_term() {
+    let run = by_hand("S1:L1 / S2:F2 2 / S3:F2", &[]);
+    says(&run, Question::Committed(slot_of(2, 1)), "is from term 2. S1 leads the earlier term 1");
+}
+
+#[test]
+fn an_entry_that_a_crash_loses_is_not_put_down_to_a_rule() {
+    let mut run = elected(Options::default());
+    let id = s(leader(&run));
+    act(&mut run, Action::Propose { server: id, op: Op::Get { key: "x".into() } });
+    act(&mut run, Action::Crash { server: id });
+    let answer = Asked::from(Question::Erased(slot_of(id.number(), 1))).answer(&run);
+    assert!(answer.text.contains("You crashed"), "{}", answer.text);
+    assert_eq!(answer.rule, None);
+}
+
+#[test]
+fn a_timer_that_a_refused_vote_reset_says_so() {
+    let mut run =
+        state_with(&without(&Setup::new(3, 1), &[Rule::VoteTimerOnlyOnGrant]), "S1:F1 / S2:F1 1 / S3:F1 1");
+    stand(&mut run, 1);
+    run_for(&mut run, 25);
+    let timer = run.world().server(s(2)).unwrap().timer(Timer::Election).unwrap();
+    assert_eq!(reset_by(&run, s(2), &timer), ("refused", Some(s(1))));
+}
+
+#[test]
+fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
+    let mut run = elected(Options::default());
+    act(&mut run, Action::Boot { server: s(6) });
+    run_for(&mut run, 1000);
+    let timed_out = Question::Server(AboutServer::TIMED_OUT, s(6));
+    assert!(!about_server(&run, s(6)).contains(&timed_out));
+    says(&run, timed_out, "S6 has never started an election");
+}
