@@ -16,13 +16,20 @@ impl Space<'_> {
             return;
         }
         let servers = self.frame.servers;
+        let mut nameless = [0; RENAMED_MAX];
+        for (print, &local) in nameless.iter_mut().zip(&row[..servers]) {
+            *print = self.traits[local as usize].nameless;
+        }
+        // Servers stand in the order of what does not change with names. Only those that are alike in
+        // that leave a choice.
+        if nameless[..servers].is_sorted_by(|one, next| one < next) {
+            return;
+        }
         let mut best: Option<Vec<u32>> = None;
         for exchange in 0..self.names.len() {
-            // Servers stand in the order of what does not change with names. Only those that are alike in
-            // that leave a choice.
-            let mut order = [0_u64; RENAMED_MAX];
-            for (&local, &name) in row[..servers].iter().zip(&self.names[exchange]) {
-                order[usize::from(name)] = self.traits[local as usize].nameless;
+            let mut order = [0; RENAMED_MAX];
+            for (&print, &name) in nameless.iter().zip(&self.names[exchange]) {
+                order[usize::from(name)] = print;
             }
             if !order[..servers].is_sorted() {
                 continue;

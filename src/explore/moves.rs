@@ -4,6 +4,7 @@ use super::bound::Bound;
 use super::gesture::{Ask, Gesture, Grain};
 use super::space::{Frame, Space};
 use super::step::{Load, Move};
+use super::traits::Gist;
 use crate::raft::Index;
 
 impl Space<'_> {
@@ -11,7 +12,7 @@ impl Space<'_> {
     pub(super) fn moves(&mut self, row: &[u32], out: &mut Vec<Move>) {
         out.clear();
         let Frame { servers, bounds, grain, .. } = self.frame;
-        let (restarts, misled) = self.restarts[row[servers] as usize];
+        let Gist { restarts, misled, .. } = self.gist(row);
         if restarts >= bounds.restarts_max {
             self.met.add(Bound::Restarts);
         }

@@ -27,11 +27,30 @@ pub struct Past {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct News(u8);
 
+/// One change of the past. It names a server's state by its number in the search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Note {
+    Violated(Property),
+    /// This server has won an election.
+    Elected(u32),
+    /// This server's commitIndex has advanced.
+    Committed(u32),
+    /// This server leads while something is committed.
+    Leads(u32),
+    Restarted,
+    Misled,
+    /// The violations were told, and need not be remembered.
+    Told,
+    Remembers(Memory),
+    /// All servers have reached this term.
+    Reached(Term),
+}
+
 impl News {
-    const LEADS: u8 = 1;
-    const COMMITTED: u8 = 2;
-    const LOG: u8 = 4;
-    const OVERWRITTEN: u8 = 8;
+    pub(super) const LEADS: u8 = 1;
+    pub(super) const COMMITTED: u8 = 2;
+    pub(super) const LOG: u8 = 4;
+    pub(super) const OVERWRITTEN: u8 = 8;
 
     /// What is new on a server.
     pub(super) fn of(before: &Local, after: &Local) -> News {
@@ -58,7 +77,7 @@ impl News {
         self.0 == 0
     }
 
-    fn has(self, bit: u8) -> bool {
+    pub(super) fn has(self, bit: u8) -> bool {
         self.0 & bit != 0
     }
 }
@@ -70,7 +89,7 @@ fn begins_with(log: &Log, start: &Log) -> bool {
 }
 
 /// Log Matching (§5.3) between two logs: below the last index where their terms agree, they agree.
-fn match_up(a: &Log, b: &Log) -> bool {
+pub(super) fn match_up(a: &Log, b: &Log) -> bool {
     let (first, last) = (a.first_index().max(b.first_index()), a.last_index().min(b.last_index()));
     let agree = |index: u64| a.get(Index(index)) == b.get(Index(index));
     let same_term = |index: u64| a.term_at(Index(index)) == b.term_at(Index(index));
@@ -79,28 +98,18 @@ fn match_up(a: &Log, b: &Log) -> bool {
 }
 
 impl Past {
-    /// Takes in what a step of this server has changed. `servers` are all of them after it.
-    pub(super) fn learn<'a>(
-        &mut self,
-        server: &Local,
-        news: News,
-        servers: impl Iterator<Item = &'a Local> + Clone,
-    ) {
-        if news.has(News::OVERWRITTEN) {
-            self.violated.insert(Property::LeaderAppendOnly);
-        }
-        if news.has(News::LOG) && !servers.clone().all(|other| match_up(server.node.log(), other.node.log()))
-        {
-            self.violated.insert(Property::LogMatching);
-        }
-        if news.has(News::LEADS) {
-            self.note_leader(server);
-        }
-        if news.has(News::COMMITTED) {
-            self.note_commit(server);
-            servers
-                .filter(|server| server.up && server.node.is_leader())
-                .for_each(|leader| self.require(leader));
+    /// Makes a change. `state` looks up the server that it names.
+    pub(super) fn note<'a>(&mut self, note: Note, state: impl Fn(u32) -> &'a Local) {
+        match note {
+            Note::Violated(property) => drop(self.violated.insert(property)),
+            Note::Elected(leader) => self.note_leader(state(leader)),
+            Note::Committed(server) => self.note_commit(state(server)),
+            Note::Leads(leader) => self.require(state(leader)),
+            Note::Restarted => self.restarts += 1,
+            Note::Misled => self.misled += 1,
+            Note::Told => self.violated.clear(),
+            Note::Remembers(memory) => self.memory = memory,
+            Note::Reached(term) => self.forget_before(term),
         }
     }
 
@@ -147,7 +156,7 @@ impl Past {
     }
 
     /// Forgets in which earlier terms things happened: who leads from now on leads this one or a later one.
-    pub(super) fn forget_before(&mut self, oldest: Term) {
+    fn forget_before(&mut self, oldest: Term) {
         self.leaders.begin_at(&oldest);
         for (_, in_term) in self.committed.iter_mut().filter(|(_, in_term)| *in_term < oldest) {
             *in_term = Term(0);

@@ -436,7 +436,8 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
     let (mut row, mut moves, mut after): (Vec<u32>, Vec<Move>, Vec<u32>) = Default::default();
     // What comes after a state: fingerprints, and the rows one behind the other.
     let (mut prints, mut rows): (Vec<(u64, usize)>, Vec<u32>) = Default::default();
-    let mut likely: Vec<Option<u32>> = Vec::new();
+    let mut likely: Vec<Option<(&Shard, u32)>> = Vec::new();
+    let mut known: Vec<Option<&[u32]>> = Vec::new();
     for &place in states {
         row.clear();
         row.extend_from_slice(shards[usize::from(place.shard)].row(place.at));
@@ -451,6 +452,10 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
             harvest.steps += 1;
             here.remember(&mut after, goal);
             let violated = here.told(&mut after);
+            // Many steps change nothing, such as a heartbeat to a follower that is up to date.
+            if violated.is_empty() && after.iter().eq(&row) {
+                continue;
+            }
             here.canonical(&mut after);
             for property in violated {
                 if harvest.told.iter().all(|(known, ..)| *known != property) {
@@ -460,15 +465,20 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
             prints.push((here.print(&after), after.len()));
             rows.extend_from_slice(&after);
         }
-        // The table is larger than any cache. All of these are looked up at once, so that they are waited for once.
+        // Tables and rows are larger than any cache. Looked up together, they are waited for once each.
         likely.clear();
-        likely.extend(prints.iter().map(|&(print, _)| shards[shard_of(print)].likely(print)));
+        likely.extend(prints.iter().map(|&(print, _)| {
+            let shard = &shards[shard_of(print)];
+            Some((shard, shard.likely(print)?))
+        }));
+        known.clear();
+        known.extend(likely.iter().map(|likely| likely.map(|(shard, at)| shard.row(at))));
         let mut rest = rows.as_slice();
-        for (&(print, length), likely) in prints.iter().zip(&likely) {
+        for (&(print, length), known) in prints.iter().zip(&known) {
             let (after, later) = rest.split_at(length);
             rest = later;
             let shard = shard_of(print);
-            if likely.is_some_and(|at| shards[shard].is_at(at, print, after)) {
+            if known.is_some_and(|known| known == after || shards[shard].contains(print, after)) {
                 continue;
             }
             if harvest.goal.is_none() && here.holds(after, goal) {

@@ -47,11 +47,6 @@ impl Shard {
         self.table.find(spread(tag), |&(_, other)| other == tag).map(|&(at, _)| at)
     }
 
-    /// Whether the state was seen, there or elsewhere.
-    pub(super) fn is_at(&self, likely: u32, print: u64, row: &[u32]) -> bool {
-        self.row(likely) == row || self.contains(print, row)
-    }
-
     /// Whether the state was seen.
     pub(super) fn contains(&self, print: u64, row: &[u32]) -> bool {
         let tag = tag(print);

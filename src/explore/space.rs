@@ -9,10 +9,11 @@ use super::gesture::Grain;
 use super::local::Local;
 use super::model::{Bounds, Model};
 use super::names::{RENAMED_MAX, permutations};
-use super::past::{News, Past};
+use super::past::{News, Note, Past, match_up};
 use super::pool::{Known, Pool};
 use super::step::{Load, Move};
-use super::traits::{Traits, Way};
+use super::traits::{Gist, Traits, Way};
+use crate::check::Property;
 use crate::raft::{Index, Leadership, Message, Rule, Rules, ServerId, Term};
 use hashbrown::HashMap;
 use rustc_hash::FxBuildHasher;
@@ -95,13 +96,13 @@ pub(super) struct Space<'a> {
     pub(super) pasts: Known<Past>,
     pub(super) traits: Vec<Traits>,
     ways: Vec<Way>,
-    pub(super) restarts: Vec<(u8, u8)>,
+    gists: Vec<Gist>,
     steps: Memo<(u32, u32), Done>,
     sent: Vec<u32>,
     exchanges: Memo<(u32, u32, bool), Exchange>,
     requests: Memo<(u32, u8), u32>,
     misleads: Memo<(u32, u8, u32), u32>,
-    forgotten: Memo<(u32, u64), u32>,
+    notes: Memo<(u32, Note), u32>,
     /// All the ways to exchange names: what server becomes which.
     pub(super) names: Vec<Vec<u8>>,
     /// What has which number under other names, by the number of the exchange.
@@ -123,13 +124,13 @@ impl<'a> Space<'a> {
             pasts: Known::default(),
             traits: Vec::new(),
             ways: Vec::new(),
-            restarts: Vec::new(),
+            gists: Vec::new(),
             steps: Memo::default(),
             sent: Vec::new(),
             exchanges: Memo::default(),
             requests: Memo::default(),
             misleads: Memo::default(),
-            forgotten: Memo::default(),
+            notes: Memo::default(),
             names: if symmetric { permutations(servers) } else { Vec::new() },
             renamed: Default::default(),
             scratch: Vec::new(),
@@ -143,11 +144,8 @@ impl<'a> Space<'a> {
             // While a table grows, there is the old one as well.
             memo.capacity() * 8 / 7 * (size_of::<(K, V)>() + 1) * 3 / 2
         }
-        let memos = of(&self.steps)
-            + of(&self.exchanges)
-            + of(&self.requests)
-            + of(&self.misleads)
-            + of(&self.forgotten);
+        let memos =
+            of(&self.steps) + of(&self.exchanges) + of(&self.requests) + of(&self.misleads) + of(&self.notes);
         let renamed: usize = self.renamed.iter().map(Vec::capacity).sum();
         let known = self.traits.capacity() * (size_of::<Traits>() + 16)
             + self.ways.capacity() * (size_of::<Way>() + 16);
@@ -192,6 +190,10 @@ impl<'a> Space<'a> {
         self.pasts.get(row[self.frame.servers])
     }
 
+    pub(super) fn gist(&self, row: &[u32]) -> Gist {
+        self.gists[row[self.frame.servers] as usize]
+    }
+
     /// Learns of all the parts of a row, which another worker may have found.
     pub(super) fn know(&mut self, row: &[u32]) {
         let (servers, rest) = row.split_at(self.frame.servers);
@@ -206,8 +208,8 @@ impl<'a> Space<'a> {
     }
 
     pub(super) fn know_past(&mut self, number: u32) {
-        let restarts = &mut self.restarts;
-        self.pasts.learn(&self.parts.pasts, number, |past| restarts.push((past.restarts, past.misled)));
+        let gists = &mut self.gists;
+        self.pasts.learn(&self.parts.pasts, number, |past| gists.push(Gist::of(past)));
     }
 
     fn know_message(&mut self, number: u32) {
@@ -263,7 +265,7 @@ impl<'a> Space<'a> {
             Move::Restart(at) => {
                 let before = out[usize::from(at)];
                 self.happens(out, at, RESTART);
-                self.note(out, |past| past.restarts += 1);
+                self.note(out, Note::Restarted);
                 // Who loses nothing in a crash might as well not have crashed.
                 out[usize::from(at)] != before
             }
@@ -437,7 +439,7 @@ impl<'a> Space<'a> {
             return false;
         }
         row[usize::from(at)] = after;
-        self.note(row, |past| past.misled += 1);
+        self.note(row, Note::Misled);
         true
     }
 
@@ -447,25 +449,45 @@ impl<'a> Space<'a> {
         if news.is_none() {
             return;
         }
-        let number = row[self.frame.servers];
-        let mut past = (**self.pasts.get(number)).clone();
-        past.learn(self.locals.get(after), news, self.servers(row));
-        if past != **self.pasts.get(number) {
-            self.set_past(row, past);
+        let servers = 0..self.frame.servers;
+        if news.has(News::OVERWRITTEN) {
+            self.note(row, Note::Violated(Property::LeaderAppendOnly));
+        }
+        let log = self.locals.get(after).node.log();
+        let matches = |&other: &u32| other == after || match_up(log, self.locals.get(other).node.log());
+        if news.has(News::LOG) && !row[servers.clone()].iter().all(matches) {
+            self.note(row, Note::Violated(Property::LogMatching));
+        }
+        if news.has(News::LEADS) {
+            self.note(row, Note::Elected(after));
+        }
+        if news.has(News::COMMITTED) {
+            self.note(row, Note::Committed(after));
+            for at in servers {
+                if self.traits[row[at] as usize].leads {
+                    self.note(row, Note::Leads(row[at]));
+                }
+            }
         }
     }
 
     /// Writes something down in the past.
-    pub(super) fn note(&mut self, row: &mut [u32], note: impl FnOnce(&mut Past)) {
-        let mut past = (**self.pasts.get(row[self.frame.servers])).clone();
-        note(&mut past);
-        self.set_past(row, past);
+    pub(super) fn note(&mut self, row: &mut [u32], note: Note) {
+        let past = &mut row[self.frame.servers];
+        *past = match self.notes.get(&(*past, note)) {
+            Some(&known) => known,
+            None => self.work_out(*past, note),
+        };
     }
 
-    fn set_past(&mut self, row: &mut [u32], past: Past) {
-        let number = self.parts.pasts.number(past);
-        self.know_past(number);
-        row[self.frame.servers] = number;
+    #[cold]
+    fn work_out(&mut self, before: u32, note: Note) -> u32 {
+        let mut past = (**self.pasts.get(before)).clone();
+        past.note(note, |local| self.locals.get(local));
+        let after = self.parts.pasts.number(past);
+        self.know_past(after);
+        self.notes.insert((before, note), after);
+        after
     }
 
     /// Forgets what can make no difference any more. Terms on disks only grow (with the rule that they survive
@@ -476,17 +498,9 @@ impl<'a> Space<'a> {
         if self.frame.forgets {
             let left_by = |&local: &u32| self.traits[local as usize].on_disk;
             let oldest = row[..servers].iter().map(left_by).min().unwrap_or(0);
-            let past = row[servers];
-            row[servers] = match self.forgotten.get(&(past, oldest)) {
-                Some(&known) => known,
-                None => {
-                    let mut less = (**self.pasts.get(past)).clone();
-                    less.forget_before(Term(oldest));
-                    self.set_past(row, less);
-                    self.forgotten.insert((past, oldest), row[servers]);
-                    row[servers]
-                }
-            };
+            if self.gist(row).earliest < oldest {
+                self.note(row, Note::Reached(Term(oldest)));
+            }
         }
         if self.frame.rules.is_on(Rule::DropStaleReplies) {
             let is_past = |way: Way, term: u64| !way.is_request && way.asked < term && way.term <= term;

@@ -1,7 +1,9 @@
-//! What there is to know of servers and messages before a step is chosen, read off each of them once.
+//! What there is to know of servers, messages and the past before a step is chosen, read off each of them once.
 
 use super::local::Local;
 use super::names::nameless;
+use super::past::Past;
+use crate::check::goal::Memory;
 use crate::raft::{Body, Message, Node, Progress, Role};
 
 /// What there is to know of a server before a step is chosen.
@@ -30,6 +32,24 @@ pub(super) struct Way {
     pub(super) term: u64,
     /// The term of the request that it answers, if it answers one.
     pub(super) asked: u64,
+}
+
+/// What every step asks of the past.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Gist {
+    pub(super) restarts: u8,
+    pub(super) misled: u8,
+    pub(super) memory: Memory,
+    /// The earliest term of which anything is remembered.
+    pub(super) earliest: u64,
+}
+
+impl Gist {
+    pub(super) fn of(past: &Past) -> Gist {
+        let commits = past.committed.iter().map(|(_, in_term)| in_term.0).filter(|&term| term > 0);
+        let earliest = past.leaders.iter().map(|(term, _)| term.0).chain(commits).min().unwrap_or(u64::MAX);
+        Gist { restarts: past.restarts, misled: past.misled, memory: past.memory, earliest }
+    }
 }
 
 impl Way {

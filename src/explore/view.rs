@@ -1,7 +1,7 @@
 //! A state of the search, to look at: what a goal says of it, and what was violated.
 
 use super::local::Local;
-use super::past::Past;
+use super::past::{Note, Past};
 use super::space::Space;
 use crate::check::Property;
 use crate::check::goal::{Goal, Scene};
@@ -66,10 +66,10 @@ impl Scene for View<'_> {
 impl Space<'_> {
     /// Takes a state into what a goal remembers.
     pub(super) fn remember(&mut self, row: &mut [u32], goal: &Goal) {
-        let memory = self.past(row).memory;
+        let memory = self.gist(row).memory;
         let more = goal.remember(&View::new(self, row), memory);
         if more != memory {
-            self.note(row, |past| past.memory = more);
+            self.note(row, Note::Remembers(more));
         }
     }
 
@@ -79,12 +79,12 @@ impl Space<'_> {
             return Set::new();
         }
         let violated = self.past(row).violated.clone();
-        self.note(row, |past| past.violated.clear());
+        self.note(row, Note::Told);
         violated
     }
 
     /// Whether a goal holds in a state that was taken in. Where violations are told, nothing else is looked for.
     pub(super) fn holds(&self, row: &[u32], goal: &Goal) -> bool {
-        !self.frame.tells && goal.holds(&View::new(self, row), self.past(row).memory)
+        !self.frame.tells && goal.holds(&View::new(self, row), self.gist(row).memory)
     }
 }
