@@ -29,8 +29,7 @@ pub struct Packet {
 /// How many messages left on one link in a bucket, for names and draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Count {
-    from: u8,
-    to: u8,
+    link: u8,
     in_bucket: u64,
     at_us: u64,
     at_instant: u32,
@@ -54,44 +53,67 @@ pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SER
     cuts
 }
 
-/// When messages arrive, and their slots. Of messages that arrive at one time, the one sent first comes first.
+/// A message in flight, in brief. A search reads these, and only the messages on the link in question.
+#[derive(Clone, Copy, Debug)]
+struct Flight {
+    arrives_us: u64,
+    slot: u32,
+    link: u8,
+}
+
+/// One number for each direction between two endpoints.
+fn link_code(from: Endpoint, to: Endpoint) -> u8 {
+    from.code() << 4 | to.code()
+}
+
+/// Messages in the order of their arrival. Of those that arrive at one time, the one sent first comes first.
 #[derive(Clone, Debug, Default)]
 struct Arrivals {
-    /// In their order. A new one finds its place from the end, which is near.
-    list: Vec<(u64, u32)>,
+    /// A new one finds its place from the end, which is near.
+    list: Vec<Flight>,
     /// How many of them, at the beginning of the list, are over. They leave it together.
     past: usize,
 }
 
 impl Arrivals {
-    const PAST_MAX: usize = 32;
+    const PAST_MAX: usize = 64;
 
     #[inline]
-    fn first(&self) -> Option<(u64, u32)> {
-        self.list.get(self.past).copied()
+    fn coming(&self) -> &[Flight] {
+        &self.list[self.past..]
     }
 
     #[inline]
-    fn insert(&mut self, arrives_us: u64, slot: u32) {
-        let later = self.list[self.past..].iter().rev().take_while(|(us, _)| *us > arrives_us).count();
-        self.list.insert(self.list.len() - later, (arrives_us, slot));
+    fn first(&self) -> Option<&Flight> {
+        self.list.get(self.past)
     }
 
     #[inline]
-    fn take_first(&mut self) -> Option<(u64, u32)> {
-        let first = self.first()?;
+    fn insert(&mut self, flight: Flight) {
+        self.list.push(flight);
+        let coming = &mut self.list[self.past..];
+        let mut place = coming.len() - 1;
+        while place > 0 && coming[place - 1].arrives_us > flight.arrives_us {
+            coming[place] = coming[place - 1];
+            place -= 1;
+        }
+        coming[place] = flight;
+    }
+
+    #[inline]
+    fn take_first(&mut self) -> Option<u32> {
+        let slot = self.first()?.slot;
         self.past += 1;
         if self.past == Arrivals::PAST_MAX {
             self.list.drain(..self.past);
             self.past = 0;
         }
-        Some(first)
+        Some(slot)
     }
 
-    fn forget(&mut self, slot: u32) {
-        self.list.drain(..self.past);
-        self.past = 0;
-        self.list.retain(|(_, other)| *other != slot);
+    fn take(&mut self, slot: u32) -> Option<Flight> {
+        let place = self.coming().iter().rposition(|flight| flight.slot == slot)?;
+        Some(self.list.remove(self.past + place))
     }
 }
 
@@ -119,6 +141,7 @@ pub struct Network {
     free: Vec<u32>,
     /// Their arrivals, without held messages.
     queue: Arrivals,
+    held: Vec<Flight>,
     /// The bucket in which a message was sent last, and what was sent in it.
     counts: (u64, Vec<Count>),
 }
@@ -140,6 +163,7 @@ impl Network {
             slots: Vec::new(),
             free: Vec::new(),
             queue: Arrivals::default(),
+            held: Vec::new(),
             counts: (0, Vec::new()),
         }
     }
@@ -196,10 +220,36 @@ impl Network {
         self.slots.iter().flatten()
     }
 
+    /// How many messages are on their way and not held.
+    #[must_use]
+    pub fn flying(&self) -> usize {
+        self.queue.coming().len()
+    }
+
+    /// The messages that are held.
+    pub fn held(&self) -> impl Iterator<Item = &Packet> {
+        self.held.iter().filter_map(|flight| self.packet_of(flight))
+    }
+
+    /// The messages in this direction, held ones included.
+    pub fn between(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &Packet> {
+        self.flights(from, to).filter_map(|flight| self.packet_of(flight))
+    }
+
     /// The message of that name.
     #[must_use]
     pub fn packet(&self, name: PacketName) -> Option<&Packet> {
-        self.packets().find(|packet| packet.name == name)
+        self.slots[self.slot(name)? as usize].as_ref()
+    }
+
+    fn flights(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &Flight> {
+        let link = link_code(from, to);
+        self.queue.coming().iter().chain(&self.held).filter(move |flight| flight.link == link)
+    }
+
+    #[inline]
+    fn packet_of(&self, flight: &Flight) -> Option<&Packet> {
+        self.slots[flight.slot as usize].as_ref()
     }
 
     /// Sends a message, which gets its name, its travel time and perhaps its doom by draws. It may
@@ -214,11 +264,11 @@ impl Network {
         cause: EventId,
         also: Option<EventId>,
     ) -> PacketName {
-        let (k, in_bucket) = self.count(from, to, now_us);
+        let code = link_code(from, to);
+        let (k, in_bucket) = self.count(code, now_us);
         let name = PacketName { from, to, sent_us: now_us, k, copy: 0 };
         let link = self.link(from, to);
-        let subject = u64::from(from.code()) << 4 | u64::from(to.code());
-        let draw = |draws: Draws| draws.draw(subject, now_us / BUCKET_US, in_bucket);
+        let draw = |draws: Draws| draws.draw(u64::from(code), now_us / BUCKET_US, in_bucket);
         let travel = |draws| link.shape.within(draw(draws), link.latency.min_us, link.latency.max_us);
         let Fate { latency, loss, duplication, copy_latency } = self.draws;
 
@@ -252,22 +302,21 @@ impl Network {
     /// more.
     #[must_use]
     pub fn next_copy(&self, name: PacketName) -> Option<PacketName> {
-        let copies = self.packets().map(|packet| packet.name).filter(|other| {
-            (other.from, other.to, other.sent_us, other.k) == (name.from, name.to, name.sent_us, name.k)
-        });
+        let names = self.between(name.from, name.to).map(|packet| packet.name);
+        let copies = names.filter(|other| (other.sent_us, other.k) == (name.sent_us, name.k));
         let copy = copies.map(|other| other.copy).max()?.checked_add(1)?;
         Some(PacketName { copy, ..name })
     }
 
     /// Ordinals of the next message on a link: at this instant, and in this bucket.
-    fn count(&mut self, from: Endpoint, to: Endpoint, now_us: u64) -> (u32, u64) {
-        let (from, to, bucket) = (from.code(), to.code(), now_us / BUCKET_US);
+    fn count(&mut self, link: u8, now_us: u64) -> (u32, u64) {
+        let bucket = now_us / BUCKET_US;
         let (last_bucket, counts) = &mut self.counts;
         // What is of an earlier bucket counts as nothing, so it can go.
         if std::mem::replace(last_bucket, bucket) != bucket {
             counts.clear();
         }
-        match counts.iter_mut().find(|count| count.from == from && count.to == to) {
+        match counts.iter_mut().find(|count| count.link == link) {
             Some(count) => {
                 count.in_bucket += 1;
                 count.at_instant = if count.at_us == now_us { count.at_instant + 1 } else { 0 };
@@ -275,7 +324,7 @@ impl Network {
                 (count.at_instant, count.in_bucket)
             }
             None => {
-                counts.push(Count { from, to, in_bucket: 0, at_us: now_us, at_instant: 0 });
+                counts.push(Count { link, in_bucket: 0, at_us: now_us, at_instant: 0 });
                 (0, 0)
             }
         }
@@ -287,8 +336,12 @@ impl Network {
             self.slots.push(None);
             self.slots.len() as u32 - 1
         });
-        if !packet.held {
-            self.queue.insert(packet.arrives_us, slot);
+        let link = link_code(packet.name.from, packet.name.to);
+        let flight = Flight { arrives_us: packet.arrives_us, slot, link };
+        if packet.held {
+            self.held.push(flight);
+        } else {
+            self.queue.insert(flight);
         }
         self.slots[slot as usize] = Some(packet);
     }
@@ -297,21 +350,26 @@ impl Network {
     #[inline]
     #[must_use]
     pub fn next_arrival_us(&self) -> Option<u64> {
-        self.queue.first().map(|(arrives_us, _)| arrives_us)
+        self.queue.first().map(|flight| flight.arrives_us)
+    }
+
+    /// When the last message arrives that is not held.
+    #[must_use]
+    pub fn last_arrival_us(&self) -> Option<u64> {
+        self.queue.coming().last().map(|flight| flight.arrives_us)
     }
 
     /// The next message that arrives and is not held.
     #[inline]
     #[must_use]
     pub fn next_to_arrive(&self) -> Option<&Packet> {
-        let (_, slot) = self.queue.first()?;
-        self.slots[slot as usize].as_ref()
+        self.packet_of(self.queue.first()?)
     }
 
     /// Takes the next message that arrives and is not held.
     #[inline]
     pub fn take_next(&mut self) -> Option<Packet> {
-        let (_, slot) = self.queue.take_first()?;
+        let slot = self.queue.take_first()?;
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
@@ -319,14 +377,16 @@ impl Network {
     /// Takes the message of that name.
     pub fn take(&mut self, name: PacketName) -> Option<Packet> {
         let slot = self.slot(name)?;
-        self.queue.forget(slot);
+        if self.queue.take(slot).is_none() {
+            self.held.retain(|flight| flight.slot != slot);
+        }
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
 
     fn slot(&self, name: PacketName) -> Option<u32> {
-        let is_it = |slot: &Option<Packet>| slot.as_ref().is_some_and(|packet| packet.name == name);
-        self.slots.iter().position(is_it).map(|slot| slot as u32)
+        let is_named = |flight: &&Flight| self.packet_of(flight).is_some_and(|packet| packet.name == name);
+        self.flights(name.from, name.to).filter(is_named).map(|flight| flight.slot).min()
     }
 
     /// Puts a message back on its way, to arrive then.
@@ -337,7 +397,7 @@ impl Network {
     /// Holds a message where it is.
     pub fn hold(&mut self, name: PacketName) {
         let Some(slot) = self.slot(name) else { return };
-        self.queue.forget(slot);
+        self.held.extend(self.queue.take(slot));
         if let Some(packet) = &mut self.slots[slot as usize] {
             packet.held = true;
         }
@@ -393,6 +453,24 @@ mod tests {
         assert_eq!(network.take_next().map(|packet| packet.name), Some(name));
         assert_eq!(network.take_next().map(|packet| packet.name), Some(copy));
         assert_eq!(network.take_next(), None);
+    }
+
+    #[test]
+    fn a_message_is_found_by_its_link_whether_it_flies_or_is_held() {
+        let mut network = Network::new(Seed(1), Link::default());
+        let [flies, held, _] = ["S2", "S2", "S3"].map(|to| request(&mut network, "S1", to, 0));
+        network.hold(held);
+        let names = |packets: &mut dyn Iterator<Item = &Packet>| packets.map(|p| p.name).collect::<Vec<_>>();
+        assert_eq!(names(&mut network.between(flies.from, flies.to)), [flies, held]);
+        assert_eq!(names(&mut network.between(flies.to, flies.from)), []);
+        assert_eq!(names(&mut network.held()), [held]);
+        let last_us = network.packets().filter(|packet| !packet.held).map(|packet| packet.arrives_us).max();
+        assert_eq!(network.last_arrival_us(), last_us);
+        assert!(network.take(held).is_some());
+        // The next message takes the slot of the held one.
+        let next = request(&mut network, "S1", "S2", 50_000);
+        assert_eq!(names(&mut network.held()), []);
+        assert_eq!(names(&mut network.between(flies.from, flies.to)), [flies, next]);
     }
 
     #[test]

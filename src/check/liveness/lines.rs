@@ -44,7 +44,7 @@ impl Lines {
                 }
             }
         }
-        for held in network.packets().filter(|packet| packet.held) {
+        for held in network.held() {
             if let (Some(from), Some(to)) = (held.name.from.server(), held.name.to.server()) {
                 lines.hear_all[from.slot()].remove(to);
             }

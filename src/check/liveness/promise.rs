@@ -172,7 +172,7 @@ pub(super) fn aftermath_us(world: &World) -> u64 {
     let timers = active(world).flat_map(|server| Timer::ALL.iter().filter_map(move |one| server.timer(*one)));
     let timers = timers.map(|running| running.fires_us);
     let writes = active(world).filter_map(|server| server.disk.queue.back()).map(|write| write.done_us);
-    let messages = world.network().packets().filter(|packet| !packet.held).map(|packet| packet.arrives_us);
+    let messages = world.network().last_arrival_us();
     let waits = world.clients().iter().filter_map(|client| client.call.as_ref()).map(|call| call.wake_us);
     timers.chain(writes).chain(messages).chain(waits).max().unwrap_or(0).max(world.now_us())
 }

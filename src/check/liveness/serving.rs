@@ -178,7 +178,7 @@ fn reaches_clients(world: &World, servers: ServerSet) -> bool {
     let between = |a: Endpoint, b: Endpoint| {
         matches!(a, Endpoint::Client(_)) && b.server().is_some_and(|id: ServerId| servers.contains(id))
     };
-    let mut held = world.network().packets().filter(|packet| packet.held).map(|packet| packet.name);
+    let mut held = world.network().held().map(|packet| packet.name);
     let turns = 4 * world.clients().len() as u64;
     let lasts = options.session_life == 0 || u64::from(options.session_life) >= turns;
     options.link.loss_ppm == 0

@@ -258,7 +258,7 @@ pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
 /// The first of the messages on their way between two: of those that are held, if it is one of them that is wanted.
 fn first(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketName, Said> {
     let network = run.world().network();
-    let between = network.packets().filter(|packet| (packet.name.from, packet.name.to) == (from, to));
+    let between = network.between(from, to);
     // What is held lets the others pass.
     let first = between.map(|packet| (packet.held != held, packet.name)).min();
     first.map(|(_, name)| name).ok_or_else(|| {

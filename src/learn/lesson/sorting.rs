@@ -183,9 +183,7 @@ impl Cause {
                 vec![Action::Propose { server, op: Op::Put { key: "x".into(), value: "1".into() } }]
             }
             Cause::Message(from, to) => {
-                let way = (Endpoint::Server(from), Endpoint::Server(to));
-                let packets = run.world().network().packets();
-                let own = packets.filter(|packet| (packet.name.from, packet.name.to) == way);
+                let own = run.world().network().between(Endpoint::Server(from), Endpoint::Server(to));
                 let raft = own.filter(|packet| matches!(packet.content, Content::Raft(_)));
                 let mut names: Vec<_> = raft.map(|packet| packet.name).collect();
                 names.sort_unstable();

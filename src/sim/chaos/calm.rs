@@ -241,7 +241,7 @@ fn heal(world: &World, id: ServerId) -> Vec<Action> {
 
 /// Releases the held messages that are meant, in the order of their names.
 fn release(world: &World, which: impl Fn(PacketName) -> bool) -> impl Iterator<Item = Action> {
-    let held = world.network().packets().filter(|packet| packet.held).map(|packet| packet.name);
+    let held = world.network().held().map(|packet| packet.name);
     let mut held: Vec<PacketName> = held.filter(|&name| which(name)).collect();
     crate::order::sort(&mut held);
     held.into_iter().map(|message| Action::Release { message })

@@ -314,6 +314,5 @@ impl Hand {
 
 /// The message that was sent last on this way.
 fn latest(world: &World, from: Endpoint, to: Endpoint) -> Option<PacketName> {
-    let names = world.network().packets().map(|packet| packet.name);
-    names.filter(|name| (name.from, name.to) == (from, to)).max()
+    world.network().between(from, to).map(|packet| packet.name).max()
 }

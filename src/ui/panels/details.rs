@@ -172,7 +172,7 @@ fn LinkDetails(props: &LinkProps) -> Html {
             let network = run.world().network();
             let of = |from, to| {
                 let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
-                let way = network.packets().filter(|p| p.name.from == from && p.name.to == to).count();
+                let way = network.between(from, to).count();
                 (network.is_cut(from, to), network.link(from, to), way)
             };
             [(a, b, of(a, b)), (b, a, of(b, a))]

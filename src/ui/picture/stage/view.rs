@@ -247,7 +247,7 @@ pub fn of(tank: &Tank, room: Room) -> StageView {
         let servers = world.servers().iter().map(view).collect();
         let on_their_way = || world.network().packets();
         let more = if flow { 0 } else { on_their_way().count().saturating_sub(PACKETS_MAX) };
-        let any_stands = now_us.is_some() || world.is_manual() || on_their_way().any(|packet| packet.held);
+        let any_stands = now_us.is_some() || world.is_manual() || world.network().held().next().is_some();
         let mut packets = if any_stands && !flow { packets(run, selected) } else { Vec::new() };
         if let Some(now_us) = now_us {
             for packet in &mut packets {
