@@ -136,3 +136,11 @@ fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
     assert!(!about_server(&run, s(6)).contains(&timed_out));
     says(&run, timed_out, "S6 has never started an election");
 }
+
+#[test]
+fn a_candidate_whose_request_is_in_flight_is_not_said_never_to_have_asked() {
+    let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
+    stand(&mut run, 1);
+    let vote = Question::Vote { voter: s(2), candidate: s(1) };
+    says(&run, vote, "S2 has not received a vote request from S1");
+}

@@ -101,11 +101,11 @@ answer-down-since = { $retired ->
 # $vote is a clause that begins with the name of the voter.
 answer-vote = In term { $term }, { $vote }.
 answer-not-asked = { $whole ->
-    [yes] { $candidate } has never asked { $voter } for its vote.
-   *[no] { $candidate } has not recently asked { $voter } for its vote.
+    [yes] { $voter } has not received a vote request from { $candidate } in this run.
+   *[no] { $voter } has not received a vote request from { $candidate } recently.
 }
-answer-if-asked = If it asked now, { $vote }.
-answer-cannot-ask = It cannot ask now: { $why }.
+answer-if-asked = If { $candidate } asked now, { $vote }.
+answer-cannot-ask = No vote is possible now: { $why }.
 
 answer-other-leads = { $server } is not the leader, because { $leader } leads term { $term }.
 answer-newer-leader = { $server } does not know yet that { $leader } leads the newer term { $term }. As soon as it sees that term, it must step down (§5.1).

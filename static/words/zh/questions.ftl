@@ -98,11 +98,11 @@ answer-down-since = { $retired ->
 
 answer-vote = 在任期 { $term } 中，{ $vote }。
 answer-not-asked = { $whole ->
-    [yes] { $candidate } 从未请求 { $voter } 投票。
-   *[no] { $candidate } 最近没有请求 { $voter } 投票。
+    [yes] 在本次运行中，{ $voter } 没有收到过 { $candidate } 的投票请求。
+   *[no] { $voter } 最近没有收到 { $candidate } 的投票请求。
 }
-answer-if-asked = 如果现在请求：{ $vote }。
-answer-cannot-ask = 现在无法请求：{ $why }。
+answer-if-asked = 如果 { $candidate } 现在请求：{ $vote }。
+answer-cannot-ask = 现在无法投票：{ $why }。
 
 answer-other-leads = { $server } 不是领导者，因为 { $leader } 是任期 { $term } 的领导者。
 answer-newer-leader = { $server } 还不知道 { $leader } 已是更新的任期 { $term } 的领导者。它一看到该任期就必须退位（§5.1）。
