@@ -41,7 +41,7 @@ ask-safe = { $server ->
    *[other] Can { $server }'s entry { $index } still be lost?
 }
 ask-erased = Was entry { $index } deleted from a log, and why?
-ask-erased-at = Why did { $server } delete entry { $index }?
+ask-erased-at = Why did { $server } lose entry { $index }?
 ask-client = What does { $client } know about its last request?
 ask-term = { $led ->
     [yes] Who was leader in term { $term }?

@@ -40,7 +40,7 @@ ask-safe = { $server ->
    *[other] { $server } 的条目 { $index } 还可能丢失吗？
 }
 ask-erased = 条目 { $index } 是否从某份日志中删除过？为什么？
-ask-erased-at = 为什么 { $server } 删除了条目 { $index }？
+ask-erased-at = 为什么 { $server } 丢失了条目 { $index }？
 ask-client = { $client } 对自己最近一次请求知道些什么？
 ask-term = { $led ->
     [yes] 任期 { $term } 的领导者是谁？
