@@ -144,7 +144,7 @@ fn limits_are_named() {
 #[test]
 fn an_impossible_leader_with_an_empty_log_is_explained() {
     let states = notation::parse("S1:L2 / S2:F2 1 / S3:F2 1").unwrap();
-    check([(lines(notation::objections(&states)), "was elected with, which was empty")]);
+    check([(lines(notation::objections(&states)), "whose log was empty when it was elected")]);
 }
 
 #[test]

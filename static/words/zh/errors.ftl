@@ -161,6 +161,7 @@ error-term-led = { $leader } 是任期 { $term } 的领导者
 error-term-was-led = 存在任期 { $term } 的条目，因此该任期有过领导者
 error-too-few-in-term = { $led }。这需要 { $most } 服务器的选票，而只有 { $who } 到达过任期 { $term }
 error-too-few-votes = { $led }。这需要 { $most } 服务器的选票，但{ $why }
+error-not-in-term = 尚未到达任期 { $term } 的有 { $who }
 error-voted-for-itself = 已投票给自己的有 { $who }
 error-had-newer-log = 日志比该领导者当选时的日志（{ $log }）更新的有 { $who }
 error-empty-log = 当时为空
