@@ -673,7 +673,7 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
         (Action::Fire { server: two, timer }, "S2 has crashed; restart it first"),
         (Action::Fire { server: nine, timer }, "there is no S9; the servers are S1 to S3"),
         (Action::StepDown { server: three }, "S3 is paused; resume it first"),
-        (Action::Send { from: one, to: one, empty: false }, "S1 has no request to send to S1"),
+        (Action::Send { from: one, to: one, empty: false }, "S1 does not send requests to itself"),
         (Action::Send { from: one, to: nine, empty: false }, "there is no S9; the servers are S1 to S3"),
         (Action::Drop { message: missing }, "the message S1>S2@999 is not in transit"),
         (Action::Deliver { message: missing }, "the message S1>S2@999 is not in transit"),

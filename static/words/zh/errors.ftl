@@ -12,7 +12,10 @@ cannot-fire-heartbeat = { $server } 没有心跳定时器；只有候选人和�
 cannot-fire = { $server } 没有正在计时的此类定时器
 cannot-step-down = { $server } 已经是跟随者
 cannot-take-command = { $server } 不是领导者，而只有领导者接受命令、拥有 nextIndex
-cannot-send = { $server } 没有要发给 { $peer } 的请求；只有候选人和领导者发送请求，且候选人只向其他有投票权的成员发送
+cannot-send = { $itself ->
+    [yes] { $server } 不会向自己发送请求
+   *[no] { $server } 没有要发给 { $peer } 的请求；只有候选人和领导者发送请求，且候选人只向其他有投票权的成员发送
+}
 cannot-send-heartbeat = { $server } 不是领导者，而只有领导者发送心跳
 cannot-send-before-snapshot = { $leader } 已没有 { $follower } 的 nextIndex 之前的条目；它改为向 { $follower } 发送快照
 cannot-no-message = 消息 { $message } 不在途中
