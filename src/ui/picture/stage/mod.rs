@@ -300,7 +300,7 @@ fn packet_label(tank: &Tank, name: PacketName) -> String {
 
 /// What is being done here, if it needs a word.
 fn hint(view: &StageView, drag: Option<&Drag>, partition: Option<ServerSet>) -> Option<Said> {
-    if let Some(drag) = drag {
+    if let Some(drag) = drag.filter(|_| view.servers.len() > 1) {
         return Some(drag.sentence(view));
     }
     if let Some(set) = partition {
@@ -324,5 +324,5 @@ fn usual_hint(view: &StageView) -> Said {
     if view.any_cut {
         return say!("stage-hint-cut");
     }
-    say!("stage-hint")
+    say!("stage-hint", alone = view.servers.len() == 1)
 }
