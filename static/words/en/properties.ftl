@@ -94,8 +94,14 @@ property-snapshots-differ = { $same ->
    *[no] { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.
 }
 property-applied-other = { $same ->
-    [yes] At index { $index }, { $first } applied an entry of term { $one }, and later a different one, of term { $other }.
-   *[no] At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied a different one, of term { $other }.
+    [yes] At index { $index }, { $first } applied an entry of term { $one }, and later { $equal ->
+        [yes] a different entry of the same term.
+       *[no] a different one, of term { $other }.
+    }
+   *[no] At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied { $equal ->
+        [yes] a different entry of the same term.
+       *[no] a different one, of term { $other }.
+    }
 }
 
 # Liveness: what has not happened in time.
