@@ -18,7 +18,7 @@ cannot-send = { $itself ->
 }
 cannot-send-heartbeat = { $server } is not a leader, and only a leader sends heartbeats
 cannot-send-before-snapshot = { $leader } no longer has the entry before { $follower }'s nextIndex; it sends { $follower } a snapshot instead
-cannot-no-message = the message { $message } is not in transit
+cannot-no-message = the message { $message } is not in flight
 cannot-hold = the message { $message } is already held
 cannot-release = the message { $message } is not held
 cannot-duplicate-of-client = only messages between servers can be duplicated, not client messages

@@ -42,8 +42,8 @@ lesson-too-much = By this point the run has more than { $most } events, so the l
 lesson-move-usage = Use the form “{ $usage }”.
 lesson-refused = “{ $command }” failed. { $why }
 lesson-no-message = There is no message from { $from } to { $to }. { $count ->
-    [0] No messages are in transit.
-   *[other] In transit: { $ways }.
+    [0] No messages are in flight.
+   *[other] In flight: { $ways }.
 }
 lesson-never = This never became true within 60 s: { $goal }.
 
