@@ -114,6 +114,16 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
   });
 }
 
+for (const [width, height] of DESKS) {
+  test(`five servers are at least 72 px wide, at ${width} × ${height}`, async (t) => {
+    const page = await open(t, { query: "?seed=7", size: { width, height } });
+    await elect(page);
+    // Servers are drawn for a diameter of 88 units (stage/glyphs.rs), inside the ring of their timer.
+    const widths = await page.locator(".server .arc-track").evaluateAll((rings) => rings.map((ring) => 88 * ring.getScreenCTM().a));
+    assert.deepEqual(widths.map((it) => it >= 72), Array(5).fill(true), `${widths}`);
+  });
+}
+
 /** The panels that the rail shows. */
 async function shown(page) {
   await drawn(page);
