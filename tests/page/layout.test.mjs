@@ -124,6 +124,26 @@ for (const [width, height] of DESKS) {
   });
 }
 
+for (const [width, height] of [[1440, 900], [2560, 1440]]) {
+  test(`text follows the browser's size of 200 %, and stage and logs stay in sight, at ${width} × ${height}`, async (t) => {
+    const sizes = (page) => Promise.all([".caption-text", "[data-do=ask]", ".tab"].map((selector) =>
+      page.locator(selector).first().evaluate((it) => parseFloat(getComputedStyle(it).fontSize))));
+    // It has the layout of a window half as large.
+    const half = await open(t, { query: "?seed=7", size: { width: width / 2, height: height / 2 } });
+    const doubled = (await sizes(half)).map((size) => 2 * size);
+    await half.close();
+    const page = await open(t, { query: "?seed=7", size: { width, height } });
+    const session = await page.context().newCDPSession(page);
+    await session.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+    await elect(page);
+    await page.waitForFunction(() => document.querySelector(".rail").getAnimations().length === 0);
+    assert.deepEqual(await sizes(page), doubled);
+    assert.deepEqual(await hidden(page, [".stage-panel", ".caption", ".logs"]), []);
+    const wider = (all) => all.filter((it) => it.scrollWidth > it.clientWidth + 1).map((it) => it.className || it.tagName);
+    assert.deepEqual(await page.locator("html, .top, .layout").evaluateAll(wider), []);
+  });
+}
+
 /** The panels that the rail shows. */
 async function shown(page) {
   await drawn(page);

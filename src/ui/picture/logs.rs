@@ -272,7 +272,7 @@ pub fn Logs() -> Html {
     let columns = extent.last + 2;
     let total = (columns as f64 * CELL).max(CELL * 4.0);
     // On a low or narrow screen other things have to stand below them.
-    let low = use_media("(max-height: 1000px), (max-width: 900px)");
+    let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dense = low || extent.servers >= DENSE_FROM;
     let row_height = if dense { ROW_DENSE } else { ROW };
     let height = HEAD + extent.servers as f64 * row_height;
