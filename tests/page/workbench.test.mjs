@@ -281,6 +281,11 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
   await ghost.waitFor();
 });
 
+test("the page opens with one primary button", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  assert.deepEqual(await page.locator(".primary:visible").evaluateAll((all) => all.map((it) => it.dataset.do)), ["play"]);
+});
+
 test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   const focused = () => page.evaluate(() => document.activeElement.closest("[role=toolbar]")?.querySelectorAll("button").length);
