@@ -244,8 +244,8 @@ test("what stands under the stage stays while somebody points at it, and votes t
 });
 
 /** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */
-async function lost(t) {
-  const page = await open(t, { query: "?seed=7" });
+async function lost(t, options) {
+  const page = await open(t, { query: "?seed=7", ...options });
   await call(page, "pause");
   await call(page, "runFor", 1000);
   const [leader] = (await call(page, "state")).leaders;
@@ -279,6 +279,23 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
   await page.locator(".tape-jumps select").selectOption("deletion");
   await page.locator("[data-do=jump-back]").click();
   await ghost.waitFor();
+});
+
+test("a lost entry gets its emphasis once, and none with reduced motion", async (t) => {
+  const prepare = (page) => page.addInitScript(() => {
+    window.emphasised = [];
+    addEventListener("animationstart", ({ target }) => window.emphasised.push(target.closest(".ghost")?.closest("[data-log]").dataset.log));
+  });
+  for (const reducedMotion of [false, true]) {
+    const { page, leader } = await lost(t, { prepare, reducedMotion });
+    await page.locator(`[data-log=${leader}] .ghost`).waitFor();
+    // The row around the ghost changes.
+    const [server] = (await call(page, "state")).leaders;
+    await call(page, "act", { propose: { server, op: { put: { key: "more", value: "3" } } } });
+    await call(page, "runFor", 300);
+    const rows = await page.evaluate(() => window.emphasised);
+    assert.equal(rows.filter((row) => row === leader).length, reducedMotion ? 0 : 1);
+  }
 });
 
 test("the page opens with one primary button", async (t) => {
