@@ -3,7 +3,7 @@
 import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness } from "./lib.mjs";
+import { call, harness, running } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -44,6 +44,14 @@ test("crash the leader, hear who leads now, and ask why: by roles, names and key
   await press(new RegExp(`^${second}\\W+leader`));
   await press(`Why is ${second} the leader?`);
   assert.match(await page.locator(".details").ariaSnapshot(), /votes/);
+});
+
+test("the clock is silent for screen readers", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await running(page);
+  // An output is a status, and so read out at each change, unless it says otherwise.
+  const regions = page.locator(":is(output, [aria-live], [role=status], [role=alert], [role=log]):is(.clock, .clock *, :has(.clock))");
+  assert.deepEqual(await regions.evaluateAll((all) => all.map((it) => it.getAttribute("aria-live"))), ["off"]);
 });
 
 test("a printed example has the short link to its step", async (t) => {
