@@ -298,6 +298,21 @@ test("a lost entry gets its emphasis once, and none with reduced motion", async 
   }
 });
 
+test("the legend takes the colours of a dim term, of what is durable and of what is committed from their tokens", async (t) => {
+  const page = await open(t, { query: "?seed=7", reducedMotion: true });
+  await showPanel(page, "Legend");
+  const signs = [[".body.pre", "fill", "--term-dim"], [".glyph.pre", "fill", "--term-dim"], [".legend-disk", "stroke", "--durable"], [".tape-commit", "stroke", "--committed"]];
+  for (const [sign, property, token] of signs) {
+    const [declared, colour] = await page.locator(`.legend ${sign}`).first().evaluate((it, [property, token]) => {
+      const declared = getComputedStyle(it).getPropertyValue(token);
+      it.style.setProperty(token, "red");
+      return [declared, getComputedStyle(it)[property]];
+    }, [property, token]);
+    assert.ok(declared, token);
+    assert.equal(colour, "rgb(255, 0, 0)", sign);
+  }
+});
+
 test("the page opens with one primary button", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   assert.deepEqual(await page.locator(".primary:visible").evaluateAll((all) => all.map((it) => it.dataset.do)), ["play"]);
