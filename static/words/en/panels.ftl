@@ -1013,9 +1013,9 @@ panel-caption-why-hint = Show the decisions behind this event
 # What somebody who is here for the first time can try, one thing after another.
 panel-invitation-text = { $offer ->
     [write] Write a value: type x=1 below and press Enter.
-    [read] Read a value back: type x? and press Enter.
     [crash] Now crash the leader. Can the others elect a new one?
-    [partition] Drag a server away from the others. Which side can still commit?
+    [partition] Drag the leader away from the others. Which side can still commit?
+    [leaders] Keep only the leader cut off, and wait. Can there be two leaders?
     [back] Go back in time: click anywhere on the term tape.
     [why] Select a server and ask it why. Every decision has a reason.
    *[examples] The examples and lessons show the rest.

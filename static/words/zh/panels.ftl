@@ -893,9 +893,9 @@ panel-caption-why = 为什么？
 panel-caption-why-hint = 显示此事件背后的判断
 panel-invitation-text = { $offer ->
     [write] 写入一个值：在下方输入 x=1 并按回车键。
-    [read] 把值读回来：输入 x? 并按回车键。
     [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
-    [partition] 把一台服务器拖离其他服务器。哪一侧仍能提交？
+    [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
+    [leaders] 只隔开领导者，然后等一等。会同时有两位领导者吗？
     [back] 回到过去：点击任期带上的任意位置。
     [why] 选中一台服务器并问它为什么。每个决定都有理由。
    *[examples] 其余内容见示例和课程。
