@@ -95,7 +95,7 @@ test("leadership is handed over by key, and the arrow shows to whom", async (t) 
   const { page, leader } = await elected(t);
   const to = leader === "S3" ? "S4" : "S3";
   await page.keyboard.press(to.slice(1));
-  await page.keyboard.press("f");
+  await page.keyboard.press(">");
   await label(page, leader, `transferring leadership to ${to}`);
   await count(page, ".handing", 1);
   await runFor(page, 300);
