@@ -116,6 +116,44 @@ for (const [name, way] of Object.entries(MESSAGES)) {
   });
 }
 
+/** The fifteenth question is answered by a search: from which state, for what, within which limits, and the answer. */
+const EVER = [
+  [
+    "votes and logs do not survive a crash",
+    "violated(ElectionSafety)",
+    { Restarts: 1 },
+    "Yes. The shortest run has 4 steps (149 states explored).",
+  ],
+  [
+    "Figure 7: entries that conflict",
+    "violated(ElectionSafety)",
+    {},
+    "No: it never happens within these limits (72 states explored). To search further, raise the limits for new terms, new entries, restarts and messages in flight.",
+  ],
+  [
+    "Figure 8: an entry of an older term on a majority",
+    "termAt(S1, 2) = 3",
+    { Steps: 3 },
+    "Not within 3 steps (226 states explored). Allow more steps to find longer runs.",
+  ],
+];
+
+for (const [name, goal, limits, expected] of EVER) {
+  test(`can this ever happen: ${name}`, async (t) => {
+    const page = await at(t, name);
+    await showPanel(page, "Search");
+    await page.getByLabel("Goal", { exact: true }).fill(goal);
+    await page.getByLabel("From the current state").check();
+    await page.getByText("Limits", { exact: true }).click();
+    const all = { "New terms": 1, "New entries": 0, Restarts: 0, "Messages in flight at once": 0, ...limits };
+    for (const [label, value] of Object.entries(all)) await page.getByLabel(label, { exact: true }).fill(`${value}`);
+    await page.locator("[data-do=search]").click();
+    const answer = await page.locator("p.search-result, .search-result > p").innerText({ timeout: 60_000 });
+    // The rate depends on the machine.
+    assert.equal(answer.replace(/, [\d,]+ per second/, ""), expected);
+  });
+}
+
 /** Five servers after their first election, paused; S2 leads. */
 const elected = (t, options) => at(t, "five servers after their first election", options);
 
