@@ -1,30 +1,33 @@
 // The page for people who don't see it, need more contrast, read Chinese, or print it; and the warnings in its story.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, running } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { THEMES, call, harness, running } from "./lib.mjs";
 
 const { open } = harness();
 
-for (const [theme, language] of [["dark", "en"], ["light", "zh"], ["contrast", "en"]]) {
+test("even a minor finding of axe fails a test", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await page.evaluate(() => document.body.insertAdjacentHTML("beforeend", '<h2 id="planted" style="height: 1rem"></h2>'));
+  await assert.rejects(accessible(page, "#planted"), /empty-heading/);
+});
+
+for (const [theme, language] of [...THEMES, "contrast"].flatMap((theme) => [[theme, "en"], [theme, "zh"]])) {
   test(`axe finds nothing at all in any panel, ${theme}, ${language}`, async (t) => {
     const prepare = (page) => page.addInitScript((theme) => localStorage.setItem("wavetank.theme", theme), theme);
     const page = await open(t, { query: `?seed=7&lang=${language}`, prepare });
     await call(page, "pause");
     await call(page, "runFor", 400);
-    const found = new Set();
     for (const place of await page.locator(".places .tab").all()) {
       await place.click();
       const tabs = await page.locator(".panels .tab").all();
       for (const tab of tabs.length ? tabs : [place]) {
         await tab.click();
         // The first place has no tabs, and stands for the rest of the page as well.
-        const axe = new AxeBuilder({ page }).include(tabs.length ? ".rail" : "html");
-        for (const { id, nodes } of (await axe.analyze()).violations) found.add(`${id}: ${nodes[0].target}`);
+        await accessible(page, tabs.length ? ".rail" : "html");
       }
     }
-    assert.deepEqual([...found], []);
   });
 }
 

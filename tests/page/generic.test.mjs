@@ -1,10 +1,10 @@
 // What holds for the page whatever it shows: it loads, alone, from anywhere, for everyone.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { DIST, SIZES, THEMES, harness, running } from "./lib.mjs";
 import { BETWEEN_BUILDS, inGroup, readBounds, sizes, tooHeavy, total } from "./sizes.mjs";
 
@@ -53,12 +53,9 @@ test("a cluster runs once the first load is there, and nothing else was sent by 
 
 for (const theme of THEMES) {
   for (const [name, size] of Object.entries(SIZES)) {
-    test(`axe finds nothing serious, ${theme}, ${name}`, async (t) => {
+    test(`axe finds nothing, ${theme}, ${name}`, async (t) => {
       const page = await open(t, { theme, size });
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-      const say = ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ target }) => target).join(" | ")}`;
-      assert.deepEqual(serious.map(say), []);
+      await accessible(page);
     });
   }
 }

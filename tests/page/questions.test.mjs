@@ -1,10 +1,10 @@
 // Questions and their answers, as a person asks them: from one input, and from the thing that they are about. States and exact
 // answers are those of `tests/questions.rs`.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -313,21 +313,16 @@ test("Space plays and pauses whatever was clicked last; T and A bring elections,
 });
 
 for (const theme of THEMES) {
-  test(`axe finds nothing serious in questions, answers and what is selected, ${theme}`, async (t) => {
+  test(`axe finds nothing in questions, answers and what is selected, ${theme}`, async (t) => {
     const page = await elected(t, { theme, size: SIZES.phone });
-    const check = async (what) => {
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-      assert.deepEqual(serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), [], what);
-    };
     await ask(page, "who can win");
-    await check("an answer");
+    await accessible(page);
     await page.keyboard.press("Escape");
     await page.keyboard.press("2");
-    await check("a server");
+    await accessible(page);
     await page.keyboard.press("Control+k");
     await palette(page).fill("leader");
-    await check("the palette");
+    await accessible(page);
   });
 }
 
