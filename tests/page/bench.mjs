@@ -2,7 +2,7 @@
 // that varies is a median with its least and greatest.
 // node bench.mjs DIST [PART OF A NAME]
 
-import { runs } from "./bench_runs.mjs";
+import { noteMemory, runs } from "./bench_runs.mjs";
 import { launch, showPanel, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { inGroup, sizes, total } from "./sizes.mjs";
@@ -304,6 +304,7 @@ async function fresh(measure, query = "") {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   try {
     const page = await context.newPage();
+    await page.addInitScript(noteMemory);
     await page.goto(server.url + query);
     return await measure(page);
   } finally {

@@ -123,17 +123,11 @@ async function runFor(page, ms) {
 async function memory(page) {
   const session = await page.context().newCDPSession(page);
   await session.send("HeapProfiler.collectGarbage");
-  const evaluated = await session.send("Runtime.evaluate", { expression: "WebAssembly.Memory.prototype" });
-  const prototypeObjectId = evaluated.result.objectId;
-  const { objects } = await session.send("Runtime.queryObjects", { prototypeObjectId });
-  const sum = "function () { return this.reduce((bytes, memory) => bytes + memory.buffer.byteLength, 0); }";
-  const { result } = await session.send("Runtime.callFunctionOn", {
-    objectId: objects.objectId, functionDeclaration: sum, returnByValue: true,
-  });
+  const wasm = await page.evaluate(() => window.moduleMemory?.buffer.byteLength ?? NaN);
   const heap = await session.send("Runtime.getHeapUsage");
   await session.detach();
   const js = heap.usedSize + (heap.embedderHeapUsedSize ?? 0);
-  return { wasm: result.value, js, all: result.value + js };
+  return { wasm, js, all: wasm + js };
 }
 
 function weight({ wasm, js, all }) {
@@ -142,6 +136,16 @@ function weight({ wasm, js, all }) {
 }
 
 // In the page.
+
+/** Runs before the page, and notes the memory of its module. Asking the browser for all memories takes minutes. */
+export function noteMemory() {
+  WebAssembly.Instance = class extends WebAssembly.Instance {
+    constructor(...parts) {
+      super(...parts);
+      window.moduleMemory ??= Object.values(this.exports).find((part) => part instanceof WebAssembly.Memory);
+    }
+  };
+}
 
 /** Milliseconds of seeks in a run of so many events: a little way, anywhere, and back by one event from there. */
 function seeks([count, events]) {
