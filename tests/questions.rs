@@ -538,8 +538,8 @@ fn every_question_is_asked_in_three_states_at_least() {
 
 /// These two share their names with questions about votes that were granted and entries that were kept.
 #[test]
-fn refused_votes_and_deleted_entries_are_asked_about_in_three_states_at_least() {
-    for words in [" not vote for ", " delete entry "] {
+fn refused_votes_and_lost_entries_are_asked_about_in_three_states_at_least() {
+    for words in [" not vote for ", " lose entry "] {
         let asks = |state: &&str| state.lines().any(|line| line.starts_with("? ") && line.contains(words));
         assert!(include_str!("questions/answers.txt").split("## ").filter(asks).count() >= 3, "{words}");
     }
