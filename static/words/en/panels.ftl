@@ -724,7 +724,7 @@ panel-console-table = Table
 panel-members = Members
 panel-members-add = Add a server
 panel-quorum = Every decision needs { $need } of { $voters }.
-panel-learners = Non-voting members: { $servers }. They receive the log but do not count towards a majority.
+panel-learners = Non-voting: { $servers }. A non-voting member receives the log but does not count towards a majority.
 panel-learner-votes = { $server } still votes in the old configuration, but not in the new one.
 panel-members-change = { $joint ->
     [yes] Members during joint consensus (§6)
@@ -1036,9 +1036,9 @@ panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
     [reports] Reports from real systems
-    [seas] Seas to sail
+    [seas] Seas: from a calm network to constant faults
     [systems] How real systems do it
-   *[field] From the field
+   *[field] Known bugs and partial partitions
 }
 panel-example = { $name ->
     [figure-6] Figure 6: logs that lag behind

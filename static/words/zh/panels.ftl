@@ -621,7 +621,7 @@ panel-console-table = 表格
 panel-members = 成员
 panel-members-add = 添加服务器
 panel-quorum = 每个决定都需要 { $voters } 中的 { $need } 台。
-panel-learners = 学习者：{ $servers }。它们接收日志，但不计入多数派。
+panel-learners = 学习者：{ $servers }。学习者接收日志，但不计入多数派。
 panel-learner-votes = { $server } 仍在旧配置中投票，但在新配置中不投票。
 panel-members-change = { $joint ->
     [yes] 联合共识期间的成员（§6）
@@ -912,9 +912,9 @@ panel-example-group = { $group ->
     [paper] 来自论文
     [surprises] 出人意料之处
     [reports] 来自真实系统的报告
-    [seas] 几种海况
+    [seas] 海况：从平静的网络到不断的故障
     [systems] 真实系统的做法
-   *[field] 来自实践
+   *[field] 已知缺陷与部分分区
 }
 panel-example = { $name ->
     [figure-6] Figure 6：落后的日志
