@@ -9,11 +9,17 @@ const { open } = harness();
 
 test("even a minor finding of axe fails a test", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await page.evaluate(() => document.body.insertAdjacentHTML("beforeend", '<h2 id="planted" style="height: 1rem"></h2>'));
+  await page.evaluate(() => document.body.insertAdjacentHTML("beforeend", '<h2 id="planted"></h2>'));
+  await page.evaluate(() => (document.getElementById("planted").style.height = "1rem"));
   await assert.rejects(accessible(page, "#planted"), /empty-heading/);
 });
 
-for (const [theme, language] of [...THEMES, "contrast"].flatMap((theme) => [[theme, "en"], [theme, "zh"]])) {
+/** Each pair takes half a minute, so only the long tests have all six. */
+const PAIRS = process.env.WAVETANK_LONG
+  ? [...THEMES, "contrast"].flatMap((theme) => [[theme, "en"], [theme, "zh"]])
+  : [["dark", "en"], ["light", "zh"], ["contrast", "en"]];
+
+for (const [theme, language] of PAIRS) {
   test(`axe finds nothing at all in any panel, ${theme}, ${language}`, async (t) => {
     const prepare = (page) => page.addInitScript((theme) => localStorage.setItem("wavetank.theme", theme), theme);
     const page = await open(t, { query: `?seed=7&lang=${language}`, prepare });
