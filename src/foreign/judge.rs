@@ -332,8 +332,7 @@ impl<'a> Judge<'a> {
                     first = one,
                     one = first.term,
                     second = other,
-                    other = term,
-                    equal = first.term == term
+                    other = term
                 );
                 self.violated(SAFETY, [first.entry, kept.fact], sentence);
             }

@@ -1,9 +1,9 @@
 // Lessons as a learner takes them: opened from the list, predicted, solved with the page's own buttons, kept.
 
+import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, drawn, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -264,7 +264,8 @@ test("events are put in order with the keyboard; the engine says what can't happ
   }
   await sheet(page).locator("[data-do=sort-watch]").click();
   await page.waitForFunction(() => window.wavetank.state().events > 3);
-  await accessible(page, ".lesson");
+  const { violations } = await new AxeBuilder({ page }).include(".lesson").analyze();
+  assert.deepEqual(violations.map(({ id }) => id), []);
 });
 
 test("answers about the study's topics stand beside the students' results", async (t) => {
@@ -302,7 +303,8 @@ for (const theme of THEMES) {
       // On a phone the page scrolls to the logs, above the lesson.
       const free = apart(lesson, stage) && (size === SIZES.phone || apart(lesson, logs));
       assert.ok(free, `${size.width}: ${JSON.stringify({ lesson, stage, logs })}`);
-      await accessible(page, ".lesson");
+      const { violations } = await new AxeBuilder({ page }).include(".lesson").analyze();
+      assert.deepEqual(violations.map(({ id }) => id), []);
     }
   });
 }
@@ -447,7 +449,8 @@ test("after a prediction the learner picks the deciding rule, and the reason lea
   await sheet(page).locator("[data-reason=commitOnlyCurrentTerm]").click();
   await sheet(page).getByRole("button", { name: "Figure 2, Leaders" }).click();
   assert.match(await page.locator(".figure2 .rust mark").innerText(), /Rule::CommitOnlyCurrentTerm/);
-  await accessible(page, ".rail");
+  const { violations } = await new AxeBuilder({ page }).include(".rail").analyze();
+  assert.deepEqual(violations.map(({ id }) => id), []);
 });
 
 test("on a phone, a new hint scrolls into sight above the buttons", async (t) => {

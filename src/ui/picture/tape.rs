@@ -17,12 +17,12 @@ use crate::ui::browser::prefs;
 use crate::ui::browser::prefs::use_media;
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::tank::{Part, Tank};
+use crate::ui::tank::Tank;
 use crate::words::say;
 use colours::swatches;
 use jumps::Jumps;
 use scope::{Elements, Pointer, Scope};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -76,7 +76,7 @@ fn OpenTape() -> Html {
     let still = use_view(|tank| tank.with(|run| run.world().is_manual()));
     let wish = use_state(|| None::<Measure>);
     let measure = wish.unwrap_or(if *still { Measure::Events } else { Measure::Time });
-    let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
+    let low = use_media("(max-height: 1000px), (max-width: 900px)");
     let dark = use_media("(prefers-color-scheme: dark)");
 
     use_frames(&tank, &root, &scope);
@@ -266,11 +266,9 @@ fn use_frames(tank: &Tank, root: &NodeRef, scope: &Shared) {
         }
         let subscription = {
             let (scope, tank) = (Rc::clone(&scope), tank.clone());
-            let waited_ms = Cell::new(0.0);
             tank.clone().on_frame(move |moment| {
-                waited_ms.set(waited_ms.get() + moment.passed_ms);
-                if let (true, Ok(mut scope)) = (moment.is_for(Part::Tape), scope.try_borrow_mut()) {
-                    scope.paint(&tank, waited_ms.take());
+                if let Ok(mut scope) = scope.try_borrow_mut() {
+                    scope.paint(&tank, moment.passed_ms);
                 }
             })
         };

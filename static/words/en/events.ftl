@@ -245,7 +245,7 @@ event-installs-snapshot = replaces its state machine with { $from }'s snapshot u
 event-log-under-snapshot = { $log ->
     [kept] keeps any later entries in its log
     [lost] discards its whole log, including any later entries
-   *[differs] discards its whole log because it has no entry with that index and term
+   *[differs] discards its whole log because that entry is not in it
 }
 
 event-snapshot-installed = { $sends ->
@@ -254,7 +254,7 @@ event-snapshot-installed = { $sends ->
 }
 event-snapshot-wanted = { $sends ->
     [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the next chunk
-    [no] { $follower } asks for the snapshot from byte { $byte } on, but { $leader } is no longer waiting for this reply
+    [no] { $follower } has replied again to an earlier chunk of the snapshot. { $leader } has already moved on
    *[unknown] { $leader } learns that { $follower } needs the snapshot from byte { $byte } on
 }
 event-takes-snapshot = { $server } takes a snapshot up to entry { $upto } and writes it to disk

@@ -60,10 +60,7 @@ stage-client-believes = { $client } thinks { $leader } leads
 stage-client-idle = no requests yet
 
 # One line under the stage: what one can do, or what is being done.
-stage-hint = { $alone ->
-    [yes] Click the server or a message to inspect or change it.
-   *[no] Click a server, message or link to inspect or change it. Drag a server away from the others to cut it off.
-}
+stage-hint = Click a server, message or link to inspect or change it. Drag a server away from the others to cut it off.
 stage-hint-sides = Click the servers that belong on side B, then cut the links.
 stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
 stage-hint-manual = Manual mode: time is stopped. Select a message to deliver it, or a server to fire its timer.
@@ -447,7 +444,6 @@ page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
 page-keys-about = Tab and Enter also work on servers and buttons. Messages are listed under State.
-page-keys-raftscope = RaftScope's keys work here too, but timers cannot be spread or aligned: T fires the next election timer instead, and A fires the next two.
 page-keys-tape = { $does ->
     [row] in a row of buttons: previous or next button; Tab: next row
     [moves] on the term tape: previous or next event; Page Up and Page Down: next or previous commit

@@ -210,7 +210,7 @@ event-installs-snapshot = 用 { $from } 到条目 { $upto } 为止的快照替�
 event-log-under-snapshot = { $log ->
     [kept] 保留日志中其后的条目
     [lost] 丢弃整个日志，包括其后的条目
-   *[differs] 不保留日志中的任何条目，因为其中没有索引和任期都相同的条目
+   *[differs] 不保留日志中的任何条目，因为其中没有该条目
 }
 
 event-snapshot-installed = { $sends ->
@@ -219,7 +219,7 @@ event-snapshot-installed = { $sends ->
 }
 event-snapshot-wanted = { $sends ->
     [yes] { $follower } 需要从第 { $byte } 字节开始的快照，所以 { $leader } 发送下一个分块
-    [no] { $follower } 请求从第 { $byte } 字节开始的快照，但 { $leader } 已不再等待这条回复
+    [no] { $follower } 又一次回复了较早的快照分块。{ $leader } 已经继续向前
    *[unknown] { $leader } 得知 { $follower } 需要从第 { $byte } 字节开始的快照
 }
 event-takes-snapshot = { $server } 生成到条目 { $upto } 为止的快照，并写入磁盘

@@ -50,10 +50,7 @@ stage-client = 客户端 { $client }，会先询问 { $leader }；{ $says }
 stage-client-believes = { $client } 认为 { $leader } 是领导者
 stage-client-idle = 还没有请求
 
-stage-hint = { $alone ->
-    [yes] 点击服务器或消息，即可查看或更改。
-   *[no] 点击服务器、消息或链路，即可查看或更改。把一台服务器拖离其他服务器，即可将其隔离。
-}
+stage-hint = 点击服务器、消息或链路，即可查看或更改。把一台服务器拖离其他服务器，即可将其隔离。
 stage-hint-sides = 点击应归入 B 侧的服务器，然后切断链路。
 stage-hint-side-b = B 侧：{ $servers }。现在可以切断链路，或继续点击其他服务器。
 stage-hint-manual = 手动模式：时间已停住。选中一条消息来送达它，或选中一台服务器来触发它的定时器。
@@ -401,7 +398,6 @@ page-help-learn = 课程
 page-help-legend = 图例
 page-keys-single = 单键快捷键
 page-keys-about = 用 Tab 和 Enter 也能到达服务器和按钮。消息列在“状态”面板中。
-page-keys-raftscope = RaftScope 的按键在这里同样可用，但定时器无法错开或对齐：T 改为触发下一个选举定时器，A 触发接下来的两个。
 page-keys-tape = { $does ->
     [row] 在一排按钮中：上一个或下一个按钮；Tab：下一排
     [moves] 在任期时间轴上：上一个或下一个事件；Page Up 和 Page Down：下一次或上一次提交
