@@ -95,8 +95,16 @@ impl Applied {
     fn differs(&self, index: Index, entry: &Entry, id: ServerId) -> Finding {
         let Applied { entry: first, by, event } = self;
         let (one, other) = (first.term, entry.term);
-        let sentence =
-            say!("property-applied-other", index, first = *by, one, second = id, other, same = *by == id);
+        let sentence = say!(
+            "property-applied-other",
+            index,
+            first = *by,
+            one,
+            second = id,
+            other,
+            same = *by == id,
+            equal = one == other
+        );
         let finding = Finding::new([*by, id], sentence).at(index).since([*event]);
         let label = |server| say!("property-fact-applied", server);
         finding.value(label(*by), violation::entry(first)).value(label(id), violation::entry(entry))

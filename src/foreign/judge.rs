@@ -332,7 +332,8 @@ impl<'a> Judge<'a> {
                     first = one,
                     one = first.term,
                     second = other,
-                    other = term
+                    other = term,
+                    equal = first.term == term
                 );
                 self.violated(SAFETY, [first.entry, kept.fact], sentence);
             }

@@ -42,7 +42,7 @@ pub(super) fn voted(view: View, voter: ServerId, candidate: ServerId) -> Option<
     view.events().find_map(theirs).map(|vote| vote.granted)
 }
 
-/// Why a voter voted as it did when that candidate asked last; and how it would vote now, if it never was asked.
+/// Why a voter voted as it did when that candidate asked last; and how it would vote now, if no request has reached it.
 pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
     let theirs =
         |event: &Event| why_vote(event).filter(|vote| vote.voter == voter && vote.candidate == candidate);
@@ -59,7 +59,7 @@ pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
     match would_vote(view.world(), voter, candidate) {
         Ok(verdict) => {
             let rule = verdict.refused_by.unwrap_or(Rule::LogUpToDate);
-            Answer::new(asked).and(say!("answer-if-asked", vote = verdict.sentence)).by(rule)
+            Answer::new(asked).and(say!("answer-if-asked", candidate, vote = verdict.sentence)).by(rule)
         }
         Err(why) => Answer::new(asked).and(say!("answer-cannot-ask", why)),
     }

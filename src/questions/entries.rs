@@ -6,8 +6,8 @@ use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{Claim, Fate, why_not_committed};
 use crate::kv::{Command, Op};
-use crate::raft::{Body, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term};
-use crate::sim::{Brief, Content, Event, EventId, Server, What};
+use crate::raft::{Body, Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term};
+use crate::sim::{Content, Event, EventId, Server, What};
 use crate::timeline::{Recording, Run};
 use crate::words::{Arg, Said, say};
 
@@ -183,33 +183,46 @@ fn told(view: View, index: Index, term: Term) -> Story {
     story
 }
 
+/// The rule by which a message takes entries from a log. A crash loses them by no rule of Raft.
+fn erasing_rule(event: &Event) -> Option<Rule> {
+    let erases = |guard: &&Guard| match guard.rule {
+        // It holds where the log lacks the snapshot's last entry.
+        Rule::SnapshotKeepsSuffix => guard.held || !guard.on,
+        Rule::TruncateOnlyOnConflict => guard.broken(),
+        _ => false,
+    };
+    let rule = event.guards.iter().find(erases).map_or(Rule::DeleteConflicts, |guard| guard.rule);
+    matches!(event.what, What::Delivered { .. }).then_some(rule)
+}
+
 /// The last event by which a log lost the entry at an index.
 fn erasing(view: View<'_>, slot: Slot) -> Option<(&Event, ServerId)> {
     let index = slot.index;
-    let touches = |event: &Event, before: &Brief, after: &Brief| {
-        let rewritten =
-            event.change.as_ref().and_then(|change| change.log_from).is_some_and(|from| from <= index);
-        before.last_index >= index && (rewritten || after.last_index < index)
+    let erases = |claim: &Claim| match claim {
+        Claim::Entries { from, to, fate: Fate::Deleted | Fate::Cut, .. } => (*from..=*to).contains(&index),
+        _ => false,
     };
     view.events().find_map(|event| {
         let (server, change) = event.server.zip(event.change.as_ref())?;
-        if slot.log.is_some_and(|log| log != server) || !touches(event, &change.before, &change.after) {
+        if slot.log.is_some_and(|log| log != server) || change.before.last_index < index {
             return None;
         }
-        let erases = |claim: &Claim| match claim {
-            Claim::Entries { from, to, fate: Fate::Deleted | Fate::Cut | Fate::Lost, .. } => {
-                (*from..=*to).contains(&index)
-            }
-            _ => false,
-        };
-        view.told(event).claims.iter().any(erases).then_some((event, server))
+        // What was committed lives on in the snapshot that replaces the log.
+        let discarded =
+            index > change.before.commit && erasing_rule(event) == Some(Rule::SnapshotKeepsSuffix);
+        let rewritten = change.log_from.is_some_and(|from| from <= index);
+        let lost = change.after.last_index < index
+            || discarded
+            || rewritten && view.told(event).claims.iter().any(erases);
+        lost.then_some((event, server))
     })
 }
 
 /// How a log lost the entry at an index: to which other entry, where it was one.
 fn deletion(view: View, event: &Event, server: ServerId, index: Index) -> Said {
+    let conflict = erasing_rule(event) == Some(Rule::DeleteConflicts);
     let from = match &event.what {
-        What::Delivered { content: Content::Raft(message), .. } => Some(message.from),
+        What::Delivered { content: Content::Raft(message), .. } if conflict => Some(message.from),
         _ => None,
     };
     match from.zip(written(event, index)) {
@@ -246,12 +259,12 @@ pub(super) fn erased(view: View, slot: Slot) -> Answer {
         let (server, whole) = (slot.server(), view.is_whole());
         return Answer::new(say!("answer-nothing-erased", server, index, whole));
     };
-    let answer = Answer::new(deletion(view, event, server, index)).show([event.id]);
+    let answer = Answer::new(deletion(view, event, server, index))
+        .by(erasing_rule(event))
+        .broken(event)
+        .show([event.id]);
     let before = EventId(event.id.0.saturating_sub(1));
     let was = view.until(before).of(server).find_map(|(event, ..)| written(event, index));
-    // A crash loses entries by no rule of Raft.
-    let by_leader = matches!(event.what, What::Delivered { .. });
-    let answer = if by_leader { answer.by(Rule::DeleteConflicts) } else { answer };
     let Some((term, _)) = was.filter(|_| event.id.0 > 0) else { return answer };
     let Story { created, op, copies, .. } = told(view.until(before), index, term);
     let op = op.map_or_else(|| "none".into(), |op| Arg::from(&op));

@@ -420,7 +420,7 @@ impl Refusal {
             Refusal::Follows { server } => say!("cannot-step-down", server = *server),
             Refusal::NotLeader { server } => say!("cannot-take-command", server = *server),
             Refusal::NothingToSend { server, peer } => {
-                say!("cannot-send", server = *server, peer = *peer)
+                say!("cannot-send", server = *server, peer = *peer, itself = server == peer)
             }
             Refusal::NoSuchMessage { message } => say!("cannot-no-message", message = *message),
             Refusal::Held { message } => say!("cannot-hold", message = *message),

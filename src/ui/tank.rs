@@ -13,7 +13,7 @@ pub mod place;
 mod playback;
 
 pub use focus::{Notice, Selected, Tone};
-pub use frames::Moment;
+pub use frames::{CROWD, Moment, Part};
 pub use keeper::Keeper;
 pub use moments::Earlier;
 
@@ -72,6 +72,8 @@ struct Inner {
     /// The revision that the subscribers know of.
     told: Cell<u64>,
     since_told_ms: Cell<f64>,
+    /// Which part had its turn last.
+    turn: Cell<usize>,
     subscribers: Callbacks<()>,
     painters: Callbacks<Moment>,
     withheld: RefCell<Option<Withheld>>,
@@ -124,6 +126,7 @@ impl Tank {
             generation: Cell::new(0),
             told: Cell::new(0),
             since_told_ms: Cell::new(0.0),
+            turn: Cell::new(0),
             subscribers: Callbacks(RefCell::new(Vec::new())),
             painters: Callbacks(RefCell::new(Vec::new())),
             withheld: RefCell::new(None),

@@ -303,3 +303,8 @@ for (const theme of THEMES) {
     });
   }
 }
+
+test("the stage does not offer to cut off the only server", async (t) => {
+  const page = await open(t, { query: "?servers=1&seed=1" });
+  await page.locator(".stage-hint", { hasText: "Click the server or a message" }).waitFor({ state: "attached" });
+});

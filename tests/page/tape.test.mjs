@@ -271,3 +271,27 @@ for (const theme of THEMES) {
     assert.deepEqual(serious.map(({ id, help }) => `${id}: ${help}`), []);
   });
 }
+
+test("in a crowd of messages, clock, tape and arcs take turns, and a pause brings all of them up to date", async (t) => {
+  const page = await ran(t, 10_000, { query: "?servers=9&seed=3&latency=450-550&election=3000-6000&heartbeat=40" });
+  assert.ok((await state(page)).messages.length > 150);
+  await call(page, "speed", 0.05);
+  await call(page, "play");
+  const frames = await page.evaluate(async () => {
+    const parts = { clock: ".clock output", tape: ".tape-head", arcs: ".arc" };
+    const frames = [];
+    const note = (changes) => frames.push(Object.keys(parts).filter((part) => changes.some(({ target }) => target.matches?.(parts[part]))));
+    // The first frames show that the run plays.
+    for (let n = 0; n < 10; n += 1) await new Promise(requestAnimationFrame);
+    new MutationObserver(note).observe(document, { subtree: true, childList: true, attributes: true });
+    for (let n = 0; n < 90; n += 1) await new Promise(requestAnimationFrame);
+    return frames;
+  });
+  assert.deepEqual([...new Set(frames.flat())].sort(), ["arcs", "clock", "tape"]);
+  assert.deepEqual(frames.filter((parts) => parts.includes("tape") && parts.length > 1), []);
+  await call(page, "pause");
+  await head(page);
+  const { nowUs, events } = await state(page);
+  assert.ok(Math.abs(parseFloat(await page.locator(".clock output").textContent()) - nowUs / 1e6) <= 0.001);
+  assert.equal(await tape(page).getAttribute("aria-valuenow"), String(events));
+});

@@ -136,3 +136,35 @@ fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
     assert!(!about_server(&run, s(6)).contains(&timed_out));
     says(&run, timed_out, "S6 has never started an election");
 }
+
+#[test]
+fn a_candidate_whose_request_is_in_flight_is_not_said_never_to_have_asked() {
+    let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
+    stand(&mut run, 1);
+    let vote = Question::Vote { voter: s(2), candidate: s(1) };
+    says(&run, vote, "S2 has not received a vote request from S1");
+}
+
+#[test]
+fn entries_that_a_snapshot_discards_are_lost() {
+    let mut run = by_hand("S1:L2 22 c2 / S2:F2 22 c2 / S3:F1 111", &[]);
+    act(&mut run, Action::Snapshot { server: s(1) });
+    act(&mut run, Action::Mislead { leader: s(1), follower: s(3), next: Index(1) });
+    exchange(&mut run, 1, 3);
+    for index in [1, 3] {
+        let answer = Asked::from(Question::Erased(slot_of(3, index))).answer(&run);
+        assert!(answer.text.contains("discards its whole log"), "{}", answer.text);
+        assert_eq!(answer.rule, Some(Rule::SnapshotKeepsSuffix));
+    }
+    says(&run, Question::Erased(slot_of(1, 1)), "has never lost");
+}
+
+#[test]
+fn an_entry_that_is_deleted_and_written_again_is_not_said_to_conflict() {
+    let mut run = by_hand("S1:L1 1 / S2:F1 1 / S3:F1 1", &[Rule::TruncateOnlyOnConflict]);
+    act(&mut run, Action::Mislead { leader: s(1), follower: s(2), next: Index(1) });
+    exchange(&mut run, 1, 2);
+    let answer = Asked::from(Question::Erased(slot_of(2, 1))).answer(&run);
+    assert!(answer.text.contains("without checking for a conflict"), "{}", answer.text);
+    assert_eq!(answer.rule, Some(Rule::TruncateOnlyOnConflict));
+}

@@ -89,3 +89,12 @@ fn a_trace_in_which_a_committed_entry_vanishes_is_a_violation() {
     let trace = json!({"#meta": {"format": "ITF"}, "vars": [], "states": states});
     check([(verdicts(&account(&trace.to_string())), "a deleted its committed entry 1.")]);
 }
+
+#[test]
+fn different_committed_entries_may_have_the_same_term() {
+    let both = |value: Value| json!({"a": value, "b": value});
+    let log = json!({"a": [{"term": 1, "value": "x"}], "b": [{"term": 1, "value": "y"}]});
+    let state = json!({"currentTerm": both(json!(1)), "state": both(json!("Follower")), "votedFor": both(json!("Nil")), "commitIndex": both(json!(1)), "log": log});
+    let trace = json!({"#meta": {"format": "ITF"}, "vars": [], "states": [state]});
+    check([(verdicts(&account(&trace.to_string())), "committed a different entry of the same term.")]);
+}

@@ -21,6 +21,7 @@ fn the_flaws_of_a_lesson_are_named() {
         ("wrong: B :: term(S1) = 1", "The solution on line 14 would get this reply."),
         ("wrong: B :: term(S2) = 1", "No “wrong” block leads to this reply"),
         ("```wrong\ntimeout S1\n```", "This “wrong” block reaches all goals."),
+        ("```wrong\nwait 300000 events\n```", "at most 200,000 events"),
         ("```wrong\nclear\n```", "“clear” cannot be used"),
         ("```wrong\n{\"crash\":{}}\n```", "this is not one: missing field `server`"),
         (

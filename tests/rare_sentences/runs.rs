@@ -109,7 +109,7 @@ fn questions_about_what_is_not_there_are_answered() {
     let message = on_way(&run, 1, 2)[0].0;
     play(&mut run, "drop S1 S2");
     let cases = [
-        (Question::WhatIf(message, Fate::Late), "not in transit now"),
+        (Question::WhatIf(message, Fate::Late), "not in flight now"),
         (Question::Event(EventId(0)), "no longer in memory"),
         (Question::Client(ClientId(7)), "There is no client C7."),
         (Question::Server(AboutServer::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
@@ -144,7 +144,7 @@ fn limits_are_named() {
 #[test]
 fn an_impossible_leader_with_an_empty_log_is_explained() {
     let states = notation::parse("S1:L2 / S2:F2 1 / S3:F2 1").unwrap();
-    check([(lines(notation::objections(&states)), "was elected with, which was empty")]);
+    check([(lines(notation::objections(&states)), "whose log was empty when it was elected")]);
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn the_steps_of_a_search_are_described() {
     let cases = [
         (Gesture::Send(ask), "S1 sends S2 a request"),
         (lose, "is lost"),
-        (Gesture::HoldRequest(ask), "S1 sends S2 a request, which is held in transit"),
+        (Gesture::HoldRequest(ask), "S1 sends S2 a request, which is held in flight"),
         (Gesture::Release(message), "held until now, arrives, and the reply comes back"),
         (Gesture::Mislead(s(1), s(2), Index(1)), "S1's nextIndex for S2 is set to 1"),
         (Gesture::Beat(s(1)), "S1 sends heartbeats"),

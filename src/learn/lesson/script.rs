@@ -92,13 +92,11 @@ impl Move {
         match word {
             "manual" if rest.is_empty() || rest == "on" => Ok(Move::Manual(true)),
             "manual" if rest == "off" => Ok(Move::Manual(false)),
-            "wait" if rest.ends_with(" events") => rest
-                .trim_end_matches(" events")
-                .parse()
-                .ok()
-                .filter(|events| *events <= EVENTS_MAX)
-                .map(Move::Events)
-                .ok_or_else(|| say!("lesson-move-usage", usage = "wait 3 events")),
+            "wait" if rest.ends_with(" events") => match rest.trim_end_matches(" events").parse::<u64>() {
+                Ok(events) if events <= EVENTS_MAX => Ok(Move::Events(events)),
+                Ok(_) => Err(say!("lesson-wait-too-long", most = EVENTS_MAX)),
+                Err(_) => Err(say!("lesson-move-usage", usage = "wait 3 events")),
+            },
             "wait" => console::time(rest)
                 .filter(|us| *us <= PATIENCE_US)
                 .map(Move::Wait)

@@ -220,6 +220,11 @@ impl<'a> Judge<'a> {
         let newer: Vec<&Shorthand> =
             others.iter().copied().filter(|state| !self.may_have_voted(state, term, reign, terms)).collect();
         if others.len() - newer.len() < self.majority() {
+            let absent: Vec<&Shorthand> = self.states.iter().filter(|state| state.term < term).collect();
+            let behind = (!absent.is_empty()).then(|| {
+                let who = servers(&absent);
+                say!("error-not-in-term", count = absent.len(), who, term)
+            });
             let stood = (!own.is_empty()).then(|| {
                 let who = servers(&own);
                 say!("error-voted-for-itself", count = own.len(), who)
@@ -229,7 +234,7 @@ impl<'a> Judge<'a> {
                 say!("error-had-newer-log", count = newer.len(), who, log = show(reign.before))
             });
             let section = if newer.is_empty() { "§5.2" } else { "§5.4.1" };
-            let why = clauses(stood.into_iter().chain(ahead));
+            let why = clauses(behind.into_iter().chain(stood).chain(ahead));
             self.object(section, say!("error-too-few-votes", led, most, why));
         }
     }

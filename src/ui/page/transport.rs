@@ -6,7 +6,7 @@ use crate::ui::panels::link_presets::LinkPresets;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::use_still;
 use crate::ui::pieces::page_state::{Change, use_page};
-use crate::ui::tank::{SPEED_MAX, SPEED_MIN};
+use crate::ui::tank::{Part, SPEED_MAX, SPEED_MIN};
 use crate::ui::words::speed_text;
 use crate::words::{Arg, say};
 use std::cell::Cell;
@@ -83,7 +83,7 @@ fn Clock() -> Html {
             let (looked, since_ms) = (tank.clone(), Cell::new(READ_MS));
             let subscription = tank.on_frame(move |moment| {
                 since_ms.set(since_ms.get() + moment.passed_ms);
-                if looked.is_playing() && since_ms.get() < READ_MS {
+                if looked.is_playing() && since_ms.get() < READ_MS || !moment.is_for(Part::Text) {
                     return;
                 }
                 since_ms.set(0.0);

@@ -17,12 +17,12 @@ use crate::ui::browser::prefs;
 use crate::ui::browser::prefs::use_media;
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::tank::Tank;
+use crate::ui::tank::{Part, Tank};
 use crate::words::say;
 use colours::swatches;
 use jumps::Jumps;
 use scope::{Elements, Pointer, Scope};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -266,9 +266,11 @@ fn use_frames(tank: &Tank, root: &NodeRef, scope: &Shared) {
         }
         let subscription = {
             let (scope, tank) = (Rc::clone(&scope), tank.clone());
+            let waited_ms = Cell::new(0.0);
             tank.clone().on_frame(move |moment| {
-                if let Ok(mut scope) = scope.try_borrow_mut() {
-                    scope.paint(&tank, moment.passed_ms);
+                waited_ms.set(waited_ms.get() + moment.passed_ms);
+                if let (true, Ok(mut scope)) = (moment.is_for(Part::Tape), scope.try_borrow_mut()) {
+                    scope.paint(&tank, waited_ms.take());
                 }
             })
         };

@@ -14,6 +14,23 @@ const FRAME_MS_MAX: f64 = 50.0;
 /// The least time between two renderings while messages are too fast to follow. Six changes a second are three flashes, the limit of
 /// WCAG 2.3.1.
 const CALM_MS: f64 = 170.0;
+/// From this many messages in flight on, the parts of the page take turns.
+pub const CROWD: usize = 50;
+/// The order of their turns, a frame each. At 60 frames a second, nothing waits longer than 100 ms.
+const TURNS: [Part; 6] = [Part::Messages, Part::Tape, Part::Messages, Part::Arcs, Part::Messages, Part::Text];
+
+/// A part of the page that changes as time passes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// The messages in flight.
+    Messages,
+    /// The term tape.
+    Tape,
+    /// The arcs of timers and writes.
+    Arcs,
+    /// The clock, and everything that Yew renders.
+    Text,
+}
 
 /// The moment of a frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -22,6 +39,16 @@ pub struct Moment {
     pub view_us: f64,
     /// Real milliseconds since the frame before, at most `FRAME_MS_MAX`.
     pub passed_ms: f64,
+    /// In a crowd of messages, the one part that is brought up to date. All of them together would make a long frame.
+    pub turn: Option<Part>,
+}
+
+impl Moment {
+    /// Whether this part is brought up to date in this frame.
+    #[must_use]
+    pub fn is_for(self, part: Part) -> bool {
+        self.turn.is_none_or(|turn| turn == part)
+    }
 }
 
 pub(super) type Callback<T> = Rc<dyn Fn(T)>;
@@ -108,15 +135,31 @@ impl Tank {
             self.advance(passed_ms);
         }
         let revision = self.revision();
+        let moment = Moment { passed_ms, turn: self.next_turn(), ..self.moment() };
         let since_ms = self.0.since_told_ms.get() + passed_ms;
         self.0.since_told_ms.set(since_ms);
-        if self.0.told.get() != revision && (!self.is_flow() || since_ms >= CALM_MS) {
+        let waits = (self.is_flow() || !moment.is_for(Part::Text)) && since_ms < CALM_MS;
+        if self.0.told.get() != revision && !waits {
             self.0.told.set(revision);
             self.0.since_told_ms.set(0.0);
             self.0.subscribers.call(());
         }
-        self.0.painters.call(Moment { view_us: self.view_us(), passed_ms });
+        self.0.painters.call(Moment { view_us: self.view_us(), ..moment });
         self.is_playing() || self.0.sought.get().is_some() || self.0.told.get() != self.revision()
+    }
+
+    /// The moment that is shown, for painting between two frames.
+    #[must_use]
+    pub fn moment(&self) -> Moment {
+        Moment { view_us: self.view_us(), passed_ms: 0.0, turn: None }
+    }
+
+    fn next_turn(&self) -> Option<Part> {
+        let crowded =
+            self.is_playing() && !self.is_flow() && self.with(|run| run.world().network().flying()) >= CROWD;
+        let turn = (self.0.turn.get() + 1) % TURNS.len();
+        self.0.turn.set(turn);
+        crowded.then(|| TURNS[turn])
     }
 
     fn advance(&self, passed_ms: f64) {

@@ -12,10 +12,13 @@ cannot-fire-heartbeat = { $server } has no heartbeat timer; only candidates and 
 cannot-fire = { $server } has no such timer running
 cannot-step-down = { $server } is already a follower
 cannot-take-command = { $server } is not a leader, and only a leader accepts commands or has a nextIndex
-cannot-send = { $server } has no request to send to { $peer }; only candidates and leaders send requests, and candidates ask only other voters
+cannot-send = { $itself ->
+    [yes] { $server } does not send requests to itself
+   *[no] { $server } has no request to send to { $peer }; only candidates and leaders send requests, and candidates ask only other voters
+}
 cannot-send-heartbeat = { $server } is not a leader, and only a leader sends heartbeats
 cannot-send-before-snapshot = { $leader } no longer has the entry before { $follower }'s nextIndex; it sends { $follower } a snapshot instead
-cannot-no-message = the message { $message } is not in transit
+cannot-no-message = the message { $message } is not in flight
 cannot-hold = the message { $message } is already held
 cannot-release = the message { $message } is not held
 cannot-duplicate-of-client = only messages between servers can be duplicated, not client messages
@@ -165,17 +168,21 @@ error-too-few-in-term = { $count ->
     [one] { $led }. That takes the votes of { $most } servers, but only { $who } has reached term { $term }
    *[other] { $led }. That takes the votes of { $most } servers, but only { $who } have reached term { $term }
 }
-# The reasons are one or both of the next two messages, as a list.
+# The reasons are one or more of the next three messages, as a list.
 error-too-few-votes = { $led }. That takes the votes of { $most } servers, but { $why }
+error-not-in-term = { $count ->
+    [one] { $who } has not reached term { $term }
+   *[other] { $who } have not reached term { $term }
+}
 error-voted-for-itself = { $count ->
     [one] { $who } voted for itself
    *[other] { $who } voted for themselves
 }
 error-had-newer-log = { $count ->
-    [one] { $who } had a more up-to-date log than the one the leader was elected with, { $log }
-   *[other] { $who } had more up-to-date logs than the one the leader was elected with, { $log }
+    [one] { $who } had a more up-to-date log than the leader, whose log was { $log } when it was elected
+   *[other] { $who } had more up-to-date logs than the leader, whose log was { $log } when it was elected
 }
-error-empty-log = which was empty
+error-empty-log = empty
 error-restart-forgets-commit = { $server } is a follower in term { $term }, which no other server has reached. So it was a candidate in that term itself and has restarted since, but a restart would have reset its commitIndex, which is { $commit }
 error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without entry { $commit }. A leader has every entry that was committed in earlier terms
 error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader }, the only leader that could have committed that entry, has not committed it

@@ -254,7 +254,7 @@ event-snapshot-installed = { $sends ->
 }
 event-snapshot-wanted = { $sends ->
     [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the next chunk
-    [no] { $follower } has replied again to an earlier chunk of the snapshot. { $leader } has already moved on
+    [no] { $follower } asks for the snapshot from byte { $byte } on, but { $leader } is no longer waiting for this reply
    *[unknown] { $leader } learns that { $follower } needs the snapshot from byte { $byte } on
 }
 event-takes-snapshot = { $server } takes a snapshot up to entry { $upto } and writes it to disk

@@ -177,7 +177,10 @@ foreign-two-leaders = Term { $term } has two leaders: { $one } and { $other }.
 foreign-outdated-vote = { $voter } voted for { $candidate }, whose log ended at entry { $index } (term { $term }), although its own log ended at entry { $own_index } (term { $own_term }) and was more up to date (§5.4.1).
 foreign-replaced-committed = { $server } replaced its committed entry { $index } (term { $was }) with one of term { $is }.
 foreign-deleted-committed = { $server } deleted its committed entry { $index }.
-foreign-committed-other = At index { $index }, { $first } committed an entry of term { $one }, but { $second } committed a different one, of term { $other }.
+foreign-committed-other = At index { $index }, { $first } committed an entry of term { $one }, but { $second } committed { $equal ->
+    [yes] a different entry of the same term.
+   *[no] a different one, of term { $other }.
+}
 foreign-compared = { $question ->
     [ElectionSafety] { $count ->
         [one] 1 mention of a leader

@@ -34,6 +34,7 @@ lesson-goal = The condition can't be read at { $why }
 lesson-no-solution = This goal has no solution. Add a “solution” block with the commands that reach it.
 lesson-open-block = This block of commands is not closed. End it with a line of three backticks.
 lesson-no-state = This is not a valid cluster state: { $why }.
+lesson-wait-too-long = “wait” accepts at most { $most } events.
 lesson-no-time = “{ $found }” is not a time of up to 60 s. Write 300ms or 2s.
 lesson-no-move = “{ $found }” cannot be used here, because it does not act on the current run.
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
@@ -41,8 +42,8 @@ lesson-too-much = By this point the run has more than { $most } events, so the l
 lesson-move-usage = Use the form “{ $usage }”.
 lesson-refused = “{ $command }” failed. { $why }
 lesson-no-message = There is no message from { $from } to { $to }. { $count ->
-    [0] No messages are in transit.
-   *[other] In transit: { $ways }.
+    [0] No messages are in flight.
+   *[other] In flight: { $ways }.
 }
 lesson-never = This never became true within 60 s: { $goal }.
 

@@ -1236,4 +1236,4 @@ panel-example-about = { $name ->
 }
 
 panel-feed-story = Only what matters
-panel-feed-story-hint = Hide heartbeats, individual votes, acknowledgements and disk writes
+panel-feed-story-hint = Hide heartbeats, granted votes, acknowledgements and disk writes

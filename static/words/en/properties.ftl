@@ -94,8 +94,14 @@ property-snapshots-differ = { $same ->
    *[no] { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.
 }
 property-applied-other = { $same ->
-    [yes] At index { $index }, { $first } applied an entry of term { $one }, and later a different one, of term { $other }.
-   *[no] At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied a different one, of term { $other }.
+    [yes] At index { $index }, { $first } applied an entry of term { $one }, and later { $equal ->
+        [yes] a different entry of the same term.
+       *[no] a different one, of term { $other }.
+    }
+   *[no] At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied { $equal ->
+        [yes] a different entry of the same term.
+       *[no] a different one, of term { $other }.
+    }
 }
 
 # Liveness: what has not happened in time.
@@ -233,7 +239,7 @@ goal-search-property = a search only checks the properties of Figure 3, and { $p
 
 # The search for a run that reaches a goal or a state.
 goal-not-from-paper = searches do not support sending one entry at a time, so none can start from a run with the option ‘paper’
-goal-no-such-message = no such message is in transit
+goal-no-such-message = no such message is in flight
 goal-no-pre-vote = the search does not cover PreVote, but { $server } is a pre-candidate; write C or F
 goal-no-snapshot = part of { $server }'s log is in a snapshot; write the terms of all entries
 goal-logs-too-long = the logs are too long to search for
@@ -303,12 +309,12 @@ goal-step-command = { $server } receives a client command
 goal-step-restart = { $server } crashes and restarts
 goal-step-crash = { $server } crashes
 goal-step-hold-request = { $heartbeat ->
-    [yes] { $from } sends { $to } a heartbeat without its new entries, which is held in transit
-   *[no] { $from } sends { $to } a request, which is held in transit
+    [yes] { $from } sends { $to } a heartbeat without its new entries, which is held in flight
+   *[no] { $from } sends { $to } a request, which is held in flight
 }
 goal-step-hold-reply = { $heartbeat ->
-    [yes] { $from } sends { $to } a heartbeat without its new entries; the reply is held in transit
-   *[no] { $from } sends { $to } a request; the reply is held in transit
+    [yes] { $from } sends { $to } a heartbeat without its new entries; the reply is held in flight
+   *[no] { $from } sends { $to } a request; the reply is held in flight
 }
 goal-step-release = { $answered ->
     [yes] { $message }, held until now, arrives, and the reply comes back

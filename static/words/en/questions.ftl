@@ -41,7 +41,7 @@ ask-safe = { $server ->
    *[other] Can { $server }'s entry { $index } still be lost?
 }
 ask-erased = Was entry { $index } deleted from a log, and why?
-ask-erased-at = Why did { $server } delete entry { $index }?
+ask-erased-at = Why did { $server } lose entry { $index }?
 ask-client = What does { $client } know about its last request?
 ask-term = { $led ->
     [yes] Who was leader in term { $term }?
@@ -101,11 +101,11 @@ answer-down-since = { $retired ->
 # $vote is a clause that begins with the name of the voter.
 answer-vote = In term { $term }, { $vote }.
 answer-not-asked = { $whole ->
-    [yes] { $candidate } has never asked { $voter } for its vote.
-   *[no] { $candidate } has not recently asked { $voter } for its vote.
+    [yes] { $voter } has not received a vote request from { $candidate } in this run.
+   *[no] { $voter } has not received a vote request from { $candidate } recently.
 }
-answer-if-asked = If it asked now, { $vote }.
-answer-cannot-ask = It cannot ask now: { $why }.
+answer-if-asked = If { $candidate } asked now, { $vote }.
+answer-cannot-ask = No vote is possible now: { $why }.
 
 answer-other-leads = { $server } is not the leader, because { $leader } leads term { $term }.
 answer-newer-leader = { $server } does not know yet that { $leader } leads the newer term { $term }. As soon as it sees that term, it must step down (§5.1).
@@ -385,7 +385,7 @@ answer-terms-without-leader = { $one ->
 
 ## Messages
 
-answer-not-on-its-way = This message is not in transit now. Go to a moment when it is, and ask again.
+answer-not-on-its-way = This message is not in flight now. Go to a moment when it is, and ask again.
 answer-does-not-arrive = the destination cannot receive it now
 answer-cannot-try = That is not possible: { $why }.
 # Names of the two runs that are compared.
@@ -445,7 +445,7 @@ panel-arrival = If it arrived now:
 panel-arrival-checks = What the receiver would check
 panel-reply = Select the reply
 panel-client-life = The last request, from its call to its outcome
-panel-nowhere = none yet
+panel-nowhere = none at the moment
 panel-line-created = Appended
 panel-created = by { $server } at { $at }
 panel-line-committed-at = Committed at

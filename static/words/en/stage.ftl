@@ -60,7 +60,10 @@ stage-client-believes = { $client } thinks { $leader } leads
 stage-client-idle = no requests yet
 
 # One line under the stage: what one can do, or what is being done.
-stage-hint = Click a server, message or link to inspect or change it. Drag a server away from the others to cut it off.
+stage-hint = { $alone ->
+    [yes] Click the server or a message to inspect or change it.
+   *[no] Click a server, message or link to inspect or change it. Drag a server away from the others to cut it off.
+}
 stage-hint-sides = Click the servers that belong on side B, then cut the links.
 stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
 stage-hint-manual = Manual mode: time is stopped. Select a message to deliver it, or a server to fire its timer.

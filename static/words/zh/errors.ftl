@@ -12,7 +12,10 @@ cannot-fire-heartbeat = { $server } 没有心跳定时器；只有候选人和�
 cannot-fire = { $server } 没有正在计时的此类定时器
 cannot-step-down = { $server } 已经是跟随者
 cannot-take-command = { $server } 不是领导者，而只有领导者接受命令、拥有 nextIndex
-cannot-send = { $server } 没有要发给 { $peer } 的请求；只有候选人和领导者发送请求，且候选人只向其他有投票权的成员发送
+cannot-send = { $itself ->
+    [yes] { $server } 不会向自己发送请求
+   *[no] { $server } 没有要发给 { $peer } 的请求；只有候选人和领导者发送请求，且候选人只向其他有投票权的成员发送
+}
 cannot-send-heartbeat = { $server } 不是领导者，而只有领导者发送心跳
 cannot-send-before-snapshot = { $leader } 已没有 { $follower } 的 nextIndex 之前的条目；它改为向 { $follower } 发送快照
 cannot-no-message = 消息 { $message } 不在途中
@@ -161,6 +164,7 @@ error-term-led = { $leader } 是任期 { $term } 的领导者
 error-term-was-led = 存在任期 { $term } 的条目，因此该任期有过领导者
 error-too-few-in-term = { $led }。这需要 { $most } 服务器的选票，而只有 { $who } 到达过任期 { $term }
 error-too-few-votes = { $led }。这需要 { $most } 服务器的选票，但{ $why }
+error-not-in-term = 尚未到达任期 { $term } 的有 { $who }
 error-voted-for-itself = 已投票给自己的有 { $who }
 error-had-newer-log = 日志比该领导者当选时的日志（{ $log }）更新的有 { $who }
 error-empty-log = 当时为空

@@ -219,7 +219,7 @@ event-snapshot-installed = { $sends ->
 }
 event-snapshot-wanted = { $sends ->
     [yes] { $follower } 需要从第 { $byte } 字节开始的快照，所以 { $leader } 发送下一个分块
-    [no] { $follower } 又一次回复了较早的快照分块。{ $leader } 已经继续向前
+    [no] { $follower } 请求从第 { $byte } 字节开始的快照，但 { $leader } 已不再等待这条回复
    *[unknown] { $leader } 得知 { $follower } 需要从第 { $byte } 字节开始的快照
 }
 event-takes-snapshot = { $server } 生成到条目 { $upto } 为止的快照，并写入磁盘

@@ -145,7 +145,10 @@ foreign-two-leaders = 任期 { $term } 有两个领导者：{ $one } 和 { $othe
 foreign-outdated-vote = { $voter } 投票给了 { $candidate }，后者的日志止于条目 { $index }（任期 { $term }），而前者自己的日志止于条目 { $own_index }（任期 { $own_term }），更新（§5.4.1）。
 foreign-replaced-committed = { $server } 用任期 { $is } 的条目替换了条目 { $index }（任期 { $was }），尽管它已提交该条目。
 foreign-deleted-committed = { $server } 删除了条目 { $index }，尽管它已提交该条目。
-foreign-committed-other = 在索引 { $index } 处，{ $first } 提交了任期 { $one } 的条目，而 { $second } 提交了另一个条目，其任期为 { $other }。
+foreign-committed-other = 在索引 { $index } 处，{ $first } 提交了任期 { $one } 的条目，而 { $second } 提交了{ $equal ->
+    [yes] 同一任期的另一个条目。
+   *[no] 另一个条目，其任期为 { $other }。
+}
 foreign-compared = { $question ->
     [ElectionSafety] 领导者被提到 { $count } 次
     [LeaderAppendOnly] 领导者追加了 { $count } 个条目

@@ -34,6 +34,7 @@ lesson-goal = 无法解析该条件：{ $why }
 lesson-no-solution = 此目标没有解法。请添加“solution”代码块，写出达到目标的命令。
 lesson-open-block = 此代码块没有结束。请以三个反引号的一行结尾。
 lesson-no-state = 这不是集群的状态：{ $why }。
+lesson-wait-too-long = “wait”最多等待 { $most } 个事件。
 lesson-no-time = “{ $found }”不是 60 s 以内的时间。请写 300ms 或 2s。
 lesson-no-move = “{ $found }”不能用在这里，因为它不作用于当前运行。
 lesson-no-action = 以大括号开头的行是已保存运行中的一个操作，而这一行不是：{ $why }。

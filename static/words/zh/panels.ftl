@@ -1112,4 +1112,4 @@ panel-example-about = { $name ->
 }
 
 panel-feed-story = 只看要点
-panel-feed-story-hint = 隐藏心跳、单张选票、确认和写盘
+panel-feed-story-hint = 隐藏心跳、赞成票、确认和写盘

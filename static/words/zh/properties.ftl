@@ -90,8 +90,14 @@ property-snapshots-differ = { $same ->
    *[no] { $first } 和 { $second } 都应用了到 { $index } 为止的日志，但它们的快照不同。
 }
 property-applied-other = { $same ->
-    [yes] 在索引 { $index } 处，{ $first } 先应用了任期 { $one } 的条目，后来又应用了另一个条目，其任期为 { $other }。
-   *[no] 在索引 { $index } 处，{ $first } 应用了任期 { $one } 的条目，而 { $second } 应用了另一个条目，其任期为 { $other }。
+    [yes] 在索引 { $index } 处，{ $first } 先应用了任期 { $one } 的条目，后来又应用了{ $equal ->
+        [yes] 同一任期的另一个条目。
+       *[no] 另一个条目，其任期为 { $other }。
+    }
+   *[no] 在索引 { $index } 处，{ $first } 应用了任期 { $one } 的条目，而 { $second } 应用了{ $equal ->
+        [yes] 同一任期的另一个条目。
+       *[no] 另一个条目，其任期为 { $other }。
+    }
 }
 
 property-elections-go-on = 在 { $time } 内，没有任何因素妨碍 { $servers } 选出稳定的领导者，但它们的任期仍在上升：从 { $was } 升到了 { $is }。

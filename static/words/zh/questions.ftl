@@ -40,7 +40,7 @@ ask-safe = { $server ->
    *[other] { $server } 的条目 { $index } 还可能丢失吗？
 }
 ask-erased = 条目 { $index } 是否从某份日志中删除过？为什么？
-ask-erased-at = 为什么 { $server } 删除了条目 { $index }？
+ask-erased-at = 为什么 { $server } 丢失了条目 { $index }？
 ask-client = { $client } 对自己最近一次请求知道些什么？
 ask-term = { $led ->
     [yes] 任期 { $term } 的领导者是谁？
@@ -98,11 +98,11 @@ answer-down-since = { $retired ->
 
 answer-vote = 在任期 { $term } 中，{ $vote }。
 answer-not-asked = { $whole ->
-    [yes] { $candidate } 从未请求 { $voter } 投票。
-   *[no] { $candidate } 最近没有请求 { $voter } 投票。
+    [yes] 在本次运行中，{ $voter } 没有收到过 { $candidate } 的投票请求。
+   *[no] { $voter } 最近没有收到 { $candidate } 的投票请求。
 }
-answer-if-asked = 如果现在请求：{ $vote }。
-answer-cannot-ask = 现在无法请求：{ $why }。
+answer-if-asked = 如果 { $candidate } 现在请求：{ $vote }。
+answer-cannot-ask = 现在无法投票：{ $why }。
 
 answer-other-leads = { $server } 不是领导者，因为 { $leader } 是任期 { $term } 的领导者。
 answer-newer-leader = { $server } 还不知道 { $leader } 已是更新的任期 { $term } 的领导者。它一看到该任期就必须退位（§5.1）。
@@ -410,7 +410,7 @@ panel-arrival = 如果它现在到达：
 panel-arrival-checks = 接收者会检查什么
 panel-reply = 选中回复
 panel-client-life = 最近一次请求，从调用到结果
-panel-nowhere = 尚无
+panel-nowhere = 目前没有
 panel-line-created = 追加
 panel-created = 由 { $server } 于 { $at }
 panel-line-committed-at = 提交时间

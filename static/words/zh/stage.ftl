@@ -50,7 +50,10 @@ stage-client = 客户端 { $client }，会先询问 { $leader }；{ $says }
 stage-client-believes = { $client } 认为 { $leader } 是领导者
 stage-client-idle = 还没有请求
 
-stage-hint = 点击服务器、消息或链路，即可查看或更改。把一台服务器拖离其他服务器，即可将其隔离。
+stage-hint = { $alone ->
+    [yes] 点击服务器或消息，即可查看或更改。
+   *[no] 点击服务器、消息或链路，即可查看或更改。把一台服务器拖离其他服务器，即可将其隔离。
+}
 stage-hint-sides = 点击应归入 B 侧的服务器，然后切断链路。
 stage-hint-side-b = B 侧：{ $servers }。现在可以切断链路，或继续点击其他服务器。
 stage-hint-manual = 手动模式：时间已停住。选中一条消息来送达它，或选中一台服务器来触发它的定时器。

@@ -19,7 +19,7 @@ use crate::ui::browser::resized::Resized;
 use crate::ui::picture::geometry::{Point, Room};
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::{Change, use_page};
-use crate::ui::tank::{Moment, Selected, Tank};
+use crate::ui::tank::{Selected, Tank};
 use crate::ui::words;
 use crate::words::{Said, say};
 use drag::Drag;
@@ -71,7 +71,7 @@ pub fn Stage(props: &StageProps) -> Html {
         use_effect_with((Rc::clone(&view), *drag), move |(view, _)| {
             if let (Some(root), Ok(mut painter)) = (root.cast::<Element>(), painter.try_borrow_mut()) {
                 painter.take(&root, Rc::clone(view), reduced_motion());
-                painter.paint(&tank, Moment { view_us: tank.view_us(), passed_ms: 0.0 });
+                painter.paint(&tank, tank.moment());
             }
         });
     }
@@ -85,7 +85,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     room.set(room_of(&stage));
                     if let Ok(mut painter) = painter.try_borrow_mut() {
                         painter.fit();
-                        painter.paint(&tank, Moment { view_us: tank.view_us(), passed_ms: 0.0 });
+                        painter.paint(&tank, tank.moment());
                     }
                 })
             });
@@ -290,7 +290,7 @@ fn PacketGlyph(props: &PacketProps) -> Html {
 /// What a message is, and its way. Its content is looked at here and not in the view, which is made often.
 fn packet_label(tank: &Tank, name: PacketName) -> String {
     let kind = tank.with(|run| {
-        let packet = run.world().network().packets().find(|packet| packet.name == name)?;
+        let packet = run.world().network().packet(name)?;
         Some(words::kind_words(words::content_name(&packet.content)))
     });
     kind.map_or_else(String::new, |kind| {
@@ -300,7 +300,7 @@ fn packet_label(tank: &Tank, name: PacketName) -> String {
 
 /// What is being done here, if it needs a word.
 fn hint(view: &StageView, drag: Option<&Drag>, partition: Option<ServerSet>) -> Option<Said> {
-    if let Some(drag) = drag {
+    if let Some(drag) = drag.filter(|_| view.servers.len() > 1) {
         return Some(drag.sentence(view));
     }
     if let Some(set) = partition {
@@ -324,5 +324,5 @@ fn usual_hint(view: &StageView) -> Said {
     if view.any_cut {
         return say!("stage-hint-cut");
     }
-    say!("stage-hint")
+    say!("stage-hint", alone = view.servers.len() == 1)
 }

@@ -10,7 +10,7 @@ use crate::sim::{Endpoint, PacketName, World};
 use crate::ui::browser::math;
 use crate::ui::browser::prefs::theme_in_force;
 use crate::ui::picture::geometry::Point;
-use crate::ui::tank::{Moment, Tank};
+use crate::ui::tank::{CROWD, Moment, Part, Tank};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -22,10 +22,8 @@ const FLICKER_SPEED: f64 = 1.0;
 /// In how many parts an arc drains: 100 with motion, 8 without.
 const ARC_PARTS: (f64, f64) = (100.0, 8.0);
 
-/// From this many messages on, they move by whole pixels. In a crowd, smoother motion is not worth its cost.
-const CROWD: usize = 50;
-/// In a crowd, arcs are written only this often, in real milliseconds. Each write makes the browser paint the stage again.
-const CROWD_ARCS_MS: f64 = 80.0;
+/// Messages in a crowd wait for their turn unless one has moved further than this, in units of the stage.
+const STEP_MAX: f64 = 1.5;
 
 /// What moves, as it was when the world last changed.
 #[derive(Default)]
@@ -34,8 +32,8 @@ pub struct Painter {
     easel: Option<Easel>,
     flying: Vec<Flying>,
     arcs: Vec<Arc>,
-    /// Real milliseconds since the arcs were written.
-    arcs_ms: f64,
+    /// The speed of the fastest message, in units of the stage per virtual microsecond.
+    fastest: f64,
     /// How strong the flow of each link is, and its colour.
     flows: Vec<f64>,
     flow_colour: String,
@@ -124,10 +122,12 @@ impl Painter {
     /// Puts everything where it is at this moment.
     pub fn paint(&mut self, tank: &Tank, moment: Moment) {
         let Some(view) = self.view.clone() else { return };
-        self.arcs_ms += moment.passed_ms;
-        let crowded = tank.is_playing() && moment.passed_ms > 0.0 && self.flying.len() >= CROWD;
-        if !crowded || self.arcs_ms >= CROWD_ARCS_MS {
+        if moment.is_for(Part::Arcs) {
             self.write_arcs(tank, moment.view_us);
+        }
+        let moved = self.fastest * (moment.view_us - self.painted_us).abs();
+        if !moment.is_for(Part::Messages) && moved < STEP_MAX {
+            return;
         }
         if self.seen.replace(tank.revision()) != Some(tank.revision()) {
             self.refresh_flying(tank, &view);
@@ -139,6 +139,7 @@ impl Painter {
             easel.clear();
             for Flying { packet, way, sprite } in &self.flying {
                 let part = fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
+                // In a crowd, smoother motion than by whole pixels is not worth its cost.
                 easel.put(sprite, pose(packet, *way, part, self.steps), self.flying.len() >= CROWD);
             }
         }
@@ -158,6 +159,7 @@ impl Painter {
 
     fn refresh_flying(&mut self, tank: &Tank, view: &StageView) {
         self.flying.clear();
+        self.fastest = 0.0;
         let Some(easel) = &mut self.easel else { return };
         easel.wear(theme_in_force());
         if view.flow {
@@ -166,6 +168,8 @@ impl Painter {
         for packet in view::flying(tank) {
             if let Some(sprite) = easel.sprite(packet.glyph, packet.selected) {
                 let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
+                let travel_us = packet.arrives_us.saturating_sub(packet.name.sent_us).max(1);
+                self.fastest = self.fastest.max(way.0.distance(way.1) / travel_us as f64);
                 self.flying.push(Flying { packet, way, sprite });
             }
         }
@@ -173,7 +177,6 @@ impl Painter {
 
     /// A timer's arc drains, and a write's arc fills. At a speed at which they would flicker, they stay full.
     fn write_arcs(&mut self, tank: &Tank, view_us: f64) {
-        self.arcs_ms = 0.0;
         let full = tank.is_flow() && tank.speed() > FLICKER_SPEED;
         let parts = if self.steps { ARC_PARTS.1 } else { ARC_PARTS.0 };
         for arc in &mut self.arcs {

@@ -109,9 +109,6 @@ pub struct Scope {
     head: f64,
     /// The pixels of the line at the moment, and of the end of the veil, as they were last written.
     placed: Option<(f64, f64)>,
-    /// The tank's revision in the frame before, and whether that frame was left out.
-    revision: u64,
-    waited: bool,
     said_ms: f64,
     said: String,
     /// What is painted where nothing is known yet: it is the same in each frame.
@@ -135,8 +132,6 @@ impl Default for Scope {
             near: Near::default(),
             head: 0.0,
             placed: None,
-            revision: 0,
-            waited: false,
             said_ms: SAID_MS,
             said: String::new(),
             unknown: String::new(),
@@ -196,10 +191,7 @@ impl Scope {
     /// Brings everything up to this moment.
     pub fn paint(&mut self, tank: &Tank, passed_ms: f64) {
         let Some(elements) = self.elements.clone() else { return };
-        // A frame with new events has the most to do. The tape can wait for the next one, but not twice in a row.
-        let busy = std::mem::replace(&mut self.revision, tank.revision()) != tank.revision();
-        self.waited = busy && !self.waited && passed_ms > 0.0 && tank.is_playing() && !tank.is_flow();
-        if self.width < 1.0 || self.waited {
+        if self.width < 1.0 {
             return;
         }
         tank.look(|timeline| {
