@@ -74,19 +74,39 @@ const compiled = async (url, options) => {
   return streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 };
 
+/**
+ * The same in a worker, which runs this very file. Receiving megabytes would hold up the frames of a running cluster. Where there
+ * is no such worker, the page does it itself.
+ */
+const compiledAside = (url, options) =>
+  new Promise((resolve) => {
+    const worker = new Worker(import.meta.url, { type: "module", name: "compiler" });
+    worker.onmessage = worker.onmessageerror = worker.onerror = ({ data }) => {
+      worker.terminate();
+      resolve(data);
+    };
+    worker.postMessage([url.href, options]);
+  })
+    .catch(() => {})
+    .then((outcome) => (outcome?.failed ? Promise.reject(new Error(outcome.failed)) : (outcome ?? compiled(url, options))));
+
+if (!inPage && globalThis.name === "compiler") {
+  onmessage = ({ data }) => compiled(...data).then(postMessage, ({ message }) => postMessage({ failed: message })).catch(() => postMessage(null));
+}
+
 /** Lets the browser draw and handle input between two long pieces of work. */
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 /** The second half, with its words and styles. */
-const second = async (options) => {
-  const [module] = await Promise.all([compiled(beside(LATE), options), learn(LATE_WORDS, options), inPage && style()]);
+const second = async (compile, options) => {
+  const [module] = await Promise.all([compile(beside(LATE), options), learn(LATE_WORDS, options), inPage && style()]);
   await nextTask();
   return module;
 };
 
 /** Fetches the second half, once at a time. */
 const arrive = (options) => {
-  arriving ??= second(options).then(place).finally(() => (arriving = null));
+  arriving ??= second(compiledAside, options).then(place).finally(() => (arriving = null));
   return arriving;
 };
 
@@ -95,7 +115,7 @@ export default async ({ module_or_path: url }) => {
   const object = imports();
   if (LATE) object.late = { load: placeNow };
   const both = LATE && !(inPage && fresh());
-  const [module, late] = await Promise.all([compiled(url), both ? second() : null, learn(WORDS)]);
+  const [module, late] = await Promise.all([compiled(url), both ? second(compiled) : null, learn(WORDS)]);
   const instance = new WebAssembly.Instance(module, object);
   shared = { ...object, "": instance.exports };
   if (late) place(late);

@@ -239,6 +239,11 @@ fn typed() -> Vec<Case> {
     deliver(&mut split, 4, 2);
     deliver(&mut split, 2, 3);
 
+    let mut outdated = by_hand("S1:F1 1 / S2:F1 11 / S3:F4 1", &[]);
+    stand(&mut outdated, 1);
+    deliver(&mut outdated, 1, 2);
+    deliver(&mut outdated, 1, 3);
+
     let who_can_win = by_hand("S1:x4 1122224 / S2:F3 1113 / S3:F2 11222 / S4:F1 1 / S5:F2 112222", &[]);
 
     // Figure 6 of the paper: logs that are behind.
@@ -258,6 +263,11 @@ fn typed() -> Vec<Case> {
     exchange(&mut figure8, 1, 2);
     for _ in 0..3 {
         exchange(&mut figure8, 1, 3);
+    }
+
+    let mut overwritten = by_hand("S1:F4 12 c1 / S2:F5 12 / S3:F5 12 / S4:F5 1 / S5:L5 13", &[]);
+    for _ in 0..2 {
+        exchange(&mut overwritten, 5, 1);
     }
 
     let mut old_leader = by_hand("S1:L1 1 / S2:L2 12 / S3:F2 12", &[]);
@@ -287,6 +297,14 @@ fn typed() -> Vec<Case> {
                 Question::Vote { voter: s(3), candidate: s(2) },
                 Question::Progress,
                 Question::Believes,
+            ],
+        ),
+        (
+            "a candidate with a shorter log and an older term",
+            outdated,
+            vec![
+                Question::Vote { voter: s(2), candidate: s(1) },
+                Question::Vote { voter: s(3), candidate: s(1) },
             ],
         ),
         (
@@ -323,6 +341,11 @@ fn typed() -> Vec<Case> {
             "Figure 8: an entry of an older term on a majority",
             figure8,
             vec![Question::Committed(slot(2)), Question::Safe(slot(2)), Question::Safe(slot(1))],
+        ),
+        (
+            "Figure 8: an entry on a majority is overwritten",
+            overwritten,
+            vec![Question::Erased(slot_of(1, 2))],
         ),
         (
             "a leader of an older term",
@@ -511,6 +534,15 @@ fn every_question_is_asked_in_three_states_at_least() {
     let rare: Vec<_> = asked.iter().filter(|(_, count)| **count < 3).collect();
     assert!(rare.is_empty(), "{rare:?}");
     assert_eq!(asked.len(), 18);
+}
+
+/// These two share their names with questions about votes that were granted and entries that were kept.
+#[test]
+fn refused_votes_and_lost_entries_are_asked_about_in_three_states_at_least() {
+    for words in [" not vote for ", " lose entry "] {
+        let asks = |state: &&str| state.lines().any(|line| line.starts_with("? ") && line.contains(words));
+        assert!(include_str!("questions/answers.txt").split("## ").filter(asks).count() >= 3, "{words}");
+    }
 }
 
 /// The first question that is found, in words.

@@ -2,10 +2,11 @@
 //! belong to it.
 
 use super::claim::{Claim, Fate};
+use super::guards::vote_refused;
 use super::kind::Kind;
 use super::scene::Scene;
 use super::sentence::{Sentence, sentence};
-use crate::raft::{Body, RoleName, Timer};
+use crate::raft::{Body, RoleName, ServerId, Term, Timer};
 use crate::sim::{Change, Content, Event, EventId, What};
 use crate::timeline::Run;
 
@@ -28,6 +29,27 @@ pub fn is_routine(event: &Event) -> bool {
     let same = |change: &Change| change.log_from.is_none() && change.before == change.after;
     // During a transfer, any reply may be the one that sets off TimeoutNow (D3.10).
     usual && event.change.as_ref().is_none_or(|change| same(change) && change.after.transferring.is_none())
+}
+
+/// Whether a voter only refuses again what it has refused before: a candidate repeats its RequestVote until a reply arrives.
+#[must_use]
+pub fn is_repeated_refusal(event: &Event, scene: Scene) -> bool {
+    let Some((voter, candidate, term)) = refusal(event) else { return false };
+    let same_role = event.change.as_ref().is_none_or(|change| change.before.role == change.after.role);
+    // The search ends where the candidate was still in an earlier term.
+    let in_term = |other: &&Event| {
+        other.server != Some(candidate)
+            || other.change.as_ref().is_none_or(|change| change.after.term >= term)
+    };
+    let mut earlier = scene.before(event.id).take_while(in_term);
+    same_role && earlier.any(|other| refusal(other) == Some((voter, candidate, term)))
+}
+
+/// The voter, candidate and term of a vote that an event refuses.
+fn refusal(event: &Event) -> Option<(ServerId, ServerId, Term)> {
+    let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
+    let refused = matches!(message.body, Body::RequestVote { .. }) && vote_refused(&event.guards).is_some();
+    refused.then_some((message.to, message.from, message.term))
 }
 
 /// The latest [headline](is_headline) from the event `since` on.

@@ -41,7 +41,7 @@ pub use filter::Filter;
 pub use guards::{because, decided_by, decides, reason};
 pub use hands::load;
 pub use kind::Kind;
-pub use matters::{Headline, headline, is_headline, is_routine, matters};
+pub use matters::{Headline, headline, is_headline, is_repeated_refusal, is_routine, matters};
 pub use phrases::phrase;
 pub use scene::Scene;
 pub use sentence::{About, Sentence, sentence};

@@ -2,7 +2,9 @@
 
 use super::{by_hand, deliver, put, s, sentences};
 use std::sync::Arc;
-use wavetank::explain::{Filter, Headline, Kind, Scene, Sentence, headline, is_headline, matters, sentence};
+use wavetank::explain::{
+    Filter, Headline, Kind, Scene, Sentence, headline, is_headline, is_repeated_refusal, matters, sentence,
+};
 use wavetank::kv::Op;
 use wavetank::raft::{Index, ServerId, Timer};
 use wavetank::sim::{Action, Event, EventId, Setup, What};
@@ -147,6 +149,26 @@ fn a_refused_vote_matters_and_is_the_headline_until_the_election_is_won() {
     assert_eq!(arrival(1, 3), (false, false), "S3 votes");
     assert_eq!(arrival(3, 1), (true, true), "S1 wins");
     assert_eq!(arrival(2, 3), (true, false), "S3 refuses the rival");
+}
+
+#[test]
+fn a_refusal_is_repeated_only_by_the_same_voter_for_the_same_candidate_and_term() {
+    let mut run = by_hand("S1:F1 / S2:F1 1 / S3:F1 1 / S4:F1", &[]);
+    let repeats = |run: &mut Run, from, to| {
+        deliver(run, from, to);
+        let event = run.events().iter().rfind(|event| matches!(event.what, What::Delivered { .. })).unwrap();
+        assert!(sentence(event, Scene::of(run)).to_string().contains("refuses to vote"));
+        is_repeated_refusal(event, Scene::of(run))
+    };
+    super::stand(&mut run, 1);
+    super::stand(&mut run, 4);
+    assert!(!repeats(&mut run, 1, 2));
+    run.act(Action::Send { from: s(1), to: s(2), empty: false }).unwrap();
+    assert!(repeats(&mut run, 1, 2));
+    assert!(!repeats(&mut run, 1, 3), "another voter");
+    assert!(!repeats(&mut run, 4, 2), "another candidate");
+    super::stand(&mut run, 1);
+    assert!(!repeats(&mut run, 1, 2), "another term");
 }
 
 #[test]

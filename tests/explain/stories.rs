@@ -290,7 +290,7 @@ const STORIES: &[Story] = &[
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",
             "S3 needs the snapshot from byte 20 on, so S",
-            "'s snapshot up to entry 5, discards its whole log because that entry is not in it and sends its reply after its disk write (§7).",
+            "'s snapshot up to entry 5, discards its whole log because it has no entry with that index and term and sends its reply after its disk write (§7).",
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
     },
@@ -340,7 +340,7 @@ const STORIES: &[Story] = &[
             "S1 holds a lease and answers C1's request x? (under the leader's lease) immediately, without checking that it is still the leader (D6.4.1).",
             "S1 answers C1's request x? (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. It waits one election timeout before it votes, because a leader may hold a lease (D3.8, D6.4.1).",
+            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. It grants no vote for the minimum election timeout, because a leader may hold a lease (D3.8, D6.4.1).",
         ],
     },
     Story {

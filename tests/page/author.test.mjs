@@ -1,9 +1,9 @@
 // Lessons of one's own: opened from a file, dropped, shared as a link, and recorded by playing.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -200,8 +200,7 @@ for (const theme of THEMES) {
       const [panel, stage] = [await studio(page).boundingBox(), await page.locator(".stage").first().boundingBox()];
       const apart = panel.x >= stage.x + stage.width - 1 || panel.y >= stage.y + stage.height - 1;
       assert.ok(apart, JSON.stringify({ panel, stage }));
-      const { violations } = await new AxeBuilder({ page }).include(".studio").include(".own-lessons").analyze();
-      assert.deepEqual(violations.map(({ id }) => id), []);
+      await accessible(page, ".studio", ".own-lessons");
       assert.ok((await call(page, "state")).servers.length === 3);
     }
   });

@@ -1,8 +1,8 @@
 // To go back, act there, and keep what was: branches.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -145,8 +145,7 @@ for (const [name, size] of Object.entries(SIZES)) {
       await toStart(page);
       await crash(page);
       await call(page, "runFor", 500);
-      const { violations } = await new AxeBuilder({ page }).include(".branches").analyze();
-      assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes.map((node) => node.html)]), []);
+      await accessible(page, ".branches");
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
       assert.ok(wide <= 0, `the page is ${wide} px too wide`);
       for (const one of await rows(page).getByRole("button").all()) {
@@ -156,3 +155,15 @@ for (const [name, size] of Object.entries(SIZES)) {
     });
   }
 }
+
+test("F starts a branch without the future, as in RaftScope", async (t) => {
+  const page = await played(t);
+  await page.keyboard.press("f");
+  await page.locator(".notice").getByText("go back in time first").waitFor();
+  await call(page, "seek", { ms: 500 });
+  const { events } = await state(page);
+  await page.keyboard.press("f");
+  await rows(page).nth(1).waitFor();
+  await call(page, "seek", "end");
+  assert.equal((await state(page)).events, events);
+});

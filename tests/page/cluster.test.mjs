@@ -1,9 +1,9 @@
 // What the dissertation adds, as a person uses it: members, transfers, snapshots, reads, sessions, and
 // every option while a run goes on.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -95,7 +95,7 @@ test("leadership is handed over by key, and the arrow shows to whom", async (t) 
   const { page, leader } = await elected(t);
   const to = leader === "S3" ? "S4" : "S3";
   await page.keyboard.press(to.slice(1));
-  await page.keyboard.press("f");
+  await page.keyboard.press(">");
   await label(page, leader, `transferring leadership to ${to}`);
   await count(page, ".handing", 1);
   await runFor(page, 300);
@@ -279,15 +279,12 @@ test("one server's disk is slow, has a range of its own, stalls, and is as the o
 
 for (const theme of THEMES) {
   for (const size of ["wide", "phone"]) {
-    test(`axe finds nothing serious in the new panels, and nothing stands out, ${theme}, ${size}`, async (t) => {
+    test(`axe finds nothing in the new panels, and nothing stands out, ${theme}, ${size}`, async (t) => {
       const { page } = await elected(t, { theme, size: SIZES[size], query: "&sessions=yes" });
       await button(page, "Add S6").click();
       await runFor(page, 300);
       const look = async (what) => {
-        const { violations } = await new AxeBuilder({ page }).analyze();
-        const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-        const say = ({ id, nodes }) => `${what}: ${id}: ${nodes.map(({ target }) => target).join(" | ")}`;
-        assert.deepEqual(serious.map(say), []);
+        await accessible(page);
         const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
         assert.ok(beyond <= 0, `${what}: ${beyond} px stand out`);
       };

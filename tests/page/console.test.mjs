@@ -1,8 +1,8 @@
 // The console as a person uses it: typed, with history and completion, and everything it says is text.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -106,11 +106,9 @@ test("what was said is still there after a look at another panel, and so is what
 });
 
 for (const theme of THEMES) {
-  test(`axe finds nothing serious in tables, answers and errors, ${theme}`, async (t) => {
+  test(`axe finds nothing in tables, answers and errors, ${theme}`, async (t) => {
     const page = await open(t, { theme, size: SIZES.phone });
     await type(page, "status", "show_log", "stauts", "help", "kill S1", "S");
-    const { violations } = await new AxeBuilder({ page }).analyze();
-    const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-    assert.deepEqual(serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
+    await accessible(page);
   });
 }

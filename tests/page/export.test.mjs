@@ -1,9 +1,9 @@
 // Exports: every kind is saved as a person does it, and what is in the file is looked at elsewhere.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, file, everything, harness } from "./lib.mjs";
 
 const { open } = harness();
@@ -384,13 +384,11 @@ for (const [name, size] of Object.entries(SIZES)) {
 }
 
 for (const theme of THEMES) {
-  test(`axe finds nothing serious in the dialog, ${theme}`, async (t) => {
+  test(`axe finds nothing in the dialog, ${theme}`, async (t) => {
     const page = await busy(t, { theme });
     for (const what of ["Logs", "Event list"]) {
       await choose(page, what);
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-      assert.deepEqual(serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target).join(" | ")}`), []);
+      await accessible(page);
     }
   });
 }

@@ -85,6 +85,16 @@ test("a single vote belongs to the story once it has violated a property", async
   assert.match((await votes.allInnerTexts()).join("\n"), /^.* ms\nS2 votes for S5 in term 1[^\n]*$/);
 });
 
+test("the story has each refusal of a vote once, however often the candidate asks", async (t) => {
+  const page = await opened.open(t, { query: "?seed=1&servers=9&latency=80-140" });
+  await call(page, "pause");
+  await call(page, "runFor", 1000);
+  const refusals = line(page, "refuses to vote");
+  await refusals.nth(10).waitFor();
+  const who = (await refusals.allInnerTexts()).map((text) => /(S\d) .*(refuses to vote for S\d in term \d+)/.exec(text).slice(1).join(" "));
+  assert.deepEqual(who, [...new Set(who)]);
+});
+
 test("kinds and servers are filtered", async (t) => {
   const page = await open(t, { query: "?seed=1" });
   await call(page, "pause");

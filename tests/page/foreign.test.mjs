@@ -1,9 +1,9 @@
 // Logs of real clusters on the page: their story, step by step, and what they say of Raft's properties.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, harness } from "./lib.mjs";
 
 const { open } = harness();
@@ -141,8 +141,7 @@ test("the diagram of an etcd trace is a window that follows the step, and tells 
   await shown.getByRole("button", { name: "Next event" }).click();
   assert.match(await caption(), /^\d sends MsgVote.* \(term: 1, .*trace\.ndjson, line \d+$/);
   assert.equal(await shown.locator(".foreign-arrow.chosen").count(), 1);
-  const { violations } = await new AxeBuilder({ page }).include("dialog[open]").analyze();
-  assert.deepEqual(violations.map(({ id }) => id), []);
+  await accessible(page, "dialog[open]");
 });
 
 test("a file that is no log says what it is, and the run goes on", async (t) => {
@@ -157,8 +156,7 @@ for (const theme of THEMES) {
     test(`real logs can be used by everybody (${theme}, ${name})`, async (t) => {
       const page = await open(t, { theme, size });
       await give(page, ["n1", "n2", "n3"].flatMap((n) => [file(`etcd-3.5.1/replaced/${n}.wal`), file(`etcd-3.5.1/replaced/${n}.log.gz`)]));
-      const { violations } = await new AxeBuilder({ page }).include("dialog[open]").analyze();
-      assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes[0].html]), []);
+      await accessible(page, "dialog[open]");
       const over = await dialog(page).evaluate((element) => element.scrollWidth - element.clientWidth);
       assert.ok(over <= 0, `${over} px wider than the dialog`);
     });

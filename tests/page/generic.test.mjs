@@ -1,10 +1,10 @@
 // What holds for the page whatever it shows: it loads, alone, from anywhere, for everyone.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { DIST, SIZES, THEMES, harness, running } from "./lib.mjs";
 import { BETWEEN_BUILDS, inGroup, readBounds, sizes, tooHeavy, total } from "./sizes.mjs";
 
@@ -40,25 +40,25 @@ test("no file, not the first load and not everything together is heavier than it
 test("a cluster runs once the first load is there, and nothing else was sent by then", async (t) => {
   const { answers } = await server("/first/");
   // Later pieces are asked for, and do not come.
-  const prepare = (page) => page.route(/\/late[-.][^/]*$/, () => {});
-  await running(await open(t, { base: "/first/", prepare, ready: false }));
+  // A synchronous request that is never answered would stop the page, and this test, for ever.
+  const prepare = (page) => page.route(/\/late[-.][^/]*$/, (route) => route.request().resourceType() === "xhr" && route.continue());
+  await running(await open(t, { base: "/first/", query: "?seed=7", prepare, ready: false }));
   const first = inGroup(await sizes(DIST), "first load");
-  const names = answers.map(({ path }) => path.slice("/first/".length) || "index.html");
+  // A route turns the browser's cache off, so the worker that compiles the second half fetches the page's script again.
+  const once = [...new Map(answers.map((answer) => [answer.path, answer])).values()];
+  const names = once.map(({ path }) => path.slice("/first/".length) || "index.html");
   // A browser without a window has no use for an icon.
   const icon = first.filter(({ name }) => name.endsWith(".svg") && !names.includes(name));
   assert.deepEqual(names.sort(), first.filter((file) => !icon.includes(file)).map(({ name }) => name).sort());
-  const sent = answers.reduce((sum, { bytes }) => sum + bytes, 0);
+  const sent = once.reduce((sum, { bytes }) => sum + bytes, 0);
   assert.equal(sent, total(first).gzip - total(icon).gzip, "bytes are counted as they are sent");
 });
 
 for (const theme of THEMES) {
   for (const [name, size] of Object.entries(SIZES)) {
-    test(`axe finds nothing serious, ${theme}, ${name}`, async (t) => {
+    test(`axe finds nothing, ${theme}, ${name}`, async (t) => {
       const page = await open(t, { theme, size });
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-      const say = ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ target }) => target).join(" | ")}`;
-      assert.deepEqual(serious.map(say), []);
+      await accessible(page);
     });
   }
 }

@@ -1,9 +1,9 @@
 // Histories of other systems: given to the page, judged in the worker, drawn; and cancelled.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, harness } from "./lib.mjs";
 
 const { open } = harness();
@@ -46,8 +46,7 @@ test("a dropped history that is not linearizable is drawn with the operation tha
   assert.equal(download.suggestedFilename(), "history.edn.svg");
   const svg = await readFile(await download.path(), "utf8");
   assert.match(svg, /Not linearizable<\/text>[^]*start-partition majority/);
-  const found = await new AxeBuilder({ page }).include("dialog[open]").analyze();
-  assert.deepEqual(found.violations.map((violation) => violation.id), []);
+  await accessible(page, "dialog[open]");
   await page.keyboard.press("Escape");
   await dialog(page).waitFor({ state: "hidden" });
 });

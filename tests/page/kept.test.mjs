@@ -1,11 +1,11 @@
 // Every run is kept: what survives a reload and a crash, the list of runs, tabs beside each other, and a
 // browser that stores nothing.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, file, harness, started, watch } from "./lib.mjs";
 
 const { open, server } = harness();
@@ -679,15 +679,13 @@ test("a run that an earlier version made and that runs differently stays as it w
 
 for (const theme of THEMES) {
   for (const [name, size] of Object.entries(SIZES)) {
-    test(`axe finds nothing serious in the list of runs, ${theme}, ${name}`, async (t) => {
+    test(`axe finds nothing in the list of runs, ${theme}, ${name}`, async (t) => {
       const page = await open(t, { query: "?seed=7", theme, size });
       await act(page);
       await button(page, "New run").click();
       await list(page);
       await until(page, (all) => all.length === 2, "both runs");
-      const { violations } = await new AxeBuilder({ page }).include("dialog[open]").analyze();
-      const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-      assert.deepEqual(serious.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ target }) => target).join(" | ")}`), []);
+      await accessible(page, "dialog[open]");
       const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(beyond <= 0, `${beyond} px stand out`);
     });

@@ -1,8 +1,8 @@
 // What is shown when a promise of Raft is broken, and what can be done about it.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, everything, file, harness, lamps, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -290,24 +290,19 @@ test("whoever types into the search of the rules keeps the focus", async (t) => 
 });
 
 for (const theme of THEMES) {
-  test(`axe finds nothing serious where promises break, in the rules, and in the search, ${theme}`, async (t) => {
+  test(`axe finds nothing where promises break, in the rules, and in the search, ${theme}`, async (t) => {
     const page = await broken(t, { theme });
-    const serious = async () => {
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      const say = ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ target }) => target).join(" | ")}`;
-      return violations.filter(({ impact }) => ["serious", "critical"].includes(impact)).map(say);
-    };
     await rules(page);
     await page.locator("input[name=commitOnlyCurrentTerm]").uncheck();
-    assert.deepEqual(await serious(), []);
+    await accessible(page);
     await showPanel(page, "Search");
     await page.getByText("Limits", { exact: true }).click();
     await page.getByLabel("Goal", { exact: true }).fill("leaders >= 2 and rolle(S1) = leader");
-    assert.deepEqual(await serious(), []);
+    await accessible(page);
     await page.getByLabel("Goal", { exact: true }).fill("leaders >= 2");
     await page.locator("[data-do=search]").click();
     await button(page, "Step through this run").click();
     await button(page, "Next step").click();
-    assert.deepEqual(await serious(), []);
+    await accessible(page);
   });
 }

@@ -146,6 +146,29 @@ for (const [name, answer] of Object.entries(failures)) {
   });
 }
 
+test("a worker compiles the second half, and ends then", options, async (t) => {
+  const count = () => {
+    const { compileStreaming } = WebAssembly;
+    window.compiled = 0;
+    WebAssembly.compileStreaming = (response) => ((window.compiled += 1), compileStreaming(response));
+  };
+  const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(count) });
+  assert.equal(await page.evaluate(() => window.compiled), 1, "the page compiles only the first half");
+  await Promise.all(page.workers().map((worker) => new Promise((closed) => worker.once("close", closed))));
+});
+
+const without = {
+  "are forbidden": () => (window.Worker = class extends Worker { constructor() { throw new Error("forbidden"); } }),
+  "don't load": () => (window.Worker = class extends Worker { constructor() { super("./formats.md", { type: "module" }); } }),
+};
+for (const [name, spoil] of Object.entries(without)) {
+  test(`where workers ${name}, the page compiles the second half itself`, options, async (t) => {
+    const page = await open(t, { query: "?seed=7", expected: [/MIME type|formats\.md/], prepare: (page) => page.addInitScript(spoil) });
+    assert.equal(await state(page), "here");
+    assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+  });
+}
+
 test("the worker begins with both halves, and never stands still for the second", options, async (t) => {
   const page = await open(t);
   const halves = [];

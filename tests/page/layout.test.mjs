@@ -114,6 +114,36 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
   });
 }
 
+for (const [width, height] of DESKS) {
+  test(`five servers are at least 72 px wide, at ${width} × ${height}`, async (t) => {
+    const page = await open(t, { query: "?seed=7", size: { width, height } });
+    await elect(page);
+    // Servers are drawn for a diameter of 88 units (stage/glyphs.rs), inside the ring of their timer.
+    const widths = await page.locator(".server .arc-track").evaluateAll((rings) => rings.map((ring) => 88 * ring.getScreenCTM().a));
+    assert.deepEqual(widths.map((it) => it >= 72), Array(5).fill(true), `${widths}`);
+  });
+}
+
+for (const [width, height] of [[1440, 900], [2560, 1440]]) {
+  test(`text follows the browser's size of 200 %, and stage and logs stay in sight, at ${width} × ${height}`, async (t) => {
+    const sizes = (page) => Promise.all([".caption-text", "[data-do=ask]", ".tab"].map((selector) =>
+      page.locator(selector).first().evaluate((it) => parseFloat(getComputedStyle(it).fontSize))));
+    // It has the layout of a window half as large.
+    const half = await open(t, { query: "?seed=7", size: { width: width / 2, height: height / 2 } });
+    const doubled = (await sizes(half)).map((size) => 2 * size);
+    await half.close();
+    const page = await open(t, { query: "?seed=7", size: { width, height } });
+    const session = await page.context().newCDPSession(page);
+    await session.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+    await elect(page);
+    await page.waitForFunction(() => document.querySelector(".rail").getAnimations().length === 0);
+    assert.deepEqual(await sizes(page), doubled);
+    assert.deepEqual(await hidden(page, [".stage-panel", ".caption", ".logs"]), []);
+    const wider = (all) => all.filter((it) => it.scrollWidth > it.clientWidth + 1).map((it) => it.className || it.tagName);
+    assert.deepEqual(await page.locator("html, .top, .layout").evaluateAll(wider), []);
+  });
+}
+
 /** The panels that the rail shows. */
 async function shown(page) {
   await drawn(page);

@@ -1,9 +1,9 @@
 // Lessons as a learner takes them: opened from the list, predicted, solved with the page's own buttons, kept.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, drawn, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -264,8 +264,7 @@ test("events are put in order with the keyboard; the engine says what can't happ
   }
   await sheet(page).locator("[data-do=sort-watch]").click();
   await page.waitForFunction(() => window.wavetank.state().events > 3);
-  const { violations } = await new AxeBuilder({ page }).include(".lesson").analyze();
-  assert.deepEqual(violations.map(({ id }) => id), []);
+  await accessible(page, ".lesson");
 });
 
 test("answers about the study's topics stand beside the students' results", async (t) => {
@@ -303,8 +302,7 @@ for (const theme of THEMES) {
       // On a phone the page scrolls to the logs, above the lesson.
       const free = apart(lesson, stage) && (size === SIZES.phone || apart(lesson, logs));
       assert.ok(free, `${size.width}: ${JSON.stringify({ lesson, stage, logs })}`);
-      const { violations } = await new AxeBuilder({ page }).include(".lesson").analyze();
-      assert.deepEqual(violations.map(({ id }) => id), []);
+      await accessible(page, ".lesson");
     }
   });
 }
@@ -449,8 +447,7 @@ test("after a prediction the learner picks the deciding rule, and the reason lea
   await sheet(page).locator("[data-reason=commitOnlyCurrentTerm]").click();
   await sheet(page).getByRole("button", { name: "Figure 2, Leaders" }).click();
   assert.match(await page.locator(".figure2 .rust mark").innerText(), /Rule::CommitOnlyCurrentTerm/);
-  const { violations } = await new AxeBuilder({ page }).include(".rail").analyze();
-  assert.deepEqual(violations.map(({ id }) => id), []);
+  await accessible(page, ".rail");
 });
 
 test("on a phone, a new hint scrolls into sight above the buttons", async (t) => {

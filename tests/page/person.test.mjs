@@ -306,3 +306,16 @@ test("with reduced motion nothing travels: messages stand at steps of their way"
   });
   assert.ok(places < 45, `${places} different places in 1.5 s: that is travel, not steps`);
 });
+
+test("L opens RaftScope's log replication scenario, and the list of keys says which of its keys differ", async (t) => {
+  const { page } = await elected(t);
+  await page.keyboard.press("l");
+  const servers = async (look) => (await state(page)).servers.map(look);
+  assert.deepEqual(await servers(({ up }) => up), [true, true, false, false, false]);
+  assert.deepEqual(await servers(({ log }) => log.length), [3, 0, 0, 0, 0]);
+  await page.keyboard.press("b");
+  await runFor(page, 1000);
+  assert.deepEqual(await servers(({ commit }) => commit), [3, 3, 3, 3, 3]);
+  await page.keyboard.press("?");
+  await page.getByRole("dialog").getByText("timers cannot be spread or aligned").waitFor();
+});

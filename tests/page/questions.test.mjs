@@ -1,10 +1,10 @@
 // Questions and their answers, as a person asks them: from one input, and from the thing that they are about. States and exact
 // answers are those of `tests/questions.rs`.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
@@ -113,6 +113,44 @@ for (const [name, way] of Object.entries(MESSAGES)) {
     await button(page, "Next step").first().waitFor();
     await button(page, /^Back to previous/).click();
     await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
+  });
+}
+
+/** The fifteenth question is answered by a search: from which state, for what, within which limits, and the answer. */
+const EVER = [
+  [
+    "votes and logs do not survive a crash",
+    "violated(ElectionSafety)",
+    { Restarts: 1 },
+    "Yes. The shortest run has 4 steps (149 states explored).",
+  ],
+  [
+    "Figure 7: entries that conflict",
+    "violated(ElectionSafety)",
+    {},
+    "No: it never happens within these limits (72 states explored). To search further, raise the limits for new terms, new entries, restarts and messages in flight.",
+  ],
+  [
+    "Figure 8: an entry of an older term on a majority",
+    "termAt(S1, 2) = 3",
+    { Steps: 3 },
+    "Not within 3 steps (226 states explored). Allow more steps to find longer runs.",
+  ],
+];
+
+for (const [name, goal, limits, expected] of EVER) {
+  test(`can this ever happen: ${name}`, async (t) => {
+    const page = await at(t, name);
+    await showPanel(page, "Search");
+    await page.getByLabel("Goal", { exact: true }).fill(goal);
+    await page.getByLabel("From the current state").check();
+    await page.getByText("Limits", { exact: true }).click();
+    const all = { "New terms": 1, "New entries": 0, Restarts: 0, "Messages in flight at once": 0, ...limits };
+    for (const [label, value] of Object.entries(all)) await page.getByLabel(label, { exact: true }).fill(`${value}`);
+    await page.locator("[data-do=search]").click();
+    const answer = await page.locator("p.search-result, .search-result > p").innerText({ timeout: 60_000 });
+    // The rate depends on the machine.
+    assert.equal(answer.replace(/, [\d,]+ per second/, ""), expected);
   });
 }
 
@@ -275,21 +313,16 @@ test("Space plays and pauses whatever was clicked last; T and A bring elections,
 });
 
 for (const theme of THEMES) {
-  test(`axe finds nothing serious in questions, answers and what is selected, ${theme}`, async (t) => {
+  test(`axe finds nothing in questions, answers and what is selected, ${theme}`, async (t) => {
     const page = await elected(t, { theme, size: SIZES.phone });
-    const check = async (what) => {
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-      assert.deepEqual(serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), [], what);
-    };
     await ask(page, "who can win");
-    await check("an answer");
+    await accessible(page);
     await page.keyboard.press("Escape");
     await page.keyboard.press("2");
-    await check("a server");
+    await accessible(page);
     await page.keyboard.press("Control+k");
     await palette(page).fill("leader");
-    await check("the palette");
+    await accessible(page);
   });
 }
 

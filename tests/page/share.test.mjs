@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { call, file, harness, started } from "./lib.mjs";
 
 const { open, server } = harness();
@@ -262,13 +263,11 @@ test("a wrong file says what is wrong, and what runs goes on", async (t) => {
 });
 
 test("the dialog can be read by a machine, fits a phone, and has large enough targets", async (t) => {
-  const { AxeBuilder } = await import("@axe-core/playwright");
   for (const theme of ["dark", "light"]) {
     const page = await open(t, { query: "?seed=7", size: { width: 390, height: 844 }, theme });
     await busy(page);
     await shared(page);
-    const { violations } = await new AxeBuilder({ page }).include(".share").analyze();
-    assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes[0].html]), []);
+    await accessible(page, ".share");
     const small = await page.evaluate(() => [...document.querySelectorAll(".share button, .share label")].filter((one) => one.getBoundingClientRect().height < 24).map((one) => one.textContent));
     assert.deepEqual(small, []);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));

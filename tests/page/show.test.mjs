@@ -53,6 +53,18 @@ test("one key presents, arrow keys step, and Escape brings the whole page back",
   await page.getByText("step 2 of 49").waitFor();
 });
 
+test("sentence, logs and steps are presented 1.6 times as large, and fit 1280 × 720", async (t) => {
+  const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 1280, height: 720 } });
+  await page.getByText("step 3 of 5").waitFor();
+  await page.keyboard.press("i");
+  await page.locator(".present .cell").first().waitFor();
+  for (const selector of [".caption-text", ".log-grid", ".show-steps .play"]) {
+    assert.equal(await page.locator(selector).evaluate((it) => it.currentCSSZoom.toFixed(1)), "1.6", selector);
+  }
+  assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps", ".show-end"]), []);
+  assert.ok((await page.locator(".stage-panel").boundingBox()).height >= 280);
+});
+
 test("Figure 8 is told in the five parts of the paper, of which the last two are two futures of one state", async (t) => {
   const page = await open(t, { query: "?show=figure-8&step=3" });
   const logs = async () => (await call(page, "state")).servers.map(({ log }) => log.map(({ term }) => term).join(""));

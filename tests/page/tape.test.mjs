@@ -1,8 +1,8 @@
 // The term tape: the moment moves on it, by mouse, finger and keys, and the page shows that moment.
 
-import AxeBuilder from "@axe-core/playwright";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness } from "./lib.mjs";
 
 const { open } = harness();
@@ -264,11 +264,9 @@ test("another theme paints the tape anew", async (t) => {
 });
 
 for (const theme of THEMES) {
-  test(`axe finds nothing serious in the tape, ${theme}`, async (t) => {
+  test(`axe finds nothing in the tape, ${theme}`, async (t) => {
     const page = await ran(t, 1500, { theme });
-    const { violations } = await new AxeBuilder({ page }).include(".tape").analyze();
-    const serious = violations.filter(({ impact }) => ["serious", "critical"].includes(impact));
-    assert.deepEqual(serious.map(({ id, help }) => `${id}: ${help}`), []);
+    await accessible(page, ".tape");
   });
 }
 

@@ -75,14 +75,15 @@ test("an invitation leads from one thing to the next, and is gone for good once 
   await page.getByRole("textbox", { name: /^Client request/ }).fill("x=1");
   await page.keyboard.press("Enter");
   await call(page, "runFor", 300);
-  await offer("read");
-  await page.getByRole("textbox", { name: /^Client request/ }).fill("x?");
-  await page.keyboard.press("Enter");
   await offer("crash");
   await page.locator("[data-do=crash-leader]").click();
   await offer("partition");
   await call(page, "runFor", 600);
-  await call(page, "act", { partition: { groups: [["S1"], ["S2", "S3", "S4", "S5"]] } });
+  const { leaders } = await call(page, "state");
+  const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => !leaders.includes(id));
+  await call(page, "act", { partition: { groups: [leaders, others] } });
+  await offer("leaders");
+  await call(page, "runFor", 1500);
   await offer("back");
   await call(page, "seek", { ms: 500 });
   await offer("why");
@@ -244,8 +245,8 @@ test("what stands under the stage stays while somebody points at it, and votes t
 });
 
 /** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */
-async function lost(t) {
-  const page = await open(t, { query: "?seed=7" });
+async function lost(t, options) {
+  const page = await open(t, { query: "?seed=7", ...options });
   await call(page, "pause");
   await call(page, "runFor", 1000);
   const [leader] = (await call(page, "state")).leaders;
@@ -279,6 +280,43 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
   await page.locator(".tape-jumps select").selectOption("deletion");
   await page.locator("[data-do=jump-back]").click();
   await ghost.waitFor();
+});
+
+test("a lost entry gets its emphasis once, and none with reduced motion", async (t) => {
+  const prepare = (page) => page.addInitScript(() => {
+    window.emphasised = [];
+    addEventListener("animationstart", ({ target }) => window.emphasised.push(target.closest(".ghost")?.closest("[data-log]").dataset.log));
+  });
+  for (const reducedMotion of [false, true]) {
+    const { page, leader } = await lost(t, { prepare, reducedMotion });
+    await page.locator(`[data-log=${leader}] .ghost`).waitFor();
+    // The row around the ghost changes.
+    const [server] = (await call(page, "state")).leaders;
+    await call(page, "act", { propose: { server, op: { put: { key: "more", value: "3" } } } });
+    await call(page, "runFor", 300);
+    const rows = await page.evaluate(() => window.emphasised);
+    assert.equal(rows.filter((row) => row === leader).length, reducedMotion ? 0 : 1);
+  }
+});
+
+test("the legend takes the colours of a dim term, of what is durable and of what is committed from their tokens", async (t) => {
+  const page = await open(t, { query: "?seed=7", reducedMotion: true });
+  await showPanel(page, "Legend");
+  const signs = [[".body.pre", "fill", "--term-dim"], [".glyph.pre", "fill", "--term-dim"], [".legend-disk", "stroke", "--durable"], [".tape-commit", "stroke", "--committed"]];
+  for (const [sign, property, token] of signs) {
+    const [declared, colour] = await page.locator(`.legend ${sign}`).first().evaluate((it, [property, token]) => {
+      const declared = getComputedStyle(it).getPropertyValue(token);
+      it.style.setProperty(token, "red");
+      return [declared, getComputedStyle(it)[property]];
+    }, [property, token]);
+    assert.ok(declared, token);
+    assert.equal(colour, "rgb(255, 0, 0)", sign);
+  }
+});
+
+test("the page opens with one primary button", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  assert.deepEqual(await page.locator(".primary:visible").evaluateAll((all) => all.map((it) => it.dataset.do)), ["play"]);
 });
 
 test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", async (t) => {

@@ -125,7 +125,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "make-leader",
-        key: "F",
+        key: ">",
         command: "transfer",
         label: Text::Is(|| say!("act-make-leader")),
         hint: Text::Is(|| say!("act-make-leader-hint")),

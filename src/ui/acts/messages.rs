@@ -85,7 +85,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "hold",
-        key: "L",
+        key: ";",
         label: Text::Is(|| say!("act-hold")),
         hint: Text::Is(|| say!("act-hold-hint")),
         told: Some(|| say!("act-hold-key")),
@@ -95,7 +95,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "release",
-        key: "L",
+        key: ";",
         label: Text::Is(|| say!("act-release")),
         hint: Text::Is(|| say!("act-release-hint")),
         shows: is_held,

@@ -2,6 +2,8 @@
 
 use super::{Do, Does, On, Place, ROW, Scene, Text};
 use crate::questions::latest;
+use crate::sim::Setup;
+use crate::timeline::Start;
 use crate::ui::browser::{files, language};
 use crate::ui::pieces::page_state::{Change, Layout, Open};
 use crate::ui::runs::begin;
@@ -11,6 +13,9 @@ use wasm_bindgen_futures::spawn_local;
 
 const HEADER: Do = Do { place: Place::Header, ..ROW };
 const FILE: Do = Do { place: Place::File, ..ROW };
+
+/// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
+const REPLICATION: &str = "S1:L2 222 / S2:F2 / S3:x2 / S4:x2 / S5:x2";
 
 /// The name of the field by which files are chosen.
 pub const FILES_ID: &str = "open-files";
@@ -48,6 +53,17 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-new-seed")),
         hint: Text::Is(|| say!("act-new-seed-hint")),
         does: Does::This(|scene, _| begin::reset_seed(scene.tank)),
+        ..ROW
+    },
+    Do {
+        name: "replication-scenario",
+        key: "L",
+        told: Some(|| say!("act-replication-scenario-key")),
+        does: Does::This(|scene, _| {
+            if begin::begin(scene.tank, &Setup::new(5, 1), Start::State(REPLICATION.into())) {
+                scene.tank.pause();
+            }
+        }),
         ..ROW
     },
     Do {

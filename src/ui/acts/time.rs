@@ -86,6 +86,14 @@ pub const ROWS: &[Do] = &[
         ..ROW
     },
     Do {
+        name: "fork",
+        key: "F",
+        told: Some(|| say!("act-fork-key")),
+        unless: |scene, _| scene.tank.look(Timeline::is_at_end).then(|| say!("act-fork-at-end")),
+        does: Does::This(|scene, _| scene.tank.fork()),
+        ..ROW
+    },
+    Do {
         name: "slower",
         key: "[",
         told: Some(|| say!("act-slower-key")),

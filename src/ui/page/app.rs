@@ -177,7 +177,7 @@ pub fn App(props: &AppProps) -> Html {
                     </aside>
                     <Late><Divider /></Late>
                     <div class="strip">
-                        <Transport />
+                        <Late soon=true meanwhile={html! { <div class="transport" /> }}><Transport /></Late>
                         <Late meanwhile={html! { <div class="tape-room" /> }}><TermTape /></Late>
                     </div>
                 </main>

@@ -201,6 +201,7 @@ pub fn KeysDialog() -> Html {
                 }) }
             </dl>
             <p class="faint">{ say!("page-keys-about") }</p>
+            <p class="faint">{ say!("page-keys-raftscope") }</p>
         </Dialog>
     }
 }

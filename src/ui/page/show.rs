@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub fn Show() -> Html {
     let page = use_page();
     let told = use_view(|tank| tank.playback());
-    let has_logs = use_media("(min-height: 420px)");
+    let has_logs = use_media("(min-height: 26.25em)");
     let class = if page.layout == Layout::Present { "present" } else { "embed" };
     let button = |name: &str| acts::named(name).map(|act| html! { <DoButton {act} on={On::All} /> });
     html! {

@@ -151,7 +151,7 @@ fn Ask() -> Html {
         <form class="group ask" {onsubmit}>
             <input ref={field} class="field" type="text" aria-label={say!("page-request").to_string()} maxlength="4000"
                 placeholder={next.clone()} autocomplete="off" spellcheck="false" />
-            <button type="submit" class="button primary" data-do="ask" title={say!("page-send-about", leader = target.as_str()).to_string()}>
+            <button type="submit" class="button" data-do="ask" title={say!("page-send-about", leader = target.as_str()).to_string()}>
                 { say!("page-send") }
             </button>
         </form>

@@ -1,7 +1,6 @@
 //! The invitation at the foot of the stage: one thing to try after another, for a first visit. Once
 //! dismissed, it never comes back.
 
-use crate::kv::Op;
 use crate::sim::Action;
 use crate::ui::browser::prefs;
 use crate::ui::panels::learn;
@@ -23,15 +22,12 @@ struct Offer {
 /// All of them, in order. Each builds on what the one before has left.
 const OFFERS: [Offer; 6] = [
     Offer { name: "write", tried: |tank| tank.with(|run| run.checker().committed().0 > 0) },
-    Offer {
-        name: "read",
-        tried: |tank| did(tank, |action| matches!(action, Action::Submit { op: Op::Get { .. }, .. })),
-    },
     Offer { name: "crash", tried: |tank| did(tank, |action| matches!(action, Action::Crash { .. })) },
     Offer {
         name: "partition",
         tried: |tank| did(tank, |action| matches!(action, Action::Partition { .. } | Action::Cut { .. })),
     },
+    Offer { name: "leaders", tried: |tank| leaders(tank) > 1 },
     Offer {
         name: "back",
         tried: |tank| tank.look(|timeline| !timeline.is_at_end() || timeline.branches().count() > 1),
@@ -42,6 +38,11 @@ const OFFERS: [Offer; 6] = [
 /// Whether something of this kind was done in the branch that is shown.
 fn did(tank: &Tank, kind: fn(&Action) -> bool) -> bool {
     tank.look(|timeline| timeline.recording().actions.iter().any(|stamped| kind(&stamped.action)))
+}
+
+/// How many running servers consider themselves the leader.
+fn leaders(tank: &Tank) -> usize {
+    tank.with(|run| run.world().servers().iter().filter(|it| it.up && it.node.is_leader()).count())
 }
 
 /// Where the number of things that were tried is kept; more than there are once the invitation was dismissed.

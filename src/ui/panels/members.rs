@@ -177,7 +177,7 @@ mod tests {
         assert_eq!(
             words,
             [
-                "Non-voting members: S4. They receive the log but do not count towards a majority.",
+                "Non-voting: S4. A non-voting member receives the log but does not count towards a majority.",
                 "S2 still votes in the old configuration, but not in the new one.",
             ]
         );

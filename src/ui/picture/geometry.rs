@@ -52,9 +52,8 @@ const SCALE_MAX: f64 = 1.25;
 const LETTERS: f64 = 13.5;
 /// The same on a very small stage. The smallest text, at 0.95 em, is then 12 pixels high.
 const LETTERS_MIN: f64 = 12.7;
-/// Before a narrow stage is drawn smaller than this, its ring gives up as much as [`SQUEEZE`] of its width.
+/// Before a narrow stage is drawn smaller than this, its ring is squeezed.
 const SCALE_SMALL: f64 = 0.6;
-const SQUEEZE: f64 = 240.0;
 
 /// The place for the stage, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -101,15 +100,15 @@ impl Geometry {
     pub fn new(servers: u8, clients: u8, room: Room) -> Geometry {
         let Room { width, height, compact } = room;
         // The least that they need, so that no server stands in another one's words.
-        let (least_width, least_height) = match (compact, servers) {
-            (true, ..=5) => (460.0, 500.0),
-            (true, _) => (560.0, 630.0),
-            (false, ..=5) => (900.0, 400.0),
-            (false, 6..=8) => (960.0, 470.0),
-            (false, _) => (1000.0, 520.0),
+        let (least_width, squeezed_width, least_height) = match (compact, servers) {
+            (true, ..=5) => (460.0, 460.0, 500.0),
+            (true, _) => (560.0, 560.0, 630.0),
+            (false, ..=5) => (850.0, 660.0, 388.0),
+            (false, 6..=8) => (960.0, 720.0, 470.0),
+            (false, _) => (1000.0, 760.0, 520.0),
         };
         let of_clients = if clients > 2 && !compact { 80.0 * f64::from(clients) + 80.0 } else { 0.0 };
-        let squeezed = if compact { 0.0 } else { (width / (least_width - SQUEEZE)).min(SCALE_SMALL) };
+        let squeezed = (width / squeezed_width).min(SCALE_SMALL);
         let across = (width / least_width).max(squeezed);
         let scale = across.min(height / f64::max(least_height, of_clients)).clamp(0.25, SCALE_MAX);
         let letters = (LETTERS / scale).clamp(11.0, 26.0).round().max((LETTERS_MIN / scale).ceil());
@@ -345,7 +344,7 @@ mod tests {
         for (width, height) in ROOMS {
             let geometry = Geometry::new(5, 1, Room::new(width, height));
             let scale = (width / geometry.width()).min(height / geometry.height());
-            assert!(scale * 2.0 * (geometry.radius() + 6.0) >= 72.0, "{geometry:?}");
+            assert!(scale * 2.0 * geometry.radius() >= 72.0, "{geometry:?}");
             assert!(scale * geometry.letters >= 12.9, "{geometry:?}");
         }
     }

@@ -272,7 +272,7 @@ pub fn Logs() -> Html {
     let columns = extent.last + 2;
     let total = (columns as f64 * CELL).max(CELL * 4.0);
     // On a low or narrow screen other things have to stand below them.
-    let low = use_media("(max-height: 1000px), (max-width: 900px)");
+    let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dense = low || extent.servers >= DENSE_FROM;
     let row_height = if dense { ROW_DENSE } else { ROW };
     let height = HEAD + extent.servers as f64 * row_height;
@@ -377,7 +377,8 @@ pub fn LogRow(props: &LogRowProps) -> Html {
             if row.retired { <text class="log-empty" x="14" y={(bottom / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost") }</text> }
             { compacted(row, dense, choose) }
             { for row.cells.iter().map(|cell| cell_html(row, cell, first, dense, is_haunted(cell.index), choose)) }
-            { for ghosts.iter().map(|ghost| ghost_html(id, ghost, row.term_at(ghost.index).is_some(), dense, choose)) }
+            // A list of their own, where keys count: a ghost that is made anew would get its emphasis again.
+            { ghosts.iter().map(|ghost| ghost_html(id, ghost, row.term_at(ghost.index).is_some(), dense, choose)).collect::<Html>() }
             if row.commit.0 > 0 {
                 <path key="commit" class="commit-line" d={format!("M{} 2v{}", row.commit.0 as f64 * CELL + 0.5, bottom - 4.0)} />
             }
@@ -480,7 +481,7 @@ fn ghost_html(
     let (x, width) = if replaced { (CELL - 3.0 - BESIDE + 2.0, BESIDE - 2.0) } else { (3.0, CELL - 6.0) };
     let height = if dense { 18 } else { 31 };
     html! {
-        <g key={format!("ghost-{index}")} class={classes!("ghost", term_class(term))} transform={format!("translate({} 0)", (index.0 - 1) as f64 * CELL)} {onclick}>
+        <g key={format!("ghost-{index}-{term}")} class={classes!("ghost", term_class(term))} transform={format!("translate({} 0)", (index.0 - 1) as f64 * CELL)} {onclick}>
             <title>{ say!("log-ghost", server, index, entry = text.as_str(), term) }</title>
             <rect x={x.to_string()} y="3" width={width.to_string()} height={height.to_string()} rx="4" />
             <text x={(x + 8.0).to_string()} y="16.5">{ term.to_string() }</text>

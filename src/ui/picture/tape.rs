@@ -76,7 +76,7 @@ fn OpenTape() -> Html {
     let still = use_view(|tank| tank.with(|run| run.world().is_manual()));
     let wish = use_state(|| None::<Measure>);
     let measure = wish.unwrap_or(if *still { Measure::Events } else { Measure::Time });
-    let low = use_media("(max-height: 1000px), (max-width: 900px)");
+    let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
 
     use_frames(&tank, &root, &scope);

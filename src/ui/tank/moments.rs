@@ -165,6 +165,17 @@ impl Tank {
 
 // Another branch.
 impl Tank {
+    /// Starts a branch at this moment without acting. What came later stays in the original.
+    pub fn fork(&self) {
+        self.find_now();
+        self.0.keeper.go_on_in_copy();
+        self.0.timeline.borrow_mut().fork();
+        self.branched();
+        self.note_branches();
+        self.end_playback();
+        self.changed();
+    }
+
     /// Somebody has acted in the past.
     pub(super) fn branched(&self) {
         let name = self.look(|timeline| {

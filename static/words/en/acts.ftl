@@ -28,6 +28,8 @@ act-present-hint = { $on ->
 act-present-key = Present: stage and logs in large type; arrow keys step
 act-back-key = Pause, then go back one event
 act-undo-key = Go back to just before the last action
+act-fork-key = Start a new branch here, without what happened later
+act-fork-at-end = this is the end of the run; go back in time first
 act-slower-key = Play more slowly
 act-faster-key = Play faster
 
@@ -181,6 +183,7 @@ act-no-message = There are no messages in flight.
 act-diagram = Diagram
 act-diagram-hint = Open a space-time diagram to see how events could have influenced one another
 act-diagram-key = Show or hide the space-time diagram
+act-replication-scenario-key = Open RaftScope's log replication scenario
 act-reset = Restart run
 act-reset-hint = Start this run again from the beginning, with the same seed ({ $seed })
 act-reset-key = Start this run again from the beginning, with the same seed

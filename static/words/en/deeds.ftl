@@ -127,7 +127,7 @@ deed-rules = { $by ->
    *[ask] turn off { $rules }
 }
 deed-manual = { $by ->
-    [you] You switched to manual mode. Nothing happens until you fire a timer or deliver a message, and only events move the tape
+    [you] You switched to manual mode. Nothing happens until you fire a timer or deliver a message
    *[ask] switch to manual mode
 }
 deed-automatic = { $by ->
@@ -242,7 +242,7 @@ deed-state-entries = { $count ->
    *[other] { $count } log entries
 }
 deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
-deed-vote-waits = It waits one election timeout before it votes, because a leader may hold a lease
+deed-vote-waits = It grants no vote for the minimum election timeout, because a leader may hold a lease
 deed-torn = { $index ->
     [0] Its disk has part of the first entry
    *[other] Its disk has complete entries up to { $index } and part of the next one

@@ -14,7 +14,7 @@ cannot-step-down = { $server } is already a follower
 cannot-take-command = { $server } is not a leader, and only a leader accepts commands or has a nextIndex
 cannot-send = { $itself ->
     [yes] { $server } does not send requests to itself
-   *[no] { $server } has no request to send to { $peer }; only candidates and leaders send requests, and candidates ask only other voters
+   *[no] { $server } has no request to send to { $peer }; only leaders send AppendEntries, and only candidates request votes, from other voters
 }
 cannot-send-heartbeat = { $server } is not a leader, and only a leader sends heartbeats
 cannot-send-before-snapshot = { $leader } no longer has the entry before { $follower }'s nextIndex; it sends { $follower } a snapshot instead

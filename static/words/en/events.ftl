@@ -245,7 +245,7 @@ event-installs-snapshot = replaces its state machine with { $from }'s snapshot u
 event-log-under-snapshot = { $log ->
     [kept] keeps any later entries in its log
     [lost] discards its whole log, including any later entries
-   *[differs] discards its whole log because that entry is not in it
+   *[differs] discards its whole log because it has no entry with that index and term
 }
 
 event-snapshot-installed = { $sends ->

@@ -221,7 +221,7 @@ figure2-count = { $mattered ->
    *[other] { $decided }×, { $mattered } decisive
 }
 figure2-switch = Enable rule: { $rule }
-figure2-never = It has not decided anything yet.
+figure2-never = This rule has made no recent decisions.
 figure2-firing = { $server }: { $why }
 
 ## Questions without end

@@ -724,7 +724,7 @@ panel-console-table = Table
 panel-members = Members
 panel-members-add = Add a server
 panel-quorum = Every decision needs { $need } of { $voters }.
-panel-learners = Non-voting members: { $servers }. They receive the log but do not count towards a majority.
+panel-learners = Non-voting: { $servers }. A non-voting member receives the log but does not count towards a majority.
 panel-learner-votes = { $server } still votes in the old configuration, but not in the new one.
 panel-members-change = { $joint ->
     [yes] Members during joint consensus (§6)
@@ -1013,9 +1013,9 @@ panel-caption-why-hint = Show the decisions behind this event
 # What somebody who is here for the first time can try, one thing after another.
 panel-invitation-text = { $offer ->
     [write] Write a value: type x=1 below and press Enter.
-    [read] Read a value back: type x? and press Enter.
     [crash] Now crash the leader. Can the others elect a new one?
-    [partition] Drag a server away from the others. Which side can still commit?
+    [partition] Drag the leader away from the others. Which side can still commit?
+    [leaders] Keep only the leader cut off, and wait. Can there be two leaders?
     [back] Go back in time: click anywhere on the term tape.
     [why] Select a server and ask it why. Every decision has a reason.
    *[examples] The examples and lessons show the rest.
@@ -1036,9 +1036,9 @@ panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
     [reports] Reports from real systems
-    [seas] Seas to sail
+    [seas] Seas: from a calm network to constant faults
     [systems] How real systems do it
-   *[field] From the field
+   *[field] Known bugs and partial partitions
 }
 panel-example = { $name ->
     [figure-6] Figure 6: logs that lag behind

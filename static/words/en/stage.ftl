@@ -447,6 +447,7 @@ page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
 page-keys-about = Tab and Enter also work on servers and buttons. Messages are listed under State.
+page-keys-raftscope = RaftScope's keys work here too, but timers cannot be spread or aligned: T fires the next election timer instead, and A fires the next two.
 page-keys-tape = { $does ->
     [row] in a row of buttons: previous or next button; Tab: next row
     [moves] on the term tape: previous or next event; Page Up and Page Down: next or previous commit

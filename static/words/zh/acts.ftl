@@ -25,6 +25,8 @@ act-present-hint = { $on ->
 act-present-key = 演示：大字号的舞台和日志；方向键逐步前进
 act-back-key = 暂停，然后后退一个事件
 act-undo-key = 回到上一次操作之前
+act-fork-key = 从此处开始一条新分支，不保留之后发生的事
+act-fork-at-end = 这里已是运行的末尾；请先回到过去
 act-slower-key = 放慢播放
 act-faster-key = 加快播放
 
@@ -177,6 +179,7 @@ act-no-message = 目前没有在途消息。
 act-diagram = 时空图
 act-diagram-hint = 用时空图显示哪些事件可能影响了哪些其他事件
 act-diagram-key = 显示或隐藏时空图
+act-replication-scenario-key = 打开 RaftScope 的日志复制场景
 act-reset = 重新开始
 act-reset-hint = 用相同的种子（{ $seed }）从头开始本次运行
 act-reset-key = 用相同的种子从头开始本次运行

@@ -234,7 +234,7 @@ deed-state-entries = { $count ->
    *[other] { $count } 个日志条目
 }
 deed-torn-removed = 校验和发现其日志末尾有残缺的条目，已将其删除
-deed-vote-waits = 它在一个选举超时时间内不投票，因为某个领导者可能持有租约
+deed-vote-waits = 它在最短选举超时时间内不投票，因为某个领导者可能持有租约
 deed-torn = { $index ->
     [0] 它的磁盘上有第一个条目的一部分
    *[other] 它的磁盘上有到 { $index } 为止的完整条目，以及下一个条目的一部分

@@ -14,7 +14,7 @@ cannot-step-down = { $server } 已经是跟随者
 cannot-take-command = { $server } 不是领导者，而只有领导者接受命令、拥有 nextIndex
 cannot-send = { $itself ->
     [yes] { $server } 不会向自己发送请求
-   *[no] { $server } 没有要发给 { $peer } 的请求；只有候选人和领导者发送请求，且候选人只向其他有投票权的成员发送
+   *[no] { $server } 没有要发给 { $peer } 的请求；只有领导者发送 AppendEntries，只有候选人请求投票，且只向其他有投票权的成员请求
 }
 cannot-send-heartbeat = { $server } 不是领导者，而只有领导者发送心跳
 cannot-send-before-snapshot = { $leader } 已没有 { $follower } 的 nextIndex 之前的条目；它改为向 { $follower } 发送快照
@@ -116,7 +116,7 @@ warning-no-check-quorum = { $pre_vote ->
     }
    *[no] 启用领导者粘性而不启用 CheckQuorum，可能使集群永久停滞。如果领导者的消息能到达其他服务器，自己却收不到它们的消息，它就会妨碍选出新的领导者。请同时启用 CheckQuorum（D6.2）。
 }
-warning-short-sessions = 会话有效期太短。有 { $clients } 个忙碌的客户端时，新会话可能在另一个客户端的命令到达之前就结束其会话。请把 sessionLife 至少设为 { $least } 个条目，或设为 0，使会话永不过期。
+warning-short-sessions = 会话有效期太短。有 { $clients } 个忙碌的客户端时，会话可能在其客户端的下一条命令被应用之前过期。请把 sessionLife 至少设为 { $least } 个条目，或设为 0，使会话永不过期。
 warning-lease-without-stickiness = 租约需要领导者粘性。没有它，服务器会在领导者持有租约时投票，因此租约读会改用 ReadIndex。
 warning-reads-without-lease = 读取设置为使用租约，但租约已关闭，因此使用 ReadIndex。
 warning-no-noop = 没有空操作条目时，新领导者在提交自己任期内的客户端命令之前，不回答 ReadIndex 读和租约读，也不变更配置。

@@ -210,7 +210,7 @@ event-installs-snapshot = 用 { $from } 到条目 { $upto } 为止的快照替�
 event-log-under-snapshot = { $log ->
     [kept] 保留日志中其后的条目
     [lost] 丢弃整个日志，包括其后的条目
-   *[differs] 不保留日志中的任何条目，因为其中没有该条目
+   *[differs] 不保留日志中的任何条目，因为其中没有索引和任期都相同的条目
 }
 
 event-snapshot-installed = { $sends ->

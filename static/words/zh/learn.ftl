@@ -205,7 +205,7 @@ figure2-count = { $mattered ->
    *[other] { $decided } 次，{ $mattered } 次起决定作用
 }
 figure2-switch = 启用：{ $rule }
-figure2-never = 它尚未作出任何决定。
+figure2-never = 这条规则最近没有作出决定。
 figure2-firing = { $server }：{ $why }
 
 ## 无尽的问题

@@ -621,7 +621,7 @@ panel-console-table = 表格
 panel-members = 成员
 panel-members-add = 添加服务器
 panel-quorum = 每个决定都需要 { $voters } 中的 { $need } 台。
-panel-learners = 学习者：{ $servers }。它们接收日志，但不计入多数派。
+panel-learners = 学习者：{ $servers }。学习者接收日志，但不计入多数派。
 panel-learner-votes = { $server } 仍在旧配置中投票，但在新配置中不投票。
 panel-members-change = { $joint ->
     [yes] 联合共识期间的成员（§6）
@@ -893,9 +893,9 @@ panel-caption-why = 为什么？
 panel-caption-why-hint = 显示此事件背后的判断
 panel-invitation-text = { $offer ->
     [write] 写入一个值：在下方输入 x=1 并按回车键。
-    [read] 把值读回来：输入 x? 并按回车键。
     [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
-    [partition] 把一台服务器拖离其他服务器。哪一侧仍能提交？
+    [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
+    [leaders] 只隔开领导者，然后等一等。会同时有两位领导者吗？
     [back] 回到过去：点击任期带上的任意位置。
     [why] 选中一台服务器并问它为什么。每个决定都有理由。
    *[examples] 其余内容见示例和课程。
@@ -912,9 +912,9 @@ panel-example-group = { $group ->
     [paper] 来自论文
     [surprises] 出人意料之处
     [reports] 来自真实系统的报告
-    [seas] 几种海况
+    [seas] 海况：从平静的网络到不断的故障
     [systems] 真实系统的做法
-   *[field] 来自实践
+   *[field] 已知缺陷与部分分区
 }
 panel-example = { $name ->
     [figure-6] Figure 6：落后的日志

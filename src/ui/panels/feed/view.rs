@@ -1,8 +1,8 @@
 //! What the feed shows: a window of the trace, in words. Sentences are made once, for the events that
 //! are shown, and never for a whole trace.
 
-use crate::explain::{Filter, Scene, Sentence, is_routine, sentence};
-use crate::sim::EventId;
+use crate::explain::{Filter, Scene, Sentence, is_repeated_refusal, is_routine, sentence};
+use crate::sim::{Event, EventId};
 use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -96,7 +96,8 @@ impl Cache {
         let caused = |id| run.violations().iter().any(|violation| violation.events.contains(&id));
         let mut rows = Vec::new();
         let events = events.rev().filter_map(|id| run.event(EventId(id)));
-        let told = events.filter(|event| !(filter.story && is_routine(event)) || caused(event.id));
+        let no_news = |event: &Event| is_routine(event) || is_repeated_refusal(event, scene);
+        let told = events.filter(|event| !(filter.story && no_news(event)) || caused(event.id));
         for (looked_at, event) in told.enumerate() {
             if looked_at == LOOKED_AT_MAX || rows.len() == ROWS_MAX {
                 self.rows.clear();
