@@ -14,6 +14,9 @@ use std::time::Instant;
 /// fail are run once more by themselves, unless there are more of them than that.
 const AGAIN_MAX: usize = 5;
 
+/// A file of tests that runs longer than this, in milliseconds, is taken to hang. It fails, and the other files still run.
+const FILE_LIMIT_MS: u32 = 15 * 60 * 1000;
+
 /// Programs that make books, from conda-forge.
 const BOOKS: [&str; 2] = ["mdbook=0.5.2", "quarto=1.9.37"];
 
@@ -167,6 +170,9 @@ fn package(long: bool) -> Outcome<Tally> {
 fn node_tests(kind: &str, only: &[String]) -> Outcome<Command> {
     let mut node = command("node");
     node.args(["--test", "--test-reporter=spec"]).env("CHROME", browser::chrome()?);
+    node.arg(format!("--test-timeout={FILE_LIMIT_MS}"));
+    // Tests mostly wait for the page, so even two cores have room for two files. Those that run again are by themselves.
+    node.arg(format!("--test-concurrency={}", if only.is_empty() { 2 } else { 1 }));
     node.args(only.iter().map(|name| format!("--test-name-pattern=^{}$", literally(name))));
     let root = project::root();
     for file in project::files_in(&root.join("tests").join(kind), ".test.mjs") {
