@@ -8,6 +8,7 @@ mod links;
 mod menu;
 mod painter;
 pub mod server;
+mod source;
 mod sprites;
 pub mod view;
 mod way;
@@ -20,7 +21,6 @@ use crate::ui::picture::geometry::{Point, Room};
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::{Change, use_page};
 use crate::ui::tank::{Selected, Tank};
-use crate::ui::words;
 use crate::words::{Said, say};
 use drag::Drag;
 use links::LinkLayer;
@@ -47,7 +47,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let tank = use_tank();
     let page = use_page();
     let room = use_state_eq(room_now);
-    let view = use_view_of(tank.clone(), *room, |tank, room| view::of(tank, *room));
+    let view = use_view_of(tank.clone(), *room, |tank, room| source::stage(tank, *room));
     let root = use_node_ref();
     let painter = use_mut_ref(Painter::default);
     let drag = use_state(|| None::<Drag>);
@@ -276,7 +276,7 @@ fn PacketGlyph(props: &PacketProps) -> Html {
     html! {
         <g {class} data-message={name.to_string()} role="button" tabindex="-1" opacity={format!("{opacity:.2}")}
             transform={format!("translate({:.1} {:.1}) scale({scale:.2})", at.x, at.y)}
-            aria-label={packet_label(tank, name)} {onclick}>
+            aria-label={source::packet_label(tank, name)} {onclick}>
             <circle class="packet-hit" r={if *compact { "19" } else { "15" }} />
             if packet.held {
                 <circle class="held-ring" r="15" />
@@ -285,17 +285,6 @@ fn PacketGlyph(props: &PacketProps) -> Html {
             { glyphs::message(packet.glyph) }
         </g>
     }
-}
-
-/// What a message is, and its way. Its content is looked at here and not in the view, which is made often.
-fn packet_label(tank: &Tank, name: PacketName) -> String {
-    let kind = tank.with(|run| {
-        let packet = run.world().network().packet(name)?;
-        Some(words::kind_words(words::content_name(&packet.content)))
-    });
-    kind.map_or_else(String::new, |kind| {
-        say!("stage-message", kind = kind, from = name.from, to = name.to).to_string()
-    })
 }
 
 /// What is being done here, if it needs a word.

@@ -2,11 +2,12 @@
 //! stage, only where they have changed. While time stands still, messages are elements of the stage, to be chosen and read.
 
 use super::easel::Easel;
+use super::source;
 use super::sprites::Sprite;
-use super::view::{self, PacketView, StageView, fraction};
+use super::view::{PacketView, StageView, fraction};
 use super::way::pose;
 use crate::raft::{ServerId, Timer};
-use crate::sim::{Endpoint, PacketName, World};
+use crate::sim::PacketName;
 use crate::ui::browser::math;
 use crate::ui::browser::prefs::theme_in_force;
 use crate::ui::picture::geometry::Point;
@@ -60,17 +61,6 @@ struct Arc {
     timer: Option<Timer>,
     /// How much of it is hidden, in percent.
     written: Option<u8>,
-}
-
-impl Arc {
-    /// When it began and when it ends, in microseconds. None if it is over: the elements may lag behind the world.
-    fn span(&self, world: &World) -> Option<(u64, u64)> {
-        let server = world.server(self.server)?;
-        match self.timer {
-            Some(timer) => server.timer(timer).map(|running| (running.from_us, running.fires_us)),
-            None => server.disk.queue.front().map(|write| (write.from_us, write.done_us)),
-        }
-    }
 }
 
 fn elements(root: &Element, selector: &str) -> Vec<Element> {
@@ -165,7 +155,7 @@ impl Painter {
         if view.flow {
             self.flow_colour = easel.flow_colour();
         }
-        for packet in view::flying(tank) {
+        for packet in source::flying(tank) {
             if let Some(sprite) = easel.sprite(packet.glyph, packet.selected) {
                 let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
                 let travel_us = packet.arrives_us.saturating_sub(packet.name.sent_us).max(1);
@@ -180,7 +170,7 @@ impl Painter {
         let full = tank.is_flow() && tank.speed() > FLICKER_SPEED;
         let parts = if self.steps { ARC_PARTS.1 } else { ARC_PARTS.0 };
         for arc in &mut self.arcs {
-            let span = tank.with(|run| arc.span(run.world())).filter(|_| !full);
+            let span = source::span(tank, arc.server, arc.timer).filter(|_| !full);
             let hidden = span.map_or(0, |(from_us, to_us)| {
                 let over = (fraction(from_us, to_us, view_us) * parts).floor() / parts;
                 ((if arc.timer.is_some() { over } else { 1.0 - over }) * 100.0) as u8
@@ -198,14 +188,7 @@ impl Painter {
             self.flows.clear();
             return;
         };
-        let mut counts = [[0_u32; 9]; 9];
-        tank.with(|run| {
-            for packet in run.world().network().packets() {
-                if let (Endpoint::Server(from), Endpoint::Server(to)) = (packet.name.from, packet.name.to) {
-                    counts[from.slot()][to.slot()] += 1;
-                }
-            }
-        });
+        let counts = source::traffic(tank);
         let keep = math::exp(-moment.passed_ms / FLOW_MS);
         self.flows.resize(view.links.len(), 0.0);
         for (link, strength) in view.links.iter().zip(&mut self.flows) {
