@@ -88,7 +88,7 @@ fn ExportForm() -> Html {
     let room = use_node_ref();
     use_still(&tank);
     use_end(&desk);
-    let last = use_view(|tank| logs::extent(tank).last);
+    let last = use_view(|tank| logs::source::extent(tank).last);
     let ((first, end), columns_note) = choice::columns(choice.columns, *last);
     let shown = use_picture(&tank, &choice, &room);
     let change = {

@@ -3,7 +3,8 @@
 
 use crate::raft::Index;
 use crate::ui::picture::logs;
-use crate::ui::picture::logs::{CELL, DENSE_FROM, HEAD, LogRow, ROW, ROW_DENSE, Row};
+use crate::ui::picture::logs::view::Row;
+use crate::ui::picture::logs::{CELL, DENSE_FROM, HEAD, LogRow, ROW, ROW_DENSE};
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::words::term_class;
 use crate::words::say;
@@ -28,7 +29,7 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
     let &LogsPictureProps { first, last } = props;
     let tank = use_tank();
     let rows = use_view_of(tank, (first, last), |tank, range| {
-        let rows = logs::rows(tank, range);
+        let rows = logs::source::rows(tank, range);
         rows.iter().map(|row| (Rc::new(within(row, *range)), note(row))).collect::<Vec<_>>()
     });
     let dense = rows.len() >= DENSE_FROM;
@@ -42,9 +43,7 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
         <svg class="log-grid" viewBox={format!("0 0 {width} {height}")}>
             <g class="log-head">
                 <text class="picture-name" x="0" y="14">{ say!("log-index") }</text>
-                { for (first..=last).map(|index| html! {
-                    <text key={index} x={(left + (index as f64 - 0.5) * CELL).to_string()} y="14">{ index }</text>
-                }) }
+                { for logs::indexes(first..=last, NAMES) }
             </g>
             { for rows.iter().enumerate().map(|(n, (row, note))| {
                 let y = HEAD + n as f64 * high;

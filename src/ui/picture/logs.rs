@@ -1,16 +1,19 @@
 //! The logs: one row a server, one column an index. Only the columns in sight are drawn.
 
+pub mod source;
+pub mod view;
+
 use crate::questions::{Question, Slot};
-use crate::raft::{Configuration, Index, Mode, Payload, Progress, RoleName, ServerId, Term};
-use crate::sim::Server;
+use crate::raft::{Mode, Progress, ServerId};
 use crate::ui::browser::prefs::use_media;
-use crate::ui::picture::ghosts::{Ghost, of_log, use_ghosts};
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::page_state::{Layout, use_page};
-use crate::ui::tank::{Selected, Tank};
-use crate::ui::words::{payload_text, term_class};
-use crate::words::{Arg, Said, say};
+use crate::ui::tank::Selected;
+use crate::ui::words::term_class;
+use crate::words::{Said, say};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
+use view::{Cell, Ghost, Row};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -27,187 +30,6 @@ const NAMES: f64 = 121.0;
 const BESIDE: f64 = 18.0;
 /// Columns drawn on both sides of what is in sight.
 const SPARE: u64 = 4;
-
-/// An entry in a log.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Cell {
-    pub index: Index,
-    pub term: Term,
-    pub text: String,
-    pub committed: bool,
-    pub durable: bool,
-    pub selected: bool,
-    /// Whether it is a configuration.
-    pub configuration: bool,
-    /// Whether it is part of what breaks a promise.
-    pub accused: bool,
-}
-
-/// A server's row.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Row {
-    pub id: ServerId,
-    /// What the server is called, if not by its number.
-    pub name: Option<Rc<str>>,
-    pub up: bool,
-    pub retired: bool,
-    pub leads: bool,
-    pub term: Term,
-    pub commit: Index,
-    pub last: Index,
-    /// Up to here a snapshot stands in the place of the log (§7), and the columns of it in sight.
-    pub compacted: Option<(Index, u64, u64)>,
-    pub cells: Vec<Cell>,
-    /// What the leader in sight knows of it.
-    pub progress: Option<Progress>,
-    pub chosen: bool,
-}
-
-impl Row {
-    /// The row of a server of which nothing is known.
-    #[must_use]
-    pub fn unknown(id: ServerId) -> Row {
-        Row {
-            id,
-            name: None,
-            up: false,
-            retired: false,
-            leads: false,
-            term: Term(0),
-            commit: Index(0),
-            last: Index(0),
-            compacted: None,
-            cells: Vec::new(),
-            progress: None,
-            chosen: false,
-        }
-    }
-
-    /// The server, for sentences.
-    fn server(&self) -> Arg {
-        self.name.as_deref().map_or_else(|| self.id.into(), Arg::from)
-    }
-
-    /// The ghosts in it. With a disk that is lost, everything is.
-    fn haunted_by(&self, ghosts: &[Ghost]) -> Vec<Ghost> {
-        if self.retired { Vec::new() } else { of_log(ghosts, self.id, |index| self.term_at(index)) }
-    }
-
-    /// The term of an entry that is drawn.
-    fn term_at(&self, index: Index) -> Option<Term> {
-        self.cells.iter().find(|cell| cell.index == index).map(|cell| cell.term)
-    }
-}
-
-/// How long the logs are.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Extent {
-    servers: usize,
-    pub last: u64,
-}
-
-pub fn extent(tank: &Tank) -> Extent {
-    tank.with(|run| {
-        let servers = run.world().servers();
-        let last =
-            servers.iter().filter(|s| !s.retired).map(|s| s.node.log().last_index().0).max().unwrap_or(0);
-        Extent { servers: servers.len(), last }
-    })
-}
-
-/// The leader whose nextIndex and matchIndex are shown: the selected one, else that of the latest term.
-fn leader(servers: &[Server], selected: Option<Selected>) -> Option<&Server> {
-    let leaders = servers.iter().filter(|s| s.up && s.node.is_leader());
-    leaders.max_by_key(|s| (selected == Some(Selected::Server(s.node.id())), s.node.term()))
-}
-
-/// The rows, with the entries of these columns.
-pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
-    let selected = tank.selected();
-    let (accused, accused_index) = tank.accused().unwrap_or_default();
-    tank.with(|run| {
-        let servers = run.world().servers();
-        let leader = leader(servers, selected);
-        // Most logs have the same entries, and decoding a command is the costly part of a row.
-        let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
-        let row = |server: &Server| {
-            let node = &server.node;
-            let id = node.id();
-            if server.retired {
-                // What it knew went with its disk.
-                let chosen = selected == Some(Selected::Server(id));
-                return Rc::new(Row { retired: true, chosen, ..Row::unknown(id) });
-            }
-            let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
-                let index = Index(index);
-                let entry = node.log().get(index)?;
-                let (configuration, text) = match &entry.payload {
-                    Payload::Configuration(new) => {
-                        (true, change_text(&before(servers, index, entry.term), new))
-                    }
-                    payload => (false, text_in(&mut texts, (index.0 - first) as usize, payload)),
-                };
-                Some(Cell {
-                    index,
-                    term: entry.term,
-                    text,
-                    configuration,
-                    accused: accused.contains(id) && accused_index == Some(index),
-                    committed: index <= node.commit(),
-                    durable: index <= node.durable_index(),
-                    selected: selected == Some(Selected::Entry(id, index)),
-                })
-            });
-            Rc::new(Row {
-                up: server.up,
-                leads: server.up && server.brief().role == RoleName::Leader,
-                term: node.term(),
-                commit: node.commit(),
-                last: node.log().last_index(),
-                compacted: Some(node.log().base_index())
-                    .filter(|base| base.0 >= first)
-                    .map(|base| (base, first.max(1), base.0.min(last))),
-                cells: cells.collect(),
-                progress: leader
-                    .filter(|leader| leader.node.configuration().members().contains(id))
-                    .and_then(|leader| leader.node.progress(id)),
-                chosen: selected == Some(Selected::Server(id)),
-                ..Row::unknown(id)
-            })
-        };
-        servers.iter().map(row).collect()
-    })
-}
-
-/// The text of an entry, from the row above if that has the same entry in this column.
-fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
-    above.resize(above.len().max(column + 1), None);
-    above[column].take_if(|(known, _)| known != payload);
-    above[column].get_or_insert_with(|| (payload.clone(), payload_text(payload))).1.clone()
-}
-
-/// The configuration before an entry, from whoever has the entry and knows: a server that was added has
-/// never heard of the ones before.
-fn before(servers: &[Server], index: Index, term: Term) -> Configuration {
-    let has = servers.iter().map(|s| s.node.log()).filter(|log| log.term_at(index) == Some(term));
-    let known = has.map(|log| *log.configuration_at(index.prev())).find(|known| !known.members().is_empty());
-    known.unwrap_or_default()
-}
-
-/// What a configuration changes, in so few letters that they stand in a cell.
-fn change_text(old: &Configuration, new: &Configuration) -> String {
-    match (old.is_joint(), new.is_joint()) {
-        (false, true) => return say!("log-configuration", change = "joint").into(),
-        (true, false) => return say!("log-configuration", change = "left").into(),
-        _ => {}
-    }
-    let came = new.all_voters().minus(old.all_voters());
-    let learns = new.learners.minus(old.learners);
-    let went = old.members().minus(new.members());
-    let signs = [("+", came), ("~", learns), ("−", went)];
-    let words = signs.into_iter().flat_map(|(sign, set)| set.iter().map(move |id| format!("{sign}{id}")));
-    words.collect::<Vec<_>>().join(" ")
-}
 
 /// What the leader does about a follower, in a word.
 pub fn mode_word(row: &Row) -> Option<Said> {
@@ -227,7 +49,7 @@ pub fn mode_word(row: &Row) -> Option<Said> {
 #[component]
 pub fn Logs() -> Html {
     let tank = use_tank();
-    let extent = use_view(extent);
+    let extent = use_view(source::extent);
     let scroller = use_node_ref();
     // Where the scroller stands: from the left, and how wide it is.
     let sight = use_state(|| (0.0_f64, 900.0_f64));
@@ -267,8 +89,8 @@ pub fn Logs() -> Html {
     let (left, width) = *sight;
     let first = ((left / CELL) as u64 + 1).saturating_sub(SPARE).max(1);
     let last = ((left + width) / CELL) as u64 + 1 + SPARE;
-    let rows = use_view_of(tank.clone(), (first, last), rows);
-    let ghosts = use_ghosts();
+    let rows = use_view_of(tank.clone(), (first, last), source::rows);
+    let ghosts = source::use_ghosts();
     let columns = extent.last + 2;
     let total = (columns as f64 * CELL).max(CELL * 4.0);
     // On a low or narrow screen other things have to stand below them.
@@ -301,9 +123,7 @@ pub fn Logs() -> Html {
                 aria-label={say!("log-entries").to_string()}>
                 <svg class="log-grid" width={total.to_string()} height={height.to_string()} role="group" aria-label={say!("log-all").to_string()}>
                     <g class="log-head">
-                        { for (first..=last.min(columns - 1)).map(|index| html! {
-                            <text key={index} x={(middle(Index(index))).to_string()} y="14">{ index }</text>
-                        }) }
+                        { for indexes(first..=last.min(columns - 1), (first - 1) as f64 * CELL) }
                     </g>
                     { for rows.iter().enumerate().map(|(n, row)| html! {
                         <LogRow key={row.id.number()} row={Rc::clone(row)} y={HEAD + n as f64 * row_height} {dense} choose={choose.clone()} ghosts={row.haunted_by(&ghosts)} />
@@ -323,8 +143,13 @@ fn zoom(width: f64) -> f64 {
     (room.unwrap_or(width) / width).clamp(1.0, 1.6)
 }
 
-fn middle(index: Index) -> f64 {
-    (index.0 as f64 - 0.5) * CELL
+/// The indexes above these columns, of which the first begins at `left`.
+pub fn indexes(columns: RangeInclusive<u64>, left: f64) -> impl Iterator<Item = Html> {
+    let first = *columns.start();
+    columns.map(move |index| {
+        let x = left + ((index - first) as f64 + 0.5) * CELL;
+        html! { <text key={index} x={x.to_string()} y="14">{ index }</text> }
+    })
 }
 
 fn name(row: &Row, dense: bool, choose: &Callback<Selected>) -> Html {
@@ -517,7 +342,6 @@ fn progress(row: &Row, bottom: f64, dense: bool) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::Change;
 
     #[test]
     fn of_a_long_text_both_ends_remain() {
@@ -525,28 +349,6 @@ mod tests {
             [("x←1", "x←1"), ("answer←42", "an…42"), ("answer?", "an…r?"), ("一二三四五六", "一二…五六")];
         for (text, short) in table {
             assert_eq!(ends(text, 5), short);
-        }
-    }
-
-    #[test]
-    fn a_change_is_told_in_a_few_letters() {
-        let id = |n| ServerId::new(n).unwrap();
-        let three = Configuration::of_first(3);
-        let joint = Change::Joint {
-            voters: Configuration::of_first(2).voters,
-            learners: Default::default(),
-            manual: false,
-        };
-        let table = [
-            (three, Change::Add(id(4)), "+S4"),
-            (three, Change::Learner(id(5)), "~S5"),
-            (three, Change::Learner(id(3)), "~S3"),
-            (three, Change::Remove(id(2)), "−S2"),
-            (three, joint, "joint"),
-            (three.changed_by(joint).unwrap(), Change::Leave, "C new"),
-        ];
-        for (old, change, text) in table {
-            assert_eq!(change_text(&old, &old.changed_by(change).unwrap()), text);
         }
     }
 }

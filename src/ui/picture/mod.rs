@@ -2,7 +2,6 @@
 
 pub mod diagram;
 pub mod geometry;
-mod ghosts;
 pub mod lanes;
 pub mod logs;
 pub mod stage;

@@ -5,7 +5,8 @@ use super::part::{LEFT, PartProps, rows};
 use crate::foreign::account::Kind;
 use crate::foreign::view;
 use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
-use crate::ui::picture::logs::{CELL, Cell, HEAD, LogRow, ROW, Row};
+use crate::ui::picture::logs::view::{Cell, Row};
+use crate::ui::picture::logs::{CELL, HEAD, LogRow, ROW, indexes};
 use crate::ui::words::{clip, term_class};
 use crate::words::say;
 use std::rc::Rc;
@@ -33,7 +34,7 @@ pub fn Logs(props: &PartProps) -> Html {
         <>
         if shown < count { <p>{ say!("foreign-page-most", shown, count) }</p> }
         <svg class="log-grid foreign-logs" width={width.to_string()} height={height.to_string()} role="img" aria-label={say!("log-title").to_string()}>
-            <g class="log-head">{ for (first..=end).map(|index| html! { <text key={index} x={(LEFT + ((index - first) as f64 + 0.5) * CELL).to_string()} y="14">{ index }</text> }) }</g>
+            <g class="log-head">{ for indexes(first..=end, LEFT) }</g>
             { for numbered.map(|((id, name), row)| html! {
                 <g key={id.number()} data-server={id.to_string()} transform={format!("translate(0 {})", HEAD + id.slot() as f64 * ROW)}>
                     <line class="log-line" x1="0" x2="100%" y1="0.5" y2="0.5" />

@@ -1,0 +1,190 @@
+//! Reads the view of the logs from the run.
+
+use super::view::{Cell, Extent, Ghost, Row};
+use crate::questions::had;
+use crate::raft::{Configuration, Index, Payload, RoleName, ServerId, Term};
+use crate::sim::{EventId, Server};
+use crate::timeline::tape::{Class, MarkKind};
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::tank::{Selected, Tank};
+use crate::ui::words::payload_text;
+use crate::words::say;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// How long a ghost stays, in virtual microseconds.
+const STAYS_US: u64 = 2_000_000;
+/// The most ghosts of one deletion.
+const MOST: u64 = 50;
+
+/// How many logs there are, and the last index of the longest.
+pub fn extent(tank: &Tank) -> Extent {
+    tank.with(|run| {
+        let servers = run.world().servers();
+        let last =
+            servers.iter().filter(|s| !s.retired).map(|s| s.node.log().last_index().0).max().unwrap_or(0);
+        Extent { servers: servers.len(), last }
+    })
+}
+
+/// The leader whose nextIndex and matchIndex are shown: the selected one, else that of the latest term.
+fn leader(servers: &[Server], selected: Option<Selected>) -> Option<&Server> {
+    let leaders = servers.iter().filter(|s| s.up && s.node.is_leader());
+    leaders.max_by_key(|s| (selected == Some(Selected::Server(s.node.id())), s.node.term()))
+}
+
+/// The rows, with the entries of these columns.
+pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
+    let selected = tank.selected();
+    let (accused, accused_index) = tank.accused().unwrap_or_default();
+    tank.with(|run| {
+        let servers = run.world().servers();
+        let leader = leader(servers, selected);
+        // Most logs have the same entries, and decoding a command is the costly part of a row.
+        let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
+        let row = |server: &Server| {
+            let node = &server.node;
+            let id = node.id();
+            if server.retired {
+                // What it knew went with its disk.
+                let chosen = selected == Some(Selected::Server(id));
+                return Rc::new(Row { retired: true, chosen, ..Row::unknown(id) });
+            }
+            let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
+                let index = Index(index);
+                let entry = node.log().get(index)?;
+                let (configuration, text) = match &entry.payload {
+                    Payload::Configuration(new) => {
+                        (true, change_text(&before(servers, index, entry.term), new))
+                    }
+                    payload => (false, text_in(&mut texts, (index.0 - first) as usize, payload)),
+                };
+                Some(Cell {
+                    index,
+                    term: entry.term,
+                    text,
+                    configuration,
+                    accused: accused.contains(id) && accused_index == Some(index),
+                    committed: index <= node.commit(),
+                    durable: index <= node.durable_index(),
+                    selected: selected == Some(Selected::Entry(id, index)),
+                })
+            });
+            Rc::new(Row {
+                up: server.up,
+                leads: server.up && server.brief().role == RoleName::Leader,
+                term: node.term(),
+                commit: node.commit(),
+                last: node.log().last_index(),
+                compacted: Some(node.log().base_index())
+                    .filter(|base| base.0 >= first)
+                    .map(|base| (base, first.max(1), base.0.min(last))),
+                cells: cells.collect(),
+                progress: leader
+                    .filter(|leader| leader.node.configuration().members().contains(id))
+                    .and_then(|leader| leader.node.progress(id)),
+                chosen: selected == Some(Selected::Server(id)),
+                ..Row::unknown(id)
+            })
+        };
+        servers.iter().map(row).collect()
+    })
+}
+
+/// The text of an entry, from the row above if that has the same entry in this column.
+fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
+    above.resize(above.len().max(column + 1), None);
+    above[column].take_if(|(known, _)| known != payload);
+    above[column].get_or_insert_with(|| (payload.clone(), payload_text(payload))).1.clone()
+}
+
+/// The configuration before an entry, from whoever has the entry and knows: a server that was added has
+/// never heard of the ones before.
+fn before(servers: &[Server], index: Index, term: Term) -> Configuration {
+    let has = servers.iter().map(|s| s.node.log()).filter(|log| log.term_at(index) == Some(term));
+    let known = has.map(|log| *log.configuration_at(index.prev())).find(|known| !known.members().is_empty());
+    known.unwrap_or_default()
+}
+
+/// What a configuration changes, in so few letters that they stand in a cell.
+fn change_text(old: &Configuration, new: &Configuration) -> String {
+    match (old.is_joint(), new.is_joint()) {
+        (false, true) => return say!("log-configuration", change = "joint").into(),
+        (true, false) => return say!("log-configuration", change = "left").into(),
+        _ => {}
+    }
+    let came = new.all_voters().minus(old.all_voters());
+    let learns = new.learners.minus(old.learners);
+    let went = old.members().minus(new.members());
+    let signs = [("+", came), ("~", learns), ("−", went)];
+    let words = signs.into_iter().flat_map(|(sign, set)| set.iter().map(move |id| format!("{sign}{id}")));
+    words.collect::<Vec<_>>().join(" ")
+}
+
+/// Who has lost entries lately, from which index on, and in which event.
+fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
+    tank.look(|timeline| {
+        let (world, marks) = (timeline.run().world(), timeline.tape().marks(Class::Deleted));
+        let old = marks.count_while(|mark| mark.at_us + STAYS_US < world.now_us());
+        let lately = marks.from(old).take_while(|mark| mark.after <= world.events());
+        let deletion = |what| match what {
+            MarkKind::Deleted { server, from } => Some((server, from)),
+            _ => None,
+        };
+        lately
+            .filter_map(|mark| {
+                let (server, from) = deletion(mark.what)?;
+                Some((server, from, EventId(mark.after - 1)))
+            })
+            .collect()
+    })
+}
+
+/// The ghosts of all logs. What they were is looked for once.
+#[hook]
+pub fn use_ghosts() -> Rc<Vec<Ghost>> {
+    let tank = use_tank();
+    let deletions = use_view(deletions);
+    use_memo((tank.generation(), deletions), |(_, deletions)| {
+        let of = |&(server, from, event): &(ServerId, Index, EventId)| {
+            tank.with(|run| {
+                let last = run.event(event).and_then(|event| Some(event.change.as_ref()?.before.last_index));
+                let indices = from.0..=last.unwrap_or(from).0.min(from.0 + MOST);
+                let ghost = |index| {
+                    let (term, text) = had(run, server, index, event)?;
+                    Some(Ghost { server, index, term, text })
+                };
+                indices.map(Index).filter_map(ghost).collect::<Vec<_>>()
+            })
+        };
+        deletions.iter().flat_map(of).collect()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::Change;
+
+    #[test]
+    fn a_change_is_told_in_a_few_letters() {
+        let id = |n| ServerId::new(n).unwrap();
+        let three = Configuration::of_first(3);
+        let joint = Change::Joint {
+            voters: Configuration::of_first(2).voters,
+            learners: Default::default(),
+            manual: false,
+        };
+        let table = [
+            (three, Change::Add(id(4)), "+S4"),
+            (three, Change::Learner(id(5)), "~S5"),
+            (three, Change::Learner(id(3)), "~S3"),
+            (three, Change::Remove(id(2)), "−S2"),
+            (three, joint, "joint"),
+            (three.changed_by(joint).unwrap(), Change::Leave, "C new"),
+        ];
+        for (old, change, text) in table {
+            assert_eq!(change_text(&old, &old.changed_by(change).unwrap()), text);
+        }
+    }
+}
