@@ -6,7 +6,9 @@ mod jumps;
 mod near;
 mod paint;
 mod scope;
+mod source;
 mod thumbnail;
+mod view;
 mod words;
 
 pub use thumbnail::thumbnail;
@@ -73,7 +75,7 @@ fn OpenTape() -> Html {
     let scope: Shared = use_mut_ref(Scope::default);
     let follows = use_state_eq(|| true);
     // Where time stands still only events pass.
-    let still = use_view(|tank| tank.with(|run| run.world().is_manual()));
+    let still = use_view(source::is_manual);
     let wish = use_state(|| None::<Measure>);
     let measure = wish.unwrap_or(if *still { Measure::Events } else { Measure::Time });
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");

@@ -1,10 +1,10 @@
 //! Single events near the moment, where the tape is so close that each has its place.
 
 use super::frame::Frame;
+use super::view::TapeView;
 use crate::pictures::tape::{Measure, Window};
 use crate::raft::ServerId;
 use crate::sim::{Event, What};
-use crate::timeline::Timeline;
 use std::sync::Arc;
 
 /// So many events before and after the moment are looked at.
@@ -68,19 +68,22 @@ fn kind(event: &Event) -> Option<(Kind, ServerId)> {
 
 impl Near {
     /// Fetches what is near, unless that is known. While time goes by, only what has happened: to bring
-    /// back what comes may take a replay.
-    pub fn fetch(&mut self, timeline: &Timeline, window: &Window, generation: u64, playing: bool) {
+    /// back what comes may take a replay. `events` gives those from one number up to another, at most so many.
+    pub fn fetch(
+        &mut self,
+        view: &TapeView,
+        window: &Window,
+        events: impl FnOnce(u64, u64, usize) -> Vec<Arc<Event>>,
+    ) {
         if !is_close(window) {
             *self = Near::default();
             return;
         }
-        let now = timeline.run().world().events();
-        let to = if playing { now } else { now.saturating_add(REACH).min(timeline.events_known()) };
-        let of = Some((generation, now, to));
+        let now = view.events;
+        let to = if view.playing { now } else { now.saturating_add(REACH).min(view.events_known) };
+        let of = Some((view.generation, now, to));
         if self.of != of {
-            let kept = timeline.run().events().front().map_or(now, |event| event.id.0);
-            let from = now.saturating_sub(REACH).max(kept).min(now);
-            *self = Near { of, events: timeline.trace(from, to, 2 * REACH as usize) };
+            *self = Near { of, events: events(now.saturating_sub(REACH), to, 2 * REACH as usize) };
         }
     }
 

@@ -7,13 +7,12 @@ use super::colours::Colours;
 use super::frame::{AXIS, Frame, GUTTER};
 use super::near::Near;
 use super::paint::{Painter, Places};
-use super::words;
-use crate::explain::{Scene, sentence};
+use super::view::{Position, TapeView};
+use super::{source, words};
 use crate::pictures::tape::{Measure, Picture, Window};
-use crate::timeline::tape::Class;
-use crate::timeline::{Target, Timeline};
+use crate::timeline::Target;
 use crate::ui::browser::prefs::{reduced_motion, theme_in_force};
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::tank::Tank;
 use crate::words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
@@ -24,15 +23,6 @@ const FOLLOWED_AT: f64 = 0.9;
 const TURNED_TO: f64 = 0.2;
 /// What is said of the moment is renewed so often while time goes by, in real milliseconds.
 const SAID_MS: f64 = 700.0;
-
-/// Where the run is, in places of a measure.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Run {
-    /// The moment.
-    pub head: f64,
-    /// Up to where the run is known, and where its recording ends.
-    pub places: Places,
-}
 
 /// What a pressed pointer does.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -141,34 +131,6 @@ impl Default for Scope {
     }
 }
 
-/// Where the run is.
-fn run(timeline: &Timeline, tank: &Tank, measure: Measure) -> Run {
-    let fork = timeline.branch().origin().map(|(_, fork)| match measure {
-        Measure::Events => fork as f64,
-        // It begins with the action that made it another one.
-        Measure::Time => {
-            timeline.tape().find(Class::Action, fork, true).map_or(0.0, |mark| mark.at_us as f64)
-        }
-    });
-    let selected = match tank.selected() {
-        Some(Selected::Server(id)) => Some(id),
-        _ => None,
-    };
-    let (head, known, end) = match measure {
-        Measure::Time => {
-            let head = tank.view_us();
-            let known = (timeline.known_us() as f64).max(head);
-            (head, known, (timeline.end_us() as f64).max(known))
-        }
-        Measure::Events => {
-            let known = timeline.events_known() as f64;
-            // How many events are to come nobody knows before they have come.
-            (timeline.run().world().events() as f64, known, known)
-        }
-    };
-    Run { head, places: Places { known, end, fork, selected } }
-}
-
 // To look.
 impl Scope {
     /// The elements are these now, so wide.
@@ -184,8 +146,8 @@ impl Scope {
     }
 
     /// Where the run is, as this tape measures it.
-    pub fn run(&self, tank: &Tank) -> Run {
-        tank.look(|timeline| run(timeline, tank, self.window.measure))
+    fn position(&self, tank: &Tank) -> Position {
+        source::with_view(tank, self.window.measure, |view| view.position)
     }
 
     /// Brings everything up to this moment.
@@ -194,23 +156,24 @@ impl Scope {
         if self.width < 1.0 {
             return;
         }
-        tank.look(|timeline| {
-            let run = run(timeline, tank, self.window.measure);
-            let frame = self.frame(timeline.tape().lanes().len());
+        source::with_view(tank, self.window.measure, |view| {
+            let run = view.position;
+            let frame = self.frame(view.tape.lanes().len());
             self.window.width = frame.plot();
             // Who goes somewhere wants to see it; who only moves the tape does not want it back.
-            let went = !tank.is_playing() && self.head != run.head;
+            let went = !view.playing && self.head != run.head;
             self.head = run.head;
             if (self.follows || went) && self.grip.is_none() {
                 self.follow(&run);
             }
-            self.paint_canvas(&elements, timeline, tank, frame, &run);
+            self.near.fetch(view, &self.window, |from, to, most| source::events(tank, from, to, most));
+            self.paint_canvas(&elements, view, frame);
             self.move_head(&elements, frame, &run);
-            self.say(&elements, timeline, tank, passed_ms);
+            self.say(&elements, view, passed_ms);
         });
     }
 
-    fn follow(&mut self, run: &Run) {
+    fn follow(&mut self, run: &Position) {
         let x = self.window.x(run.head);
         // A leap is followed by one; time that goes by, evenly.
         let leap = !(0.0..=self.window.width * 1.1).contains(&x);
@@ -226,27 +189,20 @@ impl Scope {
         self.window = window;
     }
 
-    fn paint_canvas(
-        &mut self,
-        elements: &Elements,
-        timeline: &Timeline,
-        tank: &Tank,
-        frame: Frame,
-        run: &Run,
-    ) {
+    fn paint_canvas(&mut self, elements: &Elements, view: &TapeView, frame: Frame) {
+        let run = &view.position;
         let theme = theme_in_force();
         // What is known grows with each frame; where that is not in sight, nothing changes.
         let pixel = |place: f64| self.window.x(place).clamp(-1.0, frame.plot() + 1.0).round();
         let known = pixel(run.places.known);
         let in_sight = known <= frame.plot();
-        self.near.fetch(timeline, &self.window, tank.generation(), tank.is_playing());
         let painted = Painted {
             window: self.window,
             frame,
             places: Places { known, end: pixel(run.places.end), ..run.places },
-            changes: if in_sight { timeline.tape().changes() } else { 0 },
+            changes: if in_sight { view.tape.changes() } else { 0 },
             near: self.near.stamp(),
-            generation: tank.generation(),
+            generation: view.generation,
             theme: theme.clone(),
             dark: self.dark,
         };
@@ -260,14 +216,14 @@ impl Scope {
         }
         let Some((_, _, colours)) = &self.colours else { return };
         size(elements, frame, self.painted.as_ref().map(|painted| painted.frame));
-        let picture = Picture::of(timeline.tape(), &self.window, run.places.known);
+        let picture = Picture::of(view.tape, &self.window, run.places.known);
         let painter = Painter::new(&elements.context, colours, frame, &self.unknown);
         painter.paint(&picture, self.near.dots(&self.window), &self.window, &run.places);
         self.painted = Some(painted);
     }
 
     /// The line at the moment, and the veil over what comes after it.
-    fn move_head(&mut self, elements: &Elements, frame: Frame, run: &Run) {
+    fn move_head(&mut self, elements: &Elements, frame: Frame, run: &Position) {
         let x = self.window.x(run.head).round();
         let to = self.window.x(run.places.known).round().min(frame.plot());
         if self.placed.replace((x, to)) == Some((x, to)) {
@@ -292,14 +248,13 @@ impl Scope {
     }
 
     /// Says where the moment is, to who does not see it.
-    fn say(&mut self, elements: &Elements, timeline: &Timeline, tank: &Tank, passed_ms: f64) {
+    fn say(&mut self, elements: &Elements, view: &TapeView, passed_ms: f64) {
         self.said_ms += passed_ms;
-        if tank.is_playing() && self.said_ms < SAID_MS {
+        if view.playing && self.said_ms < SAID_MS {
             return;
         }
         self.said_ms = 0.0;
-        let events = timeline.run().world().events();
-        let text = words::moment_text(timeline.tape(), tank.view_us(), events);
+        let text = words::moment_text(view.tape, view.view_us, view.events);
         if text == self.said {
             return;
         }
@@ -307,8 +262,8 @@ impl Scope {
             // Where it can't be written, it is not said.
             let _ = elements.root.set_attribute(name, value);
         };
-        set("aria-valuemax", &timeline.events_known().to_string());
-        set("aria-valuenow", &events.to_string());
+        set("aria-valuemax", &view.events_known.to_string());
+        set("aria-valuenow", &view.events.to_string());
         set("aria-valuetext", &text);
         self.said = text;
     }
@@ -340,7 +295,7 @@ impl Scope {
     pub fn set_measure(&mut self, measure: Measure, tank: &Tank) {
         if self.window.measure != measure {
             self.window = Window { measure, from: 0.0, span: measure.span_usual(), ..self.window };
-            let run = self.run(tank);
+            let run = self.position(tank);
             self.window = self.window.showing(run.head, FOLLOWED_AT, run.places.end);
             self.follows = true;
         }
@@ -348,7 +303,7 @@ impl Scope {
 
     /// Shows so many times as much, around `x` (of the plot); without one, around the moment.
     pub fn zoom(&mut self, times: f64, x: Option<f64>, tank: &Tank) {
-        let run = self.run(tank);
+        let run = self.position(tank);
         let head = self.window.x(run.head);
         let middle = self.window.width / 2.0;
         let head = if (0.0..=self.window.width).contains(&head) { head } else { middle };
@@ -363,7 +318,7 @@ impl Scope {
 
     /// Shows the whole run.
     pub fn whole(&mut self, tank: &Tank) {
-        let run = self.run(tank);
+        let run = self.position(tank);
         // With some room for what comes.
         self.window = Window::whole(self.window.measure, run.places.end * 1.08, self.window.width);
         self.follows = true;
@@ -371,7 +326,7 @@ impl Scope {
 
     /// Shows what lies so many pixels further on, and no longer follows.
     pub fn pan(&mut self, pixels: f64, tank: &Tank) {
-        let run = self.run(tank);
+        let run = self.position(tank);
         self.window = self.window.moved(pixels, run.places.end);
         self.follows = self.has_in_sight(run.head);
     }
@@ -379,13 +334,13 @@ impl Scope {
     /// Brings the moment back into sight.
     pub fn show_moment(&mut self, tank: &Tank) {
         self.follows = true;
-        let run = self.run(tank);
+        let run = self.position(tank);
         self.window = self.window.showing(run.head, 0.5, run.places.end);
     }
 
     /// The moment at that x of the plot.
     fn target(&self, x: f64, tank: &Tank) -> Target {
-        let run = self.run(tank);
+        let run = self.position(tank);
         let place = self.window.place(x).clamp(0.0, run.places.end);
         match self.window.measure {
             Measure::Time => Target::Time(place as u64),
@@ -419,7 +374,7 @@ impl Scope {
                 Some(Grip::Pinch(self.window, (one - other).abs().max(1.0), f64::midpoint(one, other)));
             return None;
         }
-        let head = self.window.x(self.run(tank).head);
+        let head = self.window.x(self.position(tank).head);
         let frame = self.painted.as_ref().map(|painted| painted.frame)?;
         let near = (x - head).abs() <= if pointer.coarse { 20.0 } else { 7.0 };
         let on_axis = pointer.y >= frame.axis() - if pointer.coarse { AXIS } else { 0.0 };
@@ -448,7 +403,7 @@ impl Scope {
             }
             Grip::Pinch(from, apart, middle) => {
                 let [(_, one), (_, other)] = self.pointers[..] else { return None };
-                let end = self.run(tank).places.end;
+                let end = self.position(tank).places.end;
                 let times = apart / (one - other).abs().max(1.0);
                 let now = f64::midpoint(one, other);
                 self.window = from.zoomed(times, middle, end).moved(middle - now, end);
@@ -477,11 +432,9 @@ impl Scope {
         let Some(elements) = &self.elements else { return };
         let Some(frame) = self.painted.as_ref().map(|painted| painted.frame) else { return };
         let x = pointer.x - GUTTER;
-        let lines = tank.look(|timeline| {
-            let nth_action = |n: usize| {
-                timeline.recording().actions.get(n).map(|stamped| crate::explain::phrase(&stamped.action))
-            };
-            let run = run(timeline, tank, self.window.measure);
+        let lines = source::with_view(tank, self.window.measure, |view| {
+            let nth_action = |n| source::action_text(tank, n);
+            let run = view.position;
             let place = self.window.place(x);
             if place > run.places.end {
                 return vec![words::place_text(self.window.measure, place), say!("tape-to-come").into()];
@@ -492,10 +445,9 @@ impl Scope {
                     say!("tape-not-replayed-click").into(),
                 ];
             }
-            let mut lines =
-                words::tip(timeline.tape(), &self.window, frame.lane_at(pointer.y), x, nth_action);
+            let mut lines = words::tip(view.tape, &self.window, frame.lane_at(pointer.y), x, nth_action);
             if let Some(event) = self.near.pointed(&self.window, frame, x, pointer.y) {
-                lines.push(sentence(event, Scene::of(timeline.run())).to_string());
+                lines.push(source::event_text(tank, event));
             }
             lines
         });
