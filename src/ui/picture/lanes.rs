@@ -1,18 +1,14 @@
 //! What clients asked, over time: one lane a client, one bar a request.
 
-use crate::sim::{ClientId, Outcome};
+mod source;
+
+use crate::sim::ClientId;
 use crate::ui::picture::in_a_row;
 use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::tank::{Selected, Tank};
-use crate::ui::words;
-use crate::ui::words::{clip, outcome_text};
+use crate::ui::tank::Selected;
 use crate::words::{Arg, say};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The most requests of a client that are drawn, and the most events that are looked through for them.
-const BARS_MAX: usize = 16;
-const EVENTS_MAX: usize = 20_000;
 
 /// What became of a request: a class, a sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,63 +52,17 @@ struct Lane {
 #[derive(Clone, Debug, PartialEq)]
 struct View {
     lanes: Vec<Lane>,
+    /// Whether clients open sessions.
+    sessions: bool,
     from_us: u64,
     to_us: u64,
-}
-
-fn view(tank: &Tank) -> View {
-    tank.with(|run| {
-        let world = run.world();
-        let mut lanes: Vec<Lane> = Vec::new();
-        for client in world.clients() {
-            let mut bars: Vec<Bar> = Vec::new();
-            if let Some(call) = &client.call {
-                let (request, attempt) = (clip(&call.op.to_string(), 40), call.attempts);
-                let text = match &call.op {
-                    crate::kv::Op::Get { .. } => {
-                        say!("stage-read-waits", request, mode = words::mode_text(call.mode), attempt)
-                    }
-                    _ => say!("stage-request-waits", request, attempt),
-                };
-                bars.push(Bar {
-                    serial: call.serial,
-                    from_us: call.called_us,
-                    to_us: None,
-                    end: End::Waiting,
-                    text: text.into(),
-                });
-            }
-            let finished = run.events().iter().rev().take(EVENTS_MAX).filter_map(|e| e.finished.as_deref());
-            bars.extend(finished.filter(|f| f.client == client.id).take(BARS_MAX).map(|f| {
-                let end = match f.outcome {
-                    Outcome::Done(_) => End::Done,
-                    Outcome::Failed => End::Failed,
-                    Outcome::Unknown => End::Unknown,
-                };
-                Bar {
-                    serial: f.serial,
-                    from_us: f.called_us,
-                    to_us: Some(f.returned_us),
-                    end,
-                    text: format!("{}: {}", clip(&f.op.to_string(), 40), clip(&outcome_text(&f.outcome), 40)),
-                }
-            }));
-            bars.reverse();
-            lanes.push(Lane { id: client.id, session: client.has_session, queued: client.queue.len(), bars });
-        }
-        let first = lanes.iter().filter_map(|lane| lane.bars.first()).map(|bar| bar.from_us).min();
-        // While a request waits, its bar grows; in steps, so that not every event draws anew.
-        let to_us = (world.now_us() / 5000 + 1) * 5000;
-        View { lanes, from_us: first.unwrap_or(0), to_us }
-    })
 }
 
 /// The lanes.
 #[component]
 pub fn Lanes() -> Html {
     let tank = use_tank();
-    let view = use_view(view);
-    let sessions = use_view(|tank| tank.with(|run| run.world().options().sessions));
+    let view = use_view(source::view);
     html! {
         <div class="lanes">
             <p class="faint">{ say!("stage-lanes-about") }</p>
@@ -120,7 +70,7 @@ pub fn Lanes() -> Html {
                 let id = lane.id;
                 let tank = tank.clone();
                 let onclick = move |_: MouseEvent| tank.select(Some(Selected::Client(id)));
-                let session = match (lane.session, *sessions) {
+                let session = match (lane.session, view.sessions) {
                     (true, _) => "open",
                     (false, true) => "notYet",
                     (false, false) => "none",

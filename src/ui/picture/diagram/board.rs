@@ -1,6 +1,7 @@
 //! What the diagram's panel knows: the stretch, what is in sight, what was chosen, what is lit. It is kept
 //! beside the components, since pan and zoom concern the canvas alone.
 
+use super::source;
 use crate::explain::{Scene, Sentence, sentence};
 use crate::order::Set;
 use crate::pictures::diagram::{
@@ -122,8 +123,7 @@ impl Board {
     pub fn keep_up(&mut self, tank: &Tank, now_ms: f64) -> (bool, bool) {
         self.now_us = tank.view_us();
         let other = self.loaded.is_none() || self.generation != tank.generation();
-        let (events, known) = extent(tank);
-        let branch = tank.look(|timeline| timeline.branch().id());
+        let (events, known, branch) = source::extent(tank);
         let live = tank.is_playing() && self.around.is_none();
         if let Some(loaded) = self.loaded.filter(|_| !other) {
             let moved = self.around.is_none()
@@ -154,10 +154,9 @@ impl Board {
 
     /// Loads the stretch around that event, or around the moment.
     pub fn go_around(&mut self, tank: &Tank, around: Option<u64>) {
-        let (events, known) = extent(tank);
+        let (events, known, branch) = source::extent(tank);
         self.around = around.map(|around| around.min(known));
         self.known = known;
-        let branch = tank.look(|timeline| timeline.branch().id());
         self.loaded = Some(Loaded { known, branch, live: false, at_ms: 0.0 });
         self.load(tank, EVENTS_MAX, events, true);
     }
@@ -167,8 +166,8 @@ impl Board {
         let half = most as u64 / 2;
         // What is there of the future counts as well; where there is none, the past has all the room.
         let to = (middle + half).min(self.known).max(most as u64).min(self.known);
-        let events = tank.look(|timeline| timeline.trace(to.saturating_sub(most as u64), to, most));
-        self.servers = tank.with(|run| run.world().servers().len() as u8);
+        let (events, servers) = source::stretch(tank, to, most);
+        self.servers = servers;
         self.scene = VecDeque::from(events.clone());
         let diagram = Rc::new(Diagram::new(events, self.servers));
         let (width, height) = self.sheet.size();
@@ -459,9 +458,4 @@ fn row_name(row: Row) -> String {
         Row::Hand => say!("diagram-all-long").into(),
         row => row.to_string(),
     }
-}
-
-/// How many events there have been up to the moment, and how many are known.
-fn extent(tank: &Tank) -> (u64, u64) {
-    tank.look(|timeline| (timeline.run().world().events(), timeline.events_known()))
 }

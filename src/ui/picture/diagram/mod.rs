@@ -5,6 +5,7 @@ mod board;
 mod easel;
 mod paint;
 mod pointer;
+mod source;
 mod tools;
 
 use crate::pictures::diagram::{Step, svg, svg_size};
@@ -271,7 +272,7 @@ fn Told(props: &ToldProps) -> Html {
         let change = board.sheet.diagram.events()[place].change.as_ref()?;
         (change.after.last_index == index).then_some((index, change.after.last_term))
     });
-    let selected = use_view(tools::selected_entry);
+    let selected = use_view(source::selected_entry);
     let offered = entry.or(*selected);
     let at_event = easel.look(|board| board.at_cursor().is_some());
     let go = {

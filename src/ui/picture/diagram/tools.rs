@@ -5,7 +5,7 @@ use super::easel::Easel;
 use super::{ZOOM, zoom};
 use crate::pictures::diagram::{EVENTS_MAX, MessageKind, Relation};
 use crate::raft::{Index, Term};
-use crate::ui::tank::{Selected, Tank, Tone};
+use crate::ui::tank::{Tank, Tone};
 use crate::words::{Said, say};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement, HtmlSelectElement};
@@ -20,13 +20,6 @@ pub fn relation_key(relation: Relation) -> &'static str {
         Relation::HappenedBefore => "before",
         Relation::Causes => "causes",
     }
-}
-
-/// The entry that the details are about, with its term.
-pub fn selected_entry(tank: &Tank) -> Option<(Index, Term)> {
-    let Some(Selected::Entry(id, index)) = tank.selected() else { return None };
-    let term = tank.with(|run| run.world().server(id).and_then(|server| server.node.log().term_at(index)));
-    term.map(|term| (index, term))
 }
 
 /// The bar.

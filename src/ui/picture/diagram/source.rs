@@ -1,0 +1,27 @@
+//! Reads the events of the diagram from the run.
+
+use crate::raft::{Index, Term};
+use crate::sim::Event;
+use crate::timeline::BranchId;
+use crate::ui::tank::{Selected, Tank};
+use std::sync::Arc;
+
+/// How many events there have been up to the moment, how many are known, and on which branch.
+pub fn extent(tank: &Tank) -> (u64, u64, BranchId) {
+    tank.look(|timeline| (timeline.run().world().events(), timeline.events_known(), timeline.branch().id()))
+}
+
+/// At most `most` events, up to `to`; and the number of servers.
+pub fn stretch(tank: &Tank, to: u64, most: usize) -> (Vec<Arc<Event>>, u8) {
+    tank.look(|timeline| {
+        let events = timeline.trace(to.saturating_sub(most as u64), to, most);
+        (events, timeline.run().world().servers().len() as u8)
+    })
+}
+
+/// The entry that the details are about, with its term.
+pub fn selected_entry(tank: &Tank) -> Option<(Index, Term)> {
+    let Some(Selected::Entry(id, index)) = tank.selected() else { return None };
+    let term = tank.with(|run| run.world().server(id).and_then(|server| server.node.log().term_at(index)));
+    term.map(|term| (index, term))
+}

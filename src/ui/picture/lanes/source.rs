@@ -1,0 +1,59 @@
+//! Reads the view of the clients' lanes from the run.
+
+use super::{Bar, End, Lane, View};
+use crate::sim::Outcome;
+use crate::ui::tank::Tank;
+use crate::ui::words::{self, clip, outcome_text};
+use crate::words::say;
+
+/// The most requests of a client that are drawn, and the most events that are looked through for them.
+const BARS_MAX: usize = 16;
+const EVENTS_MAX: usize = 20_000;
+
+/// What the lanes show now.
+pub(super) fn view(tank: &Tank) -> View {
+    tank.with(|run| {
+        let world = run.world();
+        let mut lanes: Vec<Lane> = Vec::new();
+        for client in world.clients() {
+            let mut bars: Vec<Bar> = Vec::new();
+            if let Some(call) = &client.call {
+                let (request, attempt) = (clip(&call.op.to_string(), 40), call.attempts);
+                let text = match &call.op {
+                    crate::kv::Op::Get { .. } => {
+                        say!("stage-read-waits", request, mode = words::mode_text(call.mode), attempt)
+                    }
+                    _ => say!("stage-request-waits", request, attempt),
+                };
+                bars.push(Bar {
+                    serial: call.serial,
+                    from_us: call.called_us,
+                    to_us: None,
+                    end: End::Waiting,
+                    text: text.into(),
+                });
+            }
+            let finished = run.events().iter().rev().take(EVENTS_MAX).filter_map(|e| e.finished.as_deref());
+            bars.extend(finished.filter(|f| f.client == client.id).take(BARS_MAX).map(|f| {
+                let end = match f.outcome {
+                    Outcome::Done(_) => End::Done,
+                    Outcome::Failed => End::Failed,
+                    Outcome::Unknown => End::Unknown,
+                };
+                Bar {
+                    serial: f.serial,
+                    from_us: f.called_us,
+                    to_us: Some(f.returned_us),
+                    end,
+                    text: format!("{}: {}", clip(&f.op.to_string(), 40), clip(&outcome_text(&f.outcome), 40)),
+                }
+            }));
+            bars.reverse();
+            lanes.push(Lane { id: client.id, session: client.has_session, queued: client.queue.len(), bars });
+        }
+        let first = lanes.iter().filter_map(|lane| lane.bars.first()).map(|bar| bar.from_us).min();
+        // While a request waits, its bar grows; in steps, so that not every event draws anew.
+        let to_us = (world.now_us() / 5000 + 1) * 5000;
+        View { lanes, sessions: world.options().sessions, from_us: first.unwrap_or(0), to_us }
+    })
+}
