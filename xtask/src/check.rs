@@ -3,7 +3,7 @@
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, lasted, output, run};
 use crate::setup::{self, WASM};
-use crate::{floors, hygiene, links, project, rooms, versions, walks, words};
+use crate::{floors, hygiene, links, project, rooms, versions, views, walks, words};
 use std::path::Path;
 use std::time::Instant;
 
@@ -14,11 +14,12 @@ pub fn check(options: &Options) -> Outcome {
         setup::components()?;
         setup::wasm_target()?;
     }
-    let checks: [Part; 12] = [
+    let checks: [Part; 13] = [
         ("versions agree", versions_agree),
         ("lock files", locks),
         ("floors", floors::check),
         ("rooms", rooms::check),
+        ("views", views::check),
         ("walks", walks::check),
         ("links", links::check),
         ("words", words::check),

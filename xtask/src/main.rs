@@ -26,6 +26,7 @@ mod site;
 mod testing;
 mod tokens;
 mod versions;
+mod views;
 mod walks;
 mod web;
 mod weigh;
