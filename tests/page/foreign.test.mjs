@@ -120,6 +120,34 @@ test("journals of PySyncObj have entries, but no roles", async (t) => {
   assert.deepEqual(await known(page, "Role"), UNKNOWN);
 });
 
+test("without times, messages and entries, the pictures show what is known and nothing else", async (t) => {
+  const page = await open(t);
+  // Written by hand. Of b it tells only a term, and of c only the name.
+  const text = String.raw`State 1: <Initial predicate>
+/\ currentTerm = (a :> 1 @@ b :> 0 @@ c :> 0)
+/\ state = (a :> "Candidate")
+
+State 2: <Elected>
+/\ currentTerm = (a :> 1 @@ b :> 1 @@ c :> 0)
+/\ state = (a :> "Leader")
+`;
+  await give(page, { name: "gaps.tlc", mimeType: "text/plain", buffer: Buffer.from(text) });
+  const shown = dialog(page);
+  const servers = () => shown.locator(".foreign-stage .server").evaluateAll((all) => all.map((one) => one.getAttribute("aria-label")));
+  const terms = () => shown.locator(".foreign-stage .term-badge").allTextContents();
+  await shown.locator(".foreign-now", { hasText: "The files end here" }).waitFor();
+  assert.deepEqual(await servers(), ["a, leader", "b, follower", "c, role unknown"]);
+  assert.deepEqual(await terms(), ["t1", "t1"]);
+  assert.equal(await shown.locator(".foreign-tape [data-server=S1] .stretch.leads").count(), 1);
+  assert.equal(await shown.locator(".foreign-now .faint").textContent(), "gaps.tlc, line 5");
+  assert.match(await shown.locator(".foreign-note").textContent(), /^No space-time diagram/);
+  assert.equal(await shown.locator(".foreign-logs, .packet, .arc").count(), 0);
+  await shown.getByRole("slider").press("Home");
+  await shown.locator(".foreign-now", { hasText: "a starts an election" }).waitFor();
+  assert.deepEqual(await servers(), ["a, candidate", "b, role unknown", "c, role unknown"]);
+  assert.deepEqual(await terms(), ["t1"]);
+});
+
 test("a ShiViz log of any system is a diagram, whose events lead to their steps", async (t) => {
   const page = await open(t);
   await give(page, [file("made/commit.log")]);

@@ -1,6 +1,7 @@
 //! The servers at one step, drawn as on the stage. A line leads from each follower to the leader that it knows.
 
 use super::part::{PartProps, rows};
+use crate::foreign::Field;
 use crate::foreign::view::Row;
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use crate::ui::picture::geometry::{Geometry, Room};
@@ -18,7 +19,8 @@ const FREE: f64 = 170.0;
 /// What the stage shows of a server, as far as its files say it.
 fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> ServerView {
     let unknown = ServerView { name: Some(name.to_owned().into()), ..ServerView::unknown(id, geometry) };
-    let Some(standing) = rows[id.slot()].map(|row| &row.standing) else { return unknown };
+    let Some(row) = rows[id.slot()] else { return unknown };
+    let standing = &row.standing;
     // Its voters, as far as they are known to be in its term.
     let vote = |voter: ServerId| {
         let theirs = &rows[voter.slot()]?.standing;
@@ -27,7 +29,7 @@ fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> 
     let leads = standing.leader == Some(standing.server);
     ServerView {
         role: if leads { Some(RoleName::Leader) } else { standing.role.map(RoleName::from) },
-        term: Term(standing.term),
+        term: row.place(Field::Term).map(|_| Term(standing.term)),
         log: standing.commit.zip(standing.last).map(|(commit, last)| (Index(commit), Index(last))),
         votes: if leads { Vec::new() } else { ServerId::first(geometry.servers).filter_map(vote).collect() },
         ..unknown

@@ -94,7 +94,7 @@ pub fn message(glyph: Glyph) -> Html {
 
 /// The body of a server, around the origin, with radius [`RADIUS`].
 pub fn body(server: &ServerView) -> Html {
-    let colour = if server.up { term_class(server.term) } else { "down" };
+    let colour = if server.up { term_class(server.term.unwrap_or_default()) } else { "down" };
     let member = match server.member {
         Place::Learner => "learner",
         Place::Outside | Place::Retired => "outside",
@@ -176,10 +176,10 @@ fn letter(server: &ServerView, colour: &'static str) -> Html {
     html! {
         <>
             <text class={classes!("body-letter", small.then_some("small"), colour)} {y}>{ name }</text>
-            if server.member != Place::Retired {
+            if let Some(term) = server.term.filter(|_| server.member != Place::Retired) {
                 <g class="term-badge" transform="translate(0 43)">
                     <rect x="-21" y="-10" width="42" height="20" rx="10" />
-                    <text y="5">{ say!("stage-term", term = server.term) }</text>
+                    <text y="5">{ say!("stage-term", term) }</text>
                 </g>
             }
         </>

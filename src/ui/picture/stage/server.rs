@@ -141,8 +141,9 @@ fn label(server: &ServerView) -> String {
         server.handing.map(|to| say!("stage-hands-over", to)),
         server
             .log
+            .zip(server.term)
             .filter(|_| server.member != Place::Retired)
-            .map(|(committed, entries)| say!("stage-entries", term = server.term, committed, entries)),
+            .map(|((committed, entries), term)| say!("stage-entries", term, committed, entries)),
     ];
     in_a_row(server.name(), parts.into_iter().flatten())
 }
@@ -152,7 +153,7 @@ fn arcs(server: &ServerView) -> Html {
     html! {
         <>
             if server.election {
-                <circle class={classes!("arc", "arc-election", words::term_class(server.term))} r="50"
+                <circle class={classes!("arc", "arc-election", words::term_class(server.term.unwrap_or_default()))} r="50"
                     pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
             }
             if server.heartbeat {

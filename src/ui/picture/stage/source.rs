@@ -146,7 +146,7 @@ fn server(
         paused: server.paused,
         name: None,
         role: Some(brief.role),
-        term: brief.term,
+        term: Some(brief.term),
         log: Some((brief.commit, brief.last_index)),
         member: place::place(members, server),
         votes,

@@ -94,8 +94,8 @@ pub struct ServerView {
     pub paused: bool,
     /// What it is; logs of other systems may not say it.
     pub role: Option<RoleName>,
-    /// currentTerm.
-    pub term: Term,
+    /// currentTerm, if it is known.
+    pub term: Option<Term>,
     /// commitIndex and the last index of its log, if they are known.
     pub log: Option<(Index, Index)>,
     /// What it is in the configuration in sight.
@@ -137,7 +137,7 @@ impl ServerView {
             up: true,
             paused: false,
             role: None,
-            term: Term(0),
+            term: None,
             log: None,
             member: Place::Voter,
             votes: Vec::new(),
