@@ -1,8 +1,28 @@
-//! src/raft/README.md says where the paper's sentences are: each function that it names is there.
+//! What the documents say about the code, held against its text.
 
+use std::path::{Path, PathBuf};
+
+/// Every Rust file below a folder.
+fn sources(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let files = entries.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] });
+    files.filter(|path| path.extension().is_some_and(|extension| extension == "rs")).collect()
+}
+
+/// The tank defines `apply_action` and `apply_actions`, and the door calls them. Any other caller would bypass the open lesson.
+#[test]
+fn actions_reach_the_tank_only_through_the_door() {
+    let ui = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/ui");
+    let mut naming = sources(&ui);
+    naming.retain(|path| std::fs::read_to_string(path).unwrap().contains("apply_action"));
+    naming.sort();
+    assert_eq!(naming, [ui.join("acts/door.rs"), ui.join("tank.rs")], "call `acts::act` instead");
+}
+
+/// src/raft/README.md says where the paper's sentences are.
 #[test]
 fn every_function_that_the_table_of_sections_names_exists() {
-    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(root.join("src/raft/README.md")).unwrap();
     let mut named = 0;
     let table = text.split("## Where the paper's sentences are").nth(1).unwrap();

@@ -1,5 +1,5 @@
-//! The page's one run, and the moment of it that is shown. Everything on the page reads from here and
-//! acts through here.
+//! The page's one run, and the moment of it that is shown. Everything on the page reads from here, and
+//! actions arrive here through `ui::acts`.
 //!
 //! **Nothing that the page does for looking reaches the world**: speed, frame rate and selection are
 //! kept beside the run, never in it. No borrow is held while somebody is called back.
@@ -76,13 +76,9 @@ struct Inner {
     turn: Cell<usize>,
     subscribers: Callbacks<()>,
     painters: Callbacks<Moment>,
-    withheld: RefCell<Option<Withheld>>,
     next_id: Cell<u64>,
     frames: RefCell<Option<FrameLoop>>,
 }
-
-/// Says whether the open lesson withholds an action.
-pub type Withheld = Box<dyn Fn(&Action) -> bool>;
 
 /// A handle on the page's one run. Cheap to clone; all clones are the same tank.
 #[derive(Clone)]
@@ -129,7 +125,6 @@ impl Tank {
             turn: Cell::new(0),
             subscribers: Callbacks(RefCell::new(Vec::new())),
             painters: Callbacks(RefCell::new(Vec::new())),
-            withheld: RefCell::new(None),
             next_id: Cell::new(0),
             frames: RefCell::new(None),
         })))
@@ -205,24 +200,6 @@ impl Tank {
         self.0.generation.get()
     }
 
-    /// Why an action would do nothing now; nothing if it would do something.
-    #[must_use]
-    pub fn refusal(&self, action: &Action) -> Option<Refusal> {
-        self.with(|run| {
-            let world = run.world();
-            if let Action::SetClock { server, .. }
-            | Action::SetDisk { server, .. }
-            | Action::StallDisk { server, .. } = *action
-            {
-                // It would do something, to a clock and a disk that nobody will use.
-                if world.server(server).is_some_and(|it| it.retired) {
-                    return Some(Refusal::Retired { server });
-                }
-            }
-            self.offers(action).and_then(|()| world.check(action)).err()
-        })
-    }
-
     /// The run so far as data, up to the moment.
     #[must_use]
     pub fn recording(&self) -> Recording {
@@ -237,25 +214,12 @@ impl Tank {
 
     // To act.
 
-    /// Refuses these actions from now on, whichever control they come from. Only the console can still do them.
-    pub fn withhold(&self, withheld: Option<Withheld>) {
-        self.0.withheld.replace(withheld);
-    }
-
-    fn offers(&self, action: &Action) -> Result<(), Refusal> {
-        match &*self.0.withheld.borrow() {
-            Some(withheld) if withheld(action) => Err(Refusal::Nonsense { why: say!("act-not-in-lesson") }),
-            _ => Ok(()),
-        }
-    }
-
-    /// Does something to the world, now. In the past that begins a branch.
+    /// Does something to the world, now. In the past that begins a branch. Only `ui::acts` calls this.
     ///
     /// # Errors
     /// Why it did nothing.
-    pub fn act(&self, action: Action) -> Result<EventId, Refusal> {
-        self.offers(&action)?;
-        self.with_mut(|timeline, note| {
+    pub fn apply_action(&self, action: Action) -> Result<EventId, Refusal> {
+        self.apply_actions(|timeline, note| {
             note(timeline.run().stamp(), &action);
             let result = timeline.act(action);
             if timeline.run().world().is_manual() {
@@ -271,16 +235,12 @@ impl Tank {
         })
     }
 
-    /// Does something to the world; why nothing came of it, if nothing did, becomes a notice.
-    pub fn act_or_say(&self, action: Action) {
-        if let Err(refusal) = self.act(action) {
-            self.notify(Tone::Trouble, say!("page-refused", why = refusal.to_string()));
-        }
-    }
-
     /// Lets somebody do several things at once, or let time go by on the way. They call the function that
-    /// they are given with each action before they apply it.
-    pub fn with_mut<T>(&self, act: impl FnOnce(&mut dyn Actor, &mut dyn FnMut(Stamp, &Action)) -> T) -> T {
+    /// they are given with each action before they apply it. Only `ui::acts` calls this.
+    pub fn apply_actions<T>(
+        &self,
+        act: impl FnOnce(&mut dyn Actor, &mut dyn FnMut(Stamp, &Action)) -> T,
+    ) -> T {
         self.0.sought.set(None);
         self.0.keeper.go_on_in_copy();
         let (before, end) =

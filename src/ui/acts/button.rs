@@ -89,13 +89,13 @@ pub struct ActProps {
 pub fn ActionButton(props: &ActProps) -> Html {
     let tank = use_tank();
     let why = use_view_of(tank.clone(), props.action.clone(), |tank, action| {
-        tank.refusal(action).map(|why| why.to_string())
+        super::refusal(tank, action).map(|why| why.to_string())
     });
     let onclick = {
         let (action, why, done) = (props.action.clone(), why.clone(), props.done.clone());
         move |_: MouseEvent| {
             if why.is_none() {
-                tank.act_or_say(action.clone());
+                super::act(&tank, action.clone());
                 done.emit(());
             }
         }

@@ -106,7 +106,7 @@ pub const ROWS: &[Do] = &[
         unless: |scene, _| sides(scene).is_none().then(|| say!("act-no-side")),
         does: Does::This(|scene, _| {
             if let Some(groups) = sides(scene) {
-                scene.tank.act_or_say(Action::Partition { groups });
+                super::act(scene.tank, Action::Partition { groups });
                 scene.page.dispatch(Change::Partition(false));
             }
         }),

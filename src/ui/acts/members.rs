@@ -38,11 +38,11 @@ fn add(scene: &Scene, learner: bool) {
     let Some(server) = next(scene) else {
         return tank.notify(Tone::Trouble, sentence(Refusal::Full));
     };
-    if let Err(why) = tank.act(Action::Boot { server }) {
+    if let Err(why) = super::attempt(tank, Action::Boot { server }) {
         return tank.notify(Tone::Trouble, sentence(why));
     }
     let change = if learner { Change::Learner(server) } else { Change::Add(server) };
-    if let Err(why) = tank.act(Action::Change { change, at: None }) {
+    if let Err(why) = super::attempt(tank, Action::Change { change, at: None }) {
         let why = why.to_string();
         tank.notify(Tone::Trouble, say!("act-waits-outside", server, why, learner));
     }

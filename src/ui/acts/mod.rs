@@ -3,28 +3,35 @@
 //!
 //! An act has a name, words, a key, a place where it is offered, something that it acts on, a reason when it would do nothing, and
 //! what it does. **A new act is a new row**, in the file of its group.
+//!
+//! **Every action reaches the run through `door.rs`**, which asks the open lesson first (`tests/architecture.rs`). A control whose
+//! action has values of its own, such as a form, needs no row: it calls [`act`].
 
 mod button;
 mod cluster;
+mod door;
 mod members;
 mod messages;
+mod offered;
 mod page;
 mod requests;
 mod servers;
 mod time;
 
 pub use button::{ActionButton, DoButton, group};
+pub use door::{act, attempt, execute, refusal};
+pub use offered::{Offer, offer};
 pub use page::FILES_ID;
 pub use requests::{ask, next as next_request};
 
 use crate::learn::lesson::TOOLS;
 use crate::raft::ServerId;
 use crate::sim::{Action, PacketName, World};
-use crate::ui::pieces::offered::is_offered;
 use crate::ui::pieces::page_state::Page;
 use crate::ui::tank::{Selected, Tank, Tone};
 use crate::ui::words::{clip, sentence};
 use crate::words::{Said, all as list, say};
+use offered::is_offered;
 
 /// What an act acts on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -267,7 +274,7 @@ impl Do {
         }
         let Does::Actions(actions) = self.does else { return None };
         let first = scene.world(|world| actions(world, on).into_iter().next());
-        first.and_then(|action| scene.tank.refusal(&action)).map(|why| why.to_string())
+        first.and_then(|action| door::refusal(scene.tank, &action)).map(|why| why.to_string())
     }
 
     /// What the list of keys says of it.
@@ -292,7 +299,7 @@ impl Do {
                 scene
                     .world(|world| actions(world, on))
                     .into_iter()
-                    .for_each(|action| scene.tank.act_or_say(action));
+                    .for_each(|action| door::act(scene.tank, action));
             }
         }
     }

@@ -31,7 +31,7 @@ pub fn ask(tank: &Tank, text: &str, to: Option<ServerId>, mode: Option<ReadMode>
     };
     let note = other_meaning(&op);
     let action = Action::Submit { op, to: own_to.or(to), mode: own_mode.or(mode) };
-    let sent = match tank.act(action) {
+    let sent = match super::attempt(tank, action) {
         Ok(event) => event,
         Err(refusal) => {
             tank.notify(Tone::Trouble, say!("act-not-sent", why = refusal.to_string()));

@@ -95,7 +95,7 @@ fn refused(why: impl Into<Arg>) -> JsValue {
 
 fn act(tank: &Tank, action: &JsValue) -> Answer {
     let action = tank.with(|run| bridge::action(action, run.world().options()))?;
-    match tank.act(action) {
+    match acts::attempt(tank, action) {
         Ok(event) => Ok((event.0 as f64).into()),
         Err(refusal) => Err(refused(refusal.to_string())),
     }

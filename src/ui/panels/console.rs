@@ -2,6 +2,7 @@
 //! stays text.
 
 use crate::console::{Line, Shell, complete};
+use crate::ui::acts;
 use crate::ui::panels::{hunt_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::page_state::use_page;
@@ -80,9 +81,7 @@ impl State {
         if !line.trim().is_empty() {
             self.add(Spoken::Typed(line.trim().to_string()));
         }
-        let shell = &mut self.shell;
-        let answers = tank.with_mut(|run, note| shell.execute_noting(line, run, note));
-        for answer in answers {
+        for answer in acts::execute(tank, &mut self.shell, line) {
             match answer {
                 Line::Begin(state) => match shorthand::open(tank, &state) {
                     Ok(()) => self.add(Spoken::Answer(Line::Text(shorthand::verdict(&state)))),

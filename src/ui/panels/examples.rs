@@ -5,6 +5,7 @@ mod picture;
 use crate::raft::Rule;
 use crate::sim::{Action, Fault, LinkPreset, Setup};
 use crate::timeline::{Document, Start};
+use crate::ui::acts;
 use crate::ui::browser::fetch;
 use crate::ui::panels::{rules_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
@@ -248,14 +249,14 @@ fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
             let setup = url::parse(query).setup;
             if begin::begin(tank, &Setup { seed: begin::fresh_seed(), ..setup }, Start::Empty) {
                 tank.run_for(ELECTED_US);
-                faults.iter().for_each(|fault| tank.act_or_say(again(*fault)));
+                faults.iter().for_each(|fault| acts::act(tank, again(*fault)));
                 tank.play();
             }
         }
         Opens::Links(preset) => {
             if begin::begin(tank, &Setup::new(5, SEED), Start::Empty) {
                 tank.run_for(ELECTED_US);
-                tank.act_or_say(Action::LinkPreset { preset: *preset });
+                acts::act(tank, Action::LinkPreset { preset: *preset });
                 tank.play();
             }
         }

@@ -5,6 +5,7 @@ use crate::learn::figure2::{Excerpt, PARTS, SOURCES, excerpts, part_of};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Action, Event, EventId};
 use crate::timeline::Run;
+use crate::ui::acts;
 use crate::ui::browser::fetch;
 use crate::ui::browser::sight::into_sight;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -22,7 +23,7 @@ const SHOWN: usize = 3;
 
 /// Other rules from now on.
 pub fn set(tank: &Tank, off: Rules) {
-    tank.act_or_say(Action::SetRules { off });
+    acts::act(tank, Action::SetRules { off });
 }
 
 /// What a rule has decided so far.

@@ -2,6 +2,7 @@
 //! one that runs.
 
 use crate::sim::{Action, Options};
+use crate::ui::acts;
 use crate::ui::panels::schedules::Schedules;
 use crate::ui::panels::workload::Load;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -82,7 +83,7 @@ pub fn OptionsPanel() -> Html {
     let put = {
         let tank = tank.clone();
         Callback::from(move |options: Options| {
-            tank.act_or_say(Action::SetOptions { options: options.into() })
+            acts::act(&tank, Action::SetOptions { options: options.into() })
         })
     };
     let change = {

@@ -1,6 +1,7 @@
 //! Faults on a schedule: to be set, seen and ended.
 
 use crate::sim::{Action, Fault, LinkPreset};
+use crate::ui::acts;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::setup::numbers::ms;
@@ -43,7 +44,7 @@ pub fn Schedules() -> Html {
             let length = if for_good { Ok(None) } else { ms(&length).map(Some) };
             match ms(&every).and_then(|every_us| Ok((every_us, length?))) {
                 Ok((0, _)) => tank.notify(Tone::Trouble, say!("panel-schedule-short")),
-                Ok((every_us, for_us)) => tank.act_or_say(Action::Schedule { fault, every_us, for_us }),
+                Ok((every_us, for_us)) => acts::act(&tank, Action::Schedule { fault, every_us, for_us }),
                 Err(why) => tank.notify(Tone::Trouble, say!("panel-schedule-bad", why)),
             }
         }
@@ -78,7 +79,7 @@ pub fn Schedules() -> Html {
             <ul class="schedules" aria-live="polite">
                 { for running.iter().map(|schedule| {
                     let (tank, fault) = (tank.clone(), schedule.fault);
-                    let stop = move |_: MouseEvent| tank.act_or_say(Action::Schedule { fault, every_us: 0, for_us: None });
+                    let stop = move |_: MouseEvent| acts::act(&tank, Action::Schedule { fault, every_us: 0, for_us: None });
                     html! {
                         <li key={fault.to_string()}>
                             <span>{ schedule_text(schedule) }</span>

@@ -4,6 +4,7 @@ use crate::explain;
 use crate::raft::ReadMode;
 use crate::sim::options::Named;
 use crate::sim::{Action, BACKGROUND_MAX, Workload};
+use crate::ui::acts;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::setup::numbers::{ms, ms_text, percent, percent_text, whole};
@@ -71,10 +72,10 @@ pub fn Load() -> Html {
         let (tank, wanted) = (tank.clone(), *wanted);
         move |event: SubmitEvent| {
             event.prevent_default();
-            tank.act_or_say(Action::Workload(wanted));
+            acts::act(&tank, Action::Workload(wanted));
         }
     };
-    let stop = move |_: MouseEvent| tank.act_or_say(Action::Workload(Workload::none()));
+    let stop = move |_: MouseEvent| acts::act(&tank, Action::Workload(Workload::none()));
     html! {
         <fieldset class="options">
             <legend>{ say!("panel-load") }</legend>

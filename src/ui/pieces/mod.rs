@@ -5,7 +5,6 @@ pub mod context;
 pub mod dialog;
 pub mod fields;
 pub mod notices;
-pub mod offered;
 pub mod page_state;
 mod said;
 pub mod tabs;

@@ -3,6 +3,7 @@
 use crate::explain::span;
 use crate::raft::{ServerId, TimerRange};
 use crate::sim::{Action, Options, Server, World};
+use crate::ui::acts;
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::setup::numbers::{range, range_text};
@@ -68,7 +69,7 @@ pub fn DiskSpeed(props: &DiskProps) -> Html {
         let text = value_of(&event);
         let own = if text.trim().is_empty() { Ok(None) } else { range(&text).map(Some) };
         match own {
-            Ok(fsync) => tank.act_or_say(Action::SetDisk { server, lies: disk.lies, fsync }),
+            Ok(fsync) => acts::act(&tank, Action::SetDisk { server, lies: disk.lies, fsync }),
             Err(why) => {
                 tank.notify(Tone::Trouble, say!("panel-disk-unchanged", server, why));
             }

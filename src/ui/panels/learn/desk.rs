@@ -6,9 +6,9 @@ use super::{distance, load};
 use crate::learn::lesson::{Evidence, Flaw, Watch, all_of};
 use crate::raft::Rules;
 use crate::timeline::Run;
+use crate::ui::acts::{Offer, offer};
 use crate::ui::browser::language::Language;
-use crate::ui::pieces::offered::offer;
-use crate::ui::tank::{Earlier, Tank, Tone, Withheld};
+use crate::ui::tank::{Earlier, Tank, Tone};
 use crate::words::{Said, say};
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -123,7 +123,6 @@ pub fn close(tank: &Tank) {
     }
     progress::change(|record| record.open = None);
     offer(None);
-    tank.withhold(None);
     tank.touch();
 }
 
@@ -192,11 +191,7 @@ fn settle(tank: &Tank, run: &Run) {
     change(tank, |open| {
         let step = open.step();
         let parts = step.goals.iter().chain(&step.wrong);
-        offer(step.tools.clone());
-        let task = step.tools.as_ref().and_then(|_| open.task());
-        tank.withhold(
-            task.map(|task| -> Withheld { Box::new(move |action| task.forbids(action).is_some()) }),
-        );
+        offer(step.tools.clone().map(|acts| Offer { acts, task: open.task() }));
         open.watch = Some(Watch::new(run, parts.map(|part| part.goal.clone()).collect()));
         (open.shown, open.wrong, open.before) = (false, None, run.actions().len());
         (open.acts, open.gestures, open.seen) = (0, 0, 0);

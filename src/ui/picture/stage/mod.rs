@@ -15,6 +15,7 @@ mod way;
 
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, PacketName};
+use crate::ui::acts;
 use crate::ui::browser::prefs::reduced_motion;
 use crate::ui::browser::resized::Resized;
 use crate::ui::picture::geometry::{Point, Room};
@@ -134,8 +135,8 @@ pub fn Stage(props: &StageProps) -> Html {
                 choose.emit(now.id);
             } else if let Some(groups) = now.groups(&view) {
                 let action = if groups.len() > 1 { Action::Partition { groups } } else { Action::Heal };
-                if tank.refusal(&action).is_none() {
-                    tank.act_or_say(action);
+                if acts::refusal(&tank, &action).is_none() {
+                    acts::act(&tank, action);
                 }
             }
         }
