@@ -205,10 +205,7 @@ fn switch_language(scene: &Scene, _: On) {
     let (tank, page) = (scene.tank.clone(), scene.page.clone());
     spawn_local(async move {
         match language::speak(page.language.next()).await {
-            Ok(()) => {
-                language::remember();
-                page.dispatch(Change::Language);
-            }
+            Ok(()) => page.dispatch(Change::Language),
             Err(why) => tank.notify(Tone::Trouble, why),
         }
     });

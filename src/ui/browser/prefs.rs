@@ -59,9 +59,13 @@ impl Theme {
         }
     }
 
-    /// Puts the theme in force, and remembers it.
-    pub fn apply(self) {
+    /// Stores the theme for the next visit.
+    pub fn remember(self) {
         write("theme", self.name());
+    }
+
+    /// Puts the theme in force.
+    pub fn apply(self) {
         let root = web_sys::window().and_then(|w| w.document()).and_then(|d| d.document_element());
         if let Some(root) = root {
             let more = self == Theme::System && matches("(prefers-contrast: more)");

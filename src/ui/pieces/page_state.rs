@@ -1,7 +1,7 @@
 //! What is open on the page and what the person prefers, beside the run: one state, changed in one place.
 
 use crate::raft::{ServerId, ServerSet};
-use crate::ui::browser::language::Language;
+use crate::ui::browser::language::{self, Language};
 use crate::ui::browser::prefs::{self, Theme};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -131,7 +131,7 @@ pub enum Change {
     Shortcuts(bool),
     /// Other colours.
     Theme(Theme),
-    /// The page speaks another language by now.
+    /// The user has chosen another language, and the page speaks it by now.
     Language,
     /// Begins to present, or ends it.
     Present(bool),
@@ -163,8 +163,14 @@ impl Reducible for PageState {
                 prefs::write("shortcuts", if on { "on" } else { "off" });
                 state.shortcuts = on;
             }
-            Change::Theme(theme) => state.theme = theme,
-            Change::Language => state.language = Language::spoken(),
+            Change::Theme(theme) => {
+                theme.remember();
+                state.theme = theme;
+            }
+            Change::Language => {
+                language::remember();
+                state.language = Language::spoken();
+            }
             Change::Present(on) => state.layout = if on { Layout::Present } else { Layout::Workbench },
         }
         state.left[place_of(state.tab)] = state.tab;
