@@ -212,6 +212,9 @@ impl Options {
     }
 
     /// What a server is told of these.
+    ///
+    /// They are copied, and not nested as a [`raft::Options`]: files and links list them between the world's
+    /// options, in an order that must not change. A field that is missing here does not compile.
     #[must_use]
     pub fn for_server(&self) -> raft::Options {
         raft::Options {
@@ -527,5 +530,15 @@ impl Row {
     #[must_use]
     pub fn about(&self) -> Said {
         say!("option-about", name = self.name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_world_and_the_protocol_have_the_same_defaults() {
+        assert_eq!(Options::default().for_server(), raft::Options::default());
     }
 }
