@@ -2,34 +2,25 @@
 
 use super::storm::Calmed;
 use crate::check::Checker;
+use crate::order::Map;
 use crate::raft::{Body, Guard, Payload, Rule, Term, Timer};
 use crate::sim::{Action, Content, DropReason, Event, Outcome, What, World};
 use serde::Serialize;
 
 /// How often things happened, in the order of their names.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Counts(Vec<(&'static str, u64)>);
-
-impl Serialize for Counts {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(self.iter())
-    }
-}
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(transparent)]
+pub struct Counts(Map<&'static str, u64>);
 
 impl Counts {
     /// It happened so many times more.
     pub fn count(&mut self, what: &'static str, times: u64) {
         // A name mostly comes from one place in the code, and addresses compare faster than texts.
-        let known = self.0.iter().position(|(name, _)| std::ptr::eq(*name, what));
-        match known.map_or_else(|| self.place(what), Ok) {
-            Ok(place) => self.0[place].1 += times,
-            Err(place) => self.0.insert(place, (what, times)),
+        if let Some((_, count)) = self.0.pairs_mut().find(|(name, _)| std::ptr::eq(**name, what)) {
+            *count += times;
+            return;
         }
-    }
-
-    /// Where the name stands, or else where it belongs.
-    fn place(&self, what: &str) -> Result<usize, usize> {
-        self.0.binary_search_by_key(&what, |(name, _)| name)
+        *self.0.get_or_insert(what, 0) += times;
     }
 
     /// Takes in what happened elsewhere.
@@ -40,12 +31,12 @@ impl Counts {
     /// How often it happened.
     #[must_use]
     pub fn of(&self, what: &str) -> u64 {
-        self.place(what).map_or(0, |place| self.0[place].1)
+        self.0.get(what).copied().unwrap_or(0)
     }
 
     /// Everything that happened, by name.
     pub fn iter(&self) -> impl Iterator<Item = (&'static str, u64)> {
-        self.0.iter().copied()
+        self.0.iter().map(|(what, times)| (*what, *times))
     }
 
     /// Takes in a decision.
