@@ -13,7 +13,7 @@ pub mod place;
 mod playback;
 
 pub use focus::{Notice, Selected, Tone};
-pub use frames::{CROWD, Moment, Part};
+pub use frames::{Moment, Part};
 pub use keeper::Keeper;
 pub use moments::Earlier;
 

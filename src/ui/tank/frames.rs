@@ -15,7 +15,7 @@ const FRAME_MS_MAX: f64 = 50.0;
 /// WCAG 2.3.1.
 const CALM_MS: f64 = 170.0;
 /// From this many messages in flight on, the parts of the page take turns.
-pub const CROWD: usize = 50;
+const CROWD: usize = 50;
 /// The order of their turns, a frame each. At 60 frames a second, nothing waits longer than 100 ms.
 const TURNS: [Part; 6] = [Part::Messages, Part::Tape, Part::Messages, Part::Arcs, Part::Messages, Part::Text];
 
@@ -154,12 +154,16 @@ impl Tank {
         Moment { view_us: self.view_us(), passed_ms: 0.0, turn: None }
     }
 
+    /// Whether a crowd of messages is moving across the stage.
+    #[must_use]
+    pub fn is_crowded(&self) -> bool {
+        self.is_playing() && !self.is_flow() && self.with(|run| run.world().network().flying()) >= CROWD
+    }
+
     fn next_turn(&self) -> Option<Part> {
-        let crowded =
-            self.is_playing() && !self.is_flow() && self.with(|run| run.world().network().flying()) >= CROWD;
         let turn = (self.0.turn.get() + 1) % TURNS.len();
         self.0.turn.set(turn);
-        crowded.then(|| TURNS[turn])
+        self.is_crowded().then(|| TURNS[turn])
     }
 
     fn advance(&self, passed_ms: f64) {

@@ -11,7 +11,7 @@ use crate::sim::PacketName;
 use crate::ui::browser::math;
 use crate::ui::browser::prefs::theme_in_force;
 use crate::ui::picture::geometry::Point;
-use crate::ui::tank::{CROWD, Moment, Part, Tank};
+use crate::ui::tank::{Moment, Part, Tank};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -127,10 +127,11 @@ impl Painter {
         self.painted_us = moment.view_us;
         if let Some(easel) = &mut self.easel {
             easel.clear();
+            let crowded = tank.is_crowded();
             for Flying { packet, way, sprite } in &self.flying {
                 let part = fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
                 // In a crowd, smoother motion than by whole pixels is not worth its cost.
-                easel.put(sprite, pose(packet, *way, part, self.steps), self.flying.len() >= CROWD);
+                easel.put(sprite, pose(packet, *way, part, self.steps), crowded);
             }
         }
         self.paint_flows(tank, &view, moment);
