@@ -148,7 +148,8 @@ impl<'a> Space<'a> {
             of(&self.steps) + of(&self.exchanges) + of(&self.requests) + of(&self.misleads) + of(&self.notes);
         let renamed: usize = self.renamed.iter().map(Vec::capacity).sum();
         let known = self.traits.capacity() * (size_of::<Traits>() + 16)
-            + self.ways.capacity() * (size_of::<Way>() + 16);
+            + self.ways.capacity() * (size_of::<Way>() + 16)
+            + self.gists.capacity() * (size_of::<Gist>() + 16);
         (memos + known + (renamed + self.sent.capacity()) * size_of::<u32>()) as u64
     }
 
