@@ -15,11 +15,24 @@ use std::path::Path;
 use std::process::ExitCode;
 
 /// Functions that come first as a whole, because no profile can be trusted to see all of their usual paths.
-const WHOLE: [&str; 9] = [
+const WHOLE: &[&str] = &[
     // Their paths depend on the timing of frames.
     "yew::dom_bundle::",
     "yew::scheduler::TopologicalQueue",
     "yew::scheduler::QueueEntry",
+    // On which two pictures, or two sentences, happen to follow each other.
+    "<yew::virtual_dom::vnode::VNode as core::cmp::",
+    "<yew::virtual_dom::vnode::VNode as core::clone::",
+    "<yew::virtual_dom::vlist::VList as core::cmp::",
+    "<yew::virtual_dom::Attribute",
+    "drop_in_place::<yew::virtual_dom::",
+    "drop_in_place::<core::option::Option<implicit_clone::",
+    "<wavetank::words::said::Said as core::cmp::",
+    "<wavetank::words::said::Arg as core::cmp::",
+    "<wavetank::words::said::Arg as core::clone::",
+    // On collisions in the hash table by which Yew compares attributes.
+    "&yew::virtual_dom::AttributeOrProperty",
+    "<hashbrown::raw::RawTableInner>::find",
     // On the contents of memory.
     "dlmalloc::",
     "__rustc::__rust_",

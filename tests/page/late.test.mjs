@@ -22,7 +22,8 @@ function held() {
   const prepare = (page) =>
     page.route(LATE, async (route) => {
       asked += 1;
-      if (asked > 1) return route.continue();
+      // A synchronous request that is held would hang the page, and the test with it.
+      if (asked > 1 || route.request().resourceType() === "xhr") return route.continue();
       const answer = await decided;
       return answer(route);
     });
