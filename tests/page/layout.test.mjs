@@ -275,6 +275,20 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   assert.equal(await width(), 368);
 });
 
+test("a wide header opens Examples, Rules and Search, even in a folded rail, and stays one line", async (t) => {
+  const page = await open(t, { query: "?seed=7&off=oneVotePerTerm", size: { width: 1280, height: 720 } });
+  const button = (name) => page.getByRole("banner").getByRole("button", { name, exact: true });
+  await elect(page);
+  await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
+  for (const name of ["Examples", "Rules", "Search"]) {
+    await button(name).click();
+    await page.getByRole("tab", { name, selected: true }).waitFor();
+  }
+  assert.ok(await page.locator(".top").evaluate((top) => top.scrollWidth <= top.clientWidth && top.offsetHeight < 50));
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await button("Examples").waitFor({ state: "hidden" });
+});
+
 for (const [width, height] of [[390, 844], [1280, 720], [1440, 900], [1920, 1080]]) {
   test(`nothing moves when the second half arrives, at ${width} × ${height}`, async (t) => {
     let arrive;

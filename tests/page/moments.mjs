@@ -151,7 +151,7 @@ export const moments = [
     await elected(page);
     await showPanel(page, "Search");
     await page.getByLabel("Goal", { exact: true }).fill("violated(ElectionSafety)");
-    await page.getByRole("button", { name: "Search", exact: true }).click();
+    await page.locator("[data-do=search]").click();
     await page.getByRole("button", { name: "Step through this run" }).click();
     for (let n = 0; n < 3; n += 1) await page.getByRole("button", { name: "Next step" }).click();
   }),
@@ -160,7 +160,7 @@ export const moments = [
     await showPanel(page, "Search");
     await page.getByText("Limits", { exact: true }).click();
     await page.getByLabel("Goal", { exact: true }).fill("leaders >= 2 and all s: last(s) = 9");
-    await page.getByRole("button", { name: "Search", exact: true }).click();
+    await page.locator("[data-do=search]").click();
     await page.waitForFunction(() => Number(document.querySelector("[data-progress]")?.dataset.progress) > 0);
     await page.getByLabel("Goal", { exact: true }).fill("leaders >= 2 and rolle(S1) = leader");
     await page.getByRole("button", { name: "Cancel" }).scrollIntoViewIfNeeded();

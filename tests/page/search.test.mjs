@@ -19,7 +19,7 @@ async function panel(t, { off = [], ...options } = {}) {
 }
 
 const goal = (page, text) => page.getByLabel("Goal", { exact: true }).fill(text);
-const search = (page) => button(page, "Search").click();
+const search = (page) => page.locator("[data-do=search]").click();
 const steps = (page) => page.getByRole("list", { name: "Path to the goal" }).getByRole("listitem");
 
 /** A goal that is far away: the search goes on for long. */

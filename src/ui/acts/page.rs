@@ -5,13 +5,15 @@ use crate::questions::latest;
 use crate::sim::Setup;
 use crate::timeline::Start;
 use crate::ui::browser::{files, language};
-use crate::ui::pieces::page_state::{Change, Layout, Open};
+use crate::ui::pieces::page_state::{Change, EXAMPLES, Layout, Open, RULES, SEARCH};
 use crate::ui::runs::begin;
 use crate::ui::tank::{Selected, Tone};
 use crate::words::say;
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: Do = Do { place: Place::Header, ..ROW };
+/// Opens a panel in the rail. The style sheet shows its button only where the header has room.
+const PANEL: Do = Do { class: "to-panel", ..HEADER };
 const FILE: Do = Do { place: Place::File, ..ROW };
 
 /// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
@@ -72,6 +74,27 @@ pub const ROWS: &[Do] = &[
         told: Some(|| say!("act-console-key")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Console)),
         ..ROW
+    },
+    Do {
+        name: "show-examples",
+        label: Text::Is(|| say!("page-tab", name = "examples")),
+        hint: Text::Is(|| say!("act-show-examples-hint")),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(EXAMPLES))),
+        ..PANEL
+    },
+    Do {
+        name: "show-rules",
+        label: Text::Is(|| say!("page-tab", name = "rules")),
+        hint: Text::Is(|| say!("act-show-rules-hint")),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(RULES))),
+        ..PANEL
+    },
+    Do {
+        name: "show-search",
+        label: Text::Is(|| say!("page-tab", name = "search")),
+        hint: Text::Is(|| say!("act-show-search-hint")),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SEARCH))),
+        ..PANEL
     },
     Do {
         name: "palette",

@@ -1,5 +1,5 @@
-//! The line between stage and rail, which can be moved: by pointer, or by the arrow keys. Moved to the edge, it folds the rail to icons. Where
-//! it stands is remembered.
+//! The line between stage and rail, which can be moved: by pointer, or by the arrow keys. Moved to the edge, it folds the rail to icons, until
+//! a panel is asked for. Where it stands is remembered.
 
 use crate::ui::browser::prefs;
 use crate::ui::pieces::page_state::{Change, PLACES, use_page};
@@ -60,6 +60,14 @@ pub fn Divider() -> Html {
     };
     let now = width.unwrap_or(USUAL);
     let toggled = if now == 0 { USUAL } else { 0 };
+    {
+        let (set, before) = (set.clone(), use_mut_ref(|| page.tabs_asked));
+        use_effect_with(page.tabs_asked, move |asked| {
+            if before.replace(*asked) != *asked && now == 0 {
+                set(USUAL);
+            }
+        });
+    }
     let onpointerdown = |event: PointerEvent| {
         if let Some(line) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
             // A pointer that can't be captured moves the line only while it is above it.
@@ -81,12 +89,8 @@ pub fn Divider() -> Html {
         move |_: MouseEvent| set(toggled)
     };
     let icon = |place: usize| {
-        let (page, set, name) =
-            (page.clone(), set.clone(), say!("page-place", name = PLACES[place].0).to_string());
-        let onclick = move |_: MouseEvent| {
-            page.dispatch(Change::Tab(page.left[place]));
-            set(USUAL);
-        };
+        let (page, name) = (page.clone(), say!("page-place", name = PLACES[place].0).to_string());
+        let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(page.left[place]));
         html! {
             <button type="button" class="button icon" title={name.clone()} aria-label={name} {onclick}>
                 <svg viewBox="0 0 20 20" width="18" height="18" aria-hidden="true"><path d={ICONS[place]} /></svg>

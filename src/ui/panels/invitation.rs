@@ -5,7 +5,7 @@ use crate::sim::Action;
 use crate::ui::browser::prefs;
 use crate::ui::panels::learn;
 use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::pieces::page_state::{Change, use_page};
+use crate::ui::pieces::page_state::{Change, EXAMPLES, use_page};
 use crate::ui::tank::{Selected, Tank};
 use crate::words::say;
 use std::rc::Rc;
@@ -90,7 +90,7 @@ pub fn Invitation() -> Html {
     html! {
         <div class="invitation" data-offer={name}>
             <p>{ say!("panel-invitation-text", offer = name) }</p>
-            <button type="button" class="button small" data-do="examples" onclick={move |_: MouseEvent| page.dispatch(Change::Examples)}>{ say!("panel-invitation-examples") }</button>
+            <button type="button" class="button small" data-do="examples" onclick={move |_: MouseEvent| page.dispatch(Change::Tab(EXAMPLES))}>{ say!("panel-invitation-examples") }</button>
             <button type="button" class="button small icon" data-do="dismiss-invitation" aria-label={say!("panel-invitation-dismiss").to_string()} title={say!("panel-invitation-dismiss").to_string()} onclick={dismiss}>{ "✕" }</button>
         </div>
     }

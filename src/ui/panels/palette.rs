@@ -6,7 +6,7 @@ use crate::ui::panels::{examples, search_panel};
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::page_state::{Change, Open, Page, TABS, use_page};
+use crate::ui::pieces::page_state::{Change, Open, Page, SEARCH, TABS, use_page};
 use crate::ui::tank::{Selected, Tank};
 use crate::words::{Said, say};
 use std::rc::Rc;
@@ -18,9 +18,20 @@ use yew::prelude::*;
 const SHOWN_MAX: usize = 14;
 /// The acts that are offered before anything is typed.
 const OFFERED: [&str; 3] = ["crash-leader", "partition", "keys"];
-/// The acts that make no sense from here, where time stands still and nothing is selected.
-const LEFT_OUT: [&str; 8] =
-    ["palette", "close", "cut", "next-message", "previous-message", "play", "step", "back"];
+/// The acts that make no sense from here, where time stands still and nothing is selected, and those that are found as panels.
+const LEFT_OUT: [&str; 11] = [
+    "palette",
+    "close",
+    "cut",
+    "next-message",
+    "previous-message",
+    "play",
+    "step",
+    "back",
+    "show-examples",
+    "show-rules",
+    "show-search",
+];
 
 /// Where a find leads.
 #[derive(Clone, Copy, PartialEq)]
@@ -138,7 +149,7 @@ fn follow(tank: &Tank, page: &Page, goal: Goal) {
         Goal::Panel(at) => page.dispatch(Change::Tab(at)),
         Goal::Ever(at) => {
             search_panel::look_for(tank, at);
-            page.dispatch(Change::Tab(TABS.iter().position(|name| *name == "search").unwrap_or(0)));
+            page.dispatch(Change::Tab(SEARCH));
         }
     }
 }

@@ -46,9 +46,11 @@ pub const TABS: [&str; 11] = [
     "options",
 ];
 /// Where the examples are among them.
-const EXAMPLES: usize = 2;
+pub const EXAMPLES: usize = 2;
 /// Where the rules are among them.
 pub const RULES: usize = 4;
+/// Where the search is among them.
+pub const SEARCH: usize = 5;
 /// Where the console is among them.
 const CONSOLE: usize = 9;
 
@@ -123,8 +125,6 @@ pub enum Change {
     Tab(usize),
     /// Brings the console into sight, to type there.
     Console,
-    /// Brings the examples into sight.
-    Examples,
     /// Opens or closes the space-time diagram.
     Diagram(bool),
     /// Switches single-key shortcuts.
@@ -142,7 +142,7 @@ impl Reducible for PageState {
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
         let mut state = (*self).clone();
-        state.tabs_asked += u32::from(matches!(change, Change::Tab(_) | Change::Console | Change::Examples));
+        state.tabs_asked += u32::from(matches!(change, Change::Tab(_) | Change::Console));
         match change {
             Change::Partition(on) => state.partition = on.then_some(ServerSet::EMPTY),
             Change::Toggle(id) => {
@@ -157,7 +157,6 @@ impl Reducible for PageState {
                 state.tab = CONSOLE;
                 state.console_wanted += 1;
             }
-            Change::Examples => state.tab = EXAMPLES,
             Change::Diagram(open) => state.diagram_open = open,
             Change::Shortcuts(on) => {
                 prefs::write("shortcuts", if on { "on" } else { "off" });
