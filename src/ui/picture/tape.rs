@@ -35,6 +35,8 @@ use yew::prelude::*;
 const ZOOM: f64 = 2.0;
 /// How far a key moves the tape, in pixels.
 const PAN: f64 = 120.0;
+/// Windows in which the tape is folded to one lane, unless the user unfolds it. The style sheets have the same query.
+const LAPTOP: &str = "(max-height: 51.25em) and (width > 56.25em)";
 
 /// A handle on what the tape remembers. No borrow of it is held while the tank is called to act.
 type Shared = Rc<RefCell<Scope>>;
@@ -80,14 +82,17 @@ fn OpenTape() -> Html {
     let measure = wish.unwrap_or(if *still { Measure::Events } else { Measure::Time });
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
+    let laptop = use_media(LAPTOP);
+    let unfolded = use_state(|| prefs::read("lanes").as_deref() == Some("all"));
+    let folded = laptop && !*unfolded;
 
     use_frames(&tank, &root, &scope);
     {
         let (scope, tank, follows) = (Rc::clone(&scope), tank.clone(), follows.clone());
-        use_effect_with((measure, low, dark), move |(measure, low, dark)| {
+        use_effect_with((measure, low, folded, dark), move |(measure, low, folded, dark)| {
             {
                 let mut scope = scope.borrow_mut();
-                (scope.low, scope.dark) = (*low, *dark);
+                (scope.low, scope.folded, scope.dark) = (*low, *folded, *dark);
                 scope.set_measure(*measure, &tank);
             }
             refresh(&scope, &tank, &follows);
@@ -110,12 +115,19 @@ fn OpenTape() -> Html {
         let other = if measure == Measure::Time { Measure::Events } else { Measure::Time };
         move |_: MouseEvent| wish.set(Some(other))
     };
+    let fold = move |_: MouseEvent| {
+        prefs::write("lanes", if folded { "all" } else { "one" });
+        unfolded.set(folded);
+    };
     html! {
         <>
             <div class="tape-bar">
                 <h2 class="unseen">{ say!("tape-title") }</h2>
                 <Jumps />
                 <div class="group" role="toolbar" aria-label={say!("tape-view").to_string()}>
+                    if laptop {
+                        <button type="button" class="button small" data-do="lanes" onclick={fold} title={say!("tape-fold-about", folded).to_string()}>{ say!("tape-fold", folded) }</button>
+                    }
                     <button type="button" class="button small" data-do="zoom-in" onclick={act(|scope, tank| scope.zoom(1.0 / ZOOM, None, tank))} title={say!("tape-zoom-in-key").to_string()} aria-label={say!("tape-zoom-in").to_string()}>{ "+" }</button>
                     <button type="button" class="button small" data-do="zoom-out" onclick={act(|scope, tank| scope.zoom(ZOOM, None, tank))} title={say!("tape-zoom-out-key").to_string()} aria-label={say!("tape-zoom-out").to_string()}>{ "−" }</button>
                     <button type="button" class="button small" data-do="zoom-whole" onclick={act(|scope, tank| scope.whole(tank))} title={say!("tape-whole-about").to_string()}>{ say!("tape-whole") }</button>

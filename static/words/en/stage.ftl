@@ -162,6 +162,14 @@ log-match = matchIndex { $index }: the logs agree up to here
 ## The term tape
 
 tape-title = Term tape
+tape-fold = { $folded ->
+    [yes] Unfold
+   *[no] Fold
+}
+tape-fold-about = { $folded ->
+    [yes] Show a lane for each server
+   *[no] Show only candidates and leaders, in one lane
+}
 tape-toggle = { $open ->
     [yes] Hide
    *[no] Term tape

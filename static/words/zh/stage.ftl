@@ -145,6 +145,14 @@ log-match = matchIndex { $index }：两份日志到这里为止一致
 ## 任期时间轴
 
 tape-title = 任期时间轴
+tape-fold = { $folded ->
+    [yes] 展开
+   *[no] 折叠
+}
+tape-fold-about = { $folded ->
+    [yes] 每台服务器各显示一行
+   *[no] 只用一行显示候选人和领导者
+}
 tape-toggle = { $open ->
     [yes] 隐藏
    *[no] 任期时间轴

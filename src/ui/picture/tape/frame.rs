@@ -35,6 +35,8 @@ pub struct Frame {
     pub lanes: usize,
     /// How high a lane is.
     pub lane: f64,
+    /// Whether all servers share one lane, which shows only candidates and leaders.
+    pub folded: bool,
 }
 
 impl Frame {
@@ -46,7 +48,13 @@ impl Frame {
             (..=7, false) => 12.0,
             (_, _) => 10.0,
         };
-        Frame { width, lanes, lane }
+        Frame { width, lanes, lane, folded: false }
+    }
+
+    /// The measures of a folded tape of that width. The style sheets keep room for its height.
+    #[must_use]
+    pub fn folded(width: f64) -> Frame {
+        Frame { width, lanes: 1, lane: 14.0, folded: true }
     }
 
     /// How wide the run is drawn.
@@ -79,10 +87,10 @@ impl Frame {
         self.commits() + COMMITS
     }
 
-    /// The lane at that height.
+    /// The server's lane at that height. In a folded tape, no server has one.
     #[must_use]
     pub fn lane_at(&self, y: f64) -> Option<usize> {
         let lane = (y - STRIP + GAP / 2.0) / (self.lane + GAP);
-        (lane >= 0.0 && lane < self.lanes as f64).then_some(lane as usize)
+        (!self.folded && lane >= 0.0 && lane < self.lanes as f64).then_some(lane as usize)
     }
 }

@@ -63,7 +63,9 @@ impl<'a> Painter<'a> {
         let (c, frame) = (self.context, self.frame);
         c.clear_rect(0.0, 0.0, frame.width, frame.height());
         c.set_text_baseline("middle");
-        self.names(places.selected);
+        if !frame.folded {
+            self.names(places.selected);
+        }
         c.save();
         c.begin_path();
         c.rect(GUTTER, 0.0, frame.plot(), frame.height());
@@ -72,13 +74,18 @@ impl<'a> Painter<'a> {
         if c.translate(GUTTER, 0.0).is_ok() {
             self.unknown(window, places);
             self.scale(window);
-            for (lane, stretches) in picture.lanes.iter().enumerate() {
-                self.lane(lane, stretches);
+            if frame.folded {
+                self.shared_lane(picture);
+                self.deletions(picture);
+            } else {
+                for (lane, stretches) in picture.lanes.iter().enumerate() {
+                    self.lane(lane, stretches);
+                }
+                self.memberships(&picture.configurations);
+                self.cuts(&picture.cuts);
+                self.deletions(picture);
+                dots.for_each(|dot| self.dot(dot));
             }
-            self.memberships(&picture.configurations);
-            self.cuts(&picture.cuts);
-            self.deletions(picture);
-            dots.for_each(|dot| self.dot(dot));
             self.commits(picture);
             self.above(picture);
             self.fork(window, places.fork);
@@ -165,6 +172,18 @@ impl<'a> Painter<'a> {
                     }
                 }
             }
+        }
+    }
+
+    /// The only lane of a folded tape. Leaders cover candidates, and later terms cover earlier ones.
+    fn shared_lane(&self, picture: &Picture) {
+        let shown = picture.lanes.iter().flatten().filter(|stretch| {
+            let Standing { life, role, .. } = stretch.point.what;
+            matches!((life, role), (Life::Up | Life::Paused, RoleName::Candidate | RoleName::Leader))
+        });
+        let rank = |Standing { role, term, .. }| (role == RoleName::Leader, term);
+        for stretch in crate::order::by_key(shown, |stretch| rank(stretch.point.what)) {
+            self.lane(0, std::slice::from_ref(stretch));
         }
     }
 
@@ -350,7 +369,8 @@ impl<'a> Painter<'a> {
         let c = self.context;
         for spot in of(picture, Class::Deleted) {
             let Some(id) = spot.mark.what.server() else { continue };
-            let (top, foot) = (self.frame.top(id.slot()), self.frame.top(id.slot()) + self.frame.lane);
+            let top = self.frame.top(if self.frame.folded { 0 } else { id.slot() });
+            let foot = top + self.frame.lane;
             c.begin_path();
             c.move_to(spot.x - 4.0, foot);
             c.line_to(spot.x, top + 1.0);

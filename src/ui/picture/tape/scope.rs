@@ -91,6 +91,8 @@ pub struct Scope {
     pub follows: bool,
     /// Whether there is little room in height.
     pub low: bool,
+    /// Whether all servers share one lane.
+    pub folded: bool,
     /// Whether the system asks for dark colours.
     pub dark: bool,
     painted: Option<Painted>,
@@ -117,6 +119,7 @@ impl Default for Scope {
             width: 0.0,
             follows: true,
             low: false,
+            folded: false,
             dark: true,
             painted: None,
             near: Near::default(),
@@ -142,7 +145,7 @@ impl Scope {
     }
 
     fn frame(&self, lanes: usize) -> Frame {
-        Frame::new(self.width, lanes, self.low)
+        if self.folded { Frame::folded(self.width) } else { Frame::new(self.width, lanes, self.low) }
     }
 
     /// Where the run is, as this tape measures it.
@@ -281,7 +284,7 @@ fn size(elements: &Elements, frame: Frame, before: Option<Frame>) {
     if before != Some(frame)
         && let Some(root) = elements.root.dyn_ref::<HtmlElement>()
     {
-        // Without it the lanes would be squeezed. Until then the style sheet keeps room for five lanes.
+        // Without it the lanes would be squeezed. Until then the style sheet keeps room for the usual ones.
         let _ = root.style().set_property("height", &format!("{}px", frame.height()));
         let _ = root.style().set_property("min-height", "0");
     }
@@ -445,7 +448,11 @@ impl Scope {
                     say!("tape-not-replayed-click").into(),
                 ];
             }
-            let mut lines = words::tip(view.tape, &self.window, frame.lane_at(pointer.y), x, nth_action);
+            let lane = match frame.folded {
+                true => words::leading_lane(view.tape, self.window.measure, place),
+                false => frame.lane_at(pointer.y),
+            };
+            let mut lines = words::tip(view.tape, &self.window, lane, x, nth_action);
             if let Some(event) = self.near.pointed(&self.window, frame, x, pointer.y) {
                 lines.push(source::event_text(tank, event));
             }

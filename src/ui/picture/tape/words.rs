@@ -79,6 +79,16 @@ fn mark_text(mark: &Mark) -> Said {
     }
 }
 
+/// The lane of the server that leads the latest term at a place.
+#[must_use]
+pub fn leading_lane(tape: &Tape, measure: Measure, place: f64) -> Option<usize> {
+    let leaders = tape.lanes().iter().enumerate().filter_map(|(n, lane)| {
+        let Standing { life, role, term } = at(lane, measure, place)?.what;
+        matches!((life, role), (Life::Up | Life::Paused, RoleName::Leader)).then_some((term, n))
+    });
+    leaders.max().map(|(_, n)| n)
+}
+
 /// What is said of a place that is pointed at: line by line. `nth_action` says what the n-th action was.
 #[must_use]
 pub fn tip<T: Display>(
