@@ -2,7 +2,8 @@
 //!
 //! `#w1.` and then, in the letters of base64url (RFC 4648 §5, without padding), the zlib stream (RFC 1950)
 //! of the document's JSON. The number is the version of this packing; the stream ends with a checksum.
-//! A link carries the branch that is shown and no other: whoever sends more sends a file.
+//! A link carries the branch that is shown and no other: whoever sends more sends a file. A note for the
+//! recipient may follow, after `&note=`; it is no part of the run.
 //!
 //! A link to a lesson begins with `#l1.` and has the lesson's text in the place of the JSON.
 
@@ -19,6 +20,8 @@ pub const LINK_MAX: usize = 32_000;
 /// The letter by which a link to a run begins, and one to a lesson.
 const RUN: char = 'w';
 const LESSON: char = 'l';
+/// What stands between the run in a link and a note for the recipient, which is percent-encoded.
+pub const NOTE: &str = "&note=";
 /// The most bytes of JSON in a link. It bounds what a few packed bytes can unfold into.
 pub const LINK_JSON_MAX: usize = 4 << 20;
 /// How hard to pack, of 10.
@@ -107,7 +110,8 @@ fn find(text: &str, letter: char) -> Option<(&str, &str)> {
 
 /// The document's JSON in a link; nothing where there is no link.
 pub(super) fn unpack(text: &str) -> Option<Result<String, LinkError>> {
-    find(text, RUN).map(|(version, rest)| unfold(version, rest))
+    let (version, rest) = find(text, RUN)?;
+    Some(unfold(version, rest.split_once(NOTE).map_or(rest, |(run, _)| run)))
 }
 
 /// The lesson in a link; nothing where there is no link to one.

@@ -68,6 +68,18 @@ test("a copied link opens the same run in a browser that has never seen it", asy
   assert.match(await notices(other).textContent(), /^Shared run\./);
 });
 
+test("a note goes along with a link, behind its #", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  const { events } = await busy(page);
+  const plain = await shared(page);
+  await page.getByLabel("Note for the recipient").fill("Look at <b>S2</b> & 日志 #1");
+  const link = await page.inputValue(".share-link input");
+  assert.ok(link.startsWith(`${plain}&note=Look+at`), link.slice(-80));
+  const other = await open(t, { query: link.slice((await server()).url.length) });
+  await notices(other).getByText("The sender wrote: ‘Look at <b>S2</b> & 日志 #1’").waitFor();
+  await arrived(other, events);
+});
+
 test("a link opens where it was said, and plays if it was said", async (t) => {
   const page = await open(t, { query: "?seed=8" });
   const { digest, events } = await busy(page);

@@ -4,6 +4,7 @@ use crate::timeline::{Document, Opening};
 use crate::ui::browser::pack;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
+use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
 use crate::ui::runs::address;
 use crate::ui::runs::begin;
@@ -95,6 +96,15 @@ fn ShareForm() -> Html {
     });
     let playing = use_state(|| shared.document.open.playing);
     let made = use_link(&shared, *at, *playing);
+    let note = use_state(String::new);
+    let link = match &*made {
+        Made::Link(link) if *at != At::Step => Made::Link(address::with_note(link, &note).into()),
+        other => other.clone(),
+    };
+    let oninput = {
+        let note = note.setter();
+        move |event: InputEvent| note.set(value_of(&event))
+    };
     let save = {
         let tank = tank.clone();
         move |_: MouseEvent| begin::save(&tank)
@@ -127,7 +137,10 @@ fn ShareForm() -> Html {
                     })) }
                 </fieldset>
             </div>
-            <LinkField made={(*made).clone()} />
+            <label class="share-note">{ say!("panel-share-own-note") }
+                <input class="field" type="text" value={(*note).clone()} maxlength={address::NOTE_MAX.to_string()} disabled={*at == At::Step} autocomplete="off" {oninput} />
+            </label>
+            <LinkField made={link} />
             <div class="share-end">
                 <p>
                     { say!("panel-share-note") }{ " " }{ say!("panel-share-file", branches) }

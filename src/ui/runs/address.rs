@@ -2,11 +2,15 @@
 //! what a page without one begins with.
 
 use crate::timeline::Document;
-use crate::timeline::link::is_link;
+use crate::timeline::link::{NOTE, is_link};
 use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
+use crate::ui::words::clip;
 use crate::words::say;
 use wasm_bindgen::JsValue;
+
+/// The longest note that goes with a link, in characters: it has to fit a notice.
+pub const NOTE_MAX: usize = 140;
 
 /// What stands behind the `#`, with it.
 #[must_use]
@@ -31,6 +35,7 @@ pub fn open(tank: &Tank) {
 /// Opens the run in a link. A broken one says what is wrong with it, stays where it is, to be mended or copied,
 /// and what runs goes on. Whether it could be opened.
 pub fn open_link(tank: &Tank, text: &str) -> bool {
+    let note = text.split_once(NOTE).map(|(_, note)| clip(url::decode(note).trim(), NOTE_MAX));
     let opened = Document::from_text(text)
         .map_err(|why| why.to_string())
         .and_then(|document| tank.open_document(&document).map_err(|why| why.to_string()));
@@ -39,6 +44,9 @@ pub fn open_link(tank: &Tank, text: &str) -> bool {
         Err(why) => (Tone::Trouble, say!("run-link-not-opened", why = why.as_str())),
     };
     tank.notify(tone, text);
+    if let Some(note) = note.filter(|_| opened.is_ok()) {
+        tank.notify(Tone::Note, say!("run-link-note", note));
+    }
     opened.is_ok()
 }
 
@@ -51,6 +59,15 @@ pub fn of_link(link: &str) -> String {
     let whole = part(location.map(|location| location.href()));
     let page = whole.split(['?', '#']).next().unwrap_or_default();
     format!("{page}#{link}")
+}
+
+/// The address of a run, with a note for the recipient unless that is empty.
+#[must_use]
+pub fn with_note(address: &str, note: &str) -> String {
+    match note.trim() {
+        "" => address.to_owned(),
+        note => format!("{address}{NOTE}{}", url::encode(note)),
+    }
 }
 
 /// The address of the page without its `?`, with another one.

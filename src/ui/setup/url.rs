@@ -163,7 +163,9 @@ pub fn print(setup: &Setup, start: &Start) -> String {
     query
 }
 
-fn decode(text: &str) -> String {
+/// The text that [`encode`] has written.
+#[must_use]
+pub fn decode(text: &str) -> String {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {

@@ -693,6 +693,7 @@ panel-share-playing = { $playing ->
     [yes] playing
    *[no] paused
 }
+panel-share-own-note = Note for the recipient (optional)
 panel-share-note = Nothing is uploaded: the link itself says how to replay the run.
 panel-share-file = { $branches ->
     [one] A file contains the whole run, even one that is too long for a link.

@@ -516,6 +516,7 @@ run-repair-refused-nothing = { $held ->
 }
 
 run-from-link = Shared run. Your changes stay on this computer.
+run-link-note = The sender wrote: ‘{ $note }’
 run-link-not-opened = The link could not be opened. { $why }
 run-cannot-pack = This browser is too old to pack a run into a link. Save the run as a file instead.
 run-not-saved = The browser did not save the file. Allow downloads and try again.

@@ -590,6 +590,7 @@ panel-share-playing = { $playing ->
     [yes] 播放状态
    *[no] 暂停状态
 }
+panel-share-own-note = 给接收者的留言（可选）
 panel-share-note = 不会上传任何内容：链接本身说明如何重放本次运行。
 panel-share-file = { $branches ->
     [1] 文件包含整个运行，即使它对链接来说太长。
