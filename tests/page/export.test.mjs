@@ -198,6 +198,18 @@ test("the logs as SVG: a row a server, entries with term and text, markup as tex
   assert.equal(some.texts.filter((text) => /^[xy]←/.test(text)).length, second);
 });
 
+test("stage and logs are one picture, as high as both together", async (t) => {
+  const page = await busy(t);
+  const height = ({ text }) => Number(/ height="(\d+)"/.exec(text)[1]);
+  const stage = await saved(page, "Stage", { form: "svg" });
+  const both = await saved(page, "Stage and logs");
+  assert.match(both.name, /stage-and-logs\.svg$/);
+  const found = await parsed(page, both.text);
+  standsByItself(both.text, found);
+  for (const word of ["C1", "term 1, leader"]) assert.ok(found.texts.includes(word), word);
+  assert.ok(height(both) > height(stage) + 100, `${height(both)} and ${height(stage)}`);
+});
+
 test("stage and diagram can be exported side by side; where the diagram is closed, it says how to open it", async (t) => {
   const page = await busy(t);
   await choose(page, "Space-time diagram");
@@ -359,9 +371,9 @@ test("time stands still while the dialog is open, and goes on afterwards as befo
 test("all of it by keyboard", async (t) => {
   const page = await busy(t);
   await page.keyboard.press("o");
-  await dialog(page).getByRole("radio", { name: "Stage" }).focus();
+  await dialog(page).getByRole("radio", { name: "Stage", exact: true }).focus();
   await page.keyboard.press("ArrowRight");
-  assert.equal(await dialog(page).getByRole("radio", { name: "Logs" }).isChecked(), true);
+  assert.equal(await dialog(page).getByRole("radio", { name: "Logs", exact: true }).isChecked(), true);
   const focused = () => page.evaluate(() => document.activeElement.dataset.do);
   for (let n = 0; n < 20 && (await focused()) !== "export-save"; n += 1) await page.keyboard.press("Tab");
   const [download] = await Promise.all([page.waitForEvent("download"), page.keyboard.press("Enter")]);

@@ -14,6 +14,8 @@ pub enum What {
     Stage,
     /// The picture of the logs.
     Logs,
+    /// The stage with the logs below it.
+    StageAndLogs,
     /// The stretch of the space-time diagram that is in sight.
     Diagram,
     /// What replays.
@@ -24,7 +26,7 @@ pub enum What {
 
 impl What {
     /// All pictures.
-    pub const PICTURES: [What; 3] = [What::Stage, What::Logs, What::Diagram];
+    pub const PICTURES: [What; 4] = [What::Stage, What::Logs, What::StageAndLogs, What::Diagram];
 
     /// What is text for people and for programs of their own, and then what other tools read.
     #[must_use]
@@ -42,12 +44,25 @@ impl What {
         What::PICTURES.contains(&self)
     }
 
+    /// Whether it shows the stage.
+    #[must_use]
+    pub fn has_stage(self) -> bool {
+        matches!(self, What::Stage | What::StageAndLogs)
+    }
+
+    /// Whether it shows the logs.
+    #[must_use]
+    pub fn has_logs(self) -> bool {
+        matches!(self, What::Logs | What::StageAndLogs)
+    }
+
     /// Its name for programs: in the form, in files' names, in the catalogue.
     #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             What::Stage => "stage",
             What::Logs => "logs",
+            What::StageAndLogs => "stage-and-logs",
             What::Diagram => "space-time-diagram",
             What::Recording => "recording",
             What::Told(text) => text.file().0,

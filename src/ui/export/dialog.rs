@@ -117,14 +117,12 @@ fn ExportForm() -> Html {
         <div class="export">
             <Fields choice={(*choice).clone()} last={*last} follows={*follows} size={shown.as_ref().and_then(|it| it.as_ref().ok()).map(|it| (it.width, it.height))} {change} />
             if choice.what.is_picture() {
-                <Preview shown={(*shown).clone()} name={choice.what.name().to_string()} note={columns_note.filter(|_| choice.what == What::Logs).map(String::from)} />
+                <Preview shown={(*shown).clone()} name={choice.what.name().to_string()} note={columns_note.filter(|_| choice.what.has_logs()).map(String::from)} />
             }
-            if choice.what == What::Logs {
-                <div class="export-room" aria-hidden="true" ref={room.clone()}><LogsPicture {first} last={end} /></div>
-            }
-            if choice.what == What::Stage && stageless {
-                <div class="export-room" aria-hidden="true" ref={room.clone()}><Stage /></div>
-            }
+            <div class="export-room" aria-hidden="true" ref={room.clone()}>
+                if choice.what.has_stage() && stageless { <Stage /> }
+                if choice.what.has_logs() { <LogsPicture {first} last={end} /> }
+            </div>
             <div class="export-end">
                 <p role="status" class="export-said">
                     { match &*said {

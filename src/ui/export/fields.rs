@@ -77,7 +77,7 @@ fn of_picture(props: &FieldsProps) -> Html {
     let title = change(props, |choice, text| choice.title = text);
     html! {
         <>
-            if choice.what == What::Logs { { columns(props) } }
+            if choice.what.has_logs() { { columns(props) } }
             <div class="setup-grid">
                 { forms(props) }
                 { colours(props) }

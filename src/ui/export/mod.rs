@@ -70,9 +70,12 @@ fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Pictur
         facts: if choice.facts { facts(tank) } else { String::new() },
     };
     // The page has no stage while the diagram has its place: then there is one in the room.
-    let name = if choice.what == What::Logs { ".log-grid" } else { "svg.stage" };
-    let source = room.and_then(|room| room.query_selector(name).ok().flatten()).or_else(|| on_page(name));
-    source.and_then(|source| picture::of(&source, &look).ok()).ok_or_else(file::no_picture)
+    let find =
+        |name| room.as_ref().and_then(|room| room.query_selector(name).ok()?).or_else(|| on_page(name));
+    let names =
+        [choice.what.has_stage().then_some("svg.stage"), choice.what.has_logs().then_some(".log-grid")];
+    let sources: Option<Vec<Element>> = names.into_iter().flatten().map(find).collect();
+    sources.and_then(|sources| picture::of(&sources, &look).ok()).ok_or_else(file::no_picture)
 }
 
 /// The run that is written: up to the moment, or as far as it is known.
@@ -92,7 +95,7 @@ async fn made(
     let text = |text: &str| files::blob(&js_sys::Array::of1(&text.into()), kind).map_err(|_| file::no_room());
     let form = match choice.what {
         What::Recording => return text(&recording(&tank, &choice).to_json()),
-        What::Stage | What::Logs | What::Diagram => {
+        What::Stage | What::Logs | What::StageAndLogs | What::Diagram => {
             let picture = picture(&tank, &choice, room)?;
             return match choice.form {
                 Form::Svg => text(&picture.svg),

@@ -35,19 +35,23 @@ pub struct Picture {
 /// Space around the picture, for lines that end at its edge.
 const MARGIN: f64 = 12.0;
 
-/// The picture of an `<svg>` of the page.
+/// The picture of some `<svg>` elements of the page, one below the other and centred.
 ///
 /// # Errors
 /// When the browser does not let a copy be made.
-pub fn of(source: &Element, look: &Look) -> Result<Picture, JsValue> {
+pub fn of(sources: &[Element], look: &Look) -> Result<Picture, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let document = window.document().ok_or(JsValue::NULL)?;
     let room = room(&document, look)?;
-    let copy: Element = source.clone_node_with_deep(true)?.dyn_into()?;
-    leave_selection(&copy)?;
-    room.append_child(&copy)?;
+    let mut copies = Vec::new();
+    for source in sources {
+        let copy: Element = source.clone_node_with_deep(true)?.dyn_into()?;
+        leave_selection(&copy)?;
+        room.append_child(&copy)?;
+        copies.push(copy);
+    }
     document.body().ok_or(JsValue::NULL)?.append_child(&room)?;
-    let picture = Pen { window }.picture(&room, &copy, look);
+    let picture = Pen { window }.picture(&room, &copies, look);
     room.remove();
     picture
 }
@@ -186,8 +190,10 @@ impl Pen {
         self.window.get_computed_style(element).ok().flatten().map(Style)
     }
 
-    fn picture(&self, room: &Element, copy: &Element, look: &Look) -> Result<Picture, JsValue> {
-        let [x, y, wide, high] = measures(copy).ok_or(JsValue::NULL)?;
+    fn picture(&self, room: &Element, copies: &[Element], look: &Look) -> Result<Picture, JsValue> {
+        let parts: Vec<[f64; 4]> = copies.iter().map(measures).collect::<Option<_>>().ok_or(JsValue::NULL)?;
+        let wide = parts.iter().map(|[_, _, wide, _]| *wide).fold(0.0, f64::max);
+        let high: f64 = parts.iter().map(|[.., high]| high).sum();
         let style = self.style(room).ok_or(JsValue::NULL)?;
         let width = (wide + 2.0 * MARGIN).ceil();
         let (caption, caption_high) = caption(look, width, high + 2.0 * MARGIN, &style);
@@ -203,9 +209,14 @@ impl Pen {
             write_colour(&mut svg, "fill", Some(&ground));
             svg += "/>\n";
         }
-        svg += &format!("<g transform=\"translate({} {})\">\n", number(MARGIN - x), number(MARGIN - y));
-        self.children(copy, &mut svg);
-        svg += "</g>\n";
+        let mut top = MARGIN;
+        for (copy, [x, y, own_wide, own_high]) in copies.iter().zip(parts) {
+            let left = MARGIN + (wide - own_wide) / 2.0;
+            svg += &format!("<g transform=\"translate({} {})\">\n", number(left - x), number(top - y));
+            self.children(copy, &mut svg);
+            svg += "</g>\n";
+            top += own_high;
+        }
         svg += &caption;
         svg += "</svg>\n";
         Ok(Picture { svg, width, height })

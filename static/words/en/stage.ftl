@@ -607,6 +607,7 @@ export-tools = For other tools
 export-name = { $what ->
     [stage] Stage
     [logs] Logs
+    [stage-and-logs] Stage and logs
     [space-time-diagram] Space-time diagram
     [words] Event list
     [trace] Trace
@@ -626,6 +627,7 @@ export-name = { $what ->
 export-about = { $what ->
     [stage] The servers and the messages in flight.
     [logs] The log of each server.
+    [stage-and-logs] The stage, with the log of each server below it.
     [space-time-diagram] The visible stretch of the space-time diagram, dark on white.
     [words] Every event as a sentence, in plain text, from the start of the run.
     [trace] One line of JSON per event, with its decisions, messages and writes.

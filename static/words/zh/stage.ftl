@@ -528,6 +528,7 @@ export-tools = 供其他工具使用
 export-name = { $what ->
     [stage] 集群视图
     [logs] 日志
+    [stage-and-logs] 集群视图和日志
     [space-time-diagram] 时空图
     [words] 事件列表
     [trace] 跟踪记录
@@ -547,6 +548,7 @@ export-name = { $what ->
 export-about = { $what ->
     [stage] 服务器和在途消息。
     [logs] 每台服务器的日志。
+    [stage-and-logs] 集群视图，下方是每台服务器的日志。
     [space-time-diagram] 时空图中可见的区段，白底深色。
     [words] 从运行开始起，用纯文本逐句写出每个事件。
     [trace] 每个事件及其判断、消息和写入，各为一行 JSON。
