@@ -368,7 +368,7 @@ test("with a network a new version is shown at once, and nothing of the old one 
 });
 
 test("on a first visit the stage comes first, and the other parts are drawn one at a time", options, async (t) => {
-  const parts = [".stage .servers", ".hands", ".tabs", ".top nav", ".tape", ".rail .feed"];
+  const parts = [".stage .servers", ".clock", ".hands", ".tabs", ".top nav", ".tape", ".rail .feed"];
   const watch = (parts) => {
     const batches = (window.batches = []);
     new MutationObserver(() => {
@@ -379,6 +379,7 @@ test("on a first visit the stage comes first, and the other parts are drawn one 
   const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(watch, parts) });
   const batches = await page.evaluate(() => window.batches);
   assert.deepEqual(batches[0], [parts[0]]);
+  assert.ok(batches[1].includes(".clock"), JSON.stringify(batches));
   // On a busy machine, Yew may still be at work when the next part is due.
   assert.ok(batches.length >= 4, JSON.stringify(batches));
 });

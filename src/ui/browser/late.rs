@@ -3,7 +3,7 @@
 
 use super::later::wait;
 use js_sys::{Promise, Reflect};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -23,27 +23,39 @@ pub async fn here() {
     }
 }
 
-thread_local! {
-    /// The parts that wait for their turn, and first of all the one that is being drawn.
-    static TURNS: RefCell<Vec<UseStateSetter<bool>>> = RefCell::default();
+/// When a part is drawn on a first visit. The stage is always there before it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Turn {
+    /// Ahead of all other parts.
+    First,
+    /// With the first half.
+    Soon,
+    /// Once the second half is there.
+    #[default]
+    Late,
 }
 
-/// Draws a part after those that are already waiting. Yew draws all that is due in one task, so the parts together
-/// would block input. The root element has `data-drawing` until all are drawn.
-async fn in_turn(part: UseStateSetter<bool>) {
-    let first = TURNS.with_borrow(Vec::is_empty);
-    TURNS.with_borrow_mut(|turns| turns.push(part));
-    if !first {
+thread_local! {
+    /// The parts that wait for their turn.
+    static TURNS: RefCell<Vec<UseStateSetter<bool>>> = RefCell::default();
+    static DRAWING: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Draws a part in a task of its own. Yew draws all that is due in one task, so the parts together would block input.
+/// The root element has `data-drawing` until all are drawn.
+async fn in_turn(part: UseStateSetter<bool>, turn: Turn) {
+    TURNS.with_borrow_mut(|turns| turns.insert(if turn == Turn::First { 0 } else { turns.len() }, part));
+    if DRAWING.replace(true) {
         return;
     }
     mark_drawing(true);
-    while let Some(part) = TURNS.with_borrow(|turns| turns.first().cloned()) {
+    while !TURNS.with_borrow(Vec::is_empty) {
         wait(0).await;
-        part.set(true);
+        TURNS.with_borrow_mut(|turns| turns.remove(0)).set(true);
         // Yew may leave the part's effects for another task.
         wait(0).await;
-        TURNS.with_borrow_mut(|turns| turns.remove(0));
     }
+    DRAWING.set(false);
     mark_drawing(false);
     tell_loader("wavetank-drawn");
 }
@@ -57,16 +69,16 @@ fn mark_drawing(drawing: bool) {
 
 /// Whether a part may be drawn: at once if the page has both halves, otherwise in its turn.
 #[hook]
-fn use_turn(needs_second_half: bool) -> bool {
+fn use_turn(turn: Turn) -> bool {
     let due = use_state_eq(|| state().is_none_or(|state| state == "here"));
     let (waits, part) = (!*due, due.setter());
     use_effect_with((), move |()| {
         if waits {
             spawn_local(async move {
-                if needs_second_half {
+                if turn == Turn::Late {
                     here().await;
                 }
-                in_turn(part).await;
+                in_turn(part, turn).await;
             });
         }
     });
@@ -76,7 +88,7 @@ fn use_turn(needs_second_half: bool) -> bool {
 /// Whether everything is there: what is drawn only then takes no code of the first half.
 #[hook]
 pub fn use_late() -> bool {
-    use_turn(true)
+    use_turn(Turn::Late)
 }
 
 /// What a [`Late`] holds.
@@ -87,15 +99,15 @@ pub struct LateProps {
     /// What is drawn until then.
     #[prop_or_default]
     pub meanwhile: Html,
-    /// Whether it belongs to the first half, and only lets the stage go first.
+    /// When it is drawn.
     #[prop_or_default]
-    pub soon: bool,
+    pub turn: Turn,
 }
 
 /// Draws what it holds once everything is there.
 #[component]
 pub fn Late(props: &LateProps) -> Html {
-    if use_turn(!props.soon) { props.children.clone() } else { props.meanwhile.clone() }
+    if use_turn(props.turn) { props.children.clone() } else { props.meanwhile.clone() }
 }
 
 /// A file beside the page did not come: the loader looks whether the page was published anew, and says so.

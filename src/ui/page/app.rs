@@ -3,7 +3,7 @@
 use super::drop::use_drop;
 use super::js;
 use crate::ui::acts::{self, Scene};
-use crate::ui::browser::late::Late;
+use crate::ui::browser::late::{Late, Turn};
 use crate::ui::export::ExportDialog;
 use crate::ui::page::divider::Divider;
 use crate::ui::page::header::{Header, bare_header};
@@ -160,7 +160,7 @@ pub fn App(props: &AppProps) -> Html {
     html! {
         <ContextProvider<Tank> key={language} context={props.tank.clone()}>
             <ContextProvider<Page> context={page}>
-                <Late soon=true meanwhile={bare_header()}><Header /></Late>
+                <Late turn={Turn::Soon} meanwhile={bare_header()}><Header /></Late>
                 // Stage and logs never leave the screen: what explains stands beside them, or in one line between them.
                 <main class="layout" id="main">
                     <div class="column-main">
@@ -169,15 +169,15 @@ pub fn App(props: &AppProps) -> Html {
                             <Diagram />
                         </div>
                         <Caption />
-                        <Late soon=true meanwhile={html! { <div class="boot-rest" /> }}><Logs /><Hands /></Late>
+                        <Late turn={Turn::Soon} meanwhile={html! { <div class="boot-rest" /> }}><Logs /><Hands /></Late>
                     </div>
                     <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                         <Late><Explains /></Late>
-                        <Late soon=true meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin") }</p> }}><Tabs {panels} /></Late>
+                        <Late turn={Turn::Soon} meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin") }</p> }}><Tabs {panels} /></Late>
                     </aside>
                     <Late><Divider /></Late>
                     <div class="strip">
-                        <Late soon=true meanwhile={html! { <div class="transport" /> }}><Transport /></Late>
+                        <Late turn={Turn::First} meanwhile={html! { <div class="transport" /> }}><Transport /></Late>
                         <Late meanwhile={html! { <div class="tape-room" /> }}><TermTape /></Late>
                     </div>
                 </main>
