@@ -99,6 +99,23 @@ test("an invitation leads from one thing to the next, and is gone for good once 
   assert.equal(await page.locator(".invitation").count(), 0);
 });
 
+test("a sea changes the run that is open, and the stage names the sea in force", async (t) => {
+  const page = await open(t, { query: "?seed=7&do=sea-swell", size: { width: 1280, height: 720 } });
+  await call(page, "pause");
+  const sea = (name) => page.locator(".sea", { hasText: `Sea: ${name}` });
+  await sea("swell").click();
+  await page.locator("[data-do=sea-storm]").click();
+  await sea("storm").waitFor();
+  assert.equal(await page.locator("#sea-menu").isVisible(), false);
+  assert.equal(await page.locator("[data-do=calm]").innerText(), "Stop schedules (3)");
+  await call(page, "do", "calm");
+  await sea("custom").waitFor();
+  await call(page, "do", "sea-calm");
+  await sea("calm").waitFor();
+  const { actions } = await call(page, "recording");
+  assert.equal(actions.filter(({ action }) => action.setOptions).length, 3);
+});
+
 // A phone: nothing scrolls but what lies between header and thumb, and what explains is a sheet.
 
 const sheetTop = (page) => page.locator(".rail").evaluate((rail) => rail.getBoundingClientRect().top);

@@ -15,6 +15,7 @@ mod messages;
 mod offered;
 mod page;
 mod requests;
+mod seas;
 mod servers;
 mod time;
 
@@ -23,6 +24,7 @@ pub use door::{act, attempt, execute, refusal};
 pub use offered::{Offer, offer};
 pub use page::FILES_ID;
 pub use requests::{ask, next as next_request};
+pub use seas::{SEAS, Sea};
 
 use crate::learn::lesson::TOOLS;
 use crate::raft::ServerId;
@@ -91,6 +93,8 @@ pub enum Place {
     File,
     /// The corners of the stage.
     Stage,
+    /// The menu there, with the seas.
+    Seas,
     /// The panel of members.
     Members,
     /// A server's details: what can be done to it at any time.
@@ -206,7 +210,7 @@ impl PartialEq for Do {
 
 /// Everything that can be done, in the order in which buttons stand.
 pub fn all() -> impl Iterator<Item = &'static Do> {
-    [time::ROWS, cluster::ROWS, members::ROWS, servers::ROWS, messages::ROWS, page::ROWS]
+    [time::ROWS, cluster::ROWS, seas::ROWS, members::ROWS, servers::ROWS, messages::ROWS, page::ROWS]
         .into_iter()
         .flatten()
 }

@@ -3,14 +3,13 @@
 mod picture;
 
 use crate::raft::Rule;
-use crate::sim::{Action, Fault, LinkPreset, Setup};
+use crate::sim::{Action, LinkPreset, Options, Setup};
 use crate::timeline::{Document, Start};
-use crate::ui::acts;
+use crate::ui::acts::{self, SEAS, Sea};
 use crate::ui::browser::fetch;
 use crate::ui::panels::{rules_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
 use crate::ui::runs::begin;
-use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::clip;
 use crate::words::{all as all_of, say};
@@ -36,8 +35,8 @@ enum Opens {
     State(&'static str),
     /// Links that fail in a way that has a name, once five servers have a leader.
     Links(LinkPreset),
-    /// A setup as in an address, and faults that come again and again: every so many milliseconds, for so many.
-    Sea(&'static str, &'static [(Fault, u64, u64)]),
+    /// A sea, and how often a client writes in it, in milliseconds.
+    Sea(&'static Sea, u64),
 }
 
 /// An example: its name, by which the catalogue has its title and its sentence, and how it opens.
@@ -102,28 +101,10 @@ const GROUPS: [(&str, &[Example]); 6] = [
     (
         "seas",
         &[
-            ("calm", Opens::Sea("latency=5-15&workload=300", &[])),
-            ("swell", Opens::Sea("latency=5-60&loss=3&workload=300", &[(Fault::Cut, 2500, 900)])),
-            (
-                "storm",
-                Opens::Sea(
-                    "latency=5-80&loss=8&duplicate=3&workload=300",
-                    &[(Fault::Crash, 3000, 1500), (Fault::Partition, 5000, 1500), (Fault::Pause, 4000, 700)],
-                ),
-            ),
-            (
-                "nightmare",
-                Opens::Sea(
-                    "latency=5-120&loss=15&duplicate=10&fsync=0-20&workload=200",
-                    &[
-                        (Fault::CrashLeader, 2000, 2500),
-                        (Fault::Partition, 3500, 1500),
-                        (Fault::Cut, 1000, 800),
-                        (Fault::Pause, 1700, 600),
-                        (Fault::StallDisk, 2300, 400),
-                    ],
-                ),
-            ),
+            ("calm", Opens::Sea(&SEAS[0], 300)),
+            ("swell", Opens::Sea(&SEAS[1], 300)),
+            ("storm", Opens::Sea(&SEAS[2], 300)),
+            ("nightmare", Opens::Sea(&SEAS[3], 200)),
         ],
     ),
     (
@@ -245,11 +226,11 @@ fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
                 tank.notify(Tone::Trouble, why);
             }
         }
-        Opens::Sea(query, faults) => {
-            let setup = url::parse(query).setup;
+        Opens::Sea(sea, every_ms) => {
+            let setup = at_sea(sea, *every_ms);
             if begin::begin(tank, &Setup { seed: begin::fresh_seed(), ..setup }, Start::Empty) {
                 tank.run_for(ELECTED_US);
-                faults.iter().for_each(|fault| acts::act(tank, again(*fault)));
+                sea.schedules().for_each(|action| acts::act(tank, action));
                 tank.play();
             }
         }
@@ -277,9 +258,10 @@ async fn figure(name: &'static str) -> Result<Document, String> {
     Ok(document)
 }
 
-/// A fault that comes again and again.
-fn again((fault, every_ms, for_ms): (Fault, u64, u64)) -> Action {
-    Action::Schedule { fault, every_us: every_ms * 1000, for_us: Some(for_ms * 1000) }
+/// Five servers with the network and disks of a sea, and a client that writes every so many milliseconds.
+fn at_sea(sea: &Sea, every_ms: u64) -> Setup {
+    let options = sea.options(&Options { workload_every_us: every_ms * 1000, ..Options::default() });
+    Setup { options, ..Setup::new(5, 1) }
 }
 
 /// Where a report is, such as `etcd-io/etcd#7331`.
@@ -362,13 +344,12 @@ mod tests {
     #[test]
     fn raft_keeps_its_promises_in_every_sea_and_goes_on() {
         for (name, opens) in all() {
-            let Opens::Sea(query, faults) = opens else { continue };
-            let wanted = url::parse(query);
-            assert_eq!(wanted.troubles, [], "{name}");
-            let mut run = Run::new(&wanted.setup).unwrap();
+            let Opens::Sea(sea, every_ms) = opens else { continue };
+            assert_eq!(sea.name, *name);
+            let mut run = Run::new(&at_sea(sea, *every_ms)).unwrap();
             run.run_until(ELECTED_US);
-            for fault in *faults {
-                assert_eq!(run.act(again(*fault)).err(), None, "{name}");
+            for action in sea.schedules() {
+                assert_eq!(run.act(action).err(), None, "{name}");
             }
             run.run_until(30_000_000);
             assert!(run.violations().is_empty(), "{name}");

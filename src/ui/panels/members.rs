@@ -5,6 +5,7 @@ use crate::raft::quorum::majority_of;
 use crate::raft::{Change, Configuration, MAX_SERVERS, ServerId, ServerSet};
 use crate::sim::Action;
 use crate::ui::acts::{self, ActionButton, DoButton, On, Place};
+use crate::ui::panels::seas::SeaMenu;
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::tank::place::{in_sight, joint_sentence};
@@ -39,11 +40,12 @@ pub fn counts(configuration: &Configuration, what: &Said, have: ServerSet) -> Ve
     majorities(configuration).into_iter().map(majority).collect()
 }
 
-/// Buttons on the stage: the members, and one server more.
+/// Buttons on the stage: the sea, one server more, and the members.
 #[component]
 pub fn StageTools() -> Html {
     html! {
-        <div class="stage-tools group" role="toolbar" aria-label={say!("panel-members").to_string()}>
+        <div class="stage-tools group" role="toolbar" aria-label={say!("panel-stage-tools").to_string()}>
+            <SeaMenu />
             { for acts::at(Place::Stage).map(|act| html! { <DoButton key={act.name} {act} on={On::All} /> }) }
         </div>
     }

@@ -25,6 +25,7 @@ pub mod rules_panel;
 pub mod runs;
 pub mod schedules;
 pub mod search_panel;
+pub mod seas;
 pub mod setup_form;
 pub mod share;
 pub mod shorthand;

@@ -51,6 +51,19 @@ act-cancel-partition = Cancel
 act-cancel-partition-hint = Leave all links as they are
 act-calm = Stop schedules ({ $count })
 act-calm-hint = Stop scheduled faults ({ $running }); faults that have already begun last as long as planned
+act-sea = { $sea ->
+    [calm] Sea: calm
+    [swell] Sea: swell
+    [storm] Sea: storm
+    [nightmare] Sea: nightmare
+   *[custom] Sea: custom
+}
+act-sea-hint = { $sea ->
+    [swell] Delay messages, lose a few, and cut a link now and then
+    [storm] Delay, lose and duplicate messages, crash and pause servers, and partition the network
+    [nightmare] Lose one message in seven, crash leaders, pause servers, stall disks, and partition the network
+   *[calm] Return to the default network and disks, and stop the faults of the other seas
+}
 act-manual = Manual mode
 act-manual-hint = Freeze time: nothing happens until you fire a timer or deliver a message
 act-manual-key = Turn manual mode on or off

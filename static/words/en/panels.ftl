@@ -722,6 +722,9 @@ panel-console-table = Table
 
 ## Members
 
+panel-stage-tools = Tools
+panel-seas = Seas
+panel-seas-hint = Choose how rough this run is, from a calm network to constant faults
 panel-members = Members
 panel-members-add = Add a server
 panel-quorum = Every decision needs { $need } of { $voters }.

@@ -48,6 +48,19 @@ act-cancel-partition = 取消
 act-cancel-partition-hint = 保持所有链路不变
 act-calm = 停止定时故障（{ $count }）
 act-calm-hint = 停止定时故障（{ $running }）；已经开始的故障会持续到原定的时间；永久的故障不会结束
+act-sea = { $sea ->
+    [calm] 海况：平静
+    [swell] 海况：涌浪
+    [storm] 海况：风暴
+    [nightmare] 海况：噩梦
+   *[custom] 海况：自定义
+}
+act-sea-hint = { $sea ->
+    [swell] 延迟消息，丢失少量消息，并不时切断一条链路
+    [storm] 延迟、丢失和重复消息，使服务器崩溃或暂停，并使网络分区
+    [nightmare] 每七条消息丢失一条，使领导者崩溃、服务器暂停、磁盘停顿，并使网络分区
+   *[calm] 恢复默认的网络和磁盘，并停止其他海况的故障
+}
 act-manual = 手动模式
 act-manual-hint = 停住时间：在你触发定时器或送达消息之前，什么都不会发生
 act-manual-key = 打开或关闭手动模式

@@ -619,6 +619,9 @@ panel-console-table = 表格
 
 ## 成员
 
+panel-stage-tools = 工具
+panel-seas = 海况
+panel-seas-hint = 选择本次运行的海况：从平静的网络到不断的故障
 panel-members = 成员
 panel-members-add = 添加服务器
 panel-quorum = 每个决定都需要 { $voters } 中的 { $need } 台。

@@ -1,13 +1,12 @@
 //! A small picture of each example: who led when, drawn from such a run.
 
-use super::{ELECTED_US, GROUPS, Opens, SEED, again, figure};
+use super::{ELECTED_US, GROUPS, Opens, SEED, at_sea, figure};
 use crate::pictures::tape::{Measure, Window};
 use crate::raft::Rule;
 use crate::sim::{Action, Seed, Setup, notation};
 use crate::timeline::{Actor, Document, EVENTS_MAX, Start, Target, Timeline};
 use crate::ui::panels::rules_panel;
 use crate::ui::picture::tape::thumbnail;
-use crate::ui::setup::url;
 use js_sys::Promise;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -80,9 +79,9 @@ async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
             timeline.run_until(ELECTED_US);
             return Some(timeline);
         }
-        Opens::Sea(query, faults) => {
-            let setup = Setup { seed: Seed(SEED), ..url::parse(query).setup };
-            return live(&setup, faults.iter().map(|fault| again(*fault)));
+        Opens::Sea(sea, every_ms) => {
+            let setup = Setup { seed: Seed(SEED), ..at_sea(sea, *every_ms) };
+            return live(&setup, sea.schedules());
         }
         Opens::Links(preset) => {
             return live(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter());
