@@ -66,6 +66,22 @@ for (const theme of THEMES) {
   });
 }
 
+test("the invitation begins with three offers on one line, and each takes one click", async (t) => {
+  const page = await open(t, { query: "?seed=7", size: SIZES.tablet });
+  await call(page, "pause");
+  await call(page, "runFor", 400);
+  const invitation = page.locator(".invitation");
+  const offer = (name) => invitation.getByRole("button", { name });
+  assert.ok((await invitation.boundingBox()).height <= 26);
+  await offer("Choose an example").click();
+  await page.locator("[data-example=figure-8]").waitFor();
+  await offer("Crash the leader").click();
+  assert.equal((await call(page, "state")).servers.filter(({ up }) => !up).length, 1);
+  await offer("Write a value").click();
+  await call(page, "runFor", 4000);
+  await page.locator(".invitation[data-offer=partition]").waitFor();
+});
+
 test("an invitation leads from one thing to the next, and is gone for good once it is dismissed", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   const offer = (name) => page.locator(`.invitation[data-offer=${name}]`).waitFor();

@@ -2,11 +2,13 @@
 //! dismissed, it never comes back.
 
 use crate::sim::Action;
+use crate::ui::acts::{self, On, Scene};
 use crate::ui::browser::prefs;
 use crate::ui::panels::learn;
-use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::page_state::{Change, EXAMPLES, use_page};
 use crate::ui::tank::{Selected, Tank};
+use crate::ui::words::sentence;
 use crate::words::say;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -87,11 +89,48 @@ pub fn Invitation() -> Html {
         tank.touch();
     };
     let name = OFFERS.get(at).map_or("examples", |offer| offer.name);
+    let examples = move |_: MouseEvent| page.dispatch(Change::Tab(EXAMPLES));
     html! {
         <div class="invitation" data-offer={name}>
-            <p>{ say!("panel-invitation-text", offer = name) }</p>
-            <button type="button" class="button small" data-do="examples" onclick={move |_: MouseEvent| page.dispatch(Change::Tab(EXAMPLES))}>{ say!("panel-invitation-examples") }</button>
+            if at == 0 {
+                <div class="invitation-offers" role="toolbar">
+                    <Invited act="ask" label={say!("panel-invitation-write").to_string()} />
+                    <Invited act="crash-leader" label={say!("panel-invitation-crash").to_string()} />
+                    <button type="button" class="button small" onclick={examples}>{ say!("panel-invitation-choose") }</button>
+                </div>
+                <p>{ say!("panel-invitation-text", offer = name) }</p>
+            } else {
+                <p>{ say!("panel-invitation-text", offer = name) }</p>
+                <button type="button" class="button small" data-do="examples" onclick={examples}>{ say!("panel-invitation-examples") }</button>
+            }
             <button type="button" class="button small icon" data-do="dismiss-invitation" aria-label={say!("panel-invitation-dismiss").to_string()} title={say!("panel-invitation-dismiss").to_string()} onclick={dismiss}>{ "✕" }</button>
         </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct InvitedProps {
+    /// The name of the act.
+    act: &'static str,
+    label: AttrValue,
+}
+
+/// An act in the invitation's words. It has no `data-do`, which names the act's own button.
+#[component]
+fn Invited(props: &InvitedProps) -> Html {
+    let (tank, page) = (use_tank(), use_page());
+    let act = acts::named(props.act);
+    let why_not = use_view_of(tank.clone(), page.clone(), move |tank, page| {
+        act?.why_not(&Scene { tank, page }, On::All).map(sentence)
+    });
+    let possible = act.filter(|_| why_not.is_none());
+    let onclick = move |_: MouseEvent| {
+        if let Some(act) = possible {
+            act.perform(&Scene { tank: &tank, page: &page }, On::All);
+        }
+    };
+    html! {
+        <button type="button" class="button small" aria-disabled={possible.is_none().to_string()}
+            title={(*why_not).clone()} aria-description={(*why_not).clone()} {onclick}>{ &props.label }</button>
     }
 }

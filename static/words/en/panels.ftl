@@ -1016,7 +1016,7 @@ panel-caption-why = Why?
 panel-caption-why-hint = Show the decisions behind this event
 # What somebody who is here for the first time can try, one thing after another.
 panel-invitation-text = { $offer ->
-    [write] Write a value: type x=1 below and press Enter.
+    [write] Or type x=1 below and press Enter.
     [crash] Now crash the leader. Can the others elect a new one?
     [partition] Drag the leader away from the others. Which side can still commit?
     [leaders] Keep only the leader cut off, and wait. Can there be two leaders?
@@ -1024,6 +1024,9 @@ panel-invitation-text = { $offer ->
     [why] Select a server and ask it why. Every decision has a reason.
    *[examples] The examples and lessons show the rest.
 }
+panel-invitation-write = Write a value
+panel-invitation-crash = Crash the leader
+panel-invitation-choose = Choose an example
 panel-invitation-examples = Examples
 panel-invitation-dismiss = Don't show this tip again
 # More than one server leads, each in a term of its own.

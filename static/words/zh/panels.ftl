@@ -896,7 +896,7 @@ panel-feed-warning-example = 演示
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示此事件背后的判断
 panel-invitation-text = { $offer ->
-    [write] 写入一个值：在下方输入 x=1 并按回车键。
+    [write] 也可以在下方输入 x=1 并按回车键。
     [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
     [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
     [leaders] 只隔开领导者，然后等一等。会同时有两位领导者吗？
@@ -904,6 +904,9 @@ panel-invitation-text = { $offer ->
     [why] 选中一台服务器并问它为什么。每个决定都有理由。
    *[examples] 其余内容见示例和课程。
 }
+panel-invitation-write = 写入一个值
+panel-invitation-crash = 让领导者崩溃
+panel-invitation-choose = 选择一个示例
 panel-invitation-examples = 示例
 panel-invitation-dismiss = 不再显示此邀请
 panel-caption-leaders = { $older } 仍以为自己是较早任期的领导者。Raft 允许这种情况，但不让旧的领导者提交新的条目。
