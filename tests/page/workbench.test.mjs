@@ -30,6 +30,20 @@ test("heartbeats are no news, a crash is", async (t) => {
   await caption(page).getByText(/^You crashed S\d/).waitFor();
 });
 
+test("the story folds the heartbeats since its last row into one line", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "runFor", 600);
+  const line = page.getByText("Since then, only routine events such as heartbeats.");
+  await line.waitFor();
+  await call(page, "do", "crash-leader");
+  await line.waitFor({ state: "hidden" });
+  await call(page, "runFor", 2000);
+  await line.getByRole("button", { name: "See every event" }).click();
+  await page.locator(".feed-row").nth(50).waitFor();
+  assert.equal(await line.count(), 0);
+});
+
 test("two leaders are said to be allowed", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await call(page, "pause");

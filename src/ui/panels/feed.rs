@@ -83,7 +83,7 @@ pub fn Feed() -> Html {
         <div class="feed">
             <FeedFilter filter={*filter} servers={shown.servers} on_change={set_filter(&filter, &pages)} />
             <warning::Warning />
-            <div class="feed-scroll" ref={list} {onscroll} onkeydown={walking(&reading)}
+            <div class="feed-scroll" ref={list.clone()} {onscroll} onkeydown={walking(&reading)}
                 onwheel={wheeled(&reading)} ontouchmove={touched(&reading)} onpointerdown={touched(&reading)} tabindex="0"
                 role="region" aria-label={say!("panel-feed").to_string()}>
                 <div class="feed-window">
@@ -95,6 +95,9 @@ pub fn Feed() -> Html {
                                 stop={stop == Some(row.event())} on_toggle={toggle.clone()} />
                         }) }
                     </ol>
+                    if *filter == Filter::STORY && !shown.rows.is_empty() {
+                        { routine(shown.heartbeats_after, &list, set_filter(&filter, &pages)) }
+                    }
                     { empty(&shown) }
                 </div>
             </div>
@@ -214,6 +217,25 @@ fn newest(pages: &UseStateHandle<Vec<EventId>>, reading: &Touched) -> Html {
             }
             <button type="button" onclick={now}>{ say!("panel-feed-newest") }</button>
         </div>
+    }
+}
+
+/// The line that stands for all that the story has left out since its last row. While it does not hold, it is hidden and keeps its
+/// place, so that the rows stay where they are.
+fn routine(holds: bool, list: &NodeRef, set_filter: Callback<Filter>) -> Html {
+    let list = list.clone();
+    let onclick = move |_: MouseEvent| {
+        set_filter.emit(Filter::ALL);
+        if let Some(list) = list.cast::<HtmlElement>() {
+            // The button is about to go. A list that can't have the focus leaves it on the page.
+            let _ = list.focus();
+        }
+    };
+    html! {
+        <p class={classes!("feed-routine", holds.then_some("holds"))}>
+            { say!("panel-feed-routine") }{ " " }
+            <button type="button" {onclick}>{ say!("panel-feed-every") }</button>
+        </p>
     }
 }
 

@@ -553,6 +553,8 @@ panel-feed-newest = Latest events ↓
 # The story begins with it; index.html shows the same while the page loads.
 panel-feed-begin = A Raft cluster keeps one log on several servers. It elects a leader, which appends every command to its log, replicates it, and commits it once a majority has stored it.
 panel-feed-filtered = No recent event matches the filter.
+panel-feed-routine = Since then, only routine events such as heartbeats.
+panel-feed-every = See every event
 panel-feed-gone = This event is no longer in memory. Replay the run to see it.
 panel-feed-filter = Filter events
 panel-feed-server = Server

@@ -2,7 +2,8 @@
 //! are shown, and never for a whole trace.
 
 use crate::explain::{Filter, Scene, Sentence, is_repeated_refusal, is_routine, sentence};
-use crate::sim::{Event, EventId};
+use crate::raft::Body;
+use crate::sim::{Content, Event, EventId, What};
 use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -44,6 +45,8 @@ pub struct Shown {
     pub rows: Vec<Rc<Row>>,
     /// Whether there are events before the first row.
     pub more_before: bool,
+    /// Whether a heartbeat has arrived since the last row, and no event since then passes the filter.
+    pub heartbeats_after: bool,
     /// Whether there is any event at all.
     pub any: bool,
     /// How many servers there are.
@@ -57,6 +60,15 @@ pub struct Cache {
     /// The first event that was not looked at yet.
     next: u64,
     rows: VecDeque<Rc<Row>>,
+    /// Whether a heartbeat has arrived since the last row. Unknown without a row, or if the run has forgotten events since then
+    /// before they were looked at.
+    heartbeats_after: Option<bool>,
+}
+
+/// Whether an event is the arrival of a heartbeat.
+fn is_heartbeat(event: &Event) -> bool {
+    let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return false };
+    matches!(&message.body, Body::AppendEntries { entries, .. } if entries.is_empty())
 }
 
 impl Cache {
@@ -68,15 +80,24 @@ impl Cache {
         let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
         let end = until.map_or(happened, |until| (until.0 + 1).clamp(known, happened));
         if self.key != Some(key) || end < self.next {
-            *self = Cache { key: Some(key), next: known, rows: VecDeque::new() };
+            *self = Cache { key: Some(key), next: known, ..Cache::default() };
         }
         let new = self.new_rows(run, generation, filter, self.next.max(known)..end);
+        if let Some(last) = new.first() {
+            (self.next, self.heartbeats_after) = (last.event().0 + 1, Some(false));
+        } else if self.next < known || self.rows.is_empty() {
+            self.heartbeats_after = None;
+        }
+        let mut after = (self.next..end).filter_map(|id| run.event(EventId(id)));
+        self.heartbeats_after =
+            self.heartbeats_after.map(|before| before || after.any(|event| is_heartbeat(event)));
         self.rows.extend(new.into_iter().rev());
         let surplus = self.rows.len().saturating_sub(ROWS_MAX);
         self.rows.drain(..surplus);
         self.next = end;
         Shown {
             more_before: self.rows.front().is_some_and(|row| row.event().0 > known),
+            heartbeats_after: until.is_none() && self.heartbeats_after == Some(true),
             any: happened > 0,
             servers: run.world().servers().len() as u8,
             rows: self.rows.iter().cloned().collect(),
