@@ -36,11 +36,11 @@ const WHOLE: &[&str] = &[
     // On the contents of memory.
     "dlmalloc::",
     "__rustc::__rust_",
-    // On the digits of a position on the screen: 99.96 is rounded by other code than 99.94.
-    "core::fmt::float::float_to_decimal_common_exact",
-    "core::num::flt2dec::strategy::grisu::format_exact_opt",
-    "core::num::flt2dec::digits_to_dec_str",
-    "core::num::bignum::Big32x40>::mul_pow2",
+    // On the size of the window, and so on the digits of positions: 99.96 is rounded by other code than 99.94, and a few
+    // numbers need a second algorithm for their shortest form.
+    "core::fmt::float::float_to_decimal_common_",
+    "core::num::flt2dec::",
+    "core::num::bignum::",
 ];
 
 const USAGE: &str = "\
