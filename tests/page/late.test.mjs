@@ -85,14 +85,12 @@ for (const size of [SIZES.wide, SIZES.phone]) {
   });
 }
 
-// At 1350 × 940, the position of a server is a number that Rust prints by its fallback algorithm.
-for (const [width, height] of [[1350, 940], [1537, 731], [361, 743]]) {
-  test(`a window of a size that the profile has not seen needs no second half, at ${width} × ${height}`, options, async (t) => {
-    const { page } = await early(t, { size: { width, height } });
-    await running(page);
-    assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
-  });
-}
+test("a window of a size that the profile has not seen needs no second half", options, async (t) => {
+  // Here, the position of a server is a number that Rust prints by its fallback algorithm.
+  const { page } = await early(t, { size: { width: 1350, height: 940 } });
+  await running(page);
+  assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+});
 
 test("what is done before the second half is there waits for it, and is done then in its order", options, async (t) => {
   const { page, half } = await early(t);

@@ -18,6 +18,9 @@ const VISITS = [
   { query: "", size: [1920, 1080], theme: "dark", stay: 6_000 },
   { query: "?seed=3", size: [800, 1100], theme: "dark", stay: 4_000, chosen: "light" },
   { query: "", size: [800, 1100], theme: "dark", stay: 2_000, chosen: "dark" },
+  // A stage that is too small for some of its words.
+  { query: "", size: [320, 568], theme: "dark", stay: 5_000, touch: true, once: true },
+  { query: "", size: [844, 390], theme: "light", stay: 5_000, touch: true, once: true },
   // Slow machines, and pages that are left at once.
   { query: "?seed=11", size: [1440, 900], theme: "dark", stay: 12_000, slower: 4 },
   { query: "?seed=7", size: [1440, 900], theme: "dark", stay: 12_000, slower: 10, once: true },
