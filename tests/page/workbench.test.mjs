@@ -138,6 +138,7 @@ test("a sea changes the run that is open, and the stage names the sea in force",
   await sea("storm").waitFor();
   assert.equal(await page.locator("#sea-menu").isVisible(), false);
   assert.equal(await page.locator("[data-do=calm]").innerText(), "Stop schedules (3)");
+  assert.ok(await page.locator(".hands").evaluate((row) => row.scrollWidth <= row.clientWidth), "its button fits into the row");
   await call(page, "do", "calm");
   await sea("custom").waitFor();
   await call(page, "do", "sea-calm");

@@ -246,7 +246,13 @@ impl<'a> Painter<'a> {
         let top = self.frame.top(lane);
         let middle = top + self.frame.lane / 2.0 + 1.0;
         if role == RoleName::Leader {
-            c.set_fill_style_str(&self.colours.term(term.0).ink);
+            let pair = self.colours.term(term.0);
+            if self.frame.lane < 12.0 {
+                // The text needs the term's colour around it, so the bar reaches into the gaps.
+                c.set_fill_style_str(&pair.fill);
+                c.fill_rect(stretch.x + 1.0, top - 1.0, needed - 1.0, self.frame.lane + 3.0);
+            }
+            c.set_fill_style_str(&pair.ink);
             self.text(&text, stretch.x + 4.0, middle);
         } else if self.frame.lane >= 12.0 {
             // The bar is lower than the text, so it leaves a gap for it.
