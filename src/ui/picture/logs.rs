@@ -282,7 +282,7 @@ fn cell_html(
             if cell.accused { <rect class="cell-accused" x={x(1.5)} y="1.5" width={(CELL - 3.0).to_string()} height={if dense { "21" } else { "34" }} rx="5" /> }
             if !cell.durable { <path class="cell-volatile" d={format!("M{} 9.5h7m-3.5-3.5v7", x(if cell.committed && !dense { both } else { plus }))} /> }
             if dense {
-                <text class="cell-text" x={x(27.0)} y="16.5">{ ends(&cell.text, if haunted { 3 } else { 5 }) }</text>
+                <text class="cell-text" x={x(27.0)} y="16.5" letter-spacing={haunted.then_some("-1.2")}>{ ends(&cell.text, if haunted { 3 } else { 5 }) }</text>
             } else {
                 <text class="cell-text" x={x(width / 2.0)} y="29.5">{ ends(&cell.text, if haunted { 5 } else { 7 }) }</text>
             }

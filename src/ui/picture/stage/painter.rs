@@ -197,7 +197,10 @@ impl Painter {
             *strength = *strength * keep + f64::from(count.min(6)) * (1.0 - keep);
             let shown = strength.min(2.0) / 2.0;
             if shown > 0.01 {
-                easel.flow(&self.flow_colour, view.places[link.a.slot()], view.places[link.b.slot()], shown);
+                let (a, b) = (view.places[link.a.slot()], view.places[link.b.slot()]);
+                // The canvas lies above the servers, so a flow ends outside their timers.
+                let gap = ((view.geometry.radius() + 17.0) / a.distance(b).max(1.0)).min(0.45);
+                easel.flow(&self.flow_colour, a.towards(b, gap), b.towards(a, gap), shown);
             }
         }
     }

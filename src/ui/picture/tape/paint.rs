@@ -4,6 +4,7 @@
 use super::colours::Colours;
 use super::frame::{AXIS, COMMITS, Frame, GUTTER, STRIP, share};
 use super::near::{Dot, Kind};
+use super::view::Places;
 use crate::pictures::tape::{Picture, Spot, Stretch, Window, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{Class, Cuts, InForce, Life, MarkKind, Standing};
@@ -20,19 +21,6 @@ const CROSS: f64 = 8.0;
 /// The two fonts. Their capitals and digits fit into the lowest lane.
 const PLAIN: &str = "500 12px system-ui";
 const BOLD: &str = "700 12px system-ui";
-
-/// What else is shown than the tape itself.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Places {
-    /// Up to where the run is known.
-    pub known: f64,
-    /// Up to where its recording goes.
-    pub end: f64,
-    /// Where the branch left its parent, if it has one.
-    pub fork: Option<f64>,
-    /// The server that is selected.
-    pub selected: Option<ServerId>,
-}
 
 /// A canvas that is painted on, in CSS pixels.
 pub struct Painter<'a> {

@@ -6,8 +6,8 @@
 use super::colours::Colours;
 use super::frame::{AXIS, Frame, GUTTER};
 use super::near::Near;
-use super::paint::{Painter, Places};
-use super::view::{Position, TapeView};
+use super::paint::Painter;
+use super::view::{Places, Position, TapeView};
 use super::{source, words};
 use crate::pictures::tape::{Measure, Picture, Window};
 use crate::timeline::Target;

@@ -1,7 +1,6 @@
 //! Reads the view of the tape from the run.
 
-use super::paint::Places;
-use super::view::{Position, TapeView};
+use super::view::{Places, Position, TapeView};
 use crate::explain::{Scene, phrase, sentence};
 use crate::pictures::tape::Measure;
 use crate::sim::Event;

@@ -1,7 +1,20 @@
 //! What the tape shows: plain values, and lanes and marks that are borrowed, never copied.
 
-use super::paint::Places;
+use crate::raft::ServerId;
 use crate::timeline::Tape;
+
+/// What else is shown than the tape itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Places {
+    /// Up to where the run is known.
+    pub known: f64,
+    /// Up to where its recording goes.
+    pub end: f64,
+    /// Where the branch left its parent, if it has one.
+    pub fork: Option<f64>,
+    /// The server that is selected.
+    pub selected: Option<ServerId>,
+}
 
 /// Where the run is, in places of a measure.
 #[derive(Clone, Copy, Debug, PartialEq)]
