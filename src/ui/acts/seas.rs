@@ -15,7 +15,7 @@ pub struct Sea {
     loss_percent: u32,
     duplicate_percent: u32,
     fsync: TimerRange,
-    /// Faults that come again and again: every so many milliseconds, for so many.
+    /// Recurring faults, each with its period and its duration in milliseconds.
     faults: &'static [(Fault, u64, u64)],
 }
 

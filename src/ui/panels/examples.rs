@@ -258,7 +258,7 @@ async fn figure(name: &'static str) -> Result<Document, String> {
     Ok(document)
 }
 
-/// Five servers with the network and disks of a sea, and a client that writes every so many milliseconds.
+/// Five servers with the network and disks of a sea, and a client that writes every `every_ms` milliseconds.
 fn at_sea(sea: &Sea, every_ms: u64) -> Setup {
     let options = sea.options(&Options { workload_every_us: every_ms * 1000, ..Options::default() });
     Setup { options, ..Setup::new(5, 1) }

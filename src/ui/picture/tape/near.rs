@@ -68,7 +68,7 @@ fn kind(event: &Event) -> Option<(Kind, ServerId)> {
 
 impl Near {
     /// Fetches what is near, unless that is known. While time goes by, only what has happened: to bring
-    /// back what comes may take a replay. `events` gives those from one number up to another, at most so many.
+    /// back what comes may take a replay. `events(from, to, limit)` returns at most `limit` events of that range.
     pub fn fetch(
         &mut self,
         view: &TapeView,

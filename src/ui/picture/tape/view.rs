@@ -3,7 +3,7 @@
 use crate::raft::ServerId;
 use crate::timeline::Tape;
 
-/// What else is shown than the tape itself.
+/// What is shown in addition to the tape itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Places {
     /// Up to where the run is known.
