@@ -7,6 +7,7 @@ use crate::ui::page::status::Status;
 use crate::ui::panels::broken::EarlierRun;
 use crate::ui::panels::foreign;
 use crate::ui::pieces::context::use_tank;
+use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::page_state::use_page;
 use crate::words::say;
 use wasm_bindgen::JsCast;
@@ -20,23 +21,12 @@ fn buttons(place: Place) -> Html {
 /// The name of the menu, by which the browser opens it.
 const FILE_MENU: &str = "file-menu";
 
-/// What concerns files, behind one button. The browser closes it by Escape and by a click elsewhere.
-#[component]
-fn FileMenu() -> Html {
-    let menu = use_node_ref();
-    let chosen = {
-        let menu = menu.clone();
-        move |_: MouseEvent| {
-            if let Some(menu) = menu.cast::<HtmlElement>() {
-                // A dialog that was opened has closed it already.
-                let _ = menu.hide_popover();
-            }
-        }
-    };
+/// What concerns files, behind one button.
+fn file_menu() -> Html {
     html! {
         <>
         <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files") }</button>
-        <div ref={menu} id={FILE_MENU} class="menu" popover="auto" role="group" aria-label={say!("page-files").to_string()} onclick={chosen}><Late>{ buttons(Place::File) }<EarlierRun /></Late></div>
+        <Menu id={FILE_MENU} label={say!("page-files").to_string()}><Late>{ buttons(Place::File) }<EarlierRun /></Late></Menu>
         </>
     }
 }
@@ -102,7 +92,7 @@ pub fn Header() -> Html {
             <Status />
             <nav class="group" aria-label={say!("page-header").to_string()}>
                 <div class="row" role="toolbar">
-                    <FileMenu />
+                    { file_menu() }
                     { buttons(Place::Header) }
                 </div>
                 <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
