@@ -23,7 +23,7 @@ export const THEMES = ["dark", "light"];
  * Chromium 156 renders the pop-ups of its address bar in two processes for each new window, even without a screen. That takes
  * about as long as loading the page, and would count against it.
  */
-const POP_UPS = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"];
+export const POP_UPS = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"];
 /** Features that Playwright 1.65 turns off. Chromium heeds only the last `--disable-features`, so ours repeats them. */
 const OFF_IN_PLAYWRIGHT = [
   ...["AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose", "HttpsUpgrades", "HttpsFirstBalancedModeAutoEnable"],

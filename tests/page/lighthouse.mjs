@@ -5,6 +5,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { print } from "./figures.mjs";
+import { POP_UPS } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
 const [lighthouse, ...folders] = process.argv.slice(2);
@@ -21,6 +22,11 @@ const AUDITS = {
   "total-byte-weight": ["bytes sent, with headers", 1],
 };
 const FORMS = { mobile: [], desktop: ["--preset=desktop"] };
+/** Features that Lighthouse 12.8 turns off. Chromium heeds only the last `--disable-features`, so ours repeats them. */
+const OFF_IN_LIGHTHOUSE = [
+  ...["Translate", "OptimizationHints", "MediaRouter", "DialMediaRouteProvider", "CalculateNativeWinOcclusion"],
+  ...["InterestFeedContentSuggestions", "CertificateTransparencyComponentUpdater", "AutofillServerCommunication", "PrivacySandboxSettings4"],
+];
 
 const root = process.getuid?.() === 0 ? " --no-sandbox" : "";
 const builds = await Promise.all(folders.map(async (folder) => ({ folder, server: await serve(folder), found: {} })));
@@ -45,7 +51,9 @@ for (const form of Object.keys(FORMS)) {
 
 /** One run: scores of 100, milliseconds, bytes. */
 async function figures(url, flags) {
-  const chrome = `--chrome-flags=--headless=new --disable-gpu --no-first-run${root}`;
+  // Lighthouse loads the page while the browser still starts. On two cores, its pop-ups would stretch the page's tasks.
+  const off = `--disable-features=${[...OFF_IN_LIGHTHOUSE, ...POP_UPS]}`;
+  const chrome = `--chrome-flags=--headless=new --disable-gpu --no-first-run ${off}${root}`;
   const only = `--only-categories=${Object.keys(CATEGORIES)}`;
   const words = [lighthouse, url, "--quiet", "--output=json", "--output-path=stdout", only, chrome, ...flags];
   const env = { ...process.env, CHROME_PATH: process.env.CHROME };
