@@ -92,16 +92,16 @@ term-source = { $term ->
     [committed] Figure 2, Rules for Servers: the leader commits an entry of its own term once a majority has it (§5.3, §5.4).
     [applied] Figure 2, Rules for Servers: while commitIndex is greater than lastApplied, the next entry is applied (§5.3).
     [state-machine] Figure 2, Rules for Servers: it receives committed entries in log order (§5.3).
-    [election-timeout] Figure 2, Rules for Servers: it is reset when the server hears from the current leader or grants a vote (§5.2).
+    [election-timeout] Figure 2, Rules for Servers: the election timer is reset when the server hears from the current leader or grants a vote (§5.2).
     [heartbeat] Figure 2, Rules for Servers: sent right after the election and whenever the leader is idle (§5.2).
     [split-vote] Figure 2, Rules for Servers: a candidate whose election timeout expires starts another election (§5.2).
     [no-op] Not in Figure 2: §8 of the paper.
     [snapshot] Not in Figure 2: §7 of the paper, Figure 12.
     [configuration] Not in Figure 2: §6 of the paper.
     [joint] Not in Figure 2: §6 of the paper, Figure 11.
-    [learner] Not in Figure 2: §6 of the paper, and D4.2.1.
+    [learner] Not in Figure 2: §6 of the paper, and section 4.2.1 of the dissertation.
     [transfer] Not in Figure 2: section 3.10 of the dissertation.
-    [stickiness] Not in Figure 2: the end of §6 of the paper, and D4.2.3.
+    [stickiness] Not in Figure 2: the end of §6 of the paper, and section 4.2.3 of the dissertation.
     [lease] Not in Figure 2: section 6.4.1 of the dissertation.
     [session] Not in Figure 2: §8 of the paper, and section 6.3 of the dissertation.
     [stale-read] Not in Figure 2: §8 of the paper says how to avoid it.
@@ -120,8 +120,8 @@ term-source = { $term ->
     [lastLogIndex] Figure 2, RequestVote: decides which log is more up to date if the last terms are equal (§5.4).
     [lastLogTerm] Figure 2, RequestVote: compared first to decide which log is more up to date (§5.4).
     [voteGranted] Figure 2, RequestVote: true if the request's term is not outdated, the server has not voted for another candidate in that term, and the candidate's log is at least as up to date as the server's.
-    [AppendEntries] Figure 2 has a box for it: five steps for the receiver (§5.3).
-    [RequestVote] Figure 2 has a box for it: two steps for the receiver (§5.2, §5.4).
+    [AppendEntries] Figure 2, AppendEntries: five steps for the receiver (§5.3).
+    [RequestVote] Figure 2, RequestVote: two steps for the receiver (§5.2, §5.4).
     [InstallSnapshot] Not in Figure 2: §7 of the paper, Figure 13.
     [PreVote] Not in Figure 2: section 9.6 of the dissertation.
     [CheckQuorum] Not in Figure 2: section 6.2 of the dissertation; the name comes from etcd.
