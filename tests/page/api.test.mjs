@@ -196,7 +196,7 @@ test("a program does what buttons and keys do, by the names of acts", async (t) 
   for (const [what, said] of [
     ["crash", /‘crash’ needs a server, as in ‘crash S1’/],
     ["crash S9", /there is no server ‘S9’ in this run/],
-    ["<b>", /there is no action called ‘<b>’, only play, step/],
+    ["<b>", /there is no action called ‘<b>’; the actions are play, step/],
     ["heal", /Nothing was done: /],
     [7, /pass the name of an action/],
   ]) {

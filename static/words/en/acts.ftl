@@ -37,7 +37,7 @@ act-faster-key = Play faster
 
 act-ask-key = Send a small client request, such as x=1
 act-crash-leader = Crash leader
-act-crash-leader-hint = Stop the leader at once, and watch the others elect a new one
+act-crash-leader-hint = Stop the leader at once, and see whether the others elect a new one
 act-restart-leader-key = Crash the leader and restart it
 act-bring-all-back-key = Restart or resume all stopped servers
 act-partition = Partition
@@ -82,7 +82,7 @@ act-add-learner-hint = Start { $server } and ask the leader to add it as a non-v
 act-leave = Leave joint consensus
 act-leave-hint = Ask the leader to append the new configuration; from then on, only the new majority counts (§6)
 act-make-leader = Make leader
-act-make-leader-hint = Ask the leader to transfer leadership to this server once its log is up to date (D3.10)
+act-make-leader-hint = Ask the leader to bring this server's log up to date and then transfer leadership to it (D3.10)
 act-make-leader-key = Transfer leadership to the selected server
 act-make-learner = { $member ->
     [yes] Make non-voting
@@ -120,12 +120,12 @@ act-fire = { $leads ->
    *[no] Time out now
 }
 act-fire-hint = { $leads ->
-    [yes] Fire its heartbeat timer
-   *[no] Fire its election timer
+    [yes] Fire this server's heartbeat timer
+   *[no] Fire this server's election timer
 }
 act-fire-key = Fire the selected server's timer, or else the next election timer
 act-next-timeout-key = Fire the next election timer
-act-two-timeouts-key = Fire the next two election timers at once, to split the vote
+act-two-timeouts-key = Fire the next two election timers at once, which may split the vote
 act-no-timer = no election timer is running
 act-step-down = Step down
 act-step-down-hint = Make this server a follower in its current term
@@ -134,20 +134,20 @@ act-ask-server-hint = Make the client try { $server } first, whether or not it i
 act-propose = Append a write
 act-propose-hint = Append a write from a client that does not wait for a reply
 act-snapshot = Take snapshot
-act-snapshot-hint = Replace the applied part of its log with a snapshot (§7)
+act-snapshot-hint = Replace the applied part of this server's log with a snapshot (§7)
 act-snapshot-key = Take a snapshot on the selected server
 act-tear = Interrupt write
-act-tear-hint = Crash this server in the middle of its current disk write; Raft tolerates this if checksums reveal the torn end of the log (D3.8)
+act-tear-hint = Crash this server in the middle of its current disk write; Raft tolerates this if a checksum reveals the incomplete entry (D3.8)
 act-slow-clock = Slow down clock
-act-slow-clock-hint = Make its clock run slow, so that its next timers last longer; this is safe unless leases are on
+act-slow-clock-hint = Make this server's clock run slow, so that its next timers last longer; this is safe unless leases are on
 act-exact-clock = Correct clock
-act-exact-clock-hint = Make its clock run at the normal rate, starting with its next timers
+act-exact-clock-hint = Make this server's clock run at the normal rate, starting with its next timers
 act-fast-clock = Speed up clock
-act-fast-clock-hint = Make its clock run fast, so that its next timers expire sooner; this is safe unless leases are on
+act-fast-clock-hint = Make this server's clock run fast, so that its next timers expire sooner; this is safe unless leases are on
 act-common-disk = Restore disk speed
-act-common-disk-hint = Make its writes take as long as those of the other servers
+act-common-disk-hint = Make this disk as fast as the other servers' disks
 act-slow-disk = Slow down disk
-act-slow-disk-hint = Make each of its writes take 100 to 200 ms; messages that wait for the disk are sent later
+act-slow-disk-hint = Make each write to this disk take 100 to 200 ms; messages that wait for the disk are sent later
 act-stall-disk = Stall disk
 act-stall-disk-hint = Keep writes from finishing for one second; a crash in that time loses all pending writes
 act-wipe = { $outside ->
@@ -155,13 +155,13 @@ act-wipe = { $outside ->
    *[no] Wipe disk
 }
 act-wipe-hint = { $outside ->
-    [yes] Erase its disk but keep its name; this is outside Raft's fault model, so any property may be violated (D3.8)
-   *[no] Erase its disk; the server cannot return, and a new, empty one waits to be added (D3.8)
+    [yes] Erase this server's disk but keep its name; this is outside Raft's fault model, so any property may be violated (D3.8)
+   *[no] Erase this server's disk; the server cannot return, and a new, empty one waits to be added (D3.8)
 }
 act-honest-disk = Make disk honest
-act-honest-disk-hint = Acknowledge writes only once they are on disk; earlier acknowledgements may still be false
+act-honest-disk-hint = Make this disk report writes only once they are complete; earlier reports may still be false
 act-lying-disk = Make disk lie ⚠
-act-lying-disk-hint = Acknowledge writes before they are on disk; this is outside Raft's fault model, so any property may be violated (D3.8)
+act-lying-disk-hint = Make this disk report writes as complete before they are; this is outside Raft's fault model, so any property may be violated (D3.8)
 
 ## Messages and links
 
@@ -252,7 +252,7 @@ act-no-leader = there is no leader at the moment
 act-all-run = all servers are running
 act-no-side = side B is empty, so click at least one server to move it there
 act-change-under-way = the cluster has to leave joint consensus first (§6)
-act-unknown = there is no action called ‘{ $name }’, only { $names }
+act-unknown = there is no action called ‘{ $name }’; the actions are { $names }
 act-needs-server = ‘{ $name }’ needs a server, as in ‘{ $name } S1’, or two if it acts on a link
 act-no-server = there is no server ‘{ $server }’ in this run
 act-not-sent = The request was not sent: { $why }.

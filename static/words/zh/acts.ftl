@@ -34,7 +34,7 @@ act-faster-key = 加快播放
 
 act-ask-key = 发送一条简短的客户端请求，例如 x=1
 act-crash-leader = 使领导者崩溃
-act-crash-leader-hint = 立即停掉领导者，观察其他服务器选出新的领导者
+act-crash-leader-hint = 立即停掉领导者，看看其他服务器能否选出新的领导者
 act-restart-leader-key = 使领导者崩溃并重启
 act-bring-all-back-key = 重启或恢复所有停止的服务器
 act-partition = 分区
