@@ -66,7 +66,7 @@ format-keys-left-out = Left out: { $keys }. A key is left out if the format cann
 format-etcd-note = A Wavetank run. Its clock starts at 1000000000 s. PreVote, TimeoutNow and ReadIndex are not traced.
 format-itf-note = All variables of raft.tla except messages, elections, allLogs and voterLog. nextIndex and matchIndex are meaningful only for leaders.
 format-noop = no-op
-format-tla-paper = raft.tla covers only Figure 2 of the paper, and this run is not restricted to it. Begin a run with the option ‘paper’ and export that.
+format-tla-paper = raft.tla covers only Figure 2 of the paper, and this run is not restricted to it. Start a run with the option ‘paper’ and export it.
 format-tla-start = raft.tla begins with empty logs, but this run begins with a given state. Export a run that begins empty.
 format-request = { $op }
 format-response = { $output }
@@ -82,7 +82,7 @@ format-message = { $kind ->
     [heartbeat] heartbeat, term { $detail }
     [append] AppendEntries { $detail }
     [matches] log matches up to { $detail }
-    [stale] refused, term is { $detail }
+    [stale] rejected, term is { $detail }
     [mismatch] no match at { $detail }
     [snapshot] InstallSnapshot up to { $detail }
     [more] next chunk of the snapshot up to { $detail }
