@@ -171,7 +171,7 @@ fn a_recording_without_digests_is_not_said_to_run_as_it_did() {
     let branch = timeline.branch();
     assert_eq!(branch.standing(), Standing::Unmarked);
     let sentence = explain::standing(branch.standing(), branch.made_by()).expect("that is worth a word");
-    assert!(sentence.contains("may run differently here"), "{sentence}");
+    assert!(sentence.contains("may replay differently here"), "{sentence}");
     assert_eq!(timeline.document().branches, document.branches);
     let plain = Document::from_text(&document.branches[0].recording.to_json()).expect("a recording");
     assert_eq!(plain.branches[0].standing(), Ok(Standing::Unmarked));

@@ -31,7 +31,7 @@ fn a_run_of_an_earlier_meaning_says_on_standard_error_where_it_differs() {
             made_by(1, &json!([other, end])),
             "replays differently from when it was saved. The first difference comes no later than event 30 (",
         ),
-        (made_by(1, &json!([])), "stored no digests to compare with, so it may run differently here"),
+        (made_by(1, &json!([])), "stored no digests to compare with, so the run may replay differently here"),
     ];
     let out = ends(&["run", &file(HOLDS), "--digest"], 0);
     for (document, expected) in table {
@@ -45,7 +45,7 @@ fn a_run_of_an_earlier_meaning_says_on_standard_error_where_it_differs() {
     // Whatever reads a recording says so.
     for more in [["export", "--to", "words"], ["shrink", "--goal", "leaders = 1"]] {
         let Said { err, .. } = wavetank(&[&[more[0], path], &more[1..]].concat());
-        assert!(err.contains("may run differently here"), "{more:?}: {err}");
+        assert!(err.contains("may replay differently here"), "{more:?}: {err}");
     }
 }
 

@@ -77,7 +77,7 @@ const STORIES: &[Story] = &[
             "S2's election timeout was triggered manually. It starts a PreVote round to find out whether it would win an election in term 3 (§5.2, D9.6).",
             "S3 refuses S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
             "S1 refuses S2 a PreVote for term 3: it is the leader itself (D9.6).",
-            "S2 learns that S3 refused it a PreVote for term 3 (D9.6).",
+            "S2 learns that S3 refused its PreVote request for term 3 (D9.6).",
         ],
     },
     Story {
@@ -118,8 +118,8 @@ const STORIES: &[Story] = &[
             later(run, 600);
         },
         says: &[
-            "S3 rejects S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
-            "S1 rejects S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
+            "S3 refuses S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
+            "S1 refuses S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
             "S3 is free to support a candidate again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
         ],
     },
@@ -290,7 +290,7 @@ const STORIES: &[Story] = &[
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",
             "S3 needs the snapshot from byte 20 on, so S",
-            "'s snapshot up to entry 5, discards its whole log because it has no entry with that index and term and sends its reply after its disk write (§7).",
+            "'s snapshot up to entry 5, discards its whole log because the log lacks the snapshot's last entry and sends its reply after its disk write (§7).",
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
     },

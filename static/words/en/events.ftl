@@ -44,7 +44,7 @@ event-higher-term = { $then ->
    *[keeps-role] { $to } sees the higher term { $term } in { $from }'s reply and adopts it, but keeps its role
 }
 # $request is the name of a request, such as AppendEntries.
-event-stale-reply = { $to } ignores { $from }'s { $request } reply: it answers a request from term { $asked }, and { $to } is now in term { $term }
+event-stale-reply = { $to } ignores { $from }'s { $request } reply: the reply answers a request from term { $asked }, and { $to } is now in term { $term }
 event-leads-on = { $to } receives { $from }'s { $request } from the higher term { $term }. It adopts that term, but does not reply and remains leader. In correct Raft, it would step down
 event-two-leaders = { $same ->
     [yes] { $to } receives { $from }'s { $request } from term { $term }, in which it is also leader. Nothing changes. In correct Raft, no term has two leaders
@@ -56,7 +56,7 @@ event-two-leaders = { $same ->
 event-election-timeout = { $manual ->
     [yes] { $server }'s election timeout was triggered manually
    *[no] { $role ->
-        [candidate] { $server }'s election timeout expired before it won the election in term { $term }
+        [candidate] { $server }'s election timeout expired before { $server } won the election in term { $term }
         [pre-candidate] { $server }'s election timeout expired before a majority granted its PreVote
        *[other] { $server }'s election timeout expired
     }
@@ -108,7 +108,7 @@ event-votes = { $again ->
 event-votes-in-own-term = votes for { $candidate } in term { $term } in response to a request from term { $asked }
 event-refuses-vote = refuses to vote for { $candidate } in term { $term }: { $why }
 
-event-ignores-vote-request = { $voter } rejects { $candidate }'s vote request for term { $term } and stays in term { $own }: { $why }
+event-ignores-vote-request = { $voter } refuses { $candidate }'s vote request for term { $term } and stays in term { $own }: { $why }
 event-leader-wants-election = A leader asked for this election, so { $voter } does not withhold its vote
 
 # Why a vote is refused; "it" is the voter.
@@ -172,7 +172,7 @@ event-refuses-pre-vote = { $voter } refuses { $candidate } a PreVote for term { 
 event-pre-vote-too-late = { $voter }'s PreVote reply for term { $term } has no effect: { $candidate } is no longer waiting for it
 event-pre-vote-answered = { $granted ->
     [yes] { $candidate } receives { $voter }'s PreVote for term { $term }
-   *[no] { $candidate } learns that { $voter } refused it a PreVote for term { $term }
+   *[no] { $candidate } learns that { $voter } refused its PreVote request for term { $term }
 }
 
 ## Heartbeats, AppendEntries
@@ -187,7 +187,7 @@ event-no-heartbeats = { $waits ->
 }
 event-heartbeat-of-follower = { $server }'s heartbeat timer expired, but { $server } is not leader
 
-event-rejects-old-append = { $to } rejects { $from }'s AppendEntries: it is from term { $sent }, and { $to } is already in term { $term }
+event-rejects-old-append = { $to } rejects { $from }'s AppendEntries: the request is from term { $sent }, and { $to } is already in term { $term }
 # Clauses about the follower.
 event-rejects-append = rejects { $from }'s AppendEntries: { $why }
 event-receives-append = { $heartbeat ->
@@ -245,7 +245,7 @@ event-installs-snapshot = replaces its state machine with { $from }'s snapshot u
 event-log-under-snapshot = { $log ->
     [kept] keeps any later entries in its log
     [lost] discards its whole log, including any later entries
-   *[differs] discards its whole log because it has no entry with that index and term
+   *[differs] discards its whole log because the log lacks the snapshot's last entry
 }
 
 event-snapshot-installed = { $sends ->
@@ -371,4 +371,4 @@ event-run-differs = { $earlier ->
     [yes] This run replays differently from when it was saved. The first difference comes { $place }. The run was made by an earlier version (semantics { $made_by }; this version's is { $semantics }), and this one simulates some things differently.
    *[no] This run replays differently from when it was saved. The first difference comes { $place }. The run was made with this version's semantics ({ $semantics }), so either the file was changed or there is a bug.
 }
-event-run-unmarked = An earlier version made this run (semantics { $made_by }; this version's is { $semantics }) and stored no digests to compare with, so it may run differently here.
+event-run-unmarked = An earlier version made this run (semantics { $made_by }; this version's is { $semantics }) and stored no digests to compare with, so the run may replay differently here.
