@@ -97,7 +97,7 @@ studio-field = { $name ->
     [reply] Your reply
    *[end] What the lesson has shown (optional)
 }
-studio-elsewhere = This run does not continue from the point where the learner begins. Go back to the beginning and play it from there.
+studio-elsewhere = This run does not continue from the point where the learner begins. Go back to the beginning and play from there.
 studio-nothing = { $wrong ->
     [yes] Nothing distinguishes this mistake from your solution yet. Continue until something happens that the solution doesn't cause.
    *[no] Nothing has changed since the learner's turn began. Play the solution first.
@@ -136,7 +136,7 @@ handout-name = Name: ______________________________
 handout-before = The cluster at { $time }
 handout-happens = What happens next
 handout-after = Fill in the cluster's state at { $time }: the term and the command of each entry. Underline the entries that each server knows to be committed.
-handout-key = Key: { $title }
+handout-key = Answer key: { $title }
 handout-solution = The cluster at { $time }
 handout-committed = Underlined twice: the server knows that the entry is committed.
 handout-column = { $column ->
