@@ -410,15 +410,15 @@ const STORIES: &[Story] = &[
             act(run, Action::Wipe { server: s(5) });
         },
         says: &[
-            "You crashed S1 in the middle of a write. Its disk has complete entries up to 2 and part of the next one (D3.8).",
+            "You crashed S1 in the middle of a write. Its disk has complete entries up to index 2 and part of the next one (D3.8).",
             "It removes an incomplete entry that the checksum revealed at the end of its log (D3.8).",
             "You made S2's clock run 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
             "You made S2's clock run at normal speed (D6.4.1).",
-            "You changed S3's disk. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
-            "You changed S3's disk. The disk no longer reports writes as complete before they are (D3.8).",
-            "You changed S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
+            "You changed the settings of S3's disk. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
+            "You changed the settings of S3's disk. The disk no longer reports writes as complete before they are (D3.8).",
+            "You changed the settings of S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
             "You could not make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
-            "You changed S3's disk. It is as fast as the other servers' disks again. The disk now reports writes as complete before they are",
+            "You changed the settings of S3's disk. The disk is as fast as the other servers' disks again. The disk now reports writes as complete before they are",
             "You stalled S3's disk for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
             "You wiped S4's disk. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
             "You could not restart S4: S4 has lost its disk",
@@ -440,7 +440,7 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "S1 does not have enough votes in term 3 yet. All other voters have replied, so it does not ask again (§5.2).",
-            "You crashed S2. Entry 3 was not on its disk and is lost (§5.5, D3.8).",
+            "You crashed S2. Entry 3 was not on disk yet and is lost (§5.5, D3.8).",
         ],
     },
     Story {

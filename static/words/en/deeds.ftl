@@ -91,7 +91,7 @@ deed-deliver = { $by ->
    *[ask] deliver a message from { $from } to { $to }
 }
 deed-hold = { $by ->
-    [you] You are holding back a message from { $from } to { $to }
+    [you] You held back a message from { $from } to { $to }
    *[ask] hold back a message from { $from } to { $to }
 }
 deed-release = { $by ->
@@ -103,12 +103,12 @@ deed-duplicate = { $by ->
    *[ask] duplicate a message from { $from } to { $to }
 }
 deed-set-link = { $by ->
-    [you] You changed the delay and loss of messages from { $from } to { $to }
-   *[ask] change the delay and loss of messages from { $from } to { $to }
+    [you] You changed the latency and loss rate of messages from { $from } to { $to }
+   *[ask] change the latency and loss rate of messages from { $from } to { $to }
 }
 deed-set-links = { $by ->
-    [you] You changed the default delay and loss rate of messages
-   *[ask] change the default delay and loss rate of messages
+    [you] You changed the default latency and loss rate of messages
+   *[ask] change the default latency and loss rate of messages
 }
 deed-mislead = { $by ->
     [you] You set { $leader }'s nextIndex for { $follower } to { $next }
@@ -165,7 +165,7 @@ deed-speed = { $speed ->
    *[right] at normal speed
 }
 deed-disk = { $by ->
-    [you] You changed { $server }'s disk
+    [you] You changed the settings of { $server }'s disk
    *[ask] { $how ->
         [lies] make { $server }'s disk report writes too early
         [slow] make each write to { $server }'s disk take { $time }
@@ -223,10 +223,10 @@ deed-refused = { $by ->
 
 # What follows from a deed, in sentences of their own.
 deed-lost = { $one ->
-    [yes] Entry { $from } was not on its disk and is lost
-   *[no] Entries { $from }–{ $to } were not on its disk and are lost
+    [yes] Entry { $from } was not on disk yet and is lost
+   *[no] Entries { $from }–{ $to } were not on disk yet and are lost
 }
-deed-lost-vote = Its latest term or vote was not on its disk and is lost
+deed-lost-vote = Its latest term or vote was not on disk yet and is lost
 deed-lost-memory = Its memory is lost, but the data on its disk remains
 # `state` lists what it has: term, vote, entries.
 deed-restarted = It has { $state }, and its commitIndex starts at { $commit } again
@@ -245,7 +245,7 @@ deed-torn-removed = It removes an incomplete entry that the checksum revealed at
 deed-vote-waits = It grants no vote for the minimum election timeout, because a leader may hold a lease
 deed-torn = { $index ->
     [0] Its disk has part of the first entry
-   *[other] Its disk has complete entries up to { $index } and part of the next one
+   *[other] Its disk has complete entries up to index { $index } and part of the next one
 }
 deed-paused = Incoming messages are queued until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
@@ -262,9 +262,9 @@ deed-links-left = { $some ->
 deed-stepped-down = It is now a follower in the same term
 deed-wiped-same = The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model
 deed-wiped-other = { $server } cannot return. Another server starts with an empty disk and a new name, and waits to be added
-deed-disk-unknown = It is honest and as fast as the other servers' disks
+deed-disk-unknown = The disk is honest and as fast as the other servers' disks
 deed-disk-slow = Each write now takes { $time }. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks
-deed-disk-usual = It is as fast as the other servers' disks again
+deed-disk-usual = The disk is as fast as the other servers' disks again
 deed-disk-lies = The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed
 deed-disk-honest = The disk no longer reports writes as complete before they are
 deed-proposed = { $sent ->

@@ -163,7 +163,7 @@ deed-speed = { $speed ->
    *[right] 恢复准确
 }
 deed-disk = { $by ->
-    [you] 你更改了 { $server } 的磁盘
+    [you] 你更改了 { $server } 的磁盘设置
    *[ask] { $how ->
         [lies] 使 { $server } 的磁盘过早确认写入
         [slow] 使 { $server } 的每次写盘耗时 { $time }
