@@ -254,7 +254,7 @@ fn a_voter_of_the_old_configuration_is_refused_as_one_that_leaves() {
         bench.transfer(2),
         ["refused: S2 is leaving the configuration; choose a server that is staying"]
     );
-    assert_eq!(bench.transfer(9), ["refused: S9 has no vote, and only voters can be elected"]);
+    assert_eq!(bench.transfer(9), ["refused: S9 is not a voter, and only voters can be elected"]);
 }
 
 // Catching up and joint consensus (§6, D4.2.1).

@@ -203,8 +203,8 @@ fn what_makes_no_schedule_is_refused_with_a_sentence() {
     let mut run = cluster(3, 1);
     let table = [
         (every(Fault::Crash, 0, None), "no schedule for ‘crash’ is active"),
-        (every(Fault::Crash, 999, None), "every 1 ms to 600 s"),
-        (every(Fault::Crash, 600_000_001, None), "every 1 ms to 600 s"),
+        (every(Fault::Crash, 999, None), "between 1 ms and 600 s"),
+        (every(Fault::Crash, 600_000_001, None), "between 1 ms and 600 s"),
         (every(Fault::Crash, S, Some(0)), "omit the duration to make the fault permanent"),
         (every(Fault::Crash, S, Some(u64::MAX)), "a fault can last 1 µs to 600 s"),
         (every(Fault::StallDisk, S, None), "give a duration"),
@@ -464,7 +464,7 @@ fn what_makes_no_workload_is_refused_with_a_sentence() {
         (Workload { clients: 6, ..base }, "there can be up to 5 background clients"),
         (
             Workload { every_us: 99, ..base },
-            "a client can send a request every 100 µs to 600 s, not every 99 µs",
+            "a client's interval must be between 100 µs and 600 s, not 99 µs",
         ),
         (Workload { keys: 0, ..base }, "there can be 1 to 1,000 keys, not 0"),
         (Workload { reads_ppm: 600_000, increments_ppm: 500_000, ..base }, "cannot exceed 100%"),

@@ -87,8 +87,8 @@ fn what_makes_no_sense_is_refused() {
     let mut bench = Bench::of(options(), learners, 1, "").elected();
     for (to, why) in [
         (1, "it is already the leader"),
-        (4, "S4 has no vote, and only voters can be elected"),
-        (5, "S5 has no vote, and only voters can be elected"),
+        (4, "S4 is not a voter, and only voters can be elected"),
+        (5, "S5 is not a voter, and only voters can be elected"),
     ] {
         assert_eq!(bench.transfer(to), [format!("refused: {why}")]);
     }

@@ -394,7 +394,7 @@ mod tests {
             assert_eq!(beginning(&text.to_string()).unwrap().start, wanted);
         }
         let why = beginning(&json!({ "start": state, "servers": 5 }).to_string()).unwrap_err();
-        assert!(why.starts_with("The starting state has 3 servers"), "{why}");
+        assert!(why.starts_with("The initial state has 3 servers"), "{why}");
     }
 
     #[test]

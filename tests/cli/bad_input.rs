@@ -44,7 +44,7 @@ const TABLE: &[(&str, &[&str])] = &[
     ("run @field.json", &["unknown field `colour`", "line"]),
     ("run @order.json", &["Action 2", "earlier than the one before it"]),
     ("run @forever.json", &["the maximum is 7200 s"]),
-    ("run @state.json", &["starting state is not valid", "S1 comes next"]),
+    ("run @state.json", &["initial state is not valid", "S1 comes next"]),
     ("run @paper.json", &["paper", "leave out all other protocol options"]),
     // Values.
     ("run ! --off gravity", &["--off", "no rule ‘gravity’"]),

@@ -514,7 +514,7 @@ fn faults_are_scheduled_shown_and_ended() {
         ("schedule crash 0", "‘0’ is not a time"),
         ("schedule crash 5s for ever", "‘ever’ is not a time"),
         ("schedule links 5s", "There is no link preset ‘5s’."),
-        ("schedule crash 999us", "a schedule can repeat every 1 ms to 600 s"),
+        ("schedule crash 999us", "a schedule's interval must be between 1 ms and 600 s"),
         ("schedule crash stop", "no schedule for ‘crash’ is active"),
     ] {
         let why = answer(&mut run, line).unwrap_err();

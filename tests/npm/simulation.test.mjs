@@ -296,7 +296,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
     [() => new Simulation({ servers: 40 }), "BAD_ARGUMENT", /40 servers/],
     [() => new Simulation({ seed: -1n }), "BAD_ARGUMENT", /not a seed/],
     [() => new Simulation({ seed: 2 ** 53 }), "BAD_ARGUMENT", /bigint/],
-    [() => new Simulation({ start: "S1:Q" }), "BAD_ARGUMENT", /starting state/],
+    [() => new Simulation({ start: "S1:Q" }), "BAD_ARGUMENT", /initial state/],
     [() => new Simulation(null), "BAD_ARGUMENT", /not a setup/],
     [() => Simulation.from("hello"), "BAD_RECORDING", /./],
     [() => Simulation.from({}), "BAD_RECORDING", /./],

@@ -7,8 +7,8 @@ cannot-while-up = { $server } has not crashed
 cannot-while-paused = { $server } is paused; resume it first
 cannot-resume = { $server } is not paused
 cannot-crash = { $server } has already crashed
-cannot-fire-election = { $server } has no election timer; leaders have none, and servers that cannot become candidates let theirs run out
-cannot-fire-heartbeat = { $server } has no heartbeat timer; only candidates and leaders have one
+cannot-fire-election = { $server } has no election timer running; leaders have none, and servers that cannot become candidates do not restart theirs
+cannot-fire-heartbeat = { $server } has no heartbeat timer; followers have none
 cannot-fire = { $server } has no such timer running
 cannot-step-down = { $server } is already a follower
 cannot-take-command = { $server } is not a leader, and only a leader accepts commands or has a nextIndex
@@ -31,7 +31,7 @@ cannot-return = { $server } has lost its disk and cannot return under the same n
 cannot-add = all server names up to { $last } have been used
 cannot-boot = the next unused server name is { $next }
 cannot-declined = { $server } refuses, because { $why }
-cannot-beyond-paper = this run is restricted to Figure 2 of the paper (option ‘paper’), which does not cover this
+cannot-beyond-paper = this run is restricted to Figure 2 of the paper (option ‘paper’), which does not cover this action
 cannot-already = that is already the case
 cannot-mislead-itself = { $leader } has no nextIndex for itself
 cannot-restrict-later = a run can only be restricted to Figure 2 from its start; start a new run
@@ -45,7 +45,7 @@ cannot-text-too-long = a key, value or text is { $bytes } bytes long; the maximu
 cannot-not-leader = it is not the leader
 cannot-while-transferring = it is transferring leadership to { $to }
 cannot-leads = it is already the leader
-cannot-lead-without-vote = { $server } has no vote, and only voters can be elected
+cannot-lead-without-vote = { $server } is not a voter, and only voters can be elected
 cannot-lead-when-leaving = { $server } is leaving the configuration; choose a server that is staying
 cannot-during-change = the configuration change at index { $index } is not committed yet
 cannot-without-own-entry = it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once)
@@ -59,7 +59,7 @@ cannot-vote-and-learn = a server cannot be both a voter and a non-voting member
 
 # Faults that recur.
 cannot-end-schedule = no schedule for ‘{ $fault }’ is active
-cannot-schedule-so-often = a schedule can repeat every 1 ms to 600 s
+cannot-schedule-so-often = a schedule's interval must be between 1 ms and 600 s
 cannot-schedule-so-long = a fault can last 1 µs to 600 s; omit the duration to make the fault permanent
 cannot-schedule-end-of-transfer = a leadership transfer ends by itself; leave out the duration
 cannot-schedule-endless-stall = a disk cannot stall forever; give a duration
@@ -68,7 +68,7 @@ cannot-no-link-left = there are no links left to cut
 cannot-partition-one = a single server has no links
 cannot-no-other-voter = no other voter is running
 cannot-so-many-clients = there can be up to { $most } background clients; 0 ends the workload
-cannot-ask-so-often = a client can send a request every 100 µs to 600 s, not every { $every }
+cannot-ask-so-often = a client's interval must be between 100 µs and 600 s, not { $every }
 cannot-so-many-keys = there can be 1 to { $most } keys, not { $keys }
 cannot-share-above-all = reads and increments together cannot exceed 100% of the requests
 cannot-hot-key-above-all = the hot key cannot receive more than 100% of the requests
@@ -108,21 +108,21 @@ error-percent = { $number }%
 
 # What options will lead to that one may not want.
 warning-heartbeat = The heartbeat interval is at least as long as the minimum election timeout. Followers can time out and depose a working leader again and again.
-warning-slow-votes = Collecting votes can take as long as the shortest election timeout, so elections can fail.
+warning-slow-votes = Collecting votes can take as long as the minimum election timeout, so elections can fail.
 warning-equal-timeouts = All election timeouts are equal. Servers are likely to start elections at about the same time and split the vote.
 warning-no-check-quorum = { $pre_vote ->
     [yes] { $stickiness ->
-        [yes] PreVote and stickiness without CheckQuorum can leave a cluster unavailable indefinitely. A leader that reaches the others but receives nothing from them keeps them from electing a new one. Turn on CheckQuorum as well (D6.2).
-       *[no] PreVote without CheckQuorum can leave a cluster unavailable indefinitely. A leader that reaches the others but receives nothing from them keeps them from electing a new one. Turn on CheckQuorum as well (D6.2).
+        [yes] PreVote and stickiness without CheckQuorum can leave a cluster unavailable indefinitely. A leader that can send but not receive keeps the others from electing a new one. Turn on CheckQuorum as well (D6.2).
+       *[no] PreVote without CheckQuorum can leave a cluster unavailable indefinitely. A leader that can send but not receive keeps the others from electing a new one. Turn on CheckQuorum as well (D6.2).
     }
-   *[no] Stickiness without CheckQuorum can leave a cluster unavailable indefinitely. A leader that reaches the others but receives nothing from them keeps them from electing a new one. Turn on CheckQuorum as well (D6.2).
+   *[no] Stickiness without CheckQuorum can leave a cluster unavailable indefinitely. A leader that can send but not receive keeps the others from electing a new one. Turn on CheckQuorum as well (D6.2).
 }
 warning-short-sessions = Sessions are too short. With { $clients } busy clients, a session can expire before its client's next command is applied. Set sessionLife to at least { $least } entries, or to 0 so that sessions never expire.
 warning-lease-without-stickiness = Leases need stickiness. Without it, servers may vote while the leader holds a lease, so lease reads fall back to ReadIndex.
 warning-reads-without-lease = Reads are set to use a lease, but leases are off, so they use ReadIndex.
 warning-no-noop = Without the no-op, a new leader cannot answer ReadIndex or lease reads or change the configuration until it has committed a client's command in its own term.
 warning-loss = At least half of all messages are lost. Expect little progress.
-warning-slow-disk = A candidate writes its own vote to disk before it requests votes, and a voter writes its vote before it replies (D3.8). Together with network delays, these writes can take as long as the shortest election timeout, so elections can fail because of the disk.
+warning-slow-disk = A candidate writes its own vote to disk before it requests votes, and a voter writes its vote before it replies (D3.8). Together with network delays, these writes can take as long as the minimum election timeout, so elections can fail because of the disk.
 warning-heartbeats-wait = With writeBeforeSend, heartbeats also wait for the leader's disk. While it writes, followers can time out and depose a working leader.
 
 # Names that somebody typed.
@@ -299,7 +299,7 @@ error-recording-newer-meaning = The recording was made by a later version, which
 error-recording-no-format = The recording claims to use format 0, which never existed. Was the file edited?
 error-recording-no-meaning = The recording claims to use semantics 0, which never existed. Was the file edited?
 error-recording-setup = The recording's setup is not valid: { $why }.
-error-recording-start = The recording's starting state is not valid: { $why }.
+error-recording-start = The recording's initial state is not valid: { $why }.
 error-recording-runs-too-long = The recording lasts { $time }; the maximum is { $most }. Make it end earlier.
 error-recording-out-of-order = Action { $number } of the recording is earlier than the one before it. Was the file edited?
 error-recording-too-many-events = The recording has more than { $events } events, which is too many to replay. Make it end earlier, or use longer timeouts.
@@ -341,7 +341,7 @@ error-no-event-to-seek = There is no event { $event } yet. Events so far: { $kno
 error-no-event = There is no event { $event } yet. Events so far: { $known }, numbered from 0.
 error-run-ends = The run ends at { $ms } ms. Use runFor to continue.
 error-not-a-setup = This is not a setup: { $why }. A setup looks like { "{" }servers: 5, seed: 7n{ "}" }; see the documentation.
-error-servers-differ = The starting state has { $start } { $start ->
+error-servers-differ = The initial state has { $start } { $start ->
     [one] server
    *[other] servers
 }, but `servers` is { $servers }. Leave `servers` out, or make them match.
