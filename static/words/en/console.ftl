@@ -185,7 +185,7 @@ console-not-a-read-mode = ‘{ $word }’ is not a read mode. Use log, readIndex
 console-help = { $command ->
     [status] Show every server: its role, term, status, last contact and leader.
     [show_log] Show all logs side by side, or one server's log, entry by entry.
-    [set] Set the single value, a key or an option.
+    [set] Set the unnamed key, a named key or an option.
     [put] Set a key.
     [get] Read a key. --mode says how the read is served, and --at says which server is asked first.
     [delete] Delete a key.
@@ -205,13 +205,13 @@ console-help = { $command ->
     [links] Cut links in a pattern such as bridge, or list the patterns.
     [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
     [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
-    [send] Make S1 send S2 its current request. With empty, a leader sends a heartbeat even if entries are waiting.
+    [send] Make S1 send S2 its next request. With ‘empty’, a leader sends a heartbeat even if entries are waiting.
     [heal] Restore all links.
     [config] Show the configuration that each server uses: voters, non-voting members, and the size of a quorum.
-    [add] Make a server a voter. A new server starts first, and catches up before it votes if catchUpRounds is set.
-    [learner] Make a server a non-voting member (learner), which receives the log but does not count towards a majority. A new server starts first.
+    [add] Make a server a voter. A new server is started first, and catches up before it votes if catchUpRounds is set.
+    [learner] Make a server a non-voting member (learner), which receives the log but does not count towards a majority. A new server is started first.
     [remove] Remove a server from the configuration.
-    [joint] Change to exactly these servers by joint consensus. With manual, the configuration stays joint until ‘leave’.
+    [joint] Change to exactly these servers by joint consensus. With ‘manual’, the configuration stays joint until ‘leave’.
     [leave] Leave the joint configuration for the new one.
     [boot] Start a new, empty server that waits to be added.
     [transfer] Transfer leadership to a server.
@@ -222,7 +222,7 @@ console-help = { $command ->
     [disk] Set how long each write to a disk takes (common: as on the others); make the disk stall; or make it lie about its writes, which is outside Raft's fault model, or be honest again.
     [option] Set an option, for example preVote on.
     [options] List all options with their values.
-    [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With all, more kinds of faults occur.
+    [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With ‘all’, more kinds of faults occur.
     [rule] Turn a rule of Raft on or off.
     [rules] List all rules, and whether each is on.
     [history] List the commands typed so far.
