@@ -74,7 +74,7 @@ test("the stage shows each step of real logs as far as the files tell it, and po
   assert.equal(await shown.locator(".foreign-follows").count(), 2);
   // From a chosen server, a button leads to what happens to it next.
   await server("c").click();
-  await shown.getByRole("button", { name: "Go to its next step" }).click();
+  await shown.getByRole("button", { name: "Go to this server's next step" }).click();
   assert.match(await shown.locator(".foreign-now").textContent(), /^c /);
   const halo = () => server("b").locator(".halo").evaluate((halo) => getComputedStyle(halo).strokeDasharray);
   assert.equal(await halo(), "none");

@@ -282,7 +282,7 @@ foreign-message-fields = { $reject ->
    *[no] term: { $term }, index: { $index }, entries: { $entries }
 }
 foreign-page-server = Server at this step
-foreign-page-server-next = Go to its next step
+foreign-page-server-next = Go to this server's next step
 foreign-page-unknown = not in this log so far
 foreign-page-field = { $field ->
     [Term] Term
