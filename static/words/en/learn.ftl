@@ -19,7 +19,7 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = This step has no text. Write a paragraph, or remove one of the “---” lines.
 lesson-open-mark = A “{ $mark }” opens here and is not closed in the same paragraph.
-lesson-rule-idle = “because” points at the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
+lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
 lesson-no-reason = The deciding rule is missing. Write it below the answers, after “because: ”.
@@ -184,8 +184,8 @@ lab-hint-section = { $count ->
 lab-hint-rule = What is different: { $off }
 lab-solved = This rule was missing: { $title } ({ $section }).
 lab-repair = { $count ->
-    [one] Now replay your run with the rule on. It stops at the first step that the rule forbids.
-   *[other] Now replay your run with both rules on. It stops at the first step that one of them forbids, and says which.
+    [one] Now replay your run with the rule on. The replay stops at the first step that the rule forbids.
+   *[other] Now replay your run with both rules on. The replay stops at the first step that one of them forbids, and says which.
 }
 lab-repair-button = { $count ->
     [one] Turn the rule on and replay
@@ -249,28 +249,28 @@ quiz-next-entries = { $count ->
     [one] Entry { $last }
    *[other] Entries { $first }–{ $last }
 }
-quiz-next-why = A new leader does not know what a follower has. It starts with nextIndex just past its own log, steps back until the logs match, and sends every entry from nextIndex on. (§5.3.)
+quiz-next-why = A new leader does not know what a follower has. It starts with nextIndex just past the end of its own log, steps back until the logs match, and sends every entry from nextIndex on (§5.3).
 quiz-exists = Suppose that { $follower }'s log were `{ $log }`, written as the term of each entry, and everything else were as you see it. Could Raft reach that state?
-quiz-exists-why = A follower may lack some of the leader's entries, and it may have uncommitted entries from other leaders. (§5.3, Figure 7.)
+quiz-exists-why = A follower may lack some of the leader's entries, and it may have uncommitted entries from other leaders (§5.3, Figure 7).
 quiz-exists-run = From an empty cluster to that state
 quiz-safe = Can [entry { $index } in { $server }'s log]({ $server }:{ $index }) still be lost? Servers may crash and restart, but they keep their disks.
 quiz-safe-why = { $lost ->
-    [yes] A server without this entry leads or can still be elected, and a leader overwrites entries that conflict with its own. (§5.3, §5.4.)
-   *[no] No server without this entry can win an election, so every future leader has it. (§5.4.)
+    [yes] A server without this entry leads or can still be elected, and a leader overwrites entries that conflict with its own (§5.3, §5.4).
+   *[no] No server without this entry can win an election, so every future leader has it (§5.4).
 }
 quiz-safe-run = Entry { $index } is overwritten
 quiz-winners = Which servers could win an election now, if all running servers can reach each other?
-quiz-winners-why = A candidate needs votes from a majority of all servers, including those that are down. A server votes only for a candidate whose log is at least as up to date as its own: the later last term wins, then the longer log. (§5.4.1.)
+quiz-winners-why = A candidate needs votes from a majority of all servers, including those that are down. A server votes only for a candidate whose log is at least as up to date as its own: the later last term wins, then the longer log (§5.4.1).
 quiz-vote = { $candidate } times out and asks { $voter } for its vote. Does { $voter } vote for it? If not, choose the first reason that applies.
 quiz-vote-term = No, it is in a later term
 quiz-vote-taken = No, it has already voted in that term
 quiz-vote-log = No, its log is more up to date
-quiz-vote-why = A server grants its vote if it is not in a later term than the candidate, has not voted for another server in the candidate's term, and does not have a more up-to-date log. The line below the stage says what happened here. (Figure 2, RequestVote.)
+quiz-vote-why = A server grants its vote if it is not in a later term than the candidate, has not voted for another server in the candidate's term, and does not have a more up-to-date log (Figure 2, RequestVote). The line below the stage says what happened here.
 quiz-append = { $leader } has just been elected and sends its first AppendEntries to { $follower }, with nextIndex { $next }. What does { $follower } do?
 quiz-append-yes = It accepts
 quiz-append-no = It rejects the request, because its log doesn't match
 quiz-append-term = It rejects the request, because its own term is later
-quiz-append-why = A follower first checks the leader's term, and then whether its own log has an entry at prevLogIndex whose term is prevLogTerm. (Figure 2, AppendEntries, 1 and 2.)
+quiz-append-why = A follower first checks the leader's term, and then whether its own log has an entry at prevLogIndex whose term is prevLogTerm (Figure 2, AppendEntries, steps 1 and 2).
 
 ## Events to be put in order
 
@@ -290,7 +290,7 @@ sort-wrong = { $first ->
    *[other] Line { $line } can't happen there. { $why } In every valid order, line { $first } comes before line { $then }.
 }
 sort-instead = This happens instead: { $instead }.
-sort-no-message = At that point, no message from { $from } to { $to } is on its way.
+sort-no-message = At that point, no message from { $from } to { $to } is in flight.
 sort-no-leader = At that point, { $server } isn't the leader and doesn't accept commands.
 sort-no-timer = At that point, { $server } has no election timer running.
 sort-up = Move line { $line } up
