@@ -48,7 +48,7 @@ fn timeouts_that_are_all_the_same_elect_nobody() {
     let told = falls(Rule::RandomisedTimeouts);
     assert!(
         told.contains(
-            "nothing has prevented S1, S2 and S3 from electing a stable leader, yet their term keeps rising"
+            "nothing has prevented S1, S2 and S3 from electing a stable leader, yet the term keeps rising"
         ),
         "{told}"
     );
@@ -56,16 +56,16 @@ fn timeouts_that_are_all_the_same_elect_nobody() {
 
 #[test]
 fn the_timer_rules() {
-    assert!(falls(Rule::VoteTimerOnlyOnGrant).contains("their term keeps rising"));
+    assert!(falls(Rule::VoteTimerOnlyOnGrant).contains("the term keeps rising"));
     let told = falls(Rule::AppendTimerOnlyCurrent);
-    assert!(told.contains("S2 and S3 from electing a leader, yet they have none in term 3"), "{told}");
+    assert!(told.contains("S2 and S3 from electing a leader, yet there is none in term 3"), "{told}");
 }
 
 #[test]
 fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_it_nothing_is_promised() {
     let told = falls(Rule::PreVote);
     assert!(
-        told.contains("prevented S1 and S2 from electing a stable leader, yet their term keeps rising"),
+        told.contains("prevented S1 and S2 from electing a stable leader, yet the term keeps rising"),
         "{told}"
     );
     let run = with_options(Rule::PreVote, |options| options.pre_vote = false);
@@ -76,7 +76,7 @@ fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_i
 #[test]
 fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is_promised() {
     let told = falls(Rule::CheckQuorum);
-    assert!(told.contains("S2 and S3 from electing a leader, yet they have none in term 2"), "{told}");
+    assert!(told.contains("S2 and S3 from electing a leader, yet there is none in term 2"), "{told}");
     let run = with_options(Rule::CheckQuorum, |options| options.check_quorum = false);
     assert!(server(&run, 1).node.is_leader() && commit(&run, 2) == 0, "nothing goes on");
     assert_eq!(liveness(&run), None);
@@ -86,7 +86,7 @@ fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is
 fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_promised() {
     let told = falls(Rule::Stickiness);
     assert!(
-        told.contains("S1, S2 and S3 from electing a stable leader, yet their term keeps rising"),
+        told.contains("S1, S2 and S3 from electing a stable leader, yet the term keeps rising"),
         "{told}"
     );
     let run = with_options(Rule::Stickiness, |options| options.stickiness = false);

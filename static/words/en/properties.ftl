@@ -85,7 +85,7 @@ property-two-votes = { $itself ->
     [second] { $server } voted twice in term { $term }: for { $first } and for itself.
    *[neither] { $server } voted twice in term { $term }: for { $first } and for { $second }.
 }
-property-snapshot-not-applied = { $server }'s snapshot covers the log up to { $base }, but it has applied entries only up to { $applied }.
+property-snapshot-not-applied = { $server }'s snapshot covers the log up to { $base }, but { $server } has applied entries only up to { $applied }.
 property-applied-not-committed = { $server } applied entries up to { $applied }, but its commitIndex is only { $commit }.
 property-committed-not-there = { $server }'s commitIndex is { $commit }, but its log ends at { $last }.
 property-next-not-behind-match = { $leader } knows that { $peer }'s log matches its own up to entry { $matched }, but would send it entry { $next } next.
@@ -105,9 +105,9 @@ property-applied-other = { $same ->
 }
 
 # Liveness: what has not happened in time.
-property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a stable leader, yet their term keeps rising: it was { $was } and is now { $is }.
-property-no-leader = For { $time }, nothing has prevented { $servers } from electing a leader, yet they have none in term { $term }.
-property-follower-behind = At { $at }, the leader { $leader } had entries up to { $index } in its log. { $follower } receives its messages, but has committed entries only up to { $commit }.
+property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a stable leader, yet the term keeps rising: it was { $was } and is now { $is }.
+property-no-leader = For { $time }, nothing has prevented { $servers } from electing a leader, yet there is none in term { $term }.
+property-follower-behind = At { $at }, the leader { $leader } had entries up to { $index } in its log. { $follower } receives the leader's messages, but has committed entries only up to { $commit }.
 property-no-reply = { $client } sent { $op } at { $at } and still has no reply, although { $leader } has led a majority since { $since } or earlier.
 
 # Labels of the values that prove a violation.
@@ -160,7 +160,7 @@ property-reply-against-others = { $request } returned ‘{ $output }’ at { $at
 property-operation-of = { $client }'s { $op }
 property-operation-done = { $op } (called at { $call }, returned ‘{ $answer }’ at { $ret })
 property-operation-open = { $op } (called at { $call }, never returned)
-property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations called before it returned produces { $value }.
+property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations that began before its return produces { $value }.
 property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves { $value }.
 property-no-place = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value before it is { $value }.
 
@@ -309,7 +309,7 @@ goal-step-command = { $server } receives a client command
 goal-step-restart = { $server } crashes and restarts
 goal-step-crash = { $server } crashes
 goal-step-hold-request = { $heartbeat ->
-    [yes] { $from } sends { $to } a heartbeat without its new entries, which is held in flight
+    [yes] { $from } sends { $to } a heartbeat without its new entries; the heartbeat is held in flight
    *[no] { $from } sends { $to } a request, which is held in flight
 }
 goal-step-hold-reply = { $heartbeat ->
@@ -320,7 +320,7 @@ goal-step-release = { $answered ->
     [yes] { $message }, held until now, arrives, and the reply comes back
    *[no] { $message }, held until now, arrives
 }
-goal-step-mislead = { $leader }'s nextIndex for { $follower } is set to { $next } by hand
+goal-step-mislead = { $leader }'s nextIndex for { $follower } is set to { $next } manually
 goal-step-beat = { $server } sends heartbeats
 goal-step-send = { $heartbeat ->
     [yes] { $from } sends { $to } a heartbeat without its new entries
