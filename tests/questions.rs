@@ -651,7 +651,7 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
         asked = *next;
     }
     assert!(told[0].starts_with(&format!("S{new} was elected leader of term 2 ")), "{told:#?}");
-    assert!(told[1].contains(&format!("S{old} has been down since 400.00 ms")), "{told:#?}");
+    assert!(told[1].contains(&format!("S{old} went down at 400.00 ms")), "{told:#?}");
     assert!(told[2].starts_with(&format!("You crashed S{old}")), "{told:#?}");
 }
 

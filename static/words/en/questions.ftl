@@ -179,21 +179,21 @@ answer-timed-out = { $server }'s election timer expired at { $at }. It had been 
     [heard] { $server } last heard from the leader { $from }
     [voted] { $server } voted for { $from }
     [refused] { $server } refused to vote for { $from }
-    [stood] its previous election timeout
+    [stood] { $server } last timed out
     [candidate] { $server } started its previous election
     [started] { $server } was started
     [began] the run began
    *[followed] { $server } became a follower
 }.
-answer-timed-out-by-hand = { $server }'s election timeout was triggered by hand at { $at }.
+answer-timed-out-by-hand = { $server }'s election timeout was triggered manually at { $at }.
 answer-no-majority = In that time, the server did not win the election in term { $term }.
 answer-knew-no-leader = The server knew of no leader.
 answer-silence = { $why ->
-    [down] { $leader } has been down since { $at }, so no more heartbeats came.
-    [paused] { $leader } has been paused since { $at }, so no more heartbeats came.
+    [down] { $leader } went down at { $at }, so no more heartbeats came.
+    [paused] { $leader } was paused at { $at }, so no more heartbeats came.
     [stepped-down] { $leader } stopped being leader at { $at }, so no more heartbeats came.
     [cut] { $leader }'s heartbeats did not get through, because the link to { $server } was cut. The last one was lost at { $at }.
-    [by-hand] A message from { $leader } was dropped by hand at { $at }.
+    [by-hand] A message from { $leader } was dropped manually at { $at }.
    *[lost] The network lost a message from { $leader } at { $at }.
 }
 answer-late-heartbeat = No heartbeat from { $leader } arrived in that time. The heartbeat interval is { $interval }.
@@ -217,7 +217,7 @@ answer-two-leaders = Several servers consider themselves the leader, each in a d
 
 answer-survives = { $up ->
     [yes] If { $server } crashed now, it would come back
-   *[no] { $server } will come back
+   *[no] If { $server } restarts, it will come back
 } in term { $term }, { $vote ->
     [none] without a vote in that term
    *[other] with its vote for { $vote }
@@ -227,7 +227,7 @@ answer-survives = { $up ->
 }.
 answer-loses-entries = { $on_disk ->
     [yes] { $one ->
-        [yes] It would lose entry { $from }, although it is on disk: a rule is off.
+        [yes] It would lose entry { $from }, although that entry is on disk: a rule is off.
        *[no] It would lose entries { $from }–{ $to }, although they are on disk: a rule is off.
     }
    *[no] { $one ->
@@ -236,11 +236,11 @@ answer-loses-entries = { $on_disk ->
     }
 }
 answer-loses-term = { $on_disk ->
-    [yes] It would forget term { $term }, although it is on disk: a rule is off.
+    [yes] It would forget term { $term }, although that term is on disk: a rule is off.
    *[no] It would forget term { $term }, which is not on disk yet.
 }
 answer-loses-vote = { $on_disk ->
-    [yes] It would forget its vote for { $candidate }, although it is on disk: a rule is off.
+    [yes] It would forget its vote for { $candidate }, although that vote is on disk: a rule is off.
    *[no] It would forget its vote for { $candidate }, which is not on disk yet.
 }
 answer-volatile = { $leads ->
@@ -266,8 +266,8 @@ answer-next-entries = { $leader } sends { $to } { $one ->
     [yes] entry { $next }
    *[no] entries { $next }–{ $upto }
 } next, because nextIndex for { $to } is { $next }. { $prev ->
-    [0] Nothing comes before that in the log, so the consistency check cannot fail.
-   *[other] { $to } may accept this only if its own entry { $prev } is from term { $term }.
+    [0] prevLogIndex is 0, so the consistency check cannot fail.
+   *[other] { $to } may accept the request only if its own entry { $prev } is from term { $term }.
 }
 answer-next-snapshot = { $leader } sends { $to } its snapshot up to entry { $upto } next. nextIndex for { $to } is { $next }, but the leader's log now begins at entry { $first } (§7).
 answer-sends-at = The message is due to be sent by { $at }.
@@ -287,7 +287,7 @@ answer-does-not-know = { $up ->
 answer-other-committed = { $server ->
     [none] Entry { $index } from term { $own } is not committed.
    *[other] { $server }'s entry { $index } is from term { $own } and is not committed.
-} Another entry, from term { $term }, is committed at that index. It will replace this one as soon as a leader gets through.
+} Another entry, from term { $term }, is committed at that index. In correct Raft, a leader will replace the uncommitted entry with it.
 answer-later-than-leader = { $server }'s entry { $index } is from term { $own }. { $leader } leads the earlier term { $term }, so the entry has to wait for another leader.
 answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }. { $leader }, the leader of term { $term }, { $has ->
     [yes] has a different entry at that index, from term { $other }. So this one cannot be committed while { $leader } leads, and it will be deleted once { $leader } reaches { $server }.
@@ -310,7 +310,7 @@ answer-entry-was = { $op ->
 } The entry had been stored on { $copies }.
 answer-entry-had = The deleted entry was from term { $term }.
 answer-honest-loss = { $lost ->
-    [yes] It was never committed, so no client was told that it succeeded.
+    [yes] It was never committed, so no reply to a client depended on it.
    *[no] It is committed. In correct Raft, every future leader has it, even if a server loses its copy.
 }
 
@@ -323,7 +323,7 @@ answer-can-be-lost = { $committed ->
 } A search has just found a run that shows this.
 answer-undecided = { $committed ->
     [yes] Entry { $index } is committed, but { $causes }, so nothing is certain. A search found no run that loses the entry.
-   *[no] Entry { $index } is not committed, so it is not safe yet. But a search from here found no run that loses it.
+   *[no] Entry { $index } is not committed, so it is not known to be safe. But a search from here found no run that loses it.
 }
 answer-cause-rules = { $count ->
     [one] the rule { $rules } is off
@@ -337,10 +337,10 @@ answer-cause-disks = { $count ->
 ## Clients
 
 answer-no-client = There is no client { $client }.
-answer-client-idle = { $client } has not asked for anything yet.
-answer-client-waits = { $client } asked for { $op } at { $at }. { $asked ->
+answer-client-idle = { $client } has not sent a request yet.
+answer-client-waits = { $client } sent { $op } at { $at }. { $asked ->
     [yes] { $again ->
-        [yes] It has asked before without success, and is now waiting for a reply from { $server }.
+        [yes] It has retried and is now waiting for a reply from { $server }.
        *[no] It is waiting for a reply from { $server }.
     }
    *[no] It will try { $server } after a short pause.

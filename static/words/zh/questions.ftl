@@ -170,8 +170,8 @@ answer-timed-out-by-hand = { $server } 的选举超时于 { $at } 由手动触�
 answer-no-majority = 在这段时间内，它没有赢得任期 { $term } 的选举。
 answer-knew-no-leader = 它当时不知道有领导者。
 answer-silence = { $why ->
-    [down] { $leader } 自 { $at } 起停机，因此不再有心跳到达。
-    [paused] { $leader } 自 { $at } 起暂停，因此不再有心跳到达。
+    [down] { $leader } 于 { $at } 停机，因此不再有心跳到达。
+    [paused] { $leader } 于 { $at } 暂停，因此不再有心跳到达。
     [stepped-down] { $leader } 于 { $at } 不再是领导者，因此不再有心跳到达。
     [cut] { $leader } 的心跳无法到达，因为到 { $server } 的链路已切断。最近一次心跳于 { $at } 丢失。
     [by-hand] { $leader } 的一条消息于 { $at } 被手动丢弃。
@@ -267,7 +267,7 @@ answer-does-not-know = { $up ->
 answer-other-committed = { $server ->
     [none] 来自任期 { $own } 的条目 { $index } 没有提交。
    *[other] { $server } 的条目 { $index } 来自任期 { $own }，没有提交。
-}在该索引处提交的是另一个条目，来自任期 { $term }。领导者一旦联系上，就会用它替换这个条目。
+}在该索引处提交的是另一个条目，来自任期 { $term }。在正确的 Raft 中，领导者会用它替换未提交的条目。
 answer-later-than-leader = { $server } 的条目 { $index } 来自任期 { $own }。{ $leader } 是更早的任期 { $term } 的领导者，因此该条目只能等待另一个领导者。
 answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own }。任期 { $term } 的领导者 { $leader }{ $has ->
     [yes] 在该索引处有另一个条目，来自任期 { $other }。因此只要 { $leader } 仍是领导者，这个条目就无法再提交；{ $leader } 联系上 { $server } 后，它会被删除。
@@ -290,7 +290,7 @@ answer-entry-was = { $op ->
 }它曾存储在 { $copies } 上。
 answer-entry-had = 被删除的条目来自任期 { $term }。
 answer-honest-loss = { $lost ->
-    [yes] 它从未提交，所以没有客户端得到过成功的答复。
+    [yes] 它从未提交，所以给客户端的答复都不依赖于它。
    *[no] 它已提交。在正确的 Raft 中，即使某台服务器丢失了自己的副本，以后的每个领导者也都拥有它。
 }
 
@@ -303,7 +303,7 @@ answer-can-be-lost = { $committed ->
 }刚刚找到了一次能说明这一点的运行。
 answer-undecided = { $committed ->
     [yes] 条目 { $index } 已提交，但{ $causes }，所以没有把握。没有找到会丢失该条目的运行。
-   *[no] 条目 { $index } 没有提交，所以还不安全。但从当前状态出发，没有找到会丢失它的运行。
+   *[no] 条目 { $index } 没有提交，所以还不能确定它是安全的。但从当前状态出发，没有找到会丢失它的运行。
 }
 answer-cause-rules = 规则{ $rules }已停用
 answer-cause-disks = 服务器 { $servers } 的磁盘谎报
