@@ -114,7 +114,7 @@ rule-turned-off = { $rule ->
     [sessions] a command that arrives twice is applied twice.
     [readConfirmed] a leader answers reads without checking that it is still the leader.
     [readAfterOwnTermCommit] a new leader treats its commitIndex as up to date from the start.
-    [leaseBoundedByDrift] a lease lasts as long as the shortest election timeout, measured by the leader's own clock.
+    [leaseBoundedByDrift] a lease lasts as long as the minimum election timeout, measured by the leader's own clock.
     [leaseGivenUpOnTransfer] a leader that transfers its leadership keeps its lease.
     [leaseNeedsStickiness] leases are used even if servers vote while they hear from a leader.
     [restartedVoterWaits] a restarted server votes immediately, although it may have heard from a leader just before.
@@ -129,7 +129,7 @@ recording-without-rule = { $recording ->
     [randomisedTimeouts] All servers time out at the same moment and vote for themselves. This repeats in every election.
     [voteTimerOnlyOnGrant] S1's log is too short for it to win, but its clock runs fast. Each of its vote requests resets the timers of the servers that could win.
     [appendTimerOnlyCurrent] S1 leads an older term and does not learn that the term is over. Its heartbeats keep S3, which could win, from starting an election.
-    [refuseStaleVoteRequest] A vote granted to a request from an older term has no effect. The reply carries the voter's later term, which ends the candidacy. A candidate that has reached the later term itself drops the reply because it answers an older request.
+    [refuseStaleVoteRequest] A vote granted to a request from an older term has no effect. The reply carries the voter's later term, which ends the candidacy. A candidate that has reached the later term itself ignores the reply, which answers an older request.
     [oneVotePerTerm] S2 votes for both S1 and S3 in the same term.
     [voteKeptWithinTerm] S1 wins an election with its own vote, steps down, forgets that vote, and helps to elect S3 in the same term.
     [voteKeptWithinTerm-heard] S2 votes for S1, receives S1's first heartbeat, forgets its vote, and then votes for S3, whose request for the same term arrives late.
@@ -140,7 +140,7 @@ recording-without-rule = { $recording ->
     [candidateStepsBack] S4 remains a candidate although S2 leads its term. It learns from S2 that the cluster has shrunk, and its votes, too few for five servers, are enough for three.
     [refuseStaleAppend] A delayed entry from term 2 replaces an entry that was committed in term 3.
     [prevLogIndex] S2 has one entry and appends the leader's fourth entry directly after it.
-    [prevLogTerm] S2 appends the leader's fourth entry although the entries before it have different terms.
+    [prevLogTerm] S2 appends the leader's fourth entry although the entry before it has a different term in each log.
     [heartbeatChecked] A heartbeat carries the leader's commitIndex, and S2 commits an entry that no other server has.
     [deleteConflicts] S2 keeps its second entry, which conflicts with the leader's, and appends the leader's third entry after it.
     [truncateOnlyOnConflict] Two requests arrive out of order. The delayed one carries fewer entries, so S2 deletes an entry that it has already acknowledged.
@@ -434,7 +434,7 @@ why-refusal = { $rule ->
     [stepDownOnHigherTerm] so the server becomes a follower
     [preVote] so the server first asks whether a majority would vote for it
     [preVoteAsked] so it would not vote
-    [checkQuorum] so it steps down
+    [checkQuorum] so the leader steps down
     [stickiness] so the server does not take part in an election now
     [transferWaitsForCatchUp] so TimeoutNow is not sent yet
     [randomisedTimeouts] so this one is drawn at random from that range
@@ -476,7 +476,7 @@ why-refusal = { $rule ->
     [removedLeaderStepsDownAfterCommit] so it keeps leading only until that configuration is committed
     [snapshotOnlyIfNewer] so the snapshot is ignored
     [snapshotKeepsSuffix] so the entries after it are kept
-    [snapshotCarriesConfiguration] so the server switches to the snapshot's
+    [snapshotCarriesConfiguration] so the server switches to the snapshot's configuration
     [snapshotCarriesSessions] so the server knows which commands were already applied
     [sessionsRepeated] so the stored result is returned and the command is not applied again
     [sessionsLate] so the command arrived too late and is not applied
@@ -542,8 +542,8 @@ why-anyway = { $rule ->
     [removedLeaderStepsDownAfterCommit] so the leader steps down as soon as it has appended that configuration
     [snapshotOnlyIfNewer] so the snapshot is installed anyway, and everything applied since is lost
     [snapshotKeepsSuffix] so the entries after the snapshot are discarded too
-    [snapshotCarriesConfiguration] so the server keeps its own
-    [snapshotCarriesSessions] so the server keeps no sessions, and a repeated command is applied again
+    [snapshotCarriesConfiguration] so the server keeps its own configuration
+    [snapshotCarriesSessions] so the server keeps no sessions and cannot tell which commands were already applied
     [sessionsRepeated] so the command is applied again
     [sessionsLate] so the command is applied although it arrived too late
     [sessions] so the command is applied without a session

@@ -517,7 +517,7 @@ why-anyway = { $rule ->
     [snapshotOnlyIfNewer] 因此仍安装该快照，此后应用的内容全部丢失
     [snapshotKeepsSuffix] 因此其后的条目也被丢弃
     [snapshotCarriesConfiguration] 因此该服务器保留自己的配置
-    [snapshotCarriesSessions] 因此该服务器丢弃会话，重复的命令会再次应用
+    [snapshotCarriesSessions] 因此该服务器丢弃会话，无法判断哪些命令已经应用过
     [sessionsRepeated] 因此再次应用该命令
     [sessionsLate] 因此仍应用该命令，尽管它到达过晚
     [sessions] 因此在没有会话的情况下应用该命令
