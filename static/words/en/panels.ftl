@@ -129,7 +129,7 @@ option-label = { $name ->
 option-about = { $name ->
     [election] A server that does not hear from a leader for this long starts an election. Each timeout is drawn at random from this range.
     [heartbeat] How often an idle leader sends heartbeats.
-    [noop] A new leader appends an empty entry in its term, so that it can commit earlier entries at once.
+    [noop] A new leader appends an empty entry in its term, so that it can commit earlier entries without waiting for a client's command.
     [preVote] Before a server increments its term, it asks the others whether it could win an election.
     [checkQuorum] A leader that does not hear from a majority for an election timeout steps down.
     [stickiness] A server that hears from a leader ignores vote requests, so a removed server cannot depose the leader.
@@ -314,7 +314,7 @@ panel-shrinking-on = Looking for a shorter example: { $left } of { $actions } { 
    *[other] attempts
 }.
 panel-shrunk = { $left ->
-    [0] The starting state is
+    [0] The initial state is
     [one] { $actions ->
         [one] The only action
        *[other] One of the { $actions } actions
@@ -351,7 +351,7 @@ panel-earlier-hint = { $branch ->
 
 ## Rules
 
-panel-rules-note = With any of these rules off, this is no longer Raft. Almost every rule has a run that shows why it is needed: press ‘Show me’.
+panel-rules-note = These are the rules of Raft and its extensions. Almost every rule has a run that shows why it is needed: press ‘Show me’.
 panel-rules-off = { $count ->
     [one] ⚠ 1 rule is off · Turn on
    *[other] ⚠ { $count } rules are off · Turn on
@@ -454,7 +454,7 @@ panel-hunt = Random faults
 panel-hunt-about = Continues this run many times from its current state, with random crashes, partitions and lost messages, and stops if a property is violated.
 panel-hunt-plan = Faults
 panel-hunt-plan-figure2 = Those that Figure 2 must survive
-panel-hunt-plan-all = Also torn writes, clock drift, membership changes and more
+panel-hunt-plan-all = Also interrupted writes, clock drift, membership changes and more
 panel-hunt-number = { $name ->
     [runs] Number of runs
    *[seconds] Seconds of faults in each run
@@ -1012,7 +1012,7 @@ panel-caption-begin = { $first ->
    *[no] This run starts from a given state. Press Play, or do something to the cluster.
 }
 panel-caption-disk = { $server }'s disk is slow enough to make elections time out.
-panel-feed-warning = Without CheckQuorum, PreVote or stickiness lets a leader that receives nothing block all elections.
+panel-feed-warning = If CheckQuorum is off, PreVote or stickiness lets a leader that receives nothing block all elections.
 panel-feed-warning-example = Show me
 panel-caption-why = Why?
 panel-caption-why-hint = Show the decisions behind this event
@@ -1141,7 +1141,7 @@ panel-figure-part = { $part ->
     [slow-disk-b] (b) S3 crashes. S2 stores entry 3, but S1's own copy doesn't count yet.
     [slow-disk-c] (c) S1's disk finishes at last, and entry 3 is committed.
     [cloudflare-2020-a] (a) The link between S1 and the leader S3 fails. S2 still reaches both. S1 misses an entry and starts an election.
-    [cloudflare-2020-b] (b) S1 can't win, but its higher term reaches S3 through S2. Now nobody leads.
+    [cloudflare-2020-b] (b) S1 can't win, but its higher term reaches S3 through S2. Now there is no leader.
     [cloudflare-2020-c] (c) S3 is elected again, and S1 deposes it again.
     [cloudflare-2020-d] (d) PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 stays leader.
     [etcd-15247-a] (a) S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it is the leader.
@@ -1154,9 +1154,9 @@ panel-figure-part = { $part ->
     [cubefs-2428-b] (b) The logs match at entry 1. S3 replaces everything after it with S1's entries.
     [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 rejects the request, but becomes a follower.
     [d-engine-340-b] (b) S1 repairs S3's log without another election.
-    [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes but gets none, and everyone stays in term 1.
+    [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes but gets none, and all servers stay in term 1.
     [hashicorp-512-b] (b) The link works again. S3 follows S1 without an election.
-    [dragonboat-223-a] (a) S1 hands over to S2, which skips PreVote and becomes a candidate in term 2.
+    [dragonboat-223-a] (a) S1 transfers leadership to S2, which skips PreVote and becomes a candidate in term 2.
     [dragonboat-223-b] (b) The others vote for S2 although they had a leader, and S2 takes over.
     [swarmkit-963-a] (a) All three servers take a snapshot of entries 1 and 2, and stop.
     [swarmkit-963-b] (b) S1 restarts first. Alone, it can't win an election.
@@ -1164,7 +1164,7 @@ panel-figure-part = { $part ->
     [swarmkit-963-d] (d) S3 restarts and follows. No entry was lost.
     [redpanda-19966-a] (a) S1 commits its own removal and steps down. 100 ms later there is still no leader.
     [redpanda-19966-b] (b) S2 times out, is elected and commits an entry.
-    [redpanda-19966-c] (c) S2 is removed too, but hands over as it leaves. Within 50 ms of the removal being committed, the next leader is elected.
+    [redpanda-19966-c] (c) S2 is removed too, but transfers leadership as it leaves. Within 50 ms of the removal being committed, the next leader is elected.
     [arcadedb-4081-a] (a) S3 loses its disk, and the machine comes back empty as S4. S1's matchIndex still says that S3 has entry 1.
     [arcadedb-4081-b] (b) S3 is removed from the configuration.
     [arcadedb-4081-c] (c) S4 joins and catches up, although no client writes anything.
@@ -1178,7 +1178,7 @@ panel-figure-part = { $part ->
     [unanimous-start-a] (a) S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
     [unanimous-start-b] (b) S3 starts, and S1 wins the next election with every vote.
     [silent-refusal-a] (a) S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
-    [silent-refusal-b] (b) S1 tries term 3, with no luck. In Raft, the first refusal would have told it about term 5.
+    [silent-refusal-b] (b) S1 tries term 3, again without a reply. In standard Raft, the first refusal would have told it about term 5.
     [stand-after-loss-a] (a) S1 is cut off. When it notices, it goes straight from leader to candidate.
     [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
     [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
@@ -1195,7 +1195,7 @@ panel-example-about = { $name ->
     [split-vote] Two servers time out at the same moment and split the vote until one of them times out first.
     [two-leaders] An old leader is cut off and does not know that it was replaced. Only one of the two can commit.
     [old-leader-reads] A leader that was replaced, and does not know it, returns a stale value.
-    [lease-drift] A leader trusts its lease longer than the others do, because its clock is slow.
+    [lease-drift] A leader's clock is slow, so its lease outlasts the other servers' election timeouts.
     [double-vote] A server that forgets its vote in a crash helps to elect two leaders in one term.
     [reply-too-early] A follower acknowledges an entry that is not on its disk yet, and then crashes.
     [applied-twice] The client retries because the reply was lost. Without sessions, its command takes effect again.
@@ -1210,7 +1210,7 @@ panel-example-about = { $name ->
     [nightmare] Every leader soon crashes, one message in seven is lost, and disks stall. The logs still agree.
     [camunda-5356] A follower cleared its vote whenever it learned of a leader, so it could vote again in the same term.
     [hazelcast-16643] A leader that had lost its majority became a follower in the same term and deleted its vote for itself.
-    [raft-47] Term and vote were saved one after the other. A crash in between keeps the new term and loses the vote.
+    [raft-47] Term and vote were saved one after the other. A crash in between kept the new term and lost the vote.
     [coyote-8] The candidate counted replies instead of voters, so a duplicated vote could complete a majority.
     [copycat-265] A follower with a leftover entry received a heartbeat with a higher commitIndex and committed its own entry.
     [ratis-1519] The leader took the end of a follower's log, reported in reply to a heartbeat, as proof that the logs match.
@@ -1237,7 +1237,7 @@ panel-example-about = { $name ->
     [scylladb-30936] When truncation removed a configuration, the log lost track of an older one. A server always uses the latest configuration that is still in its log (§6, D4.1).
     [openraft-1795] After a read error, a leader sent later entries as if they began the log. Entries must directly follow prevLogIndex, so that the consistency check catches any gap (§5.3).
     [bootstrap] Every log begins with entries of term 1, so the first leader has term 2.
-    [unanimous-start] A new cluster elects nobody until all of its servers vote.
+    [unanimous-start] A new cluster elects no leader until all of its servers vote.
     [silent-refusal] A candidate that is refused hears nothing, not even that its term is out of date.
     [stand-after-loss] A leader that loses its majority starts an election at once, and later deposes its successor.
     [no-noop] An entry of an earlier term stays uncommitted until a client writes.

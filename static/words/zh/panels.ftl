@@ -121,7 +121,7 @@ option-label = { $name ->
 option-about = { $name ->
     [election] 服务器在这段时间内没有收到任何领导者的消息，就发起选举。每次超时时间都从此范围内随机选取。
     [heartbeat] 空闲的领导者多久发送一次心跳。
-    [noop] 新领导者在自己的任期内追加一个空条目，以便立即提交之前的条目。
+    [noop] 新领导者在自己的任期内追加一个空条目，以便无需等待客户端的命令就能提交之前的条目。
     [preVote] 服务器在增加任期之前，先询问其他服务器自己能否赢得选举。
     [checkQuorum] 领导者在一个选举超时时间内没有收到多数派的消息，就会退位。
     [stickiness] 能收到领导者消息的服务器会忽略投票请求，因此被移除的服务器无法使领导者下台。
@@ -317,7 +317,7 @@ panel-earlier-hint = { $branch ->
 
 ## 规则
 
-panel-rules-note = 停用其中任何一条规则，它就不再是 Raft。几乎每条规则都有一次运行说明为什么需要它：演示。
+panel-rules-note = 这些是 Raft 及其扩展的规则。几乎每条规则都有一次运行说明为什么需要它：演示。
 panel-rules-off = ⚠ { $count } 条规则已停用 · 启用
 panel-rules-off-hint = 重新启用所有规则；已停用的有：{ $rules }
 panel-rule-needs-faults = 你的运行可能一直用不到这条规则。“{ panel-show-me }”会打开一次需要它的运行；“搜索”下的“{ panel-hunt-start }”会对你的运行加入随机故障。
@@ -1054,7 +1054,7 @@ panel-figure-part = { $part ->
     [unanimous-start-a] (a) S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选者。
     [unanimous-start-b] (b) S3 启动，S1 以全票赢得下一次选举。
     [silent-refusal-a] (a) S1 请求任期 2 的选票。S2 和 S3 处于任期 5，不作回复。
-    [silent-refusal-b] (b) S1 又徒劳地尝试任期 3。在 Raft 中，第一次拒绝就会让它得知任期 5。
+    [silent-refusal-b] (b) S1 尝试任期 3，仍然没有回复。在标准的 Raft 中，第一次拒绝就会让它得知任期 5。
     [stand-after-loss-a] (a) S1 被隔离。它一察觉，就直接从领导者变为候选者。
     [stand-after-loss-b] (b) S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
     [no-noop-a] (a) S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
@@ -1071,7 +1071,7 @@ panel-example-about = { $name ->
     [split-vote] 两台服务器同时超时，选票被平分，直到其中一台先超时。
     [two-leaders] 旧领导者被隔离，不知道自己已被取代。两者中只有一个能提交。
     [old-leader-reads] 一个已被取代却不知情的领导者返回旧值。
-    [lease-drift] 领导者的时钟偏慢，因此它信任租约的时间比其他服务器所认为的更长。
+    [lease-drift] 领导者的时钟偏慢，因此它的租约比其他服务器的选举超时持续得更久。
     [double-vote] 一台服务器因崩溃而忘记了自己的投票，帮助在同一任期内选出了两个领导者。
     [reply-too-early] 跟随者确认了一个尚未落盘的条目，然后崩溃。
     [applied-twice] 答复丢失，客户端于是重试。没有会话时，它的命令会再次生效。
