@@ -5,7 +5,7 @@ use std::fmt;
 
 /// So much of a text is looked at, in bytes.
 const HEAD: usize = 8192;
-/// So many of its lines.
+/// How many of its lines are read.
 const LINES: usize = 20;
 
 /// What a text is, as far as its beginning tells.

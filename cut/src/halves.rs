@@ -23,7 +23,7 @@ pub const FIRST: &str = "";
 pub struct Way {
     /// Whether the data of the second half are there from the beginning, but wrong.
     pub rubbish: bool,
-    /// A function of the first half that the second calls stands in both if its body has so many bytes at most: an
+    /// A function of the first half that the second calls stands in both if its body has at most this many bytes: an
     /// engine does not inline calls from one module into another, and small functions are what it would inline.
     pub twin_max: usize,
 }

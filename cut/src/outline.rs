@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use wasm_encoder::{Encode, Instruction};
 use wasmparser::{FuncType, Operator, ValType};
 
-/// A region is taken out if that makes its function so many bytes shorter, at least.
+/// A region is taken out if that shortens its function by at least this many bytes.
 const GAIN: usize = 24;
 
 /// A region that takes or leaves more locals stays: engines allow a function 1,000 parameters and as many results.

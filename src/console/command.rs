@@ -89,7 +89,7 @@ pub enum Command {
     Tear(Vec<ServerId>),
     /// Servers lose their disks.
     Wipe(Vec<ServerId>),
-    /// A server's clock runs fast or slow, by so many millionths.
+    /// A server's clock runs fast or slow, by this many parts per million.
     Clock(ServerId, i32),
     /// A server's disk is to be different in this; it stays as it is in everything else.
     Disk(ServerId, DiskChange),

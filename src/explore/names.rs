@@ -23,7 +23,7 @@ pub(super) fn nameless(local: &Local) -> u64 {
     print_of(&whole)
 }
 
-/// All the ways to exchange the names of so many servers: what each becomes.
+/// All the ways to exchange the names of `servers` servers: what each becomes.
 pub(super) fn permutations(servers: usize) -> Vec<Vec<u8>> {
     let mut all = vec![Vec::new()];
     for _ in 0..servers {

@@ -25,7 +25,7 @@ fn options() -> Options {
 /// A timed world of servers that have never run, at rest.
 ///
 /// # Errors
-/// When there can't be so many servers.
+/// When `servers` is not a valid cluster size.
 pub fn fresh(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
     let setup = Setup { rules_off: rules, options: options(), ..Setup::new(servers, 1) };
     let mut run = Run::new(&setup)?;

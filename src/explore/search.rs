@@ -1,6 +1,6 @@
 //! Breadth-first search: exact within its bounds, and the first run found is a shortest one.
 //!
-//! All states that are so many steps from the start are looked at before any that is one more. Workers
+//! All states at one distance from the start are explored before any state that is a step further. Workers
 //! share a level: they take pieces of it, work out what comes after, and then put what is new among the
 //! states that were seen, each worker into other shards. The order in which states are seen does not
 //! depend on how many workers there are, so neither does the run that is found.
@@ -131,8 +131,8 @@ pub struct Progress {
     pub bytes: u64,
 }
 
-/// So many states of a level are taken at a time by one worker, and so many times by all of them before what
-/// they found is put among the states seen.
+/// How many states of a level one worker takes at a time, and how many such pieces all workers take before their
+/// results join the states seen.
 const PIECE: usize = 512;
 const PIECES: usize = 64;
 /// How many new states there may be for each that is looked at, as memory is reckoned.
@@ -280,7 +280,7 @@ impl<'a> Level<'a> {
         Found { run, ended, progress: self.progress, met }
     }
 
-    /// Whether it is to end before so many more states are looked at.
+    /// Whether the search must end before it explores the next batch of states.
     fn limit(
         &mut self,
         parts: &Parts,

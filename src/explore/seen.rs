@@ -4,7 +4,7 @@ use hashbrown::HashTable;
 
 /// Into how many parts the states are divided, by their fingerprints: workers add to different ones.
 pub(super) const SHARDS: usize = 16;
-/// Rows are kept in blocks of so many numbers, so that no memory moves when there are more.
+/// Rows are kept in blocks of this many numbers, so that no memory moves when there are more.
 const BLOCK: usize = 1 << 18;
 /// What stands before a row: where the state came from, and its length.
 const HEAD: usize = 2;

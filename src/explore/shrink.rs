@@ -68,7 +68,7 @@ impl fmt::Display for NotShrunk {
 
 impl std::error::Error for NotShrunk {}
 
-/// Shrinks a recording, by at most so many replays. After each of them, and now and then during one, `go_on` is
+/// Shrinks a recording, in a limited number of replays. After each of them, and now and then during one, `go_on` is
 /// shown the smallest recording so far, and says whether to go on. Where any broken promise will do, it is the one that falls
 /// first in the whole recording that is kept.
 ///
@@ -107,7 +107,7 @@ struct Cut {
     called_off: bool,
 }
 
-/// Every so many events it is asked whether to go on: some milliseconds.
+/// How many events pass between two checks of whether to go on: a few milliseconds.
 const ASK_EVERY: u32 = 1 << 12;
 
 /// Looks a recording through.

@@ -33,8 +33,8 @@ pub enum Plan {
 }
 
 impl Plan {
-    /// The plan of a seed, with these rules off, for so many servers (0: as many as are drawn) and so
-    /// long. `adjust` has the last word on the options, also where they are switched by the way.
+    /// The plan of a seed, with these rules off, for the given number of servers (0: a random number) and the given
+    /// duration. `adjust` has the last word on the options, also where they are switched by the way.
     #[must_use]
     pub fn draw(
         self,

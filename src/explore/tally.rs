@@ -13,7 +13,7 @@ use serde::Serialize;
 pub struct Counts(Map<&'static str, u64>);
 
 impl Counts {
-    /// It happened so many times more.
+    /// Adds `times` to the count of `what`.
     pub fn count(&mut self, what: &'static str, times: u64) {
         // A name mostly comes from one place in the code, and addresses compare faster than texts.
         if let Some((_, count)) = self.0.pairs_mut().find(|(name, _)| std::ptr::eq(**name, what)) {

@@ -122,8 +122,8 @@ pub struct Fact {
     pub violated: BTreeMap<Property, u32>,
 }
 
-/// Looks at all runs within bounds, or at those of so many gestures, until each of these properties is violated.
-/// None where that was cancelled.
+/// Looks at all runs within bounds, or at those of a given number of gestures, until each of these properties is
+/// violated. None where that was cancelled.
 #[must_use]
 pub fn look(
     off: &[Rule],

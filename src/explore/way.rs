@@ -13,7 +13,7 @@ use crate::order::Map;
 use crate::raft::{Message, RoleName, Rules, ServerId, Term, quorum};
 use crate::sim::notation::{Shorthand, objections};
 
-/// So many ways to share out the leaderships are tried.
+/// How many ways to share out the leaderships are tried.
 const TRIES: usize = 500;
 /// The longest log for which a way is put together: each entry is a step or more.
 const ENTRIES_MAX: usize = 60;
@@ -232,7 +232,7 @@ impl Maker<'_> {
         self.reigns.iter().rev().find(has).map(|reign| reign.term)
     }
 
-    /// Those who learn in this term that so many entries are committed.
+    /// The servers that learn in this term that `length` entries are committed.
     fn learners(&self, reign: &Reign, length: usize) -> Vec<ServerId> {
         let learns = |state: &&Shorthand| {
             let commit = state.commit.0 as usize;

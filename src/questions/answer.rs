@@ -39,7 +39,7 @@ pub struct Shown {
 }
 
 impl Shown {
-    /// What has happened in this run since so many events.
+    /// What has happened in this run after its first `from` events.
     pub(super) fn since(run: &Run, from: u64) -> Shown {
         let scene = Scene::of(run);
         let mut marks: Vec<Caption> = Vec::new();

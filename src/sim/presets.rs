@@ -137,7 +137,7 @@ impl LinkPreset {
         Ok(cuts)
     }
 
-    /// Whether the server at place `to` hears the one at place `from`, of so many.
+    /// Whether the server at place `to` hears the one at place `from`, among `count` servers.
     fn hears(self, from: usize, to: usize, count: usize) -> bool {
         let apart = from.abs_diff(to);
         let is_end = |place| from == place || to == place;

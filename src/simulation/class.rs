@@ -20,7 +20,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 const MS_MAX: f64 = (RUN_US_MAX / 1000) as f64;
 /// The largest number of an event that a JavaScript number can name.
 const EVENT_MAX: f64 = 9e15;
-/// So many events before an event may have a part in its sentence.
+/// How many earlier events may contribute to an event's sentence.
 const CONTEXT: u64 = 2000;
 
 /// A run, for JavaScript. All times are in milliseconds, all that is returned is plain data.
@@ -182,7 +182,7 @@ impl Core {
         Ok(self.now_ms())
     }
 
-    /// The time that is so many milliseconds from now.
+    /// The time that is `ms` milliseconds from now.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -226,7 +226,7 @@ impl Core {
         plain(&State::of(self.timeline.run()))
     }
 
-    /// The events from a number on, at most so many.
+    /// The events from a number on, at most `limit`.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -313,7 +313,7 @@ impl Core {
         Ok(self.now_ms())
     }
 
-    /// Goes back by so many milliseconds, at most to the beginning; gives the time there.
+    /// Goes back by `ms` milliseconds, at most to the beginning; gives the time there.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -342,7 +342,7 @@ impl Core {
 }
 
 impl Core {
-    /// The time that is so many milliseconds from now, in microseconds, if a run can go on for so long.
+    /// The time that is `ms` milliseconds from now, in microseconds, if a run can go on for so long.
     fn moment_in(&self, ms: &JsValue, name: &str) -> Result<u64, JsValue> {
         let ms = number(ms, name, 0.0, MS_MAX)?;
         let until_us = self.timeline.run().world().now_us() + (ms * 1000.0).round() as u64;

@@ -25,7 +25,7 @@ pub struct Branch {
     /// Whether somebody gave it its name.
     pub(super) named: bool,
     pub(super) parent: Option<BranchId>,
-    /// After so many events it left its parent.
+    /// The number of events after which it left its parent.
     pub(super) fork: u64,
     pub(super) recording: Recording,
     pub(super) captions: Arc<Vec<Caption>>,
@@ -163,7 +163,7 @@ impl Branch {
         }
     }
 
-    /// The next recorded action for a run that has done so many of them.
+    /// The next recorded action, after those that `run` has already done.
     pub(super) fn pending(&self, run: &Run) -> Option<&super::Stamped> {
         self.recording.actions.get(run.recording.actions.len())
     }

@@ -10,9 +10,9 @@ use crate::sim::{Digest, World};
 use std::ops::Range;
 use std::sync::Arc;
 
-/// A checkpoint is taken after so many events. To do that many again takes a few milliseconds.
+/// A checkpoint is taken after this many events. To do that many again takes a few milliseconds.
 const STRIDE: u64 = 2048;
-/// So many checkpoints stand between the moment and one that is twice as far: the distance between two
+/// This many checkpoints stand between the moment and one that is twice as far: the distance between two
 /// is at most this part of the distance to the moment.
 const DENSITY: u64 = 128;
 
@@ -55,7 +55,7 @@ impl Checkpoints {
         Checkpoints { all: vec![Arc::new(Checkpoint::of(run))], complete: 0..0 }
     }
 
-    /// The last one with at most so many events.
+    /// The last one with at most `events` events.
     pub(super) fn before_event(&self, events: u64) -> &Arc<Checkpoint> {
         self.last_of(self.all.partition_point(|checkpoint| checkpoint.events() <= events))
     }
@@ -74,7 +74,7 @@ impl Checkpoints {
         self.all.iter()
     }
 
-    /// Those with at most so many events: what a branch shares that begins there.
+    /// Those with at most `events` events: what a branch shares that begins there.
     pub(super) fn until(&self, events: u64) -> Checkpoints {
         let shared =
             self.all.iter().filter(|checkpoint| checkpoint.events() <= events.max(self.all[0].events()));

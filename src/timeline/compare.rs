@@ -14,11 +14,11 @@ use crate::raft::{Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, Event, EventId, Finished, Outcome, Server};
 use std::sync::Arc;
 
-/// So many events of each run are compared.
+/// The most events of each run that are compared.
 pub const COMPARED_MAX: u64 = 400_000;
-/// So many differences of a kind are told.
+/// The most differences of one kind that are listed.
 const TOLD_MAX: usize = 40;
-/// So many entries of a log are told.
+/// The most entries of a log that are listed.
 const ENTRIES_MAX: usize = 60;
 
 /// Something of the one run, and of the other.
@@ -49,7 +49,7 @@ struct Side {
 /// Where two runs part.
 #[derive(Clone, Debug)]
 pub struct Parting {
-    /// So many events are the same in both.
+    /// How many events are the same in both.
     pub same: u64,
     /// When the last of them was, in microseconds.
     pub same_until_us: u64,
@@ -113,7 +113,7 @@ pub enum Difference {
     Request(ClientId, u32, Op, Pair<Knows>),
     /// A promise that was broken, and when, in microseconds.
     Broken(Property, Pair<Option<u64>>),
-    /// So many more of that kind, which are not told.
+    /// The number of further differences of that kind, which are not listed.
     More(usize),
 }
 
@@ -227,7 +227,7 @@ impl Comparing {
         comparing
     }
 
-    /// Compares at most so many events more, in each run. What came of it, once it is done.
+    /// Compares at most `budget` more events in each run. What came of it, once it is done.
     pub fn go_on(&mut self, budget: u64) -> Option<Comparison> {
         for _ in 0..budget {
             if self.sides.iter().all(|side| side.over) {

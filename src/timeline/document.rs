@@ -78,7 +78,7 @@ pub struct BranchData {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DigestMark {
-    /// After so many events.
+    /// After this many events.
     pub events: u64,
     /// The digest then; 16 hexadecimal digits as text, since 64 bits do not survive a JavaScript number.
     #[serde(serialize_with = "write_digest", deserialize_with = "read_digest")]
@@ -89,7 +89,7 @@ pub struct DigestMark {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Caption {
-    /// Up to so many events; it begins where the one before ends.
+    /// Up to this many events; it begins where the one before ends.
     pub until: u64,
     /// What is told. Plain text.
     pub text: String,
@@ -227,7 +227,7 @@ impl Document {
         self.branches.get(usize::try_from(self.current).ok()?)
     }
 
-    /// The document with another branch, which leaves the one that is shown after so many events, has this
+    /// The document with another branch, which leaves the one that is shown after `events` events, has this
     /// recording up to now, and is shown from now on. Without it, where there are as many as there can be.
     #[must_use]
     pub fn forked(mut self, recording: Recording, events: u64) -> Document {
@@ -408,7 +408,7 @@ impl BranchData {
     }
 }
 
-/// Whether a text has at most so many characters.
+/// Whether a text has at most `most` characters.
 fn within(what: &str, text: &str, most: usize) -> Result<(), Said> {
     let count = text.chars().count();
     if count > most { Err(say!("error-text-too-long", what, count, most)) } else { Ok(()) }

@@ -30,9 +30,9 @@ const LEVEL: u8 = 9;
 /// Why a run does not fit into a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TooLong {
-    /// The link would have so many characters.
+    /// The link would have this many characters.
     Characters(usize),
-    /// The run has so many bytes before they are packed.
+    /// The run has this many bytes before they are packed.
     Bytes(usize),
 }
 
@@ -55,7 +55,7 @@ pub enum LinkError {
     Newer(u32),
     /// It has a version number that no version had.
     NoVersion,
-    /// It has so many characters, more than [`LINK_MAX`].
+    /// It has this many characters, more than [`LINK_MAX`].
     TooLong(usize),
     /// A character that no link has, and its place from 1.
     Foreign(char, usize),

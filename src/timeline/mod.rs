@@ -227,7 +227,7 @@ impl Run {
         play::happens_before(&mut self.world, moment)
     }
 
-    /// Keeps only so many of the last events, or none. The digest and the checks are not touched.
+    /// Keeps only the last `keep` events, or none. The digest and the checks are not touched.
     pub fn keep_events(&mut self, keep: usize) {
         self.eyes.keep = keep;
         while self.eyes.events.len() > keep {

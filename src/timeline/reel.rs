@@ -14,13 +14,13 @@ use crate::sim::{Action, Event, EventId, Refusal, Setup, What};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// So many events before the moment are known again after one has gone far back.
+/// How many events before the moment are restored after a long jump back.
 const CONTEXT: u64 = 2000;
 
 /// Where to go in a branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// Right after so many events (or after the action that brings about that one and the next).
+    /// Right after this many events (or after the action that brings about that one and the next).
     Events(u64),
     /// To this time, in microseconds: everything until then has happened.
     Time(u64),
@@ -156,7 +156,7 @@ impl Timeline {
     }
 
     /// The events whose numbers are from `from` on and before `to`, also those after the moment: at most
-    /// so many of them. Those that are no longer kept are brought back by a replay.
+    /// `most` of them. Those that are no longer kept are brought back by a replay.
     #[must_use]
     pub fn trace(&self, from: u64, to: u64, most: usize) -> Vec<Arc<Event>> {
         let to = to.min(self.events_known()).min(from.saturating_add(most as u64));
@@ -183,7 +183,7 @@ impl Timeline {
 
 // To go somewhere.
 impl Timeline {
-    /// Goes there, by at most so many events (and a few more). Whether it is there; if not, asking again
+    /// Goes there, by at most `budget` events (and a few more). Whether it is there; if not, asking again
     /// goes on.
     pub fn seek(&mut self, to: Target, budget: u64) -> bool {
         let to = match to {
@@ -468,7 +468,7 @@ impl Timeline {
 
 // To go from landmark to landmark.
 impl Timeline {
-    /// Goes to the next landmark, or back to the one before, by at most so many events. Beyond the end of
+    /// Goes to the next landmark, or back to the one before, by at most `budget` events. Beyond the end of
     /// the recording the run goes on. Whether it found one; back at the beginning there is none, and then
     /// it stays where it was.
     pub fn go_to(&mut self, what: Landmark, forward: bool, budget: u64) -> bool {
@@ -508,7 +508,7 @@ impl Timeline {
         true
     }
 
-    /// Lets things happen until it is so, by at most so many events. Whether it is so.
+    /// Lets things happen until it is so, by at most `budget` events. Whether it is so.
     fn step_until(&mut self, budget: u64, is_so: impl Fn(&Timeline) -> bool) -> bool {
         let most = self.run.world.events().saturating_add(budget);
         while self.run.world.events() < most && self.step() {

@@ -8,7 +8,7 @@ const PIECE: usize = 256;
 /// Something that is so since a place in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point<T> {
-    /// After so many events: 0 is the start, `n + 1` is right after event `n`.
+    /// After this many events: 0 is the start, `n + 1` is right after event `n`.
     pub after: u64,
     /// The time of that event, in microseconds from the start.
     pub at_us: u64,
@@ -82,7 +82,7 @@ impl<T> Row<T> {
         last * PIECE + self.full[last].partition_point(is_so)
     }
 
-    /// What was so after so many events: the last point up to there.
+    /// The value after `events` events: the last point up to there.
     #[must_use]
     pub fn at(&self, events: u64) -> Option<&Point<T>> {
         self.get(self.count_while(|point| point.after <= events).checked_sub(1)?)
@@ -105,7 +105,7 @@ impl<T> Row<T> {
 }
 
 impl<T: Clone> Row<T> {
-    /// The row as it was after so many events.
+    /// The row as it was after `events` events.
     #[must_use]
     pub fn until(&self, events: u64) -> Row<T> {
         let len = self.count_while(|point| point.after <= events);

@@ -4,11 +4,11 @@ use super::{DOCUMENT, Document, NAME_MAX};
 use crate::words::say;
 use serde::{Deserialize, Serialize};
 
-/// So many runs that nobody named, and in which something was done, are kept: the latest ones.
+/// How many unnamed runs with actions are kept: the latest ones.
 pub const UNNAMED_MAX: usize = 50;
-/// So many of those in which nothing was done: setup and seed bring them back.
+/// How many unnamed runs without actions are kept. Setup and seed bring the others back.
 pub const UNTOUCHED_MAX: usize = 5;
-/// All runs together may have so many bytes, before the oldest of those that nobody named make room.
+/// The most bytes for all runs together. Beyond that, the oldest unnamed runs make room.
 pub const BYTES_MAX: u64 = 64 << 20;
 
 /// Up to this number a copy is known by its name.

@@ -11,7 +11,7 @@ use crate::sim::Digest;
 /// A place in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
-    /// After so many events.
+    /// After this many events.
     pub events: u64,
     /// The time then, in microseconds.
     pub at_us: u64,
@@ -119,7 +119,7 @@ impl Comparison {
             return;
         }
         match self.marks.get(self.passed).copied() {
-            // It never comes to so many events.
+            // The run never reaches that event.
             Some(mark) => self.differs_by(mark.events, here.at_us),
             None if self.standing == Standing::Own => {}
             // Where nothing has happened there is nothing to compare.

@@ -226,7 +226,7 @@ impl Tape {
         &self.marks[class as usize]
     }
 
-    /// The next mark of that sort after so many events, or the last before.
+    /// The next mark of that sort after `events` events, or the last before.
     #[must_use]
     pub fn find(&self, class: Class, events: u64, forward: bool) -> Option<&Mark> {
         let marks = self.marks(class);
@@ -237,7 +237,7 @@ impl Tape {
         }
     }
 
-    /// The tape as it was after so many events.
+    /// The tape as it was after `events` events.
     #[must_use]
     pub fn until(&self, events: u64) -> Tape {
         let lanes = self.lanes.iter().map(|lane| lane.until(events));

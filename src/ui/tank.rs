@@ -350,7 +350,7 @@ impl Tank {
         after - before
     }
 
-    /// Lets everything happen that happens until then: at most so many events, and only up to a broken
+    /// Lets everything happen that happens until then: at most `events` events, and only up to a broken
     /// promise, or up to the end of what is told.
     fn run_to(&self, timeline: &mut Timeline, until_us: u64, events: u64) {
         let told = self.0.telling.borrow().is_some() && !timeline.is_at_end();

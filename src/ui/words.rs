@@ -75,7 +75,7 @@ pub fn speed_text(speed: f64) -> String {
     format!("{}", (speed * 10.0).round() / 10.0)
 }
 
-/// At most so many characters of a text.
+/// At most `most` characters of a text.
 #[must_use]
 pub fn clip(text: &str, most: usize) -> String {
     if text.chars().count() <= most {

@@ -37,7 +37,7 @@ pub(super) fn moment(us: u64) -> String {
     }
 }
 
-/// `units` with so many of its digits behind the point, without zeros at the end.
+/// `units` with `digits` of its digits behind the point, without zeros at the end.
 fn decimal(units: u64, digits: u32) -> String {
     let one = 10_u64.pow(digits);
     match units % one {

@@ -24,7 +24,7 @@ const MEASUREMENTS: [(&str, &str, bool); 9] = [
     ("seek", "milliseconds to any moment of an hour, 95th percentile", true),
 ];
 
-/// Measures both in so many rounds, and prints a table.
+/// Measures both in `rounds` rounds, and prints a table.
 pub fn beside(other: &str, rounds: u32) -> Outcome {
     let theirs = project::root().join(other);
     if !theirs.join("src/lib.rs").is_file() {

@@ -29,7 +29,7 @@ fn compare(module: &Module, kept: &[usize], calls: &[Call]) -> Told {
     cut(0).told
 }
 
-/// Each way to divide so many functions.
+/// Every way to divide the given number of functions.
 fn divisions(functions: usize) -> impl Iterator<Item = Vec<usize>> {
     (0..1_usize << functions).map(move |bits| (0..functions).filter(|place| bits >> place & 1 == 1).collect())
 }

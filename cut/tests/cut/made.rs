@@ -13,7 +13,7 @@ const KINDS: [ValType; 5] =
 /// The global that counts down.
 const FUEL: u32 = 0;
 
-/// A function that has so many instructions comes to its end.
+/// A function ends once it has this many instructions.
 const MOST: usize = 500;
 
 type Signature = (Vec<ValType>, Vec<ValType>);

@@ -32,7 +32,7 @@ pub struct Arguments {
 
 /// The longest history, in bytes.
 const BYTES_MAX: u64 = 256 << 20;
-/// So many operations of an order are told; all of them are in the JSON.
+/// How many operations of an order are printed. The JSON has all of them.
 const TOLD: usize = 5;
 
 pub fn check_history(arguments: &Arguments) -> CameOut {

@@ -228,7 +228,7 @@ fn parted(text: &str) -> (&str, &str) {
     (number, unit.trim())
 }
 
-/// So many digits behind a point are reckoned with; of more it is only seen whether they are all 0.
+/// How many digits after the point count. Further digits are only checked for being all 0.
 const DIGITS_MAX: usize = 18;
 
 /// A number times `unit`, as far as that is whole, and whether there is a part left. What is too large to be

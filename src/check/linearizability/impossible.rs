@@ -9,7 +9,7 @@ use super::super::history::{Answer, Operation};
 use crate::kv::{Op, Output};
 use std::collections::HashMap;
 
-/// So many bytes are compared at most: beyond that it is left to the search.
+/// The most bytes to compare. Anything beyond that is left to the search.
 const BYTES_MAX: usize = 50_000_000;
 
 /// An operation that saw a text which can't have come about, if there is one: of several the one that was

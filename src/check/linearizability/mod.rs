@@ -133,7 +133,7 @@ pub struct OfKey {
     pub bound: Option<Bound>,
 }
 
-/// Whether a history is linearizable, found out in at most so many steps for each key, and [`BYTES`] of
+/// Whether a history is linearizable, decided in at most `steps` steps for each key and [`BYTES`] of
 /// memory.
 #[must_use]
 pub fn check(history: &History, steps: u64) -> Verdict {

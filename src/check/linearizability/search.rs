@@ -77,7 +77,7 @@ struct Cursor {
     pass: Pass,
     /// A place in the list.
     at: usize,
-    /// Of those before which loose ends may come, so many classes were tried.
+    /// Of those before which loose ends may come, this many classes were tried.
     nth: u32,
 }
 
@@ -151,7 +151,7 @@ impl<'a> Search<'a> {
         self.seen.bytes() + self.problem.texts.bytes() + (forks * size_of::<Fork>()) as u64
     }
 
-    /// Goes on, for so many steps, which are counted down, and in so much memory.
+    /// Continues for at most `steps` steps, which it counts down, and in at most `bytes_max` bytes of memory.
     pub(super) fn run(&mut self, steps: &mut u64, bytes_max: u64) -> Found {
         while *steps > 0 {
             if self.bytes() > bytes_max {

@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub(super) enum State {
     /// Nothing.
     Absent,
-    /// A text that begins one that is looked for: so many bytes of the first such one.
+    /// A prefix of a text that is looked for: the first `bytes` bytes of the first such text.
     Begun { first: u32, bytes: u32 },
     /// Digits that begin no text that is looked for, where there are increments.
     Digits(u32),

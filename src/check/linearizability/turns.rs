@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// How many steps a key takes in its first turn, and in any turn at most: then it is another one's.
 const STEPS_FIRST: u64 = 1000;
 const STEPS_MAX: u64 = 50_000;
-/// So many steps a key is searched that can't be right anyway: to say how much of it fits.
+/// How many steps to spend on a key that cannot be linearizable, to say how much of it fits.
 const STEPS_TO_TELL: u64 = 20_000;
 
 /// The operations on one key.

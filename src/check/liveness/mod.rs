@@ -20,7 +20,7 @@ use serving::{Court, Due, behind, following, is_found, unserved};
 
 /// So often the world is looked at within the bound.
 const LOOKS: u32 = 4;
-/// So many times in a row there has to be no leader, or another one than the time before.
+/// How many times in a row there has to be no leader, or a different one than the time before.
 const UNLED: u32 = 3;
 
 /// A leader, and its term.

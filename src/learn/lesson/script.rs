@@ -32,7 +32,7 @@ pub enum Move {
     Typed(String),
     /// `manual`, `manual off`: time stands still, or no longer does.
     Manual(bool),
-    /// `wait 300ms`: so many microseconds go by.
+    /// `wait 300ms`: this many microseconds go by.
     Wait(u64),
     /// `wait 3 events`: time goes by until that number of events has happened.
     Events(u64),

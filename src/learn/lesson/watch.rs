@@ -15,11 +15,11 @@ pub struct Watch {
     lookouts: Vec<Lookout>,
     holds: Vec<bool>,
     reached: Vec<bool>,
-    /// Moments count from so many events on.
+    /// Moments count from this event on.
     from: u64,
-    /// In a run that went another way after so many actions, moments count from there on.
+    /// In a run that went another way after this many actions, moments count from there on.
     forked: Option<usize>,
-    /// So many actions were there at the beginning: they are not the learner's.
+    /// How many actions the run had at the beginning. They are not the learner's.
     given: usize,
     /// How much the learner has done, in gestures.
     gestures: u32,
@@ -68,7 +68,7 @@ impl Watch {
         self.run.world().setup() == run.world().setup() && self.run.start() == run.start()
     }
 
-    /// Takes in what has happened in the run since, at most so many steps of it. Whether that was all. Another run is
+    /// Takes in what has happened in the run since, at most `steps` steps of it. Whether that was all. Another run is
     /// none of its business.
     pub fn follow(&mut self, run: &Run, steps: u64) -> bool {
         if !self.is_of(run) {

@@ -122,7 +122,7 @@ pub struct Diagram {
 
 impl Diagram {
     /// The diagram of a stretch: events with ascending numbers, at most [`EVENTS_MAX`] of them, in a cluster
-    /// of so many servers. Servers and clients that the events name besides get rows as well.
+    /// of `servers` servers. Servers and clients that the events name besides get rows as well.
     #[must_use]
     pub fn new(mut events: Vec<Arc<Event>>, servers: u8) -> Diagram {
         events.truncate(EVENTS_MAX);

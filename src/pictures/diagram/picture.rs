@@ -8,7 +8,7 @@ use crate::order::Map;
 use crate::raft::{RoleName, Term};
 use std::ops::Range;
 
-/// So many lines in sight still have letters.
+/// The most lines in sight that still get letters.
 const LETTERS_MAX: usize = 160;
 /// From here on marks are small squares, and of those on two pixels only one is drawn.
 const DENSE_FROM: usize = 1500;
@@ -439,7 +439,7 @@ impl Draft<'_> {
         Some((self.sheet.x(point.at_us), self.sheet.y(point.row), Light::event(self.light, place)))
     }
 
-    /// So many that shapes can't be told apart: on each row one small square for two pixels; actions stay.
+    /// For points too dense to tell their shapes apart: on each row one small square for two pixels; actions stay.
     fn many_points(&mut self, range: Range<usize>) {
         // By row, and whether lit: where the last square is.
         let mut last = vec![[i64::MIN; 2]; self.sheet.diagram.rows().len()];

@@ -6,7 +6,7 @@ use super::lines::{End, MessageKind};
 use crate::raft::Timer;
 use crate::sim::{DropReason, Event, What};
 
-/// So many quiet events in a row are worth folding: more than one round of heartbeats of five servers.
+/// This many quiet events in a row are worth folding: more than one round of heartbeats of five servers.
 pub const BAND_MIN: usize = 12;
 
 /// A quiet stretch.

@@ -1,4 +1,4 @@
-//! The diagram on a sheet of so many pixels: where things stand, what is in sight, what is under a pointer.
+//! The diagram on a sheet of a given size: where things stand, what is in sight, what is under a pointer.
 
 use super::{Axis, BAND_PX, Band, Diagram, End, Line, bands};
 use std::ops::Range;
@@ -45,7 +45,7 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// A sheet of so many pixels that shows the whole diagram, with its quiet stretches folded or not.
+    /// A sheet of `width` by `height` pixels that shows the whole diagram, with its quiet stretches folded or not.
     #[must_use]
     pub fn new(diagram: Rc<Diagram>, width: f64, height: f64, fold: bool) -> Sheet {
         let bands: Rc<[Band]> = bands(&diagram).into();

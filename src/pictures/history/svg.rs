@@ -77,7 +77,7 @@ fn rows(out: &mut String, picture: &Picture) {
     picture.points.iter().for_each(|shown| point(out, shown));
 }
 
-/// A text in lines of at most so many letters, as far as its words allow.
+/// A text in lines of at most `letters` letters, as far as its words allow.
 fn wrapped(text: &str, letters: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {

@@ -51,7 +51,7 @@ pub struct Tick {
     pub label: Option<String>,
 }
 
-/// The stretch that is in sight, over so many pixels.
+/// The stretch that is in sight, and its width in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
     /// What places are measured by.
@@ -65,7 +65,7 @@ pub struct Window {
 }
 
 impl Window {
-    /// Everything up to an end, over so many pixels.
+    /// Everything up to an end, over `width` pixels.
     #[must_use]
     pub fn whole(measure: Measure, end: f64, width: f64) -> Window {
         Window { measure, from: 0.0, span: end.max(measure.span_min()), width }
@@ -89,7 +89,7 @@ impl Window {
         self.from + self.span
     }
 
-    /// The window with so many times as much in sight, where the place at `x` stays where it is. `end` is
+    /// The window with `times` times as much in sight, where the place at `x` stays where it is. `end` is
     /// the end of the run.
     #[must_use]
     pub fn zoomed(&self, times: f64, x: f64, end: f64) -> Window {
@@ -99,7 +99,7 @@ impl Window {
         Window { from, span, ..*self }.kept(end)
     }
 
-    /// The window so many pixels further on.
+    /// The window `pixels` pixels further on.
     #[must_use]
     pub fn moved(&self, pixels: f64, end: f64) -> Window {
         Window { from: self.place(pixels), ..*self }.kept(end)
@@ -138,7 +138,7 @@ impl Window {
         (0..count.min(2000)).map(tick).collect()
     }
 
-    /// The smallest round step that is at least so many pixels wide.
+    /// The smallest round step that is at least `pixels` pixels wide.
     fn step(&self, pixels: f64) -> f64 {
         let least = self.place(pixels) - self.from;
         // Minutes are no power of ten.

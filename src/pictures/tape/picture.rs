@@ -8,7 +8,7 @@ use crate::raft::{RoleName, ServerId, ServerSet};
 use crate::timeline::tape::{Class, Cuts, InForce, Life, Mark, MarkKind, Standing, Tape};
 use crate::timeline::{Point, Row};
 
-/// Of so many that are merged into a pixel, at most, the most notable is looked for.
+/// Of the items that merge into one pixel, at most this many are searched for the most notable.
 const LOOK: usize = 16;
 
 /// Something that is so for a while.
@@ -132,7 +132,7 @@ fn stretches<T: Copy>(
     stretches
 }
 
-/// The marks of a row that are in sight. Those that are nearer to each other than so many pixels are
+/// The marks of a row that are in sight. Those that are nearer to each other than `spacing` pixels are
 /// merged; which ones, does not depend on where the window begins, so that nothing flickers as it moves.
 fn spots(row: &Row<MarkKind>, window: &Window, spacing: f64) -> Vec<Spot> {
     let Window { measure, span, width, .. } = *window;

@@ -58,7 +58,7 @@ enum Next {
     Act(Action),
     /// The next action follows before any disk has finished a write.
     AtOnce,
-    /// The latest message on this way arrives, then the latest one back, so many in all.
+    /// The latest message on this way arrives, then the latest one back, this many in all.
     Talk(Endpoint, Endpoint, u8),
 }
 

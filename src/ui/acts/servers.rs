@@ -58,7 +58,7 @@ fn wipes_outside_the_model(scene: &Scene, on: On) -> bool {
     })
 }
 
-/// Lets the election timers expire now that would expire next, so many of them.
+/// Fires the `count` election timers that would expire next.
 fn next_timeouts(world: &World, count: usize) -> Vec<Action> {
     let waits = |server: &Server| {
         let timer = server.timer(Timer::Election).filter(|_| server.is_active())?;

@@ -20,7 +20,7 @@ impl Later {
     }
 }
 
-/// Does something after so many real milliseconds.
+/// Does something after `ms` real milliseconds.
 #[must_use]
 pub fn later(ms: i32, what: impl FnOnce() + 'static) -> Later {
     let over = Rc::new(Cell::new(false));

@@ -87,7 +87,7 @@ impl What {
 pub enum Form {
     /// Lines and letters.
     Svg,
-    /// Pixels: so many times as large.
+    /// Pixels, scaled by this factor.
     Png(u8),
 }
 
@@ -155,7 +155,7 @@ impl Default for Choice {
 
 /// The most columns of logs in one picture: more can't be read.
 pub const COLUMNS_MAX: u64 = 200;
-/// So many columns, the last ones, if the person says nothing.
+/// How many of the last columns are exported by default.
 const COLUMNS_USUAL: u64 = 20;
 
 /// The columns of a picture of logs whose last index is `last`, and a sentence when these are not the ones

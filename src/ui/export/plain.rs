@@ -52,7 +52,7 @@ pub fn dashes(text: &str, scale: f64) -> Option<String> {
     parts.map(|parts| parts.join(" "))
 }
 
-/// A text in lines of at most so many letters; a word that is longer is parted.
+/// A text in lines of at most `letters_max` letters; a word that is longer is parted.
 #[must_use]
 pub fn lines(text: &str, letters_max: usize) -> Vec<String> {
     let most = letters_max.max(1);

@@ -16,7 +16,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
-/// So many events are compared at a time, so that the page stays alive.
+/// How many events are compared at a time, so that the page stays responsive.
 const SLICE: u64 = 2000;
 /// The width of a tape and the height of a lane, in the picture's own units.
 const WIDTH: f64 = 280.0;

@@ -28,7 +28,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// So many events before an event may be looked back on to find words for it.
+/// How many earlier events may contribute to an event's sentence.
 const SCENE_EVENTS: u64 = 500;
 
 /// The panel of what is selected.

@@ -201,7 +201,7 @@ pub fn show(tank: &Tank, name: &str, steps: usize) {
     }
 }
 
-/// Opens an example after so many of its steps.
+/// Opens an example after `steps` of its steps.
 fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
     match opens {
         Opens::Figure | Opens::Retold(_) => {

@@ -50,7 +50,7 @@ pub fn PrintedLink() -> Html {
 /// At which moment the link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum At {
-    /// The page's own recording after so many steps: its name says it all.
+    /// The page's own recording at the current step: its name says it all.
     Step,
     Here,
     End,

@@ -13,7 +13,7 @@ use crate::words::{Arg, say};
 
 /// So much real time of a frame goes into seeking, in milliseconds.
 const SEEK_MS: f64 = 12.0;
-/// So many events are sought at once.
+/// How many events one slice of a seek covers.
 const SLICE: u64 = 1000;
 /// The most events in which a landmark is looked for.
 const LANDMARK_EVENTS: u64 = 20_000;

@@ -9,7 +9,7 @@ use crate::ui::browser::math;
 /// The first election plays fast; then the speed settles, unless the person has set one.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Pace {
-    /// Until there is a leader; for so many real milliseconds so far.
+    /// Until there is a leader. Holds the real milliseconds so far.
     Opening(f64),
     /// On the way to the usual speed.
     Settling,

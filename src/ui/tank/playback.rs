@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 /// How many of the servers' last steps are done again.
 const LAST_STEPS: usize = 10;
-/// They are looked for among so many events.
+/// They are looked for among this many events.
 const LAST_EVENTS: u64 = 20_000;
 /// The most steps of a recording that are shown one by one.
 const MARKS_MAX: usize = 300;
@@ -30,7 +30,7 @@ pub(super) struct Telling {
     /// The branch, and those that are told after it.
     branches: Vec<BranchId>,
     title: Rc<str>,
-    /// It is told from so many events on.
+    /// It is told from this event on.
     from: u64,
     /// For how long the step in sight was in sight, in real milliseconds.
     shown_ms: f64,
@@ -249,7 +249,7 @@ impl Tank {
         self.present(recording, title, marks, events)
     }
 
-    /// Shows one of the page's own recordings after so many of its steps.
+    /// Shows one of the page's own recordings at a given step.
     ///
     /// # Errors
     /// When the recording makes no run.
@@ -287,7 +287,7 @@ impl Tank {
         self.show_step(steps);
     }
 
-    /// Tells the run that is shown step by step, if it is not told yet, and shows it after so many steps.
+    /// Tells the run that is shown step by step, if it is not told yet, and shows it after `steps` steps.
     ///
     /// # Errors
     /// When the run can't be done again.
@@ -353,7 +353,7 @@ impl Tank {
         }
     }
 
-    /// Goes to where there were so many events, whatever breaks on the way.
+    /// Goes to the moment after `events` events, whatever is violated on the way.
     fn go_to_event(&self, events: u64) {
         self.seek(Target::Events(events));
         self.find_now();

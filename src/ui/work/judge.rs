@@ -8,7 +8,7 @@ use crate::words::say;
 
 /// The most memory of the search, in bytes. The command line allows more.
 const BYTES_MAX: u64 = 256 << 20;
-/// It is told how far it is after so many steps, or so many keys.
+/// How many steps, or keys, pass between two progress reports.
 const TELL_EVERY: u64 = 200_000;
 const KEYS_EVERY: usize = 64;
 

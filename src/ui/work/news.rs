@@ -20,9 +20,9 @@ pub enum News {
     Found(Box<Found>),
     /// It was not found: why the search ended.
     NotFound(String),
-    /// So many runs held so far.
+    /// The runs so far, in which all properties held.
     Hunting(Hunted),
-    /// The hunt is over: after so many runs, and with that find.
+    /// The hunt is over: the runs that it tried, and what it found.
     Hunted(Hunted, Option<Box<Caught>>),
     /// The next part of what is written.
     Piece(String),
@@ -54,9 +54,9 @@ pub enum News {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Judging {
-    /// For so many keys an order was found.
+    /// The number of keys for which an order was found.
     pub judged: usize,
-    /// So many keys there are.
+    /// The number of keys.
     pub keys: usize,
     /// How many steps were tried.
     pub steps: u64,
@@ -144,7 +144,7 @@ pub struct Found {
     pub recording: Recording,
     /// Its steps.
     pub marks: Vec<Caption>,
-    /// The run is shown from so many events on.
+    /// The run is shown from this event on.
     pub from: u64,
     /// How many distinct states were looked at; nothing where the run was put together, so that a shorter one
     /// may exist.

@@ -12,9 +12,9 @@ use std::io::{self, Write};
 
 /// The longest file that the page writes, in bytes. The command line has no such bound.
 pub const BYTES_MAX: u64 = 256 << 20;
-/// So many bytes go to the page at once.
+/// How many bytes go to the page at once.
 const PIECE: usize = 256 << 10;
-/// After so many events it is told how far it is.
+/// How many events pass between two progress reports.
 const TELL_EVERY: u64 = 1024;
 
 /// What is to be written, and of which run.

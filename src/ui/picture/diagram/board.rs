@@ -16,11 +16,11 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// While time goes by, the stretch has the last so many events: it is made anew twice a second.
+/// While time passes, the stretch has this many of the latest events. It is rebuilt twice a second.
 const LIVE_EVENTS: usize = 2000;
 /// How often, in milliseconds.
 const LIVE_MS: f64 = 500.0;
-/// So many of the last events are in sight when the diagram opens.
+/// How many of the last events are in sight when the diagram opens.
 const FIRST_SIGHT: usize = 60;
 
 /// Where the keyboard is.
@@ -145,7 +145,7 @@ impl Board {
         (true, false)
     }
 
-    /// Whether the moment after so many events lies in the stretch.
+    /// Whether the moment after `events` events lies in the stretch.
     fn holds(&self, events: u64) -> bool {
         let stretch = self.sheet.diagram.events();
         let ends = stretch.first().zip(stretch.last());

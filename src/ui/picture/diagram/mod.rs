@@ -30,7 +30,7 @@ use yew::prelude::*;
 /// How much a key or a button zooms, and how far it moves, in parts of the width.
 const ZOOM: f64 = 1.5;
 const PAGE: f64 = 0.8;
-/// What came too soon after the last look is looked at after so many milliseconds.
+/// What came too soon after the last look is looked at after this many milliseconds.
 const SOON_MS: i32 = 500;
 
 thread_local! {

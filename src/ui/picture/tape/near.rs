@@ -7,7 +7,7 @@ use crate::raft::ServerId;
 use crate::sim::{Event, What};
 use std::sync::Arc;
 
-/// So many events before and after the moment are looked at.
+/// How many events before and after the moment are examined.
 const REACH: u64 = 400;
 
 /// What a dot stands for.

@@ -304,7 +304,7 @@ impl Scope {
         }
     }
 
-    /// Shows so many times as much, around `x` (of the plot); without one, around the moment.
+    /// Shows `times` times as much, around `x` (of the plot); without one, around the moment.
     pub fn zoom(&mut self, times: f64, x: Option<f64>, tank: &Tank) {
         let run = self.position(tank);
         let head = self.window.x(run.head);
@@ -327,7 +327,7 @@ impl Scope {
         self.follows = true;
     }
 
-    /// Shows what lies so many pixels further on, and no longer follows.
+    /// Shows what lies `pixels` pixels further on, and no longer follows.
     pub fn pan(&mut self, pixels: f64, tank: &Tank) {
         let run = self.position(tank);
         self.window = self.window.moved(pixels, run.places.end);

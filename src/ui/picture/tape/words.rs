@@ -139,7 +139,7 @@ fn near<T: Display>(
     x: f64,
     nth_action: &impl Fn(usize) -> Option<T>,
 ) -> Option<String> {
-    /// So many pixels to each side are meant as well.
+    /// How many pixels to each side of the pointer count as a hit.
     const AIM: f64 = 5.0;
     let marks = tape.marks(class);
     let place = |mark: &Mark| window.x(window.measure.of(mark));

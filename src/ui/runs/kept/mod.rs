@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | an object of the window, and local storage (`journal`) | each action | before it is done |
 //! | | the moment | every second, and when the page is left or hidden |
-//! | IndexedDB (`store`) | the whole run | a moment after each action, every so many seconds while time goes by, when the page is left |
+//! | IndexedDB (`store`) | the whole run | a moment after each action, at regular intervals while time goes by, when the page is left |
 //!
 //! **So a tab that crashes loses no action, and of time at most a second, which a replay plays again.** What a
 //! browser has not yet written to the disk when the machine loses its power is the browser's.
@@ -42,7 +42,7 @@ use yew::Callback;
 const SOON_MS: i32 = 100;
 /// How often the moment is noted, in milliseconds.
 const TICK_MS: i32 = 1000;
-/// After so many ticks in which time went by, the run is stored as a whole.
+/// After this many ticks in which time went by, the run is stored as a whole.
 const TICKS_MAX: u32 = 15;
 /// How many of the runs that this tab has left it can go back to.
 const LEFT_MAX: usize = 12;
@@ -469,7 +469,7 @@ async fn make_room() {
     }
 }
 
-/// The browser has no room: the oldest runs that nobody named go until there should be so many bytes.
+/// The browser has no room: the oldest runs that nobody named go until `bytes` bytes should be free.
 /// Whether any did.
 async fn free(bytes: u64) -> bool {
     let Ok(mut runs) = runs().await else { return false };
