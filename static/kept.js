@@ -121,7 +121,7 @@ globalThis.wavetankKept = (() => {
     return [...others].filter((id) => !held.has(id));
   };
 
-  /** Holds a run for this tab: whether no other tab has it. Waits so many ms for a tab that is just going. */
+  /** Holds a run for this tab: whether no other tab has it. Waits this many ms for a tab that is closing. */
   const hold = async (id, ms) => {
     if (held.has(id)) return true;
     if (!locks) {

@@ -92,7 +92,7 @@ async function speeds() {
   print(names, ways.map(([name], way) => [name, ...found[way]]), (one, two) => (overlap(one, two) ? "overlap" : "apart"));
 }
 
-/** In the page: a run of so many seconds, with ten requests a second and a crash each minute, as text. */
+/** In the page: a run of `seconds`, with ten requests a second and a crash each minute, as text. */
 function recorded(seconds) {
   const tank = window.wavetank;
   tank.act({ setOptions: { workloadEveryUs: 100_000 } });

@@ -138,7 +138,7 @@ async function frames({ entries, slower = 1 }) {
 
 /**
  * What a frame of the space-time diagram costs while somebody zooms and pans without a pause: five servers,
- * a request each 100 ms, 10,000 events, nothing folded. Zoomed in by so many steps of the wheel.
+ * a request each 100 ms, 10,000 events, nothing folded. Zoomed in by `zoom` steps of the wheel.
  */
 async function diagram({ zoom }) {
   return fresh(async (page) => {
@@ -259,7 +259,7 @@ async function search() {
   return Object.entries(speeds).map(([names, them]) => `${names}: ${spread(them, 0)}, ${counted[names]} states`);
 }
 
-/** The browser's own trace of the page's main thread over so many milliseconds. */
+/** The browser's own trace of the page's main thread over `ms` milliseconds. */
 async function traced(page, ms) {
   const session = await page.context().newCDPSession(page);
   const events = [];

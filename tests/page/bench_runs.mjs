@@ -67,7 +67,7 @@ export function runs({ fresh, spread, quantile }) {
     });
   }
 
-  /** A link of so many actions: in a page that is open, and in one that is not. */
+  /** A link of `ACTIONS` actions: in a page that is open, and in one that is not. */
   async function link() {
     const made = await fresh(async (page) => {
       await begun(page);
@@ -147,7 +147,7 @@ export function noteMemory() {
   };
 }
 
-/** Milliseconds of seeks in a run of so many events: a little way, anywhere, and back by one event from there. */
+/** Milliseconds of seeks in a run of this many events: a little way, anywhere, and back by one event from there. */
 function seeks([count, events]) {
   let chance = 1;
   const below = (most) => {
@@ -185,7 +185,7 @@ async function seeksPainted([count, end]) {
   return times;
 }
 
-/** Does so many things to the run, one every 100 ms; gives it as data. */
+/** Performs this many actions, one every 100 ms, and returns the run as data. */
 function busyHands(actions) {
   const { wavetank } = window;
   const servers = ["S1", "S2", "S3", "S4", "S5"];

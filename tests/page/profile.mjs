@@ -37,7 +37,7 @@ const ALONE = [
   { query: "?seed=7", size: [1440, 900], theme: "dark", stay: 9_000, once: true },
   { query: "?seed=7", size: [412, 823], theme: "light", stay: 5_000, once: true, touch: true },
 ];
-/** So many at a time. */
+/** How many visits run at a time. */
 const TOGETHER = 6;
 
 const server = await serve(folder);

@@ -18,7 +18,7 @@ async function jump(page, to, direction) {
 }
 const said = async (page) => (await tape(page).getAttribute("aria-valuetext")) ?? "";
 
-/** A page, paused after so many virtual milliseconds. */
+/** A page, paused after this many virtual milliseconds. */
 async function ran(t, ms, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
   await page.getByRole("button", { name: "Pause" }).first().click();
