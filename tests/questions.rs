@@ -74,8 +74,7 @@ fn elected(options: Options) -> Run {
 }
 
 fn leader(run: &Run) -> u8 {
-    let leaders = run.world().servers().iter().filter(|server| server.up && server.node.is_leader());
-    leaders.max_by_key(|server| server.node.term()).unwrap().node.id().number()
+    run.world().leader().unwrap().node.id().number()
 }
 
 fn run_for(run: &mut Run, ms: u64) {

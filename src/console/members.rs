@@ -51,9 +51,8 @@ fn tried(world: &World, actions: &[Action]) -> Result<(), Refusal> {
 /// The configuration that counts: that of whoever leads the latest term, else the one that stands furthest
 /// in a log.
 fn in_force(world: &World) -> Configuration {
-    let up = || world.servers().iter().filter(|server| server.up);
-    let leader = up().filter(|server| server.node.is_leader()).max_by_key(|server| server.node.term());
-    let server = leader.or_else(|| up().max_by_key(|server| server.node.log().configuration_index()));
+    let up = world.servers().iter().filter(|server| server.up);
+    let server = world.leader().or_else(|| up.max_by_key(|server| server.node.log().configuration_index()));
     server.map(|server| *server.node.configuration()).unwrap_or_default()
 }
 

@@ -50,12 +50,6 @@ pub fn why_vote(event: &Event) -> Option<Vote> {
     Some(Vote { voter, candidate, granted, guard, sentence: sentence.into() })
 }
 
-/// The server that leads: of several, the one with the highest term.
-fn leader(world: &World) -> Option<&Server> {
-    let leads = |server: &&Server| server.up && server.node.is_leader();
-    world.servers().iter().filter(leads).max_by_key(|server| server.node.term())
-}
-
 /// Why an entry is not committed, in one sentence: the acknowledgements that are missing, by name, of both
 /// majorities where two are needed (§6); or that it is on a majority, but of an old term (§5.4.2). Where it
 /// is committed, that.
@@ -67,7 +61,7 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
         let (server, commit) = (server.node.id(), server.node.commit());
         return say!("why-committed", index, server, commit).into();
     }
-    let Some(server) = leader(world) else { return say!("why-no-leader", index).into() };
+    let Some(server) = world.leader() else { return say!("why-no-leader", index).into() };
     let node = &server.node;
     let (leader, term, last) = (node.id(), node.term(), node.log().last_index());
     let Some(entry_term) = node.log().term_at(index).filter(|_| index.0 > 0) else {

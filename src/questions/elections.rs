@@ -91,7 +91,7 @@ pub fn split_vote(world: &World) -> Option<Term> {
 /// Why a server leads; or what it is instead, and who leads.
 fn leads(view: View, id: ServerId) -> Answer {
     let Some(server) = view.server(id) else { return servers::missing(view, id) };
-    let newest = view.leaders().first().copied();
+    let newest = view.world().leader();
     if !server.up {
         return servers::down(view, id);
     }

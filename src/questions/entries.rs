@@ -17,7 +17,7 @@ pub(super) fn term_of(view: View, slot: Slot) -> Option<Term> {
     if let Some(id) = slot.log {
         return at(view.server(id)?);
     }
-    let of_leader = view.leaders().first().and_then(|server| at(server));
+    let of_leader = view.world().leader().and_then(at);
     of_leader.or_else(|| view.world().servers().iter().filter_map(at).max())
 }
 
@@ -74,7 +74,7 @@ fn is(view: View, slot: Slot) -> Answer {
 
 fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
     let index = slot.index;
-    let leader = view.leaders().first().copied();
+    let leader = view.world().leader();
     if let (Some(server), Some(own), Some(leader)) = (slot.log, own, leader) {
         let (log, term, leader) = (leader.node.log(), leader.node.term(), leader.node.id());
         let there = log.term_at(index);

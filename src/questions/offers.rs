@@ -96,7 +96,7 @@ pub fn about_client(client: ClientId) -> Vec<Question> {
 #[must_use]
 pub fn now(run: &Run) -> Vec<Question> {
     let view = View { run, upto: None };
-    let leaders = view.leaders();
+    let leaders = view.world().leaders();
     let mut questions = Vec::new();
     match leaders.first() {
         Some(leader) => questions.push(Question::Server(AboutServer::LEADS, leader.node.id())),
@@ -113,7 +113,7 @@ pub fn now(run: &Run) -> Vec<Question> {
 
 /// The last entry of the newest leader that is not committed; or of any server, where nobody leads.
 fn uncommitted(view: View) -> Option<Index> {
-    let last = match view.leaders().first() {
+    let last = match view.world().leader() {
         Some(leader) => leader.node.log().last_index(),
         None => view.world().servers().iter().map(|it| it.node.log().last_index()).max()?,
     };

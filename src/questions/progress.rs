@@ -14,7 +14,7 @@ use crate::words::{Said, all, say};
 /// Whether there is progress, or what is in its way.
 pub(super) fn progress(view: View) -> Answer {
     let manual = view.world().is_manual().then(|| say!("answer-manual"));
-    let leaders = view.leaders();
+    let leaders = view.world().leaders();
     // Of two leaders the older one may still reach a majority that the newer one does not.
     let followers = |leader: &Server| view.reached_by(leader.node.id()).minus(later_than(view, leader));
     let serves =

@@ -15,9 +15,7 @@ impl AboutServer {
     pub const NEXT: AboutServer = AboutServer {
         name: "next",
         answer: next,
-        fits: |view, server| {
-            view.leaders().first().is_some_and(|leader| leader.node.id() != server.node.id())
-        },
+        fits: |view, server| view.world().leader().is_some_and(|leader| leader.node.id() != server.node.id()),
     };
     /// Why did it reject an AppendEntries?
     pub const REJECTED: AboutServer = AboutServer {
@@ -65,7 +63,7 @@ fn next(view: View, to: ServerId) -> Answer {
     if view.server(to).is_none() {
         return servers::missing(view, to);
     }
-    let Some(server) = view.leaders().first().copied() else {
+    let Some(server) = view.world().leader() else {
         return Answer::new(say!("answer-nobody-sends", to)).then(Question::Progress);
     };
     let (leader, last) = (server.node.id(), server.node.log().last_index());

@@ -68,7 +68,7 @@ pub fn harmless_leaders(world: &World) -> ServerSet {
 
 /// Which server each server considers the leader.
 pub(super) fn believes(view: View) -> Answer {
-    let leaders = view.leaders();
+    let leaders = view.world().leaders();
     let newest = leaders.first().map(|server| (server.node.id(), server.node.term()));
     let answer = match newest {
         None => Answer::new(say!("answer-nobody-leads")),

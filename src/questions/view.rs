@@ -54,15 +54,6 @@ impl<'a> View<'a> {
         sentence(event, Scene::of(self.run))
     }
 
-    /// The servers that lead, the newest term first.
-    pub(super) fn leaders(self) -> Vec<&'a Server> {
-        let leads = |server: &&Server| server.up && server.node.is_leader();
-        let leaders = self.world().servers().iter().filter(leads);
-        let mut leaders = crate::order::by_key(leaders, |server| server.node.term());
-        leaders.reverse();
-        leaders
-    }
-
     /// The servers that run and exchange messages with this one in both directions, itself included.
     pub(super) fn reached_by(self, id: ServerId) -> ServerSet {
         let cut = |from, to| self.world().network().is_cut(Endpoint::Server(from), Endpoint::Server(to));

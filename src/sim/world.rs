@@ -203,6 +203,21 @@ impl World {
         self.servers.get(id.slot())
     }
 
+    /// The servers that have not crashed and consider themselves the leader, the latest term first.
+    #[must_use]
+    pub fn leaders(&self) -> Vec<&Server> {
+        let leaders = self.servers.iter().filter(|server| server.up && server.node.is_leader());
+        let mut leaders = crate::order::by_key(leaders, |server| server.node.term());
+        leaders.reverse();
+        leaders
+    }
+
+    /// The first of the [leaders](World::leaders).
+    #[must_use]
+    pub fn leader(&self) -> Option<&Server> {
+        self.leaders().first().copied()
+    }
+
     /// The names of all servers.
     pub fn ids(&self) -> impl Iterator<Item = ServerId> + use<> {
         ServerId::first(self.servers.len() as u8)

@@ -168,3 +168,12 @@ fn an_entry_that_is_deleted_and_written_again_is_not_said_to_conflict() {
     assert!(answer.text.contains("without checking for a conflict"), "{}", answer.text);
     assert_eq!(answer.rule, Some(Rule::TruncateOnlyOnConflict));
 }
+
+#[test]
+fn leaders_are_listed_by_term_and_a_crashed_one_is_left_out() {
+    let mut run = by_hand("S1:L2 / S2:L3 / S3:L1 / S4:F3 / S5:F3", &[]);
+    let leaders = |run: &Run| run.world().leaders().iter().map(|it| it.node.id()).collect::<Vec<_>>();
+    assert_eq!(leaders(&run), [s(2), s(1), s(3)]);
+    act(&mut run, Action::Crash { server: s(2) });
+    assert_eq!(leaders(&run), [s(1), s(3)]);
+}

@@ -16,8 +16,7 @@ fn sides(scene: &Scene) -> Option<Vec<ServerSet>> {
 
 /// The server that leads in the latest term.
 fn leader(world: &World) -> Option<ServerId> {
-    let leaders = world.servers().iter().filter(|server| server.up && server.node.is_leader());
-    leaders.max_by_key(|server| server.node.term()).map(|server| server.node.id())
+    world.leader().map(|server| server.node.id())
 }
 
 /// Brings every server back that is down or paused.

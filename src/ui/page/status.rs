@@ -1,7 +1,7 @@
 //! The strip at the top: who leads, what is committed, which promises hold; and what a screen reader is
 //! told of it.
 
-use crate::raft::{RoleName, ServerId, Term};
+use crate::raft::{ServerId, Term};
 use crate::ui::browser::late::Late;
 use crate::ui::browser::later::later;
 use crate::ui::panels::caption::Latest;
@@ -15,12 +15,9 @@ use crate::words::{all, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Who leads now, of those that run: the latest term last.
+/// The leaders with their terms, the latest term first.
 fn leaders(tank: &Tank) -> Vec<(ServerId, Term)> {
-    tank.with(|run| {
-        let servers = run.world().servers().iter().filter(|s| s.up && s.brief().role == RoleName::Leader);
-        crate::order::by_key(servers.map(|s| (s.node.id(), s.node.term())), |(_, term)| *term)
-    })
+    tank.with(|run| run.world().leaders().iter().map(|it| (it.node.id(), it.node.term())).collect())
 }
 
 fn committed(tank: &Tank) -> u64 {
@@ -43,7 +40,7 @@ pub fn Status() -> Html {
             <div class="fact">
                 <span class="fact-name">{ say!("page-leader") }</span>
                 if leaders.is_empty() { <span class="fact-value none">{ say!("page-no-leader") }</span> }
-                { for leaders.iter().rev().take(2).map(|(id, term)| html! {
+                { for leaders.iter().take(2).map(|(id, term)| html! {
                     <button key={id.number()} type="button" class="fact-value leader" onclick={choose(*id)}>
                         <span class={classes!("dot", term_class(*term))}></span>
                         { say!("page-leader-term", server = *id, term = *term) }
@@ -103,7 +100,7 @@ fn Live() -> Html {
             let leads = |&(server, term)| say!("page-leads", server, term);
             let text = match leaders.as_slice() {
                 [] => say!("page-live-no-leader", index = *committed),
-                some => say!("page-live", leaders = all(some.iter().map(leads)), index = *committed),
+                some => say!("page-live", leaders = all(some.iter().rev().map(leads)), index = *committed),
             };
             *newest.borrow_mut() = match news {
                 Some(news) => say!("page-live-news", news = news.as_str(), text).into(),

@@ -29,7 +29,7 @@ const OFFERS: [Offer; 6] = [
         name: "partition",
         tried: |tank| did(tank, |action| matches!(action, Action::Partition { .. } | Action::Cut { .. })),
     },
-    Offer { name: "leaders", tried: |tank| leaders(tank) > 1 },
+    Offer { name: "leaders", tried: |tank| tank.with(|run| run.world().leaders().len() > 1) },
     Offer {
         name: "back",
         tried: |tank| tank.look(|timeline| !timeline.is_at_end() || timeline.branches().count() > 1),
@@ -40,11 +40,6 @@ const OFFERS: [Offer; 6] = [
 /// Whether something of this kind was done in the branch that is shown.
 fn did(tank: &Tank, kind: fn(&Action) -> bool) -> bool {
     tank.look(|timeline| timeline.recording().actions.iter().any(|stamped| kind(&stamped.action)))
-}
-
-/// How many running servers consider themselves the leader.
-fn leaders(tank: &Tank) -> usize {
-    tank.with(|run| run.world().servers().iter().filter(|it| it.up && it.node.is_leader()).count())
 }
 
 /// Where the number of things that were tried is kept; more than there are once the invitation was dismissed.
