@@ -83,7 +83,9 @@ pub enum Headline {
 /// Whether an event belongs to the story of a run.
 #[must_use]
 pub fn matters(sentence: &Sentence) -> bool {
-    matches!(sentence.kind, Kind::Action | Kind::Fault) || sentence.claims.iter().any(is_news)
+    sentence.acted
+        || matches!(sentence.kind, Kind::Action | Kind::Fault)
+        || sentence.claims.iter().any(is_news)
 }
 
 /// Whether an event deserves to stand alone as the latest news. The aftermath of an election does not, since it would hide the result:

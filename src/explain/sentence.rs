@@ -28,6 +28,9 @@ pub struct Sentence {
     pub about: About,
     /// What it claims.
     pub claims: Vec<Claim>,
+    /// Whether the event is an action, of a person or of a schedule.
+    #[serde(skip)]
+    pub acted: bool,
 }
 
 /// What a sentence speaks of: where a click on it leads.
@@ -96,6 +99,7 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
         sections,
         kind: draft.kind,
         claims: draft.claims,
+        acted: matches!(event.what, What::Acted { .. }),
         about: About {
             event: event.id,
             server: event.server.or_else(|| acted_on(event).iter().next()),

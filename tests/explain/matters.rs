@@ -7,7 +7,7 @@ use wavetank::explain::{
 };
 use wavetank::kv::Op;
 use wavetank::raft::{Index, ServerId, Timer};
-use wavetank::sim::{Action, Event, EventId, Setup, What};
+use wavetank::sim::{Action, Event, EventId, Options, Setup, What};
 use wavetank::timeline::Run;
 
 /// The sentences of a run: those of its story, and the others.
@@ -118,6 +118,23 @@ fn whatever_you_do_and_every_fault_matters() {
         assert_eq!(without_faults.passes(sentence), matters(sentence) && sentence.kind != Kind::Fault);
         assert!(Filter::STORY.retold().passes(sentence), "{sentence}");
     }
+}
+
+#[test]
+fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_are_not_the_story() {
+    let options = Options { workload_every_us: 100_000, ..Options::default() };
+    let mut run = Run::new(&Setup { options, ..Setup::new(3, 7) }).unwrap();
+    run.run_until(600_000);
+    let direct = Action::Propose { server: leader(&run).unwrap(), op: Op::Increment { key: "n".into() } };
+    for action in [put("x", "1"), put("y", "2"), direct] {
+        let event = run.act(action).unwrap();
+        assert!(matches!(headline(&run, event), Headline::Found(said) if said.about.event == event));
+    }
+    let tick = run
+        .events()
+        .iter()
+        .rfind(|event| matches!(event.what, What::Ticked { .. }) && !event.sent.is_empty());
+    assert!(!matters(&sentence(tick.unwrap(), Scene::of(&run))));
 }
 
 #[test]
