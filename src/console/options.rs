@@ -2,12 +2,12 @@
 
 use super::line::{self, Line};
 use super::words::{shown, unknown};
-use crate::explain;
+use crate::explain::option_value;
 use crate::raft::TimerRange;
 use crate::sim::Options;
 use crate::sim::options::{Field, Row, rows};
 use crate::spelling::nearest;
-use crate::words::{Arg, Said, all, say};
+use crate::words::{Said, all, say};
 
 const SWITCH: [(&str, bool); 2] = [("on", true), ("off", false)];
 
@@ -94,7 +94,7 @@ impl Setting {
 
     /// What the option is now, in a sentence.
     pub(super) fn told(&self, options: &Options) -> Said {
-        let value = written(self.row, &mut options.clone());
+        let value = option_value(self.row, &mut options.clone());
         say!("console-option-set", option = self.row.name, value, does = does(self.row))
     }
 }
@@ -111,21 +111,11 @@ fn store<T>(slot: &mut T, value: Option<T>) -> bool {
     value.map(|value| *slot = value).is_some()
 }
 
-fn written(row: &Row, options: &mut Options) -> String {
-    match row.field {
-        Field::Flag(of) => if *of(options) { "on" } else { "off" }.into(),
-        Field::Count(of) => Arg::from(*of(options)).to_string(),
-        Field::Share(of) => percent(*of(options)),
-        Field::Time(of) => Arg::Time(*of(options)).to_string(),
-        Field::Range(of) => explain::span(*of(options)).to_string(),
-        Field::Choice(of) => of(options).name().into(),
-    }
-}
-
 /// All options.
 pub(super) fn table(options: &Options) -> Line {
     let mut options = options.clone();
-    let row = |row: &Row| vec![row.name.into(), written(row, &mut options), does(row).into()];
+    let row =
+        |row: &Row| vec![row.name.into(), option_value(row, &mut options).to_string(), does(row).into()];
     line::table(&["option", "value", "does"], rows().map(row))
 }
 
@@ -149,7 +139,7 @@ fn typed(row: &Row, options: &mut Options) -> String {
             let range = of(options);
             format!("{}-{}", amount(range.min_us), amount(range.max_us))
         }
-        _ => written(row, options),
+        _ => option_value(row, options).to_string(),
     }
 }
 
@@ -186,12 +176,6 @@ pub(super) fn share(text: &str) -> Option<u32> {
         (_, Some(number)) => millionth(number, 1),
         _ => (text == "0").then_some(0),
     }
-}
-
-fn percent(ppm: u32) -> String {
-    let rest = format!("{:04}", ppm % 10_000);
-    let rest = rest.trim_end_matches('0');
-    format!("{}{}{rest}%", ppm / 10_000, if rest.is_empty() { "" } else { "." })
 }
 
 /// The number and the unit of a time.
@@ -247,6 +231,5 @@ mod tests {
             ]
         );
         assert_eq!(["", "-", "a-b", "5-"].map(span), [None; 4]);
-        assert_eq!([50_000, 1000, 0, 125_000].map(percent), ["5%", "0.1%", "0%", "12.5%"]);
     }
 }

@@ -6,14 +6,14 @@ use super::disk::disk_of;
 use super::draft::{Draft, draft};
 use super::guards::{deciding, of, passed, refused};
 use super::kind::Kind;
-use super::phrases::{By, deed, links, percent};
+use super::phrases::{By, deed, links, option_value, percent};
 use super::roles::role_change;
 use super::scene::Scene;
 use super::words::{members, request, span};
 use crate::kv::Op;
 use crate::raft::{Change, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
-use crate::sim::options::Choice;
-use crate::sim::{Action, Brief, ClientId, Event, Fault, LinkPreset, Refusal, Workload};
+use crate::sim::options::{Choice, rows};
+use crate::sim::{Action, Brief, ClientId, Event, Fault, LinkPreset, Options, Refusal, Workload};
 use crate::words::{Arg, Said, all, say};
 
 /// Somebody has acted, or tried to; or a schedule has.
@@ -55,6 +55,10 @@ pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, s
             let left = event.cuts.as_ref().map(|cuts| links(cuts, scene.servers)).unwrap_or_default();
             done.and(say!("deed-links-left", some = !left.is_empty(), links = all(left)))
         }
+        Action::SetOptions { options } => match &event.old_options {
+            Some(old) => draft(kind, sections, options_set(old, options)),
+            None => done,
+        },
         Action::Workload(workload) => draft(kind, sections, load(workload)),
         Action::Submit { op, to, mode } => submitted(event, op, *to, *mode),
         Action::Propose { server, .. } => proposed(done, event, *server),
@@ -94,6 +98,17 @@ fn about(action: &Action) -> (Kind, &'static [&'static str]) {
         Action::Mislead { .. } => (Kind::Action, &["Fig. 2"]),
         _ => (Kind::Action, &[]),
     }
+}
+
+/// The options that have changed, each with its new value.
+fn options_set(old: &Options, new: &Options) -> Said {
+    let (mut old, mut new) = (old.clone(), new.clone());
+    let changed = rows().filter_map(|row| {
+        let value = option_value(row, &mut new);
+        let differs = value != option_value(row, &mut old);
+        differs.then(|| say!("deed-option-value", option = row.name, value))
+    });
+    say!("deed-options-set", options = all(changed))
 }
 
 /// A workload begins, or ends.

@@ -42,7 +42,7 @@ pub use guards::{because, decided_by, decides, reason};
 pub use hands::load;
 pub use kind::Kind;
 pub use matters::{Headline, headline, is_headline, is_repeated_refusal, is_routine, matters};
-pub use phrases::phrase;
+pub use phrases::{option_value, phrase};
 pub use scene::Scene;
 pub use sentence::{About, Sentence, sentence};
 pub use standing::standing;

@@ -6,7 +6,8 @@ use super::words::{entries, members, request, rules_off, span};
 use crate::raft::{
     Body, Change, Configuration, Entries, Index, Message, ReadMode, Rules, ServerId, ServerSet, Timer,
 };
-use crate::sim::{Action, Content, Cuts, DropReason, Fault, PacketName};
+use crate::sim::options::{Field, Row};
+use crate::sim::{Action, Content, Cuts, DropReason, Fault, Options, PacketName};
 use crate::words::{Arg, Said, all, say};
 
 /// The links that work in a cluster of that size: "S1–S2", "S1→S3"; an arrow where the other direction is cut.
@@ -126,6 +127,19 @@ fn of_world(action: &Action, by: By) -> Said {
         Action::Manual { on: false } => say!("deed-automatic", by),
         // Options; everything else has its words above.
         _ => say!("deed-options", by),
+    }
+}
+
+/// The value of an option, with its unit.
+#[must_use]
+pub fn option_value(row: &Row, options: &mut Options) -> Arg {
+    match row.field {
+        Field::Flag(of) => if *of(options) { "on" } else { "off" }.into(),
+        Field::Count(of) => Arg::from(*of(options)),
+        Field::Share(of) => format!("{}%", percent(*of(options))).into(),
+        Field::Time(of) => Arg::Time(*of(options)),
+        Field::Range(of) => span(*of(options)).into(),
+        Field::Choice(of) => of(options).name().into(),
     }
 }
 

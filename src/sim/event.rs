@@ -3,6 +3,7 @@
 use super::action::{Action, Refusal};
 use super::content::{Content, DropReason};
 use super::names::{ClientId, PacketName};
+use super::options::Options;
 use super::presets::Cuts;
 use crate::kv::{Op, Output};
 use crate::raft::{Configuration, Guard, Index, RoleName, ServerId, Term, Timer, Token};
@@ -44,6 +45,9 @@ pub struct Event {
     /// Where links were cut or mended: all that are cut from now on.
     #[serde(skip)]
     pub cuts: Option<Box<Cuts>>,
+    /// Where options were set: those that were in force before.
+    #[serde(skip)]
+    pub old_options: Option<Box<Options>>,
 }
 
 impl Event {

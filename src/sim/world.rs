@@ -145,6 +145,7 @@ struct Told {
     finished: Option<Box<Finished>>,
     /// Whether links were cut or mended.
     recut: bool,
+    old_options: Option<Box<Options>>,
 }
 
 // To look at.
@@ -668,8 +669,17 @@ impl World {
         }
         let before = server.map(|id| self.servers[id.slot()].told());
         let sent = Sent::default();
-        self.told =
-            Some(Told { what, before, causes, sent, waiting: 0, wrote: None, finished: None, recut: false });
+        self.told = Some(Told {
+            what,
+            before,
+            causes,
+            sent,
+            waiting: 0,
+            wrote: None,
+            finished: None,
+            recut: false,
+            old_options: None,
+        });
     }
 
     fn draft(&mut self, server: Option<ServerId>) -> Draft {
@@ -702,7 +712,8 @@ impl World {
 
     fn event(&mut self, draft: &Draft) -> Option<Event> {
         let Draft { id, server, log_from, .. } = *draft;
-        let Told { what, before, causes, sent, waiting, wrote, finished, recut } = self.told.take()?;
+        let Told { what, before, causes, sent, waiting, wrote, finished, recut, old_options } =
+            self.told.take()?;
         Some(Event {
             id,
             at_us: self.now_us,
@@ -720,6 +731,7 @@ impl World {
             wrote,
             finished,
             cuts: recut.then(|| Box::new(*self.network.cuts())),
+            old_options,
         })
     }
 }

@@ -206,3 +206,21 @@ fn a_headline_is_found_behind_a_minute_of_heartbeats_and_is_unknown_once_the_tra
     run.run_until(600_000_000);
     assert_eq!(headline(&run, EventId(0)), Headline::Unknown);
 }
+
+#[test]
+fn a_change_of_options_names_those_that_changed_and_their_values() {
+    let mut options = Options { noop: true, ..Options::default() };
+    let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(3, 7) }).unwrap();
+    let mut set = |options: &Options| {
+        run.act(Action::SetOptions { options: options.clone().into() }).unwrap();
+        told(&run).0.pop().unwrap()
+    };
+    (options.link.latency.max_us, options.link.loss_ppm, options.link.duplicate_ppm) =
+        (80_000, 125_000, 1000);
+    assert_eq!(
+        set(&options),
+        "You changed the options. Now ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
+    );
+    (options.noop, options.link.loss_ppm) = (false, 0);
+    assert_eq!(set(&options), "You changed the options. Now ‘noop’ is off and ‘loss’ is 0%.");
+}

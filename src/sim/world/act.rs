@@ -519,7 +519,10 @@ impl World {
     }
 
     fn set_options(&mut self, options: &Options) {
-        self.options = options.clone();
+        let old = std::mem::replace(&mut self.options, options.clone());
+        if let Some(told) = &mut self.told {
+            told.old_options = Some(Box::new(old));
+        }
         self.network.default = options.link;
         for server in &mut self.servers {
             server.node.set_options(options.for_server());

@@ -118,6 +118,8 @@ deed-options = { $by ->
     [you] You changed the options
    *[ask] change the options
 }
+deed-options-set = You changed the options. Now { $options }
+deed-option-value = ‘{ $option }’ is { $value }
 deed-rules-on = { $by ->
     [you] You turned all rules on
    *[ask] turn all rules on

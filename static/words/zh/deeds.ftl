@@ -116,6 +116,8 @@ deed-options = { $by ->
     [you] 你更改了选项
    *[ask] 更改选项
 }
+deed-options-set = 你更改了选项：{ $options }
+deed-option-value = “{ $option }”设为 { $value }
 deed-rules-on = { $by ->
     [you] 你启用了所有规则
    *[ask] 启用所有规则
