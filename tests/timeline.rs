@@ -129,6 +129,22 @@ fn landmarks_are_found_forwards_and_backwards_and_beyond_the_end() {
 }
 
 #[test]
+fn refused_votes_are_found_forwards_and_backwards() {
+    // S1's log is behind those of S2 and S3, but not behind that of S4.
+    let start = Start::State("S1:F1 / S2:F1 1 / S3:F1 1 / S4:F1".into());
+    let mut timeline = Timeline::new(&Setup::new(4, 1), start).unwrap();
+    let server = wavetank::raft::ServerId::new(1).unwrap();
+    timeline.act(Action::Fire { server, timer: wavetank::raft::Timer::Election }).unwrap();
+    let mut jump = |forward| {
+        let found = timeline.go_to(Landmark::Refusal, forward, 30);
+        found.then(|| timeline.run().events().back().unwrap().server.unwrap().number())
+    };
+    let (first, second) = (jump(true), jump(true));
+    assert!(matches!((first, second), (Some(2), Some(3)) | (Some(3), Some(2))), "{first:?} {second:?}");
+    assert_eq!([jump(false), jump(false)], [first, None]);
+}
+
+#[test]
 fn messages_are_found_backwards_where_the_trace_no_longer_reaches() {
     let mut timeline = busy();
     fully(&mut timeline, Target::Events(6000));

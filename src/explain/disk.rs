@@ -3,7 +3,7 @@
 use super::claim::{Claim, Written};
 use super::commit::{commits, committed};
 use super::draft::{Draft, bare, draft};
-use super::guards::{of, vote_refused};
+use super::guards::of;
 use super::kind::Kind;
 use super::roles::{role_change, stood};
 use super::scene::{Scene, change_of};
@@ -11,7 +11,7 @@ use super::votes;
 use super::words::entries;
 use crate::order::Set;
 use crate::raft::{Body, Message, RoleName, Rule, ServerId, TimerRange, Token};
-use crate::sim::{Action, Brief, Change, Content, Event, EventId, What};
+use crate::sim::{Action, Brief, Change, Content, Event, EventId, What, vote_refused};
 use crate::words::{Arg, Said, all, say};
 
 pub(super) fn synced(event: &Event, scene: Scene) -> Draft {

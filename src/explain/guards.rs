@@ -129,14 +129,6 @@ fn weight(rule: Rule) -> u8 {
     }
 }
 
-/// The decision by which a vote, or the word to give one, was refused, if it was.
-pub(super) fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
-    use Rule::*;
-    let gates =
-        [Stickiness, RefuseStaleVoteRequest, PreVote, OneVotePerTerm, LogUpToDate, PreVoteLogUpToDate];
-    guards.iter().find(|guard| gates.contains(&guard.rule) && guard.refused())
-}
-
 /// The decision of that rule, if it was taken.
 pub(super) fn of(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule)

@@ -2,7 +2,6 @@
 //! belong to it.
 
 use super::claim::{Claim, Fate};
-use super::guards::vote_refused;
 use super::kind::Kind;
 use super::scene::Scene;
 use super::sentence::{Sentence, sentence};
@@ -47,9 +46,7 @@ pub fn is_repeated_refusal(event: &Event, scene: Scene) -> bool {
 
 /// The voter, candidate and term of a vote that an event refuses.
 fn refusal(event: &Event) -> Option<(ServerId, ServerId, Term)> {
-    let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
-    let refused = matches!(message.body, Body::RequestVote { .. }) && vote_refused(&event.guards).is_some();
-    refused.then_some((message.to, message.from, message.term))
+    event.refused_request().map(|message| (message.to, message.from, message.term))
 }
 
 /// The latest [headline](is_headline) from the event `since` on.

@@ -2,14 +2,14 @@
 
 use super::claim::Claim;
 use super::draft::{Draft, does, draft, more, replies_later};
-use super::guards::{of, refused, vote_refused};
+use super::guards::{of, refused};
 use super::kind::Kind;
 use super::quorums::{self, Tally, share};
 use super::roles::{gives_up, role_change};
 use super::scene::{Scene, change_of};
 use super::terms::{only_a_term, stale_reply};
 use crate::raft::{Body, Guard, Index, Message, RoleName, Rule, ServerId, Term, Value, quorum};
-use crate::sim::{Action, Content, Event, What};
+use crate::sim::{Action, Content, Event, What, vote_refused};
 use crate::words::{Said, all, say};
 
 /// Why a vote, or the word to give one, was refused: a clause about the voter.

@@ -1,11 +1,11 @@
 //! What has not happened, tried on clones: who would vote for whom, and who could win.
 
-use super::guards::{reason, verdict, vote_refused};
+use super::guards::{reason, verdict};
 use crate::raft::{
     Body, Effect, Guard, Input, Message, Node, RoleName, Rule, ServerId, ServerSet, Term, Timer, Unobserved,
     quorum,
 };
-use crate::sim::{Anyone, Audience, Endpoint, Event, Stepped, World};
+use crate::sim::{Anyone, Audience, Endpoint, Event, Stepped, World, vote_refused};
 use crate::words::{Said, say};
 
 /// How a voter would answer a candidate.

@@ -1,9 +1,9 @@
 //! Answers about what is: why a vote went so, why an entry is not committed, who believes who leads.
 
-use super::guards::{verdict, vote_refused};
+use super::guards::verdict;
 use super::words::number;
 use crate::raft::{Body, Configuration, Guard, Index, RoleName, Rule, ServerId, ServerSet, quorum};
-use crate::sim::{Content, Endpoint, Event, Server, What, World};
+use crate::sim::{Content, Endpoint, Event, Server, What, World, vote_refused};
 use crate::words::{Arg, Said, all, say};
 
 /// How a vote went, and why.

@@ -6,7 +6,7 @@ use super::names::{ClientId, PacketName};
 use super::options::Options;
 use super::presets::Cuts;
 use crate::kv::{Op, Output};
-use crate::raft::{Configuration, Guard, Index, RoleName, ServerId, Term, Timer, Token};
+use crate::raft::{Body, Configuration, Guard, Index, Message, RoleName, Rule, ServerId, Term, Timer, Token};
 use serde::{Deserialize, Serialize};
 use std::ops::Deref;
 use std::sync::Arc;
@@ -57,6 +57,23 @@ impl Event {
     pub fn is_scheduled(&self) -> bool {
         matches!(self.what, What::Acted { .. }) && self.causes[0].is_some()
     }
+
+    /// The RequestVote that a server refuses in this event.
+    #[must_use]
+    pub fn refused_request(&self) -> Option<&Message> {
+        let What::Delivered { content: Content::Raft(message), .. } = &self.what else { return None };
+        let asks = matches!(message.body, Body::RequestVote { .. });
+        (asks && vote_refused(&self.guards).is_some()).then_some(message)
+    }
+}
+
+/// The decision by which a vote, or the word to give one, was refused, if it was.
+#[must_use]
+pub fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
+    use Rule::*;
+    let gates =
+        [Stickiness, RefuseStaleVoteRequest, PreVote, OneVotePerTerm, LogUpToDate, PreVoteLogUpToDate];
+    guards.iter().find(|guard| gates.contains(&guard.rule) && guard.refused())
 }
 
 /// The messages that left in an event, in their order. Mostly there is one, and that takes no memory of its own.

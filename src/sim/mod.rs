@@ -32,7 +32,9 @@ pub use client::{Call, Client, QUEUE_MAX, Wish};
 pub use content::{Answer, Content, DropReason};
 pub use disk::{Disk, Pending};
 pub use draw::{Purpose, Seed, Shape, draw, happens, within};
-pub use event::{Brief, Change, Digest, Event, EventId, Finished, Outcome, Sent, Stepped, TookEffect, What};
+pub use event::{
+    Brief, Change, Digest, Event, EventId, Finished, Outcome, Sent, Stepped, TookEffect, What, vote_refused,
+};
 pub use fault::Fault;
 pub use names::{ClientId, Endpoint, PacketName};
 pub use net::{Network, Packet, cuts_between};

@@ -43,6 +43,8 @@ pub enum Landmark {
     Commit,
     /// A server that is elected.
     Leader,
+    /// A vote that is refused.
+    Refusal,
     /// A log that loses entries.
     Deletion,
     /// A promise that is broken.
@@ -475,18 +477,24 @@ impl Timeline {
         match (what, forward) {
             (Landmark::Event, true) => self.step(),
             (Landmark::Event, false) => self.step_back(),
-            (Landmark::Message, true) => self.step_until(budget, |timeline| {
-                timeline.run.events().back().is_some_and(|event| is_delivery(event))
-            }),
-            (Landmark::Message, false) => match self.delivery_before() {
-                Some(after) => self.seek_fully(after),
-                None => false,
-            },
+            (Landmark::Message, _) => self.go_to_event(is_delivery, forward, budget),
+            (Landmark::Refusal, _) => {
+                self.go_to_event(|event| event.refused_request().is_some(), forward, budget)
+            }
             (Landmark::Action, _) => self.go_to_mark(Class::Action, forward, budget),
             (Landmark::Commit, _) => self.go_to_mark(Class::Commit, forward, budget),
             (Landmark::Leader, _) => self.go_to_mark(Class::Leader, forward, budget),
             (Landmark::Deletion, _) => self.go_to_mark(Class::Deleted, forward, budget),
             (Landmark::Violation, _) => self.go_to_mark(Class::Violation, forward, budget),
+        }
+    }
+
+    /// Goes to an event for which the tape has no mark.
+    fn go_to_event(&mut self, is_it: fn(&Event) -> bool, forward: bool, budget: u64) -> bool {
+        if forward {
+            self.step_until(budget, |timeline| timeline.run.events().back().is_some_and(|event| is_it(event)))
+        } else {
+            self.event_before(is_it, budget).is_some_and(|after| self.seek_fully(after))
         }
     }
 
@@ -538,13 +546,15 @@ impl Timeline {
         false
     }
 
-    /// The place right after the last message that arrived before the moment, or before the event there.
-    fn delivery_before(&self) -> Option<u64> {
+    /// The place right after the last such event before the moment, or before the event there. The search goes back by about
+    /// `budget` events.
+    fn event_before(&self, is_it: fn(&Event) -> bool, budget: u64) -> Option<u64> {
         let mut to = self.run.world.events().saturating_sub(1);
-        while to > 0 {
+        let earliest = to.saturating_sub(budget);
+        while to > earliest {
             let from = to.saturating_sub(CONTEXT);
             let trace = self.trace(from, to, CONTEXT as usize);
-            if let Some(event) = trace.iter().rev().find(|event| is_delivery(event)) {
+            if let Some(event) = trace.iter().rev().find(|event| is_it(event)) {
                 return Some(event.id.0 + 1);
             }
             to = from;

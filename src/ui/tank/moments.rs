@@ -137,6 +137,7 @@ impl Tank {
                 Landmark::Action => "action",
                 Landmark::Commit => "commit",
                 Landmark::Leader => "leader",
+                Landmark::Refusal => "refusal",
                 Landmark::Deletion => "deletion",
                 Landmark::Violation => "violation",
             };

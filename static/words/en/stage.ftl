@@ -201,6 +201,7 @@ tape-jump = { $what ->
     [message] message
     [commit] commit
     [leader] elected leader
+    [refusal] refused vote
     [deletion] deleted entry
     [action] action
    *[violation] violation
@@ -210,6 +211,7 @@ tape-jump-back = { $what ->
     [message] Previous message received
     [commit] Previous commit
     [leader] Previous elected leader
+    [refusal] Previous refused vote
     [deletion] Previous deletion of a log entry
     [action] Previous action
    *[violation] Previous violation
@@ -219,6 +221,7 @@ tape-jump-on = { $what ->
     [message] Next message received
     [commit] Next commit
     [leader] Next elected leader
+    [refusal] Next refused vote
     [deletion] Next deletion of a log entry
     [action] Next action
    *[violation] Next violation
@@ -482,6 +485,7 @@ run-none-after = { $what ->
     [action] No later action found.
     [commit] No later commit found.
     [leader] No later leader found.
+    [refusal] No later refused vote found.
     [deletion] No later deletion of a log entry found.
    *[violation] No later violation found.
 }
@@ -491,6 +495,7 @@ run-none-before = { $what ->
     [action] No earlier action.
     [commit] No earlier commit.
     [leader] No earlier leader.
+    [refusal] No earlier refused vote found.
     [deletion] No earlier deletion of a log entry.
    *[violation] No earlier violation.
 }

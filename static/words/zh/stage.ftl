@@ -184,6 +184,7 @@ tape-jump = { $what ->
     [message] 消息
     [commit] 提交
     [leader] 选出领导者
+    [refusal] 拒绝投票
     [deletion] 删除条目
     [action] 操作
    *[violation] 违反
@@ -193,6 +194,7 @@ tape-jump-back = { $what ->
     [message] 上一次收到消息
     [commit] 上一次提交
     [leader] 上一次选出领导者
+    [refusal] 上一次拒绝投票
     [deletion] 上一次删除日志条目
     [action] 上一次操作
    *[violation] 上一次性质被违反
@@ -202,6 +204,7 @@ tape-jump-on = { $what ->
     [message] 下一次收到消息
     [commit] 下一次提交
     [leader] 下一次选出领导者
+    [refusal] 下一次拒绝投票
     [deletion] 下一次删除日志条目
     [action] 下一次操作
    *[violation] 下一次性质被违反
@@ -435,6 +438,7 @@ run-none-after = { $what ->
     [action] 之后没有操作。
     [commit] 之后没有提交。
     [leader] 之后没有选出领导者。
+    [refusal] 之后没有找到被拒绝的投票。
     [deletion] 之后没有删除日志条目。
    *[violation] 之后没有性质被违反。
 }
@@ -444,6 +448,7 @@ run-none-before = { $what ->
     [action] 之前没有操作。
     [commit] 之前没有提交。
     [leader] 之前没有选出领导者。
+    [refusal] 之前没有找到被拒绝的投票。
     [deletion] 之前没有删除日志条目。
    *[violation] 之前没有性质被违反。
 }

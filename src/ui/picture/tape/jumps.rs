@@ -8,9 +8,10 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// What one goes to, and its name in the catalogue.
-const JUMPS: [(Landmark, &str); 7] = [
+const JUMPS: [(Landmark, &str); 8] = [
     (Landmark::Leader, "leader"),
     (Landmark::Commit, "commit"),
+    (Landmark::Refusal, "refusal"),
     (Landmark::Deletion, "deletion"),
     (Landmark::Action, "action"),
     (Landmark::Violation, "violation"),
