@@ -2,6 +2,7 @@
 
 use super::answer::Answer;
 use super::figure2::Line;
+use super::safety::is_sound;
 use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{Claim, Fate, why_not_committed};
@@ -75,7 +76,10 @@ fn is(view: View, slot: Slot) -> Answer {
 fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
     let index = slot.index;
     let leader = view.world().leader();
-    if let (Some(server), Some(own), Some(leader)) = (slot.log, own, leader) {
+    // An entry that the leader lacks is explained by a log that has it.
+    let has_it = |server: &&Server| server.node.log().term_at(index) == own;
+    let holder = || leader.into_iter().chain(view.world().servers()).find(has_it).map(|it| it.node.id());
+    if let (Some(server), Some(own), Some(leader)) = (slot.log.or_else(holder), own, leader) {
         let (log, term, leader) = (leader.node.log(), leader.node.term(), leader.node.id());
         let there = log.term_at(index);
         if own > term {
@@ -95,6 +99,7 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
                 has,
                 other
             ))
+            .and_some((!has && is_sound(view.world())).then(|| outlook(view, own)))
             .line(Line::LeaderCommits)
             .then(Question::Safe(slot))
             .then(Question::Server(AboutServer::ELECTED, leader));
@@ -113,6 +118,14 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
         Some(server) => answer.then(Question::Server(AboutServer::NEXT, server.node.id())),
         None => answer,
     }
+}
+
+/// What can become of an entry from term `own` that lies beyond the leader's log. Terms never decrease along a log, so the entry
+/// cannot follow a committed one from a later term.
+fn outlook(view: View, own: Term) -> Said {
+    let index = view.run.checker().committed();
+    let term = view.run.checker().committed_at(index).map(|(term, _)| term).unwrap_or_default();
+    say!("answer-left-over", never = term > own, index, term)
 }
 
 /// The entry that an event wrote at an index: its term, and its command if the event has it.

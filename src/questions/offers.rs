@@ -7,7 +7,7 @@ use super::view::View;
 use super::{AboutServer, Asked, Fate, Question, Slot, TERMS};
 use crate::explain::{Headline, headline, why_vote};
 use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
-use crate::sim::{Client, ClientId, Event, EventId, PacketName, What};
+use crate::sim::{Client, ClientId, Event, EventId, PacketName, Server, What};
 use crate::timeline::Run;
 
 /// How many of the last votes are offered to be asked about.
@@ -111,13 +111,12 @@ pub fn now(run: &Run) -> Vec<Question> {
     questions
 }
 
-/// The last entry of the newest leader that is not committed; or of any server, where nobody leads.
+/// The last entry of the newest leader that is not committed; or else of any server.
 fn uncommitted(view: View) -> Option<Index> {
-    let last = match view.world().leader() {
-        Some(leader) => leader.node.log().last_index(),
-        None => view.world().servers().iter().map(|it| it.node.log().last_index()).max()?,
+    let last = |server: &Server| {
+        Some(server.node.log().last_index()).filter(|it| *it > view.run.checker().committed())
     };
-    (last > view.run.checker().committed()).then_some(last)
+    view.world().leader().and_then(last).or_else(|| view.world().servers().iter().filter_map(last).max())
 }
 
 /// The first client that has asked for anything.

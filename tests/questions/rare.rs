@@ -177,3 +177,18 @@ fn leaders_are_listed_by_term_and_a_crashed_one_is_left_out() {
     act(&mut run, Action::Crash { server: s(2) });
     assert_eq!(leaders(&run), [s(1), s(3)]);
 }
+
+#[test]
+fn an_entry_beyond_the_leaders_log_outlasts_heartbeats_and_is_called_hopeless_only_where_it_is() {
+    let mut run = by_hand("S1:F2 11 / S2:L2 1 c1 / S3:F2 1", &[]);
+    exchange(&mut run, 2, 1);
+    assert_eq!(found(&run, "why is it not committed"), "Why is entry 2 not committed?");
+    for slot in [slot(2), slot_of(1, 2)] {
+        says(&run, Question::Committed(slot), "will be deleted once S2 sends S1 a conflicting entry");
+        says(&run, Question::Committed(slot), "only if a server that has it is elected first");
+    }
+    let overtaken = "S1:F2 111 / S2:L2 12 c2 / S3:F2 12";
+    says(&by_hand(overtaken, &[]), Question::Committed(slot(3)), "never be committed, because entry 2,");
+    let unsound = by_hand(overtaken, &[Rule::LogUpToDate]);
+    assert!(!Asked::from(Question::Committed(slot(3))).answer(&unsound).text.contains("never"));
+}

@@ -293,6 +293,10 @@ answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }
     [yes] has a different entry at that index, from term { $other }. So this one cannot be committed while { $leader } leads, and it will be deleted once { $leader } reaches { $server }.
    *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted once { $leader } sends { $server } a conflicting entry at or before that index.
 }
+answer-left-over = Heartbeats alone do not delete it (§5.3). { $never ->
+    [yes] It can never be committed, because entry { $index }, from the later term { $term }, is committed before it.
+   *[no] It can be committed only if a server that has it is elected first.
+}
 answer-nothing-erased = { $server ->
     [none] { $whole ->
         [yes] No log has ever lost an entry at index { $index }.

@@ -273,6 +273,10 @@ answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own
     [yes] 在该索引处有另一个条目，来自任期 { $other }。因此只要 { $leader } 仍是领导者，这个条目就无法再提交；{ $leader } 联系上 { $server } 后，它会被删除。
    *[no] 在该索引处没有条目，因此无法提交这个条目。{ $leader } 向 { $server } 发送该索引处或更早的冲突条目后，它会被删除。
 }
+answer-left-over = 仅靠心跳不会删除它（§5.3）。{ $never ->
+    [yes] 它永远无法提交，因为在它之前，来自更晚的任期 { $term } 的条目 { $index } 已经提交。
+   *[no] 只有拥有它的服务器先当选，它才可能提交。
+}
 answer-nothing-erased = { $server ->
     [none] { $whole ->
         [yes] 没有日志丢失过索引 { $index } 处的条目。
