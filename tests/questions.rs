@@ -11,12 +11,12 @@ use common::{s, settle, state_with, without};
 use wavetank::kv::Op;
 use wavetank::order::Map;
 use wavetank::questions::{
-    AboutServer, Asked, Fate, Meant, Question, Slot, TERMS, about_event, about_message, about_server,
-    arrival, find, now, story,
+    AboutServer, Asked, Fate, Meant, Occasion, Question, Slot, TERMS, about_event, about_message,
+    about_server, arrival, find, now, story,
 };
 use wavetank::raft::{Change, Index, Rule, ServerId, ServerSet, Term, Timer};
 use wavetank::sim::{Action, ClientId, Options, PacketName, Setup};
-use wavetank::timeline::{Actor, Run, Start, Target, Timeline};
+use wavetank::timeline::{Actor, Document, Run, Start, Target, Timeline};
 
 fn slot(index: u64) -> Slot {
     Slot { index: Index(index), log: None }
@@ -569,6 +569,68 @@ fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
         deliver(&mut run, 1, 2);
     }
     assert_eq!(found(&run, "why did s2 vote for s1"), "Why did S2 vote for S1?");
+}
+
+/// The answer to the first question that is found.
+fn answer_to(run: &Run, text: &str) -> String {
+    match find(run, text, []).first() {
+        Some(Meant::Question(asked)) => asked.answer(run).text,
+        _ => "nothing".into(),
+    }
+}
+
+#[test]
+fn a_question_about_something_that_has_not_happened_says_so() {
+    let run = by_hand("S1 / S2 / S3", &[]);
+    let cases = [
+        ("why was the vote refused", "No vote has been refused"),
+        ("refused vote", "No vote has been refused"),
+        ("why did the election start", "No server has started an election"),
+        ("why was the leader elected", "No leader has been elected"),
+        ("why did the leader step down", "No leader has stepped down"),
+        ("why was appendentries rejected", "No server has rejected AppendEntries"),
+        ("why is the entry committed", "No entry has been committed"),
+        ("why was the entry lost", "No log has lost an entry"),
+        ("is the deleted entry a bug", "No log has lost an entry"),
+    ];
+    let expected = cases.map(|(_, none)| format!("{none} so far in this run."));
+    assert_eq!(cases.map(|(typed, _)| answer_to(&run, typed)), expected);
+    // Granted votes and committed entries do not hide that.
+    let mut run = elected(Options::default());
+    act(&mut run, put("x", "1"));
+    run_for(&mut run, 300);
+    for at in [0, 1, 4, 7, 8] {
+        assert_eq!(answer_to(&run, cases[at].0), expected[at], "{}", cases[at].0);
+    }
+}
+
+#[test]
+fn what_has_not_happened_happens_in_the_example_that_the_answer_offers() {
+    for occasion in Occasion::ALL {
+        let example = |run: &Run| Asked::from(Question::Last(occasion)).answer(run).example;
+        let name = example(&by_hand("S1 / S2 / S3", &[])).unwrap();
+        let path = format!("{}/static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
+        let document = Document::from_text(&std::fs::read_to_string(path).unwrap()).unwrap();
+        let run = Run::replay(&document.branches[0].recording).unwrap();
+        assert_eq!(example(&run), None, "{occasion:?}");
+    }
+}
+
+#[test]
+fn a_question_without_names_means_the_last_time_that_it_happened() {
+    let mut run = by_hand("S1:F3 13 c2 / S2:L3 133 c2 / S3:F2 12", &[]);
+    (0..3).for_each(|_| exchange(&mut run, 2, 3));
+    for typed in ["is the deleted entry a bug", "why was the entry lost", "why was the entry deleted"] {
+        assert_eq!(found(&run, typed), "Why did S3 lose entry 2?", "{typed}");
+    }
+    assert_eq!(found(&run, "why was appendentries rejected"), "Why did S3 reject AppendEntries?");
+    // A crash loses an entry that is not on disk yet. No server deletes it.
+    run.act(Action::Propose { server: s(2), op: Op::Increment { key: "n".into() } }).unwrap();
+    run.act(Action::Crash { server: s(2) }).unwrap();
+    assert_eq!(found(&run, "why was the entry lost"), "Why did S2 lose entry 4?");
+    assert!(answer_to(&run, "why was the entry lost").starts_with("You crashed S2"));
+    assert_eq!(found(&run, "why did S3 lose the entry"), "Why did S3 lose entry 2?");
+    assert_eq!(found(&run, "why did the leader step down"), "Why did S2 stop being leader?");
 }
 
 #[test]

@@ -25,6 +25,8 @@ pub struct Answer {
     pub then: Vec<Asked>,
     /// A run that shows it, which has not happened.
     pub run: Option<Box<Shown>>,
+    /// The name of an example that shows what has not happened in this run.
+    pub example: Option<&'static str>,
 }
 
 /// A run that shows an answer.
@@ -64,6 +66,7 @@ impl Answer {
             events: Vec::new(),
             then: Vec::new(),
             run: None,
+            example: None,
         }
     }
 

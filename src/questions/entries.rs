@@ -208,26 +208,36 @@ fn erasing_rule(event: &Event) -> Option<Rule> {
     matches!(event.what, What::Delivered { .. }).then_some(rule)
 }
 
-/// The last event by which a log lost the entry at an index.
-fn erasing(view: View<'_>, slot: Slot) -> Option<(&Event, ServerId)> {
-    let index = slot.index;
-    let erases = |claim: &Claim| match claim {
+/// Whether the server of an event lost its entry at an index.
+fn erases(view: View, event: &Event, index: Index) -> bool {
+    let Some(change) = event.change.as_ref().filter(|change| index <= change.before.last_index) else {
+        return false;
+    };
+    let deletes = |claim: &Claim| match claim {
         Claim::Entries { from, to, fate: Fate::Deleted | Fate::Cut, .. } => (*from..=*to).contains(&index),
         _ => false,
     };
-    view.events().find_map(|event| {
-        let (server, change) = event.server.zip(event.change.as_ref())?;
-        if slot.log.is_some_and(|log| log != server) || change.before.last_index < index {
-            return None;
-        }
-        // What was committed lives on in the snapshot that replaces the log.
-        let discarded =
-            index > change.before.commit && erasing_rule(event) == Some(Rule::SnapshotKeepsSuffix);
-        let rewritten = change.log_from.is_some_and(|from| from <= index);
-        let lost = change.after.last_index < index
-            || discarded
-            || rewritten && view.told(event).claims.iter().any(erases);
-        lost.then_some((event, server))
+    // What was committed lives on in the snapshot that replaces the log.
+    let discarded = index > change.before.commit && erasing_rule(event) == Some(Rule::SnapshotKeepsSuffix);
+    let rewritten = change.log_from.is_some_and(|from| from <= index);
+    change.after.last_index < index || discarded || rewritten && view.told(event).claims.iter().any(deletes)
+}
+
+/// The events of one server, or of all, newest first.
+fn events_at(view: View<'_>, log: Option<ServerId>) -> impl Iterator<Item = (&Event, ServerId)> {
+    let events = view.events().filter_map(|event| Some((event, event.server?)));
+    events.filter(move |(_, server)| log.is_none_or(|log| log == *server))
+}
+
+/// The first of the entries that a server's log, or any log, lost most recently.
+pub(super) fn last_erased(view: View, log: Option<ServerId>) -> Option<Slot> {
+    events_at(view, log).find_map(|(event, server)| {
+        let change = event.change.as_ref()?;
+        // A loss begins at a conflict, after the end of a log that was cut, or after the committed entries.
+        let starts =
+            [change.log_from, Some(change.after.last_index.next()), Some(change.before.commit.next())];
+        let index = starts.into_iter().flatten().filter(|index| erases(view, event, *index)).min()?;
+        Some(Slot { index, log: Some(server) })
     })
 }
 
@@ -268,7 +278,8 @@ pub fn had(run: &Run, server: ServerId, index: Index, event: EventId) -> Option<
 /// Why the entry at an index was deleted: what it was, who had it, and who overwrote it.
 pub(super) fn erased(view: View, slot: Slot) -> Answer {
     let index = slot.index;
-    let Some((event, server)) = erasing(view, slot) else {
+    let Some((event, server)) = events_at(view, slot.log).find(|(event, _)| erases(view, event, index))
+    else {
         let (server, whole) = (slot.server(), view.is_whole());
         return Answer::new(say!("answer-nothing-erased", server, index, whole));
     };

@@ -7,6 +7,7 @@ use super::view::View;
 use crate::order::{self, Map};
 use crate::spelling::nearest;
 use crate::timeline::Run;
+use crate::words::say;
 
 /// From this length on, a word may be misspelled.
 const MISSPELLED_MIN: usize = 4;
@@ -65,6 +66,7 @@ fn rank(typed: &str, texts: &[String]) -> Vec<usize> {
         })
         .collect();
     let (mut scores, mut most) = (vec![0_u32; texts.len()], 0);
+    let small = words(&say!("ask-small-words").to_string());
     // “a” says nothing.
     for word in words(typed).into_iter().filter(|word| word.len() > 1 || is_name(word)) {
         let alike: Vec<u32> = vocabulary.words.iter().map(|other| alike(&word, other)).collect();
@@ -72,7 +74,8 @@ fn rank(typed: &str, texts: &[String]) -> Vec<usize> {
         let found: Vec<u32> = texts.iter().map(|[name, more]| best(name).max(best(more) * 3 / 4)).collect();
         let rare = found.iter().filter(|found| **found == 0).count() as u32;
         // What no text has is a word like “did”, unless it is a name.
-        let weight = if rare as usize == texts.len() { 1 } else { 1 + 8 * rare / texts.len() as u32 };
+        let says_little = rare as usize == texts.len() || small.contains(&word);
+        let weight = if says_little { 1 } else { 1 + 8 * rare / texts.len() as u32 };
         let weight = if is_name(&word) { weight * NAME } else { weight };
         most += 4 * weight;
         scores.iter_mut().zip(found).for_each(|(score, found)| *score += weight * found);

@@ -11,6 +11,7 @@ mod events;
 mod figure2;
 mod find;
 mod meaning;
+mod occasions;
 mod offers;
 mod progress;
 mod replication;
@@ -27,6 +28,7 @@ pub use entries::{Story, had, story};
 pub use figure2::Line;
 pub use find::{Meant, find};
 pub use meaning::TERMS;
+pub use occasions::Occasion;
 pub use offers::{about_client, about_entry, about_event, about_message, about_server, latest, now, why};
 pub use servers::harmless_leaders;
 pub use timeouts::reset_by;
@@ -124,6 +126,8 @@ pub enum Question {
     WhatIf(PacketName, Fate),
     /// Why did this event happen?
     Event(EventId),
+    /// Why did this happen the last time, if it ever has?
+    Last(Occasion),
     /// What does this word mean? One of [`TERMS`].
     Meaning(&'static str),
 }
@@ -167,6 +171,7 @@ impl Asked {
             Question::Term(term) => elections::term(view, term),
             Question::WhatIf(message, fate) => what_if::what_if(view, message, fate),
             Question::Event(event) => events::event(view, event),
+            Question::Last(occasion) => occasion.answer(view),
             Question::Meaning(word) => meaning::meaning(word),
         }
     }
@@ -201,6 +206,7 @@ impl Asked {
             Question::Term(term) => say!("ask-term", term, led = run.checker().leader_of(term).is_some()),
             Question::WhatIf(_, fate) => say!("ask-what-if", fate = fate.name()),
             Question::Event(_) => say!("ask-event"),
+            Question::Last(occasion) => say!("ask-last", question = occasion.name()),
             Question::Meaning(word) => say!("ask-meaning", term = meaning::name(word)),
         }
     }
@@ -236,6 +242,7 @@ impl Question {
             Question::Term(_) => "term",
             Question::WhatIf(..) => "whatIf",
             Question::Event(_) => "event",
+            Question::Last(occasion) => occasion.name(),
             Question::Meaning(_) => "meaning",
         }
     }

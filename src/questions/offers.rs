@@ -2,9 +2,10 @@
 
 use super::clients::last_serial;
 use super::elections::refusals;
+use super::entries::last_erased;
 use super::replication::rejection;
 use super::view::View;
-use super::{AboutServer, Asked, Fate, Question, Slot, TERMS};
+use super::{AboutServer, Asked, Fate, Occasion, Question, Slot, TERMS};
 use crate::explain::{Headline, headline, why_vote};
 use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
 use crate::sim::{Client, ClientId, Event, EventId, PacketName, Server, What};
@@ -134,6 +135,7 @@ pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
     let named: Vec<ServerId> = named.filter(|id| view.server(*id).is_some()).collect();
 
     let mut questions = vec![Question::Progress, Question::Believes, Question::Elections];
+    questions.extend(named.iter().filter_map(|id| last_erased(view, Some(*id))).map(Question::Erased));
     questions
         .extend(view.world().ids().flat_map(|id| AboutServer::ALL.map(|about| Question::Server(about, id))));
     questions.extend(votes(view, &named).map(|(voter, candidate)| Question::Vote { voter, candidate }));
@@ -142,8 +144,13 @@ pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
     for index in numbers.iter().map(|number| Index(*number)).chain(last.into_iter().flatten()) {
         let slot = Slot { index, log: None };
         let own = named.iter().map(|id| Slot { index, log: Some(*id) });
-        let about = |slot| [Question::Committed(slot), Question::Erased(slot), Question::Safe(slot)];
-        questions.extend(std::iter::once(slot).chain(own).flat_map(about));
+        for slot in std::iter::once(slot).chain(own) {
+            // Without a number, a question about a lost entry means one that was lost.
+            let erased = numbers.contains(&index.0).then_some(Question::Erased(slot));
+            questions.extend(
+                [Some(Question::Committed(slot)), erased, Some(Question::Safe(slot))].into_iter().flatten(),
+            );
+        }
     }
     let newest = view.world().servers().iter().map(|server| server.node.term().0).max();
     questions.extend(numbers.iter().copied().chain(newest).map(|term| Question::Term(Term(term))));
@@ -155,13 +162,16 @@ pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
         Question::Term(term) => term.0 > 0,
         _ => true,
     };
-    let mut known: Vec<Question> = Vec::new();
-    for question in questions.into_iter().filter(is_there) {
-        if !known.contains(&question) {
-            known.push(question);
+    // Of questions that fit equally well, the first is found first: the one about what happened last.
+    let latest = Occasion::ALL.map(|it| it.last(view).unwrap_or_else(|| Question::Last(it).into()));
+    let others = questions.into_iter().filter(is_there).map(Asked::from);
+    let mut known: Vec<Asked> = Vec::new();
+    for asked in latest.into_iter().chain(others).chain(earlier_refusals(view)) {
+        if !known.contains(&asked) {
+            known.push(asked);
         }
     }
-    known.into_iter().map(Asked::from).chain(earlier_refusals(view)).collect()
+    known
 }
 
 /// Refusals by voters that have granted the same candidate a vote since, each as of then.

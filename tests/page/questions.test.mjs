@@ -366,3 +366,11 @@ test("a follower's timer drains, and each heartbeat fills it again", async (t) =
   const changes = drained.slice(1).map((now, step) => Math.sign(now - drained[step]));
   assert.deepEqual(new Set(changes), new Set([1, -1]), String(drained));
 });
+
+test("a question about something that has not happened says so, and leads to an example", async (t) => {
+  const page = await at(t, "five servers after their first election");
+  assert.equal(await ask(page, "why was the vote refused"), "Why was a vote refused?");
+  assert.equal((await answered(page)).answer, "No vote has been refused so far in this run.");
+  await panel(page).locator("[data-do=show-example]").click();
+  await page.locator(".show-steps").waitFor();
+});

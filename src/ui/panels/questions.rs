@@ -5,6 +5,7 @@ use crate::questions::{Answer, Asked, Question, about_server};
 use crate::raft::ServerId;
 use crate::sim::EventId;
 use crate::timeline::{Run, Target};
+use crate::ui::panels::examples;
 use crate::ui::panels::feed::decisions;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::tank::{Selected, Tank, Tone};
@@ -148,6 +149,7 @@ pub fn AnswerDetails(props: &AnswerProps) -> Html {
             <div role="status">{ answered(answer) }</div>
             if off { <p class="warning">{ say!("ask-rule-off") }</p> }
             { for answer.run.as_ref().map(|shown| run_button(&tank, asked, shown)) }
+            { for answer.example.map(|name| example_button(&tank, name)) }
             if !given.shown.is_empty() { <h3>{ say!("ask-show") }</h3>{ events(&tank, &given.shown) } }
             if !answer.then.is_empty() {
                 <h3>{ say!("ask-then") }</h3>
@@ -209,4 +211,12 @@ fn run_button(tank: &Tank, asked: Asked, shown: &crate::questions::Shown) -> Htm
         }
     };
     html! { <p><button type="button" class="button primary" data-do="show-run" {onclick} title={say!("ask-run-hint").to_string()}>{ say!("ask-run") }</button></p> }
+}
+
+/// Opens an example.
+fn example_button(tank: &Tank, name: &'static str) -> Html {
+    let tank = tank.clone();
+    let onclick = move |_: MouseEvent| examples::show(&tank, name, 0);
+    let title = say!("panel-example", name);
+    html! { <p><button type="button" class="question" data-do="show-example" {onclick}>{ say!("ask-example", title) }</button></p> }
 }

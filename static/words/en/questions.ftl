@@ -53,8 +53,20 @@ ask-what-if = { $fate ->
    *[first] What if this message arrived first?
 }
 ask-event = Why did this happen?
+# About the last time that something happened.
+ask-last = { $question ->
+    [timedOut] Why did an election start?
+    [vote] Why was a vote refused?
+    [elected] Why was a leader elected?
+    [steppedDown] Why did a leader step down?
+    [rejected] Why was AppendEntries rejected?
+    [committed] Why was an entry committed?
+   *[erased] Why was an entry deleted or lost?
+}
 ask-meaning = What does ‘{ $term }’ mean?
 
+# Words that say little about which question is meant.
+ask-small-words = the an is was did it
 # More words by which people look for a question. They are matched and never shown.
 ask-keywords = { $question ->
     [progress] why no progress stuck stall hang blocked quorum majority available nothing happens
@@ -72,7 +84,7 @@ ask-keywords = { $question ->
     [survives] disk memory persistent durable restart survive lose crash
     [committed] why commit uncommitted pending stored majority
     [safe] safe forever lost lose overwritten durable
-    [erased] why erased erase overwritten overwrite deleted gone lost disappeared vanished missing
+    [erased] why bug erased erase overwritten overwrite deleted gone lost disappeared vanished missing
     [client] request operation reply outcome unknown failed done
     [term] who led leader split vote election nobody
     [whatIf] drop dropped lost delay delayed first
@@ -84,6 +96,18 @@ ask-keywords = { $question ->
 # $event is the sentence of an event, without a full stop.
 answer-told = { $event }.
 answer-rule-off = A rule is off here: { $rule }.
+answer-not-yet = { $question ->
+    [timedOut] No server has started an election
+    [vote] No vote has been refused
+    [elected] No leader has been elected
+    [steppedDown] No leader has stepped down
+    [rejected] No server has rejected AppendEntries
+    [committed] No entry has been committed
+   *[erased] No log has lost an entry
+} { $whole ->
+    [yes] so far in this run.
+   *[no] recently.
+}
 answer-no-server = There is no { $server }. This cluster has S1 to { $last }.
 answer-nobody-leads = No server is leader at the moment.
 answer-leads = { $leader } is the leader of term { $term }.
@@ -440,6 +464,7 @@ ask-show = Show me
 ask-show-hint = Go to the moment right after this event
 ask-run = Show this run
 ask-run-hint = Open the run as a branch and go through it step by step
+ask-example = See it in an example: { $title }
 ask-decisions = What was decided
 ask-back = ← Previous question
 ask-as-of = As of { $at }

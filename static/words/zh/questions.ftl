@@ -52,8 +52,18 @@ ask-what-if = { $fate ->
    *[first] 如果这条消息最先到达会怎样？
 }
 ask-event = 为什么会发生这件事？
+ask-last = { $question ->
+    [timedOut] 为什么发起了选举？
+    [vote] 为什么投票被拒绝？
+    [elected] 为什么领导者会当选？
+    [steppedDown] 为什么领导者退位了？
+    [rejected] 为什么 AppendEntries 被拒绝？
+    [committed] 为什么条目已提交？
+   *[erased] 为什么条目被删除或丢失？
+}
 ask-meaning = “{ $term }”是什么意思？
 
+ask-small-words = 的 了 吗
 # 人们查找问题时可能输入的其他词，只用于匹配，从不显示。
 ask-keywords = { $question ->
     [progress] 为什么 卡住 停滞 没有进展 可用 法定人数 多数派
@@ -71,7 +81,7 @@ ask-keywords = { $question ->
     [survives] 磁盘 内存 持久化 重启 崩溃 丢失
     [committed] 为什么 提交 未提交 存储 多数派
     [safe] 安全 永远 丢失 覆盖
-    [erased] 为什么 删除 覆盖 丢失 消失 不见
+    [erased] 为什么 删除 覆盖 丢失 消失 不见 是 错误 bug
     [client] 请求 操作 答复 结果 未知 失败 完成
     [term] 谁 领导 选票瓜分 选举 没有领导者
     [whatIf] 丢弃 丢失 延迟 最先
@@ -82,6 +92,18 @@ ask-keywords = { $question ->
 
 answer-told = { $event }。
 answer-rule-off = 这里有一条规则已停用：{ $rule }。
+answer-not-yet = { $whole ->
+    [yes] 本次运行到目前为止
+   *[no] 最近
+}{ $question ->
+    [timedOut] 没有服务器发起过选举。
+    [vote] 没有投票被拒绝过。
+    [elected] 没有选出过领导者。
+    [steppedDown] 没有领导者退位过。
+    [rejected] 没有服务器拒绝过 AppendEntries。
+    [committed] 没有条目提交过。
+   *[erased] 没有日志丢失过条目。
+}
 answer-no-server = 没有 { $server }。这个集群有 S1 到 { $last }。
 answer-nobody-leads = 目前没有领导者。
 answer-leads = { $leader } 是任期 { $term } 的领导者。
@@ -405,6 +427,7 @@ ask-show = 给我看
 ask-show-hint = 转到该事件刚发生之后的时刻
 ask-run = 显示这次运行
 ask-run-hint = 把这次运行作为分支打开，并逐步查看
+ask-example = 在示例中查看：{ $title }
 ask-decisions = 当时的判断
 ask-back = ← 上一个问题
 ask-as-of = 截至 { $at }
