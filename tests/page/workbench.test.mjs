@@ -17,6 +17,17 @@ test("the caption tells who was elected by whom, and why", async (t) => {
   await page.locator(".details .feed-guards li").first().waitFor();
 });
 
+test("a time stays on one line in the caption and in the story", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "act", { schedule: { fault: "pause", everyUs: 4_000_000, forUs: 700_000 } });
+  for (const place of [caption(page), page.locator(".feed-text").last()]) {
+    const time = place.getByText("700 ms", { exact: true });
+    assert.equal(await time.evaluate((it) => getComputedStyle(it).whiteSpace), "nowrap");
+    assert.match(await place.innerText(), /every 4 s, for 700 ms/);
+  }
+});
+
 test("heartbeats are no news, a crash is", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await call(page, "pause");

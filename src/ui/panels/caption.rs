@@ -7,6 +7,7 @@ use crate::sim::{EventId, Server, World};
 use crate::timeline::Start;
 use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank};
 use crate::words::say;
 use std::rc::Rc;
@@ -117,15 +118,23 @@ pub fn Caption() -> Html {
             tank.select(Some(Selected::Question(asked)));
         }
     });
+    // The class that keeps a time on one line arrives with the second half.
+    let text = |text: &str| {
+        if late {
+            unbroken(text)
+        } else {
+            html! { { text } }
+        }
+    };
     if let Some(step) = &*step {
         return html! {
-            <section class="caption" aria-label={say!("panel-caption").to_string()}><p class="caption-text">{ step }</p></section>
+            <section class="caption" aria-label={say!("panel-caption").to_string()}><p class="caption-text">{ text(step) }</p></section>
         };
     }
     html! {
         <section class="caption" aria-label={say!("panel-caption").to_string()} onpointerenter={enter} onpointerleave={leave}>
             <p class="caption-text">
-                if let Some(told) = &*told { { &told.text }{ say!("full-stop") } } else { { say!("panel-caption-begin", first = *first) } }
+                if let Some(told) = &*told { { text(&told.text) }{ say!("full-stop") } } else { { say!("panel-caption-begin", first = *first) } }
                 if (*told).as_ref().is_some_and(|told| told.deleted) {
                     <span class="caption-allowed">{ " " }{ say!("panel-caption-deleted") }</span>
                 }

@@ -12,6 +12,7 @@ use crate::timeline::Target;
 use crate::ui::browser::sight::into_sight;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::term::explained;
+use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words;
 use crate::words::{Arg, say};
@@ -348,7 +349,7 @@ fn FeedRow(props: &RowProps) -> Html {
             <button ref={line} type="button" class="feed-line" aria-expanded={open.to_string()} {tabindex} {onclick}>
                 <span class="feed-time">{ Arg::Moment(row.at_us).to_string() }</span>
                 <span class="feed-text">
-                    { &row.sentence.text }
+                    { unbroken(&row.sentence.text.to_string()) }
                     if !citation.is_empty() { <span class="feed-section">{ format!(" ({citation})") }</span> }
                     { say!("full-stop") }
                 </span>

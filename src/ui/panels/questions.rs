@@ -8,6 +8,7 @@ use crate::timeline::{Run, Target};
 use crate::ui::panels::examples;
 use crate::ui::panels::feed::decisions;
 use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank, Tone};
 use crate::words::{Arg, say};
 use std::rc::Rc;
@@ -91,8 +92,8 @@ pub fn tell(run: &Run, events: impl IntoIterator<Item = EventId>) -> Vec<Told> {
 pub fn answered(answer: &Answer) -> Html {
     html! {
         <div class="answer">
-            <p class="answer-text">{ &answer.text }</p>
-            if !answer.points.is_empty() { <ul>{ for answer.points.iter().map(|point| html! { <li>{ point }</li> }) }</ul> }
+            <p class="answer-text">{ unbroken(&answer.text) }</p>
+            if !answer.points.is_empty() { <ul>{ for answer.points.iter().map(|point| html! { <li>{ unbroken(point) }</li> }) }</ul> }
             if let Some(line) = answer.line {
                 <p class="answer-line" data-line={line.name()}>{ line.said() }{ say!("full-stop") }</p>
             } else if let Some(rule) = answer.rule {
@@ -183,7 +184,7 @@ pub fn events(tank: &Tank, shown: &[Told]) -> Html {
                 let onclick = move |_: MouseEvent| tank.seek(to);
                 html! {
                     <li key={id.0}><button type="button" class="question" data-event={id.0.to_string()} {onclick} title={say!("ask-show-hint").to_string()}>
-                        <span class="feed-time">{ Arg::Moment(*at_us).to_string() }</span>{ " " }{ text }{ say!("full-stop") }
+                        <span class="feed-time">{ Arg::Moment(*at_us).to_string() }</span>{ " " }{ unbroken(text) }{ say!("full-stop") }
                     </button></li>
                 }
             }) }

@@ -10,3 +10,4 @@ pub mod page_state;
 mod said;
 pub mod tabs;
 pub mod term;
+pub mod times;
