@@ -445,7 +445,7 @@ export type Action =
   | { setRules: { off: Rule[] } }
   | { manual: { on: boolean } }
   | { propose: { server: ServerId; op: Op } }
-  | { submit: { op: Op; to?: ServerId; mode?: ReadMode } }
+  | { submit: { op: Op; to?: ServerId; mode?: ReadMode; client?: ClientId } }
   | { boot: { server: ServerId } }
   | { change: { change: Change; at?: ServerId } }
   | { transfer: { to: ServerId; at?: ServerId } }

@@ -347,7 +347,7 @@ fn a_read_after_the_no_op_was_switched_on_is_answered_and_breaks_nothing() {
     act(&mut run, Action::SetOptions { options: options.into() });
     for _ in 0..3 {
         let op = Op::Get { key: "x".into() };
-        act(&mut run, Action::Submit { op, to: None, mode: Some(ReadMode::ReadIndex) });
+        act(&mut run, Action::Submit { op, to: None, mode: Some(ReadMode::ReadIndex), client: None });
     }
     wait(&mut run, 20_000);
     assert!(run.violations().is_empty(), "{:?}", run.violations());
@@ -422,7 +422,7 @@ fn a_client_that_is_sent_round_by_removed_servers_comes_to_the_leader() {
     wait(&mut run, 3000);
     let removed = run.world().ids().find(|id| !stays.contains(*id) && *id != old).unwrap();
     let op = Op::Put { key: "x".into(), value: "1".into() };
-    act(&mut run, Action::Submit { op, to: Some(removed), mode: None });
+    act(&mut run, Action::Submit { op, to: Some(removed), mode: None, client: None });
     wait(&mut run, 3000);
     let finished = run.world().clients()[0].finished.back().expect("it is over");
     assert!(matches!(finished.outcome, Outcome::Done(_)), "{finished:?}");
@@ -443,7 +443,7 @@ fn clients_whose_sessions_end_each_other_give_up_in_time() {
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     let op = Op::Put { key: "x".into(), value: "1".into() };
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
-    act(&mut run, Action::Submit { op, to: None, mode: None });
+    act(&mut run, Action::Submit { op, to: None, mode: None, client: None });
     wait(&mut run, 60_000);
     let finished = run.world().clients()[0].finished.back().expect("it is over");
     assert!(finished.returned_us - finished.called_us < 1_000_000, "{finished:?}");

@@ -36,7 +36,7 @@ fn run(until_us: u64) -> Run {
     run.run_until(500_000);
     for key in ["x", "y"] {
         let op = Op::Put { key: key.into(), value: "1".into() };
-        run.act(Action::Submit { op, to: None, mode: None }).unwrap();
+        run.act(Action::Submit { op, to: None, mode: None, client: None }).unwrap();
     }
     run.run_until(until_us);
     run
@@ -87,7 +87,7 @@ fn what_differs_at_the_end_is_said() {
     let mut other = one.clone();
     other.act(Action::Crash { server: leader }).unwrap();
     let op = Op::Put { key: "z".into(), value: "2".into() };
-    one.act(Action::Submit { op, to: None, mode: None }).unwrap();
+    one.act(Action::Submit { op, to: None, mode: None, client: None }).unwrap();
     [&mut one, &mut other].into_iter().for_each(|run| run.run_until(3_000_000));
     let comparison = compare(&one.recording(), &other.recording());
     let all = &comparison.differences;

@@ -124,7 +124,7 @@ fn of_cone(cone: &Cone, count: usize) -> (Vec<usize>, Vec<usize>) {
 fn a_message_has_its_line_where_it_was_only_held() {
     let mut run = Run::new(&Setup::new(3, 7)).unwrap();
     run.run_until(400_000);
-    run.act(Action::Submit { op: Op::Get { key: "x".into() }, to: None, mode: None }).unwrap();
+    run.act(Action::Submit { op: Op::Get { key: "x".into() }, to: None, mode: None, client: None }).unwrap();
     let packets = run.world().network().packets();
     let message = packets.map(|packet| packet.name).find(|name| matches!(name.from, Endpoint::Client(_)));
     let message = message.expect("the client has asked");

@@ -24,7 +24,12 @@ fn s(n: u8) -> ServerId {
 }
 
 fn put(key: &str, value: &str) -> Action {
-    Action::Submit { op: Op::Put { key: key.into(), value: value.into() }, to: None, mode: None }
+    Action::Submit {
+        op: Op::Put { key: key.into(), value: value.into() },
+        to: None,
+        mode: None,
+        client: None,
+    }
 }
 
 /// A run from a typed state in which nothing moves by itself, with these rules off.

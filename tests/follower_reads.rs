@@ -158,12 +158,12 @@ fn who_does_not_lead_that_term_says_so() {
 
 fn get(run: &mut Run, to: Option<u8>) {
     let op = Op::Get { key: "x".into() };
-    act(run, Action::Submit { op, to: to.map(s), mode: Some(ReadMode::Follower) });
+    act(run, Action::Submit { op, to: to.map(s), mode: Some(ReadMode::Follower), client: None });
 }
 
 fn put(run: &mut Run, value: &str) {
     let op = Op::Put { key: "x".into(), value: value.into() };
-    act(run, Action::Submit { op, to: Some(s(1)), mode: None });
+    act(run, Action::Submit { op, to: Some(s(1)), mode: None, client: None });
     until(run, 2000, "it is written", |run| run.world().clients()[0].call.is_none());
 }
 
@@ -211,7 +211,7 @@ fn behind_a_deposed_leader(setup: &Setup) -> Run {
     act(&mut run, groups("13 245"));
     elect(&mut run, 2);
     let op = Op::Put { key: "x".into(), value: "2".into() };
-    act(&mut run, Action::Submit { op, to: Some(s(2)), mode: None });
+    act(&mut run, Action::Submit { op, to: Some(s(2)), mode: None, client: None });
     until(&mut run, 2000, "it is written", |run| run.world().clients()[0].call.is_none());
     get(&mut run, Some(3));
     run

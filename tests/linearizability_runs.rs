@@ -95,9 +95,9 @@ fn stale_read(mode: ReadMode) -> Run {
     assert_eq!(ask(&mut run, put("y", "1")), Outcome::Done(Output::Done));
     act(&mut run, groups("1 23"));
     elect(&mut run, 3);
-    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None });
+    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
     until(&mut run, 1000, "it is written", |run| run.world().clients()[0].call.is_none());
-    act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(mode) });
+    act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(mode), client: None });
     until(&mut run, 1000, "it is read", |run| run.world().clients()[0].call.is_none());
     assert_eq!(outcome(&run), Some(Outcome::Done(Output::Value(None))));
     run
@@ -144,12 +144,15 @@ fn a_stale_read_is_one_where_time_stands_still() {
     let off = [Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit];
     let mut run = still(&without(&Setup::new(3, 1), &off), LED);
     elect_by(&mut run, 3, &[2]);
-    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None });
+    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
     client_by_hand(&mut run);
     replicate(&mut run, 3, 2);
     client_by_hand(&mut run);
     assert_eq!(outcome(&run), Some(Outcome::Done(Output::Done)));
-    act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::ReadIndex) });
+    act(
+        &mut run,
+        Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::ReadIndex), client: None },
+    );
     client_by_hand(&mut run);
     assert_eq!(outcome(&run), Some(Outcome::Done(Output::Value(None))));
     assert_eq!(broken(&run), [Property::Linearizability]);
@@ -158,7 +161,7 @@ fn a_stale_read_is_one_where_time_stands_still() {
 #[test]
 fn what_is_proposed_while_somebody_reads_may_be_read_where_time_stands_still() {
     let mut run = still(&Setup::new(3, 1), LED);
-    act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::Log) });
+    act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::Log), client: None });
     act(&mut run, Action::Propose { server: s(1), op: put("x", "7") });
     settle(&mut run);
     client_by_hand(&mut run);

@@ -205,7 +205,7 @@ fn without_an_entry_of_its_own_term_a_leader_commits_nothing_and_answers_no_such
     let setup = Setup { options, ..Setup::new(3, 1) };
     let mut run = state_with(&setup, "S1:L2 1 / S2:F2 1 / S3:F2 1");
     let get = Op::Get { key: "x".into() };
-    act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::ReadIndex) });
+    act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::ReadIndex), client: None });
     wait(&mut run, 30_000);
     assert_eq!((commit(&run, 1), liveness(&run)), (0, None));
 }
@@ -216,7 +216,7 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
     act(&mut run, Action::SetOptions { options: Options { noop: true, ..Options::default() }.into() });
     for _ in 0..6 {
         let get = Op::Get { key: "x".into() };
-        act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::ReadIndex) });
+        act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::ReadIndex), client: None });
         wait(&mut run, 7000);
     }
     assert_eq!(liveness(&run), None);
@@ -224,7 +224,7 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
     let options = Options { noop: true, client_attempts: 1000, ..Options::default() };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, LED);
     let get = Op::Get { key: "x".into() };
-    act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::Lease) });
+    act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::Lease), client: None });
     wait(&mut run, 30_000);
     assert_eq!(liveness(&run), None);
 }
@@ -357,7 +357,7 @@ fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_promised_noth
         let mut run = state_with(&Setup { options, ..Setup::new(5, 1) }, five);
         act(&mut run, groups("12 345"));
         wait(&mut run, 5000);
-        act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(1)), mode: None });
+        act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(1)), mode: None, client: None });
         wait(&mut run, 60_000);
         let answered = run.world().clients()[0].call.is_none();
         assert_eq!((answered, liveness(&run)), (check_quorum, None));

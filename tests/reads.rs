@@ -345,7 +345,7 @@ fn value(text: &str) -> Outcome {
 #[track_caller]
 fn get(run: &mut Run, mode: ReadMode, to: u8) -> Outcome {
     let op = Op::Get { key: "x".into() };
-    act(run, Action::Submit { op, to: Some(s(to)), mode: Some(mode) });
+    act(run, Action::Submit { op, to: Some(s(to)), mode: Some(mode), client: None });
     until(run, 60_000, "the client knows", |run| run.world().clients()[0].call.is_none());
     outcome(run).expect("it was finished")
 }
@@ -412,7 +412,7 @@ fn a_lease_answers_while_nobody_hears_the_leader_and_no_longer_than_it_lasts() {
     });
     wait(&mut run, 1);
     let op = Op::Get { key: "x".into() };
-    act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease) });
+    act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease), client: None });
     wait(&mut run, 100);
     assert!(run.world().clients()[0].call.is_some(), "it is not answered");
 }
@@ -421,7 +421,7 @@ fn a_lease_answers_while_nobody_hears_the_leader_and_no_longer_than_it_lasts() {
 fn reads_the_old(run: &Run) -> bool {
     let mut aside = run.clone();
     let op = Op::Get { key: "x".into() };
-    act(&mut aside, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease) });
+    act(&mut aside, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease), client: None });
     wait(&mut aside, 3);
     aside.world().clients()[0].call.is_none() && outcome(&aside) == Some(value("1"))
 }
@@ -522,7 +522,7 @@ fn a_leader_that_was_paused_has_no_lease_when_it_goes_on_later() {
     until(&mut run, 500, "it is committed", |run| server(run, second.number()).store.get("x") == Some("2"));
     // The read waits in front of S1, and is the first thing that it finds when it goes on.
     let op = Op::Get { key: "x".into() };
-    act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease) });
+    act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease), client: None });
     wait(&mut run, 100);
     act(&mut run, Action::Resume { server: s(1) });
     until(&mut run, 60_000, "the client knows", |run| run.world().clients()[0].call.is_none());
@@ -557,7 +557,7 @@ fn a_read_that_waits_for_a_leader_in_vain_is_asked_again_and_answered_once() {
     let mut run = with_x(&setup);
     act(&mut run, groups("1 2 3"));
     let op = Op::Get { key: "x".into() };
-    act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::ReadIndex) });
+    act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::ReadIndex), client: None });
     wait(&mut run, 250);
     act(&mut run, Action::Heal);
     until(&mut run, 5000, "the client knows", |run| run.world().clients()[0].call.is_none());
@@ -587,7 +587,7 @@ fn a_local_read_does_not_change_whom_the_client_believes_to_lead() {
     let believed = run.world().clients()[0].target;
     let other = if believed == s(3) { s(2) } else { s(3) };
     let op = Op::Get { key: "x".into() };
-    act(&mut run, Action::Submit { op, to: Some(other), mode: Some(ReadMode::Local) });
+    act(&mut run, Action::Submit { op, to: Some(other), mode: Some(ReadMode::Local), client: None });
     wait(&mut run, 100);
     let client = &run.world().clients()[0];
     assert!(

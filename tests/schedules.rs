@@ -311,7 +311,7 @@ fn a_message_that_is_dropped_changes_no_draw_of_a_schedule() {
         let mut run = cluster(5, 11);
         run.run_until(S);
         let op = Op::Put { key: "x".into(), value: "1".into() };
-        act(&mut run, Action::Submit { op, to: None, mode: None });
+        act(&mut run, Action::Submit { op, to: None, mode: None, client: None });
         let message = run.world().network().packets().map(|packet| packet.name).max().unwrap();
         if drop {
             act(&mut run, Action::Drop { message });

@@ -50,6 +50,7 @@ fn actions() -> Vec<Value> {
     }
     actions.extend(ops.iter().map(|op| json!({"propose": {"server": "S1", "op": op}})));
     actions.extend(ops.iter().map(|op| json!({"submit": {"op": op}})));
+    actions.push(json!({"submit": {"op": {"get": {"key": "x"}}, "client": "C2"}}));
     for mode in ["log", "readIndex", "lease", "local", "follower"] {
         actions.push(json!({"submit": {"op": {"get": {"key": "x"}}, "to": "S3", "mode": mode}}));
     }

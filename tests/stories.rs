@@ -551,7 +551,7 @@ fn a_leader_that_steps_down_in_its_own_term_does_no_harm() {
 fn a_client_is_sent_on_to_the_leader() {
     let mut run = state("S1:F2 2 / S2:L2 2 / S3:F2 2");
     wait(&mut run, 60);
-    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None });
+    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
     until(&mut run, 300, "it is done", |run| run.world().clients()[0].call.is_none());
     assert_eq!(outcome(&run), Some(done()));
     assert_eq!(run.world().clients()[0].target, s(2), "and the client remembers who leads");
@@ -607,7 +607,7 @@ fn a_clients_connection_never_duplicates_so_that_what_failed_has_failed() {
     let mut setup = Setup::new(3, 1);
     setup.options.link.duplicate_ppm = 1_000_000;
     let mut run = state_with(&setup, "S1:F2 2 / S2:L2 2 / S3:F2 2");
-    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None });
+    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
     let names = |run: &Run| run.world().network().packets().map(|packet| packet.name).collect::<Vec<_>>();
     let request = *names(&run).iter().find(|name| name.from.server().is_none()).unwrap();
     let refusal = run.act(Action::Duplicate { message: request }).unwrap_err();
@@ -630,7 +630,7 @@ fn a_command_whose_entry_was_erased_is_asked_again() {
     let mut run = state("S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2 / S5:F2 2");
     wait(&mut run, 60);
     act(&mut run, groups("1 2345"));
-    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(1)), mode: None });
+    act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(1)), mode: None, client: None });
     wait(&mut run, 500);
     assert_eq!(log(&run, 1), "22");
     let other = leader(&run).unwrap();
@@ -701,11 +701,11 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
         (Action::Propose { server: two, op: put("x", "1") }, "S2 has crashed; restart it first"),
         (Action::Propose { server: one, op: put("x", &long) }, "a key, value or text is 5,000 bytes long"),
         (
-            Action::Submit { op: put("x", "1"), to: Some(nine), mode: None },
+            Action::Submit { op: put("x", "1"), to: Some(nine), mode: None, client: None },
             "there is no S9; the servers are S1 to S3",
         ),
         (
-            Action::Submit { op: put(&long, "1"), to: None, mode: None },
+            Action::Submit { op: put(&long, "1"), to: None, mode: None, client: None },
             "a key, value or text is 5,000 bytes long",
         ),
     ];

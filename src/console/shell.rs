@@ -61,7 +61,9 @@ impl Shell {
             Command::Status => vec![answers::status(hands.run.run().world())],
             Command::Ask(op, to, mode) => {
                 let note = other_meaning(&op).map(text);
-                std::iter::once(hands.act_and_say(Action::Submit { op, to, mode }, 0)).chain(note).collect()
+                std::iter::once(hands.act_and_say(Action::Submit { op, to, mode, client: None }, 0))
+                    .chain(note)
+                    .collect()
             }
             Command::ShowLog(None) => vec![answers::logs(hands.run.run().world())],
             Command::ShowLog(Some(server)) => answers::log(hands.run.run().world(), server),

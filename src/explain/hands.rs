@@ -60,7 +60,9 @@ pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, s
             None => done,
         },
         Action::Workload(workload) => draft(kind, sections, load(workload)),
-        Action::Submit { op, to, mode } => submitted(event, op, *to, *mode),
+        Action::Submit { op, to, mode, client } => {
+            submitted(event, client.unwrap_or(ClientId::PERSON), op, *to, *mode)
+        }
         Action::Propose { server, .. } => proposed(done, event, *server),
         Action::Change { change, .. } => changed(done, event, change),
         Action::Transfer { to, .. } => transfer(done, event, *to),
@@ -171,9 +173,15 @@ fn disk(
     speed.into_iter().chain(honesty).fold(done.also(section), Draft::and)
 }
 
-fn submitted(event: &Event, op: &Op, to: Option<ServerId>, mode: Option<ReadMode>) -> Draft {
+fn submitted(
+    event: &Event,
+    client: ClientId,
+    op: &Op,
+    to: Option<ServerId>,
+    mode: Option<ReadMode>,
+) -> Draft {
     let mode = mode.filter(|_| matches!(op, Op::Get { .. })).unwrap_or_default();
-    let (client, request) = (ClientId(1), request(op, mode));
+    let request = request(op, mode);
     let text = match (event.sent.first(), to) {
         (Some(name), _) => say!("deed-submitted", client, server = name.to, request),
         (None, Some(server)) => say!("deed-submitted-later-to", client, server, request),

@@ -313,8 +313,8 @@ impl Shrinker<'_> {
             Action::Propose { server, op } if *op != plain() => {
                 vec![Action::Propose { server: *server, op: plain() }]
             }
-            Action::Submit { op, to, mode } => {
-                let with = |op, to, mode| Action::Submit { op, to, mode };
+            Action::Submit { op, to, mode, client } => {
+                let with = |op, to, mode| Action::Submit { op, to, mode, client: *client };
                 let simpler = [
                     (*op != plain()).then(|| with(plain(), *to, *mode)),
                     to.map(|_| with(op.clone(), None, *mode)),

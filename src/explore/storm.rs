@@ -182,7 +182,7 @@ pub fn subside<J: Judge>(
         world.run_until(at_us, judge);
         let put = Op::Put { key: key(), value: at_us.to_string() };
         for op in [put, Op::Get { key: key() }] {
-            act(world, Action::Submit { op, to: None, mode: None }, judge, done);
+            act(world, Action::Submit { op, to: None, mode: None, client: None }, judge, done);
         }
         if judge.is_over() {
             return Some(ended);

@@ -17,9 +17,6 @@ pub const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 /// How many of the last events may be looked back on to find words for one.
 const REMEMBERED: usize = 2000;
 
-/// Who asks when a person does.
-const THE_PERSON: ClientId = ClientId(1);
-
 /// A vector clock: how many events of each host its holder can know of.
 pub type Clock = Map<Endpoint, u64>;
 
@@ -104,7 +101,9 @@ fn host_of(event: &Event) -> Option<Endpoint> {
     match &event.what {
         What::Delivered { message, .. } => Some(message.to),
         What::Woke { client, .. } | What::Ticked { client } => Some(Endpoint::Client(*client)),
-        What::Acted { action: Action::Submit { .. }, .. } => Some(Endpoint::Client(THE_PERSON)),
+        What::Acted { action: Action::Submit { client, .. }, .. } => {
+            Some(Endpoint::Client(client.unwrap_or(ClientId::PERSON)))
+        }
         _ => event.server.map(Endpoint::Server),
     }
 }

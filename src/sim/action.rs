@@ -1,7 +1,7 @@
 //! What a person or a script can do to the world.
 
 use super::fault::Fault;
-use super::names::{Endpoint, PacketName};
+use super::names::{ClientId, Endpoint, PacketName};
 use super::options::{Link, Options};
 use super::presets::LinkPreset;
 use super::workload::Workload;
@@ -151,7 +151,7 @@ pub enum Action {
         /// What is asked.
         op: Op,
     },
-    /// The person's client asks this of the cluster.
+    /// A client asks this of the cluster.
     Submit {
         /// What is asked.
         op: Op,
@@ -161,6 +161,9 @@ pub enum Action {
         /// How a read is to be answered (D6.4); without it, as the options say.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         mode: Option<ReadMode>,
+        /// The client that asks; without one, [the person's](ClientId::PERSON).
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        client: Option<ClientId>,
     },
     /// A new server starts, with nothing on its disk and no idea of a cluster.
     Boot {

@@ -280,7 +280,7 @@ impl Plan {
             if dice.one_in(4) {
                 self.at(now_us, Action::Propose { server: dice.server(self.servers), op });
             } else {
-                self.at(now_us, Action::Submit { op, to, mode: None });
+                self.at(now_us, Action::Submit { op, to, mode: None, client: None });
             }
         }
     }

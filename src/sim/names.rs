@@ -9,6 +9,13 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u8);
 
+impl ClientId {
+    /// The client that sends a person's requests, unless they name another.
+    pub const PERSON: ClientId = ClientId(1);
+    /// The other client that every world has.
+    pub const SECOND: ClientId = ClientId(2);
+}
+
 /// One end of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Endpoint {

@@ -167,7 +167,7 @@ const CLIENT: Endpoint = Endpoint::Client(ClientId(1));
 /// The client asks that server.
 #[track_caller]
 pub fn ask_of(run: &mut Run, n: u8, op: Op, mode: Option<ReadMode>) {
-    act(run, Action::Submit { op, to: Some(s(n)), mode });
+    act(run, Action::Submit { op, to: Some(s(n)), mode, client: None });
 }
 
 /// What is x?

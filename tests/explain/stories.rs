@@ -19,7 +19,7 @@ pub(super) fn act(run: &mut Run, action: Action) {
 }
 
 fn submit(run: &mut Run, op: Op, mode: Option<ReadMode>) {
-    act(run, Action::Submit { op, to: Some(s(1)), mode });
+    act(run, Action::Submit { op, to: Some(s(1)), mode, client: None });
 }
 
 pub(super) fn put(run: &mut Run) {
@@ -255,7 +255,15 @@ const STORIES: &[Story] = &[
             act(run, Action::Partition { groups: vec![set(&[1]), set(&[2, 3])] });
             change(run, Change::Remove(s(3)));
             later(run, 700);
-            act(run, Action::Submit { op: Op::Set { value: "7".into() }, to: Some(s(2)), mode: None });
+            act(
+                run,
+                Action::Submit {
+                    op: Op::Set { value: "7".into() },
+                    to: Some(s(2)),
+                    mode: None,
+                    client: None,
+                },
+            );
             later(run, 1500);
             act(run, Action::Heal);
             later(run, 700);

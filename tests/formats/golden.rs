@@ -32,12 +32,13 @@ fn example() -> Recording {
     let [key, value] = ["x", "1"].map(String::from);
     let asks = [Op::Put { key: key.clone(), value }, Op::Get { key }];
     for op in asks {
-        run.act(Action::Submit { op, to: None, mode: None }).unwrap();
+        run.act(Action::Submit { op, to: None, mode: None, client: None }).unwrap();
     }
     run.run_until(600_000);
     run.act(Action::Crash { server: leader }).unwrap();
     run.act(Action::Restart { server: leader }).unwrap();
-    run.act(Action::Submit { op: Op::Delete { key: "x".into() }, to: None, mode: None }).unwrap();
+    run.act(Action::Submit { op: Op::Delete { key: "x".into() }, to: None, mode: None, client: None })
+        .unwrap();
     run.recording()
 }
 

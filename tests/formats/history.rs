@@ -82,7 +82,7 @@ fn contended(seed: u64, off: &[Rule], sessions: bool) -> Recording {
         // A read of what the background client writes; or of what is there, that promises nothing.
         let op = Op::Get { key: format!("k{}", at_us % 5) };
         let mode = if at_us % 3 == 0 { ReadMode::Local } else { ReadMode::ReadIndex };
-        let _ = run.act(Action::Submit { op, to: None, mode: Some(mode) });
+        let _ = run.act(Action::Submit { op, to: None, mode: Some(mode), client: None });
     }
     run.recording()
 }

@@ -95,14 +95,14 @@ fn what_asks_for_more_is_refused() {
         Action::Transfer { to: s1, at: None },
         Action::Snapshot { server: s1 },
         Action::Wipe { server: s1 },
-        Action::Submit { op: get.clone(), to: None, mode: Some(ReadMode::ReadIndex) },
+        Action::Submit { op: get.clone(), to: None, mode: Some(ReadMode::ReadIndex), client: None },
         Action::SetOptions { options: Options::default().into() },
     ];
     for action in beyond {
         assert_eq!(run.act(action.clone()), Err(Refusal::BeyondPaper), "{action:?}");
     }
     let within = [
-        Action::Submit { op: get, to: None, mode: Some(ReadMode::Log) },
+        Action::Submit { op: get, to: None, mode: Some(ReadMode::Log), client: None },
         Action::SetOptions { options: Options { heartbeat_us: 30_000, ..Options::paper() }.into() },
         Action::Crash { server: s1 },
         Action::Restart { server: s1 },

@@ -442,6 +442,16 @@ test("a request that waits for the one before says so", async (t) => {
   await page.locator(".notice").getByText(/^C1 will send the .*y.* after its current one\.$/).waitFor();
 });
 
+test("a request to another server does not wait: the second client sends it", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  for (const text of ['submit S1 "one"', 'submit S5 "two"']) {
+    await page.locator(".ask input").fill(text);
+    await page.keyboard.press("Enter");
+  }
+  await caption(page).getByText(/^C2 sends S5 the request/).waitFor();
+});
+
 test("on a phone, what is refused is said above the stage", async (t) => {
   const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7" });
   await page.locator(".ask input").fill("nonsense here");

@@ -192,3 +192,32 @@ fn an_entry_beyond_the_leaders_log_outlasts_heartbeats_and_is_called_hopeless_on
     let unsound = by_hand(overtaken, &[Rule::LogUpToDate]);
     assert!(!Asked::from(Question::Committed(slot(3))).answer(&unsound).text.contains("never"));
 }
+
+#[test]
+fn a_second_client_reaches_the_other_side_of_a_partition_while_the_first_waits() {
+    let mut run = elected(Options::default());
+    let old = s(leader(&run));
+    let alone: ServerSet = [old].into_iter().collect();
+    act(&mut run, Action::Partition { groups: vec![alone, ServerSet::first(5).minus(alone)] });
+    run_for(&mut run, 1000);
+    let new = s(leader(&run));
+    let submit = |to, client| Action::Submit {
+        op: Op::Increment { key: "n".into() },
+        to: Some(to),
+        mode: None,
+        client,
+    };
+    assert_eq!(run.world().stand_in(new), None, "C1 is idle");
+    act(&mut run, submit(old, None));
+    assert_eq!(run.world().stand_in(old), None, "requests to one server keep their order");
+    let second = run.world().stand_in(new);
+    let sent = run.act(submit(new, second)).unwrap();
+    says(&run, Question::Event(sent), &format!("C2 sends {new} the request"));
+    assert_eq!(run.world().stand_in(new), None, "C2 is busy too");
+    run_for(&mut run, 200);
+    says(&run, Question::Client(ClientId::SECOND), "was carried out");
+    says(&run, Question::Client(ClientId::PERSON), &format!("waiting for a reply from {old}"));
+    assert!(run.act(submit(new, Some(ClientId(3)))).unwrap_err().to_string().contains("no client C3"));
+    assert!(run.violations().is_empty());
+    assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest());
+}

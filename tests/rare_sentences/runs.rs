@@ -131,7 +131,7 @@ fn limits_are_named() {
     for _ in 0..=1000 {
         submit(&mut busy, put("x", "1"));
     }
-    let one_more = Action::Submit { op: put("x", "1"), to: None, mode: None };
+    let one_more = Action::Submit { op: put("x", "1"), to: None, mode: None, client: None };
     let long = lines((1..=5).map(|n| format!("S{n} {}", "1".repeat(1000))));
     check([
         (error(busy.act(one_more)), "1,000 requests are already waiting"),

@@ -97,7 +97,7 @@ pub fn request(reads_only: bool, dice: &mut Dice) -> Action {
         1 => Op::Increment { key: "counter".into() },
         _ => Op::Put { key, value: dice.between(0, 999).to_string() },
     };
-    Action::Submit { op, to: None, mode: None }
+    Action::Submit { op, to: None, mode: None, client: None }
 }
 
 /// Everything that was done to the cluster is undone.
@@ -150,7 +150,7 @@ fn lonely_leader(view: &View, dice: &mut Dice) -> Option<Deeds> {
 fn reads(mode: ReadMode, dice: &mut Dice) -> Deeds {
     let get = |dice: &mut Dice| {
         let op = Op::Get { key: format!("k{}", dice.between(0, 3)) };
-        (dice.ms(0, 60), Action::Submit { op, to: None, mode: Some(mode) })
+        (dice.ms(0, 60), Action::Submit { op, to: None, mode: Some(mode), client: None })
     };
     (0..dice.between(1, 4)).map(|_| get(dice)).collect()
 }
@@ -158,7 +158,7 @@ fn reads(mode: ReadMode, dice: &mut Dice) -> Deeds {
 fn increments(dice: &mut Dice) -> Deeds {
     let op = || Op::Increment { key: "counter".into() };
     (0..dice.between(3, 8))
-        .map(|_| (dice.ms(0, 60), Action::Submit { op: op(), to: None, mode: None }))
+        .map(|_| (dice.ms(0, 60), Action::Submit { op: op(), to: None, mode: None, client: None }))
         .collect()
 }
 

@@ -82,12 +82,15 @@ pub fn history(seed: u64) -> History {
         world.run_until(at_us, &mut clerk);
         let action = match action {
             // Nobody's proposals would be unanswered operations, hundreds of them.
-            Action::Propose { op, .. } => Action::Submit { op, to: None, mode: None },
+            Action::Propose { op, .. } => Action::Submit { op, to: None, mode: None, client: None },
             action => action,
         };
         if matches!(action, Action::Submit { op: Op::Put { .. }, .. }) {
             let op = Op::Get { key: "k1".into() };
-            let _ = world.act(&Action::Submit { op, to: None, mode: Some(ReadMode::ReadIndex) }, &mut clerk);
+            let _ = world.act(
+                &Action::Submit { op, to: None, mode: Some(ReadMode::ReadIndex), client: None },
+                &mut clerk,
+            );
         }
         let _ = world.act(&action, &mut clerk);
     }

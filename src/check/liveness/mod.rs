@@ -282,7 +282,9 @@ mod tests {
         // It has settled by now.
         hurried.found.clear();
         let op = Op::Put { key: "x".into(), value: "1".into() };
-        world.act(&Action::Submit { op, to: None, mode: None }, &mut hurried).expect("it is asked");
+        world
+            .act(&Action::Submit { op, to: None, mode: None, client: None }, &mut hurried)
+            .expect("it is asked");
         world.run_until(21_000_000, &mut hurried);
         hurried.found
     }

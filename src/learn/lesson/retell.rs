@@ -128,7 +128,7 @@ fn readable(action: &Action) -> Option<String> {
         Action::Change { change: Change::Leave, at: None } => "leave".into(),
         Action::Transfer { to, at: None } => format!("transfer {to}"),
         Action::Propose { server, op: Op::Put { key, value } } => format!("propose {server} {key}={value}"),
-        Action::Submit { op, to, mode: None } => {
+        Action::Submit { op, to, mode: None, client: None } => {
             let at = to.map(|server| format!("at {server} ")).unwrap_or_default();
             format!("{at}{}", asked(op)?)
         }

@@ -167,7 +167,9 @@ impl Move {
             Move::Until(goal) => wait_for(run, goal),
             Move::Propose(server, op) => act(run, Action::Propose { server: *server, op: op.clone() }),
             Move::At(server, line) => match console::parse(line)? {
-                Command::Ask(op, _, mode) => act(run, Action::Submit { op, to: Some(*server), mode }),
+                Command::Ask(op, _, mode) => {
+                    act(run, Action::Submit { op, to: Some(*server), mode, client: None })
+                }
                 _ => Ok(()),
             },
             Move::Saved(action) => act(run, (**action).clone()),

@@ -35,9 +35,6 @@ use std::sync::Arc;
 /// The most events of one diagram. A longer stretch is cut off at its end.
 pub const EVENTS_MAX: usize = 10_000;
 
-/// Who asks when a person does.
-const THE_PERSON: ClientId = ClientId(1);
-
 /// One row of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Row {
@@ -252,7 +249,9 @@ pub(super) fn host(event: &Event) -> Option<Row> {
     match &event.what {
         What::Delivered { message, .. } => Some(message.to.into()),
         What::Woke { client, .. } | What::Ticked { client } => Some(Row::Client(*client)),
-        What::Acted { action: Action::Submit { .. }, refused: None } => Some(Row::Client(THE_PERSON)),
+        What::Acted { action: Action::Submit { client, .. }, refused: None } => {
+            Some(Row::Client(client.unwrap_or(ClientId::PERSON)))
+        }
         _ => event.server.map(Row::Server),
     }
 }

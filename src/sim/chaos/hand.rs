@@ -300,7 +300,7 @@ impl Hand {
             self.send(leader, heard, 6);
             self.next.push(Next::Talk(client, server, 1));
         }
-        self.act(Action::Submit { op, to: Some(leader), mode });
+        self.act(Action::Submit { op, to: Some(leader), mode, client: None });
     }
 
     /// One of the others, or several.

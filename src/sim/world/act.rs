@@ -12,7 +12,7 @@ use crate::sim::client::{QUEUE_MAX, Wish};
 use crate::sim::content::DropReason;
 use crate::sim::disk::Disk;
 use crate::sim::event::{EventId, What};
-use crate::sim::names::{Endpoint, PacketName};
+use crate::sim::names::{ClientId, Endpoint, PacketName};
 use crate::sim::net::{Packet, cuts_between};
 use crate::sim::options::Options;
 use crate::sim::presets::{Cuts, Places};
@@ -178,9 +178,11 @@ impl World {
                 ensure(!self.manual, Refusal::Nonsense { why: say!("cannot-stall-when-manual") })?;
                 ensure(disk.stalls_until_us < self.now_us + for_us, Refusal::Already)
             }
-            Action::Submit { op, to, .. } => {
+            Action::Submit { op, to, client, .. } => {
                 to.iter().try_for_each(|id| server(*id).map(drop))?;
-                let queued = self.clients[0].queue.len();
+                let client = client.unwrap_or(ClientId::PERSON);
+                let unknown = || Refusal::Nonsense { why: say!("cannot-no-client", client) };
+                let queued = self.client(client).ok_or_else(unknown)?.queue.len();
                 ensure(queued < QUEUE_MAX, Refusal::Nonsense { why: say!("cannot-queue", queued) })?;
                 check_texts(op)
             }
@@ -364,15 +366,16 @@ impl World {
             Action::StallDisk { server, for_us } => {
                 self.servers[server.slot()].disk.stall(self.now_us + for_us);
             }
-            Action::Submit { op, to, mode } => {
+            Action::Submit { op, to, mode, client } => {
+                let slot = usize::from(client.unwrap_or(ClientId::PERSON).0 - 1);
                 let reads = matches!(op, Op::Get { .. });
                 let mode = mode.unwrap_or(self.options.reads);
                 let mode = if reads { mode } else { ReadMode::Log };
-                let follower = || self.clients[0].follower(self.servers.len() as u8);
+                let follower = || self.clients[slot].follower(self.servers.len() as u8);
                 let to = to.or_else(|| (mode == ReadMode::Follower).then(follower));
-                self.clients[0].queue.push_back(Wish { op: op.clone(), to, mode });
-                if self.clients[0].begin(self.now_us, draft.id) {
-                    self.ask(0, draft);
+                self.clients[slot].queue.push_back(Wish { op: op.clone(), to, mode });
+                if self.clients[slot].begin(self.now_us, draft.id) {
+                    self.ask(slot, draft);
                 }
             }
             // These are events of their own, that follow.

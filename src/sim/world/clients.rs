@@ -10,6 +10,20 @@ use crate::sim::names::{ClientId, Endpoint};
 use crate::sim::workload::Workload;
 
 impl World {
+    /// One client, if it is there.
+    #[must_use]
+    pub fn client(&self, id: ClientId) -> Option<&Client> {
+        self.clients.iter().find(|client| client.id == id)
+    }
+
+    /// The client that can send a request to a server at once while the person's own waits for another server, such as one on the
+    /// other side of a partition.
+    #[must_use]
+    pub fn stand_in(&self, to: ServerId) -> Option<ClientId> {
+        let (own, second) = (self.client(ClientId::PERSON)?, self.client(ClientId::SECOND)?);
+        (own.call.is_some() && own.target != to && second.call.is_none()).then_some(second.id)
+    }
+
     pub(super) fn ask(&mut self, slot: usize, draft: &mut Draft) {
         let client = &mut self.clients[slot];
         let Some(call) = &mut client.call else { return };

@@ -23,6 +23,11 @@ pub fn offer(offer: Option<Offer>) {
     OFFER.set(offer);
 }
 
+/// Whether a step of a lesson decides what is offered.
+pub(super) fn is_restricted() -> bool {
+    OFFER.with_borrow(Option::is_some)
+}
+
 /// Whether the act of that name is offered.
 pub(super) fn is_offered(act: &str) -> bool {
     OFFER.with_borrow(|offer| offer.as_ref().is_none_or(|offer| offer.acts.iter().any(|name| name == act)))

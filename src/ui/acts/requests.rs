@@ -1,5 +1,6 @@
 //! What the person asks of the cluster, typed in a small field.
 
+use super::offered::is_restricted;
 use crate::console::{other_meaning, request};
 use crate::explain::{Scene, sentence};
 use crate::raft::{ReadMode, ServerId};
@@ -30,7 +31,10 @@ pub fn ask(tank: &Tank, text: &str, to: Option<ServerId>, mode: Option<ReadMode>
         }
     };
     let note = other_meaning(&op);
-    let action = Action::Submit { op, to: own_to.or(to), mode: own_mode.or(mode) };
+    let to = own_to.or(to);
+    // The steps of a lesson count on the order of requests, which only a single client keeps.
+    let client = to.filter(|_| !is_restricted()).and_then(|to| tank.with(|run| run.world().stand_in(to)));
+    let action = Action::Submit { op, to, mode: own_mode.or(mode), client };
     let sent = match super::attempt(tank, action) {
         Ok(event) => event,
         Err(refusal) => {
@@ -40,7 +44,7 @@ pub fn ask(tank: &Tank, text: &str, to: Option<ServerId>, mode: Option<ReadMode>
     };
     // A client sends one request at a time, which can wait for long.
     let waits = tank.with(|run| {
-        let waits = !run.world().clients()[0].queue.is_empty();
+        let waits = client.is_none() && !run.world().clients()[0].queue.is_empty();
         waits.then(|| run.event(sent).map(|event| sentence(event, Scene::of(run)).text)).flatten()
     });
     if let Some(waits) = waits {

@@ -38,6 +38,7 @@ cannot-restrict-later = a run can only be restricted to Figure 2 from its start;
 cannot-tear = { $server } is not writing entries at the moment
 cannot-set-clock = a clock can be off by { $least } to { $most } parts per million
 cannot-stall-when-manual = time stands still in manual mode, where disks finish their writes at once; leave manual mode first
+cannot-no-client = there is no client { $client } in this run
 cannot-queue = { $queued } requests are already waiting; let some of them finish first
 cannot-text-too-long = a key, value or text is { $bytes } bytes long; the maximum is { $most }
 

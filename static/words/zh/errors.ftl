@@ -38,6 +38,7 @@ cannot-restrict-later = 只能从一开始就把运行限制在 Figure 2 之内�
 cannot-tear = { $server } 目前没有在写入条目
 cannot-set-clock = 时钟的偏差可以是百万分之 { $least } 到 { $most }
 cannot-stall-when-manual = 手动模式下时间停住，磁盘会立即完成写入；请先让时间流逝
+cannot-no-client = 本次运行中没有客户端 { $client }
 cannot-queue = 已有 { $queued } 个请求在等待；请先让其中一些完成
 cannot-text-too-long = 键、值或文本有 { $bytes } 字节；上限为 { $most }
 

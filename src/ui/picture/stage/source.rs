@@ -200,7 +200,9 @@ fn links(world: &World, selected: Option<Selected>) -> Vec<LinkView> {
 
 fn clients(world: &World, selected: Option<Selected>) -> Vec<ClientView> {
     let shown = |client: &&crate::sim::Client| {
-        client.id == ClientId(1) || client.tick_us.is_some() || client.call.is_some()
+        // The second client stays once it has asked, since its reply may be the one that the person waits for.
+        let has_asked = client.id == ClientId::SECOND && client.serial > 0;
+        client.id == ClientId::PERSON || has_asked || client.tick_us.is_some() || client.call.is_some()
     };
     let view = |client: &crate::sim::Client| {
         let says = match (&client.call, client.finished.back()) {
