@@ -257,7 +257,7 @@ fn a_crash_takes_back_a_term_that_was_not_on_the_disk_and_what_was_in_memory() {
 #[test]
 fn a_commit_with_too_few_disks_is_named_with_what_is_on_each() {
     let nobody_asked = "
-        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while only S1 had it on disk, which is not a majority of {S1, S2, S3}.
+        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}.
         configuration: {S1, S2, S3}
         on S1's disk: term 2, ‘a’
         on S2's disk: none; the log ends at 1
@@ -268,7 +268,7 @@ fn a_commit_with_too_few_disks_is_named_with_what_is_on_each() {
     // S2 has it in memory alone.
     says(&shipped("replyAfterFsync"), Property::DurableCommit, nobody_asked);
     let learner = fallen(&shipped("learnersNotCounted"), Property::DurableCommit).sentence.to_string();
-    let says = "while only S1 had it on disk, which is not a majority of {S1, S2, S3}, non-voting {S4}.";
+    let says = "while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}, non-voting {S4}.";
     assert!(learner.ends_with(says), "{learner}");
 }
 
@@ -283,7 +283,7 @@ fn a_disk_that_lies_is_found_out_when_something_is_committed() {
     replicate(&mut run, 1, 2);
     assert_eq!(commit(&run, 1), 2);
     let expected = "
-        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while only S1 had it on disk, which is not a majority of {S1, S2, S3}.
+        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}.
         configuration: {S1, S2, S3}
         on S1's disk: term 2, ‘a’
         on S2's disk: none; the log ends at 1
@@ -344,7 +344,7 @@ fn in_joint_consensus_both_majorities_have_to_have_it() {
     deliver(&mut run, 2, 1);
     assert_eq!(commit(&run, 1), 2);
     let sentence = fallen(&run, Property::DurableCommit).sentence.to_string();
-    let expected = "S1 committed entry 2 (term 2) while only S1 and S2 had it on disk, which is not a majority of {S1, S2, S3} (old) and {S1, S4, S5} (new).";
+    let expected = "S1 committed entry 2 (term 2) while, of the voters, only S1 and S2 had it on disk, which is not a majority of {S1, S2, S3} (old) and {S1, S4, S5} (new).";
     assert_eq!(sentence, expected);
 
     let mut run = joining();

@@ -364,7 +364,7 @@ fn a_program_is_told_what_speaks_against_a_state() {
 fn a_program_is_told_how_far_a_run_was_looked_for() {
     for (limits, expected) in [
         (r#"{"states":1}"#, "(1 state explored). A longer run may"),
-        (r#"{"restarts":0,"messages":0}"#, "no run within these bounds reaches it"),
+        (r#"{"restarts":0,"messages":0}"#, "no run within the search's bounds reaches it"),
     ] {
         let Reached { recording, objections, sentence, .. } = told(SEARCHED, limits);
         assert_eq!((recording, objections), (None, vec![]), "{limits}");

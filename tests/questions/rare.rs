@@ -92,11 +92,11 @@ fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() 
 
 #[test]
 fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
-    says(&by_hand("S1:L1 / S2:F1 / S3:F2", &[]), Question::Progress, "the servers it can reach (S1 and S2)");
+    says(&by_hand("S1:L1 / S2:F1 / S3:F2", &[]), Question::Progress, "can count on a majority (S1 and S2)");
     says(
         &by_hand("S1:L1 / S2:F2 / S3:F2", &[]),
         Question::Progress,
-        "No. S1 still leads term 1, but S2 and S3",
+        "Not at the moment. S1 still leads term 1, but S2 and S3",
     );
 }
 
@@ -134,7 +134,7 @@ fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
     run_for(&mut run, 1000);
     let timed_out = Question::Server(AboutServer::TIMED_OUT, s(6));
     assert!(!about_server(&run, s(6)).contains(&timed_out));
-    says(&run, timed_out, "S6 has never started an election");
+    says(&run, timed_out, "S6 has not started an election in this run");
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn an_entry_beyond_the_leaders_log_outlasts_heartbeats_and_is_called_hopeless_on
     exchange(&mut run, 2, 1);
     assert_eq!(found(&run, "why is it not committed"), "Why is entry 2 not committed?");
     for slot in [slot(2), slot_of(1, 2)] {
-        says(&run, Question::Committed(slot), "will be deleted once S2 sends S1 a conflicting entry");
+        says(&run, Question::Committed(slot), "will be deleted if S1 accepts a conflicting entry");
         says(&run, Question::Committed(slot), "only if a server that has it is elected first");
     }
     let overtaken = "S1:F2 111 / S2:L2 12 c2 / S3:F2 12";

@@ -50,8 +50,8 @@ property-voters-and-others = { $voters }, non-voting { $others }
 property-took-effect-twice = { $client }'s command { $serial } took effect twice on { $server }: at index { $first } and again at index { $second }.
 property-not-on-majority = { $count ->
     [0] { $server } committed entry { $index } (term { $term }) while it was not on any voter's disk.
-    [one] { $server } committed entry { $index } (term { $term }) while only { $holders } had it on disk, which is not a majority of { $configuration }.
-   *[other] { $server } committed entry { $index } (term { $term }) while only { $holders } had it on disk, which is not a majority of { $configuration }.
+    [one] { $server } committed entry { $index } (term { $term }) while, of the voters, only { $holders } had it on disk, which is not a majority of { $configuration }.
+   *[other] { $server } committed entry { $index } (term { $term }) while, of the voters, only { $holders } had it on disk, which is not a majority of { $configuration }.
 }
 property-could-lead = { $server } could be elected by { $voters }, although it lacks entry { $index } (term { $term }), which { $by } committed in term { $in_term }.
 property-two-leaders = { $first_elected ->
@@ -209,7 +209,7 @@ goal-needs-range = write a range as 1..3
 goal-range-reversed = the range { $range } is reversed; put the smaller number first
 goal-needs-number = a number is missing before { $found }
 goal-number-too-large = { $found } is too large; the maximum is { $most } digits
-goal-condition-compared = a condition cannot be compared; join conditions with ‘and’, ‘or’ or ‘not’
+goal-condition-compared = a condition cannot be compared; join conditions with ‘and’ or ‘or’, or negate one with ‘not’
 goal-no-order = { $kind ->
     [server] only numbers can be ordered, but this is a server; use = or !=
     [role] only numbers can be ordered, but this is a role; use = or !=
@@ -250,16 +250,16 @@ goal-run-shortest = This is a shortest run ({ $states } { $states ->
    *[other] states
 } explored).
 goal-no-run-within = { $advised ->
-    [yes] Nothing rules out this state, but no run within these bounds reaches it ({ $states ->
+    [yes] No known invariant rules out this state, but no run within the search's bounds reaches it ({ $states ->
         [one] the only state
        *[other] all { $states } states
     } explored). The bounds excluded some steps; to go further, pass { $bounds }.
-   *[no] Nothing rules out this state, but no run within these bounds reaches it ({ $states ->
+   *[no] No known invariant rules out this state, but no run within the search's bounds reaches it ({ $states ->
         [one] the only state
        *[other] all { $states } states
     } explored).
 }
-goal-no-run-of-steps = No run of up to { $depth } { $depth ->
+goal-no-run-of-steps = Within the search's bounds, no run of up to { $depth } { $depth ->
     [one] step
    *[other] steps
 } reaches this state ({ $states } { $states ->
@@ -267,14 +267,14 @@ goal-no-run-of-steps = No run of up to { $depth } { $depth ->
    *[other] states
 } explored).
 goal-no-run-in-memory = { $advised ->
-    [yes] No run of up to { $depth } { $depth ->
+    [yes] Within the search's bounds, no run of up to { $depth } { $depth ->
         [one] step
        *[other] steps
     } reaches this state. Then the search ran out of memory ({ $mib } MiB, { $states } { $states ->
         [one] state
        *[other] states
     } explored). A longer run may exist. Tighter bounds mean fewer states; pass { $bounds }.
-   *[no] No run of up to { $depth } { $depth ->
+   *[no] Within the search's bounds, no run of up to { $depth } { $depth ->
         [one] step
        *[other] steps
     } reaches this state. Then the search ran out of memory ({ $mib } MiB, { $states } { $states ->
@@ -283,14 +283,14 @@ goal-no-run-in-memory = { $advised ->
     } explored). A longer run may exist. Tighter bounds mean fewer states.
 }
 goal-no-run-of-states = { $advised ->
-    [yes] No run of up to { $depth } { $depth ->
+    [yes] Within the search's bounds, no run of up to { $depth } { $depth ->
         [one] step
        *[other] steps
     } reaches this state ({ $states } { $states ->
         [one] state
        *[other] states
     } explored). A longer run may exist; allow more states, or use tighter bounds: { $bounds }.
-   *[no] No run of up to { $depth } { $depth ->
+   *[no] Within the search's bounds, no run of up to { $depth } { $depth ->
         [one] step
        *[other] steps
     } reaches this state ({ $states } { $states ->

@@ -116,7 +116,7 @@ answer-down = { $retired ->
    *[no] { $server } is down.
 }
 answer-down-since = { $retired ->
-    [yes] { $server } lost its disk at { $at } and cannot return.
+    [yes] { $server } has been down since { $at }. It has lost its disk and cannot return.
    *[no] { $server } has been down since { $at }.
 }
 
@@ -185,7 +185,7 @@ answer-winners = { $none ->
 }
 answer-led-term = { $server } was leader in term { $term }.
 answer-no-leader-in-term = { $over ->
-    [yes] No server won the election in term { $term }. Winning takes { $needed }.
+    [yes] No server has won the election in term { $term }. Winning takes { $needed }.
    *[no] No server has won the election in term { $term } yet. Winning takes { $needed }.
 }
 answer-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote.
@@ -216,13 +216,13 @@ answer-silence = { $why ->
     [down] { $leader } went down at { $at }, so no more heartbeats came.
     [paused] { $leader } was paused at { $at }, so no more heartbeats came.
     [stepped-down] { $leader } stopped being leader at { $at }, so no more heartbeats came.
-    [cut] { $leader }'s heartbeats did not get through, because the link to { $server } was cut. The last one was lost at { $at }.
+    [cut] { $leader }'s messages did not get through, because the link to { $server } was cut. The last one was lost at { $at }.
     [by-hand] A message from { $leader } was dropped manually at { $at }.
    *[lost] The network lost a message from { $leader } at { $at }.
 }
 answer-late-heartbeat = No heartbeat from { $leader } arrived in that time. The heartbeat interval is { $interval }.
 answer-no-timeout = { $whole ->
-    [yes] { $server } has never started an election.
+    [yes] { $server } has not started an election in this run.
    *[no] { $server } has not recently started an election.
 }
 answer-expires = Its election timer expires at { $at } unless something resets it first.
@@ -230,7 +230,7 @@ answer-began-term = { $candidate } had begun term { $term } with an election at 
 answer-never-stepped-down = { $leads ->
     [yes] { $server } is still leader.
    *[no] { $whole ->
-        [yes] { $server } has never been leader.
+        [yes] { $server } has not been leader in this run.
        *[no] { $server } has not been leader recently.
     }
 }
@@ -252,7 +252,7 @@ answer-survives = { $up ->
 answer-loses-entries = { $on_disk ->
     [yes] { $one ->
         [yes] It would lose entry { $from }, although that entry is on disk: a rule is off.
-       *[no] It would lose entries { $from }–{ $to }, although they are on disk: a rule is off.
+       *[no] It would lose entries { $from }–{ $to }, even those that are on disk: a rule is off.
     }
    *[no] { $one ->
         [yes] It would lose entry { $from }, which is not on disk yet.
@@ -260,7 +260,7 @@ answer-loses-entries = { $on_disk ->
     }
 }
 answer-loses-term = { $on_disk ->
-    [yes] It would forget term { $term }, although that term is on disk: a rule is off.
+    [yes] It would forget term { $term }, whether or not that term is on disk: a rule is off.
    *[no] It would forget term { $term }, which is not on disk yet.
 }
 answer-loses-vote = { $on_disk ->
@@ -314,8 +314,8 @@ answer-other-committed = { $server ->
 } Another entry, from term { $term }, is committed at that index. In correct Raft, a leader will replace the uncommitted entry with it.
 answer-later-than-leader = { $server }'s entry { $index } is from term { $own }. { $leader } leads the earlier term { $term }, so the entry has to wait for another leader.
 answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }. { $leader }, the leader of term { $term }, { $has ->
-    [yes] has a different entry at that index, from term { $other }. So this one cannot be committed while { $leader } leads, and it will be deleted once { $leader } reaches { $server }.
-   *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted once { $leader } sends { $server } a conflicting entry at or before that index.
+    [yes] has a different entry at that index, from term { $other }. So { $leader } cannot commit { $server }'s entry, which will be deleted if { $server } accepts the leader's.
+   *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted if { $server } accepts a conflicting entry at or before that index.
 }
 answer-left-over = Heartbeats alone do not delete it (§5.3). { $never ->
     [yes] It can never be committed, because entry { $index }, from the later term { $term }, is committed before it.
@@ -333,12 +333,12 @@ answer-nothing-erased = { $server ->
 }
 answer-overwritten = { $server } deleted its entry { $index } at { $at }, because { $leader }'s AppendEntries had a different entry at that index, from term { $term }.
 answer-entry-was = { $op ->
-    [none] { $creator } had appended the deleted entry in term { $term } at { $at }.
-   *[other] { $creator } had appended the deleted entry ({ $op }) in term { $term } at { $at }.
+    [none] { $creator } had appended the lost entry in term { $term } at { $at }.
+   *[other] { $creator } had appended the lost entry ({ $op }) in term { $term } at { $at }.
 } The entry had been stored on { $copies }.
-answer-entry-had = The deleted entry was from term { $term }.
+answer-entry-had = The lost entry was from term { $term }.
 answer-honest-loss = { $lost ->
-    [yes] It was never committed, so no reply to a client depended on it.
+    [yes] It has not been committed, so no client has been told that it succeeded.
    *[no] It is committed. In correct Raft, every future leader has it, even if a server loses its copy.
 }
 
@@ -376,7 +376,7 @@ answer-client-waits = { $client } sent { $op } at { $at }. { $asked ->
 answer-client-knows = { $outcome ->
     [done] After { $after }, { $client } learned that { $op } was carried out. The reply was ‘{ $output }’.
     [failed] After { $after }, { $client } learned that { $op } was not carried out and never will be.
-   *[unknown] { $client } gave up after { $after } and does not know whether { $op } was carried out: a server may have accepted it, but no reply came.
+   *[unknown] { $client } gave up after { $after } and does not know whether { $op } was carried out: a server may have accepted an attempt that went unanswered.
 }
 answer-command-in-log = { $committed ->
     [yes] The command is entry { $index } on { $servers }, and it is committed.
@@ -387,13 +387,13 @@ answer-command-nowhere = No log contains the command at the moment.
 ## Progress
 
 answer-manual = In manual mode, time stands still and nothing happens by itself.
-answer-progress = Yes. { $leader } leads term { $term } and forms a majority with the servers it can reach ({ $reached }), so new entries can be committed.
+answer-progress = Yes. { $leader } leads term { $term } and can count on a majority ({ $reached }), so new entries can be committed.
 answer-leader-paused = Not at the moment: { $leader } leads term { $term }, but it is paused.
-answer-no-quorum = No. { $leader } leads term { $term } but { $any ->
+answer-no-quorum = Not at the moment. { $leader } leads term { $term } but { $any ->
     [yes] can count only on { $reached }
    *[no] reaches no voter
 }. To commit an entry, it needs { $needed }, and it gets no replies from { $missing }.
-answer-leader-outdated = No. { $leader } still leads term { $term }, but { $later } { $one ->
+answer-leader-outdated = Not at the moment. { $leader } still leads term { $term }, but { $later } { $one ->
     [yes] is
    *[no] are
 } in a later term, and { $leader } has no majority without { $one ->
@@ -407,8 +407,8 @@ answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
 answer-next-election = Among the servers that could win, the next election timer expires on { $server } at { $at }.
 answer-nobody-can-win = No. There is no leader, and no server could win an election now. Servers running: { $active } of { $of }.
 answer-terms-without-leader = { $one ->
-    [yes] Term { $terms } ended without a leader.
-   *[no] Terms { $terms } ended without a leader.
+    [yes] No leader has been elected in term { $terms }.
+   *[no] No leader has been elected in terms { $terms }.
 }
 
 ## Messages

@@ -47,7 +47,7 @@ property-voters-and-others = { $voters }，学习者 { $others }
 property-took-effect-twice = { $client } 的命令 { $serial } 在 { $server } 上生效了两次：在索引 { $first } 处，以及在索引 { $second } 处。
 property-not-on-majority = { $count ->
     [0] { $server } 提交了条目 { $index }（任期 { $term }），而它不在任何投票成员的磁盘上。
-   *[other] { $server } 提交了条目 { $index }（任期 { $term }），而当时只有 { $holders } 已将它落盘，这不是 { $configuration } 的多数派。
+   *[other] { $server } 提交了条目 { $index }（任期 { $term }），而当时投票成员中只有 { $holders } 已将它落盘，这不是 { $configuration } 的多数派。
 }
 property-could-lead = { $server } 可能由 { $voters } 选为领导者，尽管它缺少条目 { $index }（任期 { $term }），而 { $by } 已在任期 { $in_term } 中提交了该条目。
 property-two-leaders = { $first_elected ->
@@ -199,7 +199,7 @@ goal-needs-range = 范围请写成 1..3
 goal-range-reversed = 范围 { $range } 颠倒了；请把较小的数字放在前面
 goal-needs-number = { $found }之前缺少数字
 goal-number-too-large = { $found }太大；最多 { $most } 位数字
-goal-condition-compared = 条件不能互相比较；请用“and”“or”或“not”连接条件
+goal-condition-compared = 条件不能互相比较；请用“and”或“or”连接条件，或用“not”对条件取反
 goal-no-order = { $kind ->
     [server] 只有数字能比较大小，而这是服务器；请使用 = 或 !=
     [role] 只有数字能比较大小，而这是角色；请使用 = 或 !=
@@ -236,17 +236,17 @@ goal-extent = 任期不超过 { $terms }，日志不超过 { $logs }，重启不
 goal-run-constructed = 这次运行是直接构造的；可能还有更短的。
 goal-run-shortest = 这是最短的运行（已搜索 { $states } 个状态）。
 goal-no-run-within = { $advised ->
-    [yes] 没有理由排除此状态，但在这些限制内没有运行能到达它（已搜索全部 { $states } 个状态）。有些步骤被限制排除；要继续搜索，请传入 { $bounds }。
-   *[no] 没有理由排除此状态，但在这些限制内没有运行能到达它（已搜索全部 { $states } 个状态）。
+    [yes] 没有已知的不变式排除此状态，但在搜索的限制内没有运行能到达它（已搜索全部 { $states } 个状态）。有些步骤被限制排除；要继续搜索，请传入 { $bounds }。
+   *[no] 没有已知的不变式排除此状态，但在搜索的限制内没有运行能到达它（已搜索全部 { $states } 个状态）。
 }
-goal-no-run-of-steps = 不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。
+goal-no-run-of-steps = 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。
 goal-no-run-in-memory = { $advised ->
-    [yes] 不超过 { $depth } 步的运行都无法到达此状态。随后内存耗尽（{ $mib } MiB，已搜索 { $states } 个状态）。可能存在更长的运行。限制越严，状态越少；请传入 { $bounds }。
-   *[no] 不超过 { $depth } 步的运行都无法到达此状态。随后内存耗尽（{ $mib } MiB，已搜索 { $states } 个状态）。可能存在更长的运行。限制越严，状态越少。
+    [yes] 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态。随后内存耗尽（{ $mib } MiB，已搜索 { $states } 个状态）。可能存在更长的运行。限制越严，状态越少；请传入 { $bounds }。
+   *[no] 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态。随后内存耗尽（{ $mib } MiB，已搜索 { $states } 个状态）。可能存在更长的运行。限制越严，状态越少。
 }
 goal-no-run-of-states = { $advised ->
-    [yes] 不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。可能存在更长的运行；请允许更多状态，或使用更严的限制：{ $bounds }。
-   *[no] 不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。可能存在更长的运行；请允许更多状态。
+    [yes] 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。可能存在更长的运行；请允许更多状态，或使用更严的限制：{ $bounds }。
+   *[no] 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。可能存在更长的运行；请允许更多状态。
 }
 
 goal-step-timeout = { $server } 发生选举超时

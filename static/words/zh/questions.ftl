@@ -112,7 +112,7 @@ answer-down = { $retired ->
    *[no] { $server } 已停机。
 }
 answer-down-since = { $retired ->
-    [yes] { $server } 于 { $at } 丢失了磁盘，无法返回。
+    [yes] { $server } 自 { $at } 起停机。它丢失了磁盘，无法返回。
    *[no] { $server } 自 { $at } 起停机。
 }
 
@@ -195,13 +195,13 @@ answer-silence = { $why ->
     [down] { $leader } 于 { $at } 停机，因此不再有心跳到达。
     [paused] { $leader } 于 { $at } 暂停，因此不再有心跳到达。
     [stepped-down] { $leader } 于 { $at } 不再是领导者，因此不再有心跳到达。
-    [cut] { $leader } 的心跳无法到达，因为到 { $server } 的链路已切断。最近一次心跳于 { $at } 丢失。
+    [cut] { $leader } 的消息无法到达，因为到 { $server } 的链路已切断。最近一条消息于 { $at } 丢失。
     [by-hand] { $leader } 的一条消息于 { $at } 被手动丢弃。
    *[lost] { $leader } 的一条消息于 { $at } 在网络中丢失。
 }
 answer-late-heartbeat = 在这段时间内没有收到 { $leader } 的心跳。心跳间隔为 { $interval }。
 answer-no-timeout = { $whole ->
-    [yes] { $server } 从未发起选举。
+    [yes] 在本次运行中，{ $server } 没有发起过选举。
    *[no] { $server } 最近没有发起选举。
 }
 answer-expires = 它的选举定时器将于 { $at } 到期，除非在此之前被重置。
@@ -209,7 +209,7 @@ answer-began-term = { $candidate } 于 { $at } 发起选举，由此开始了任
 answer-never-stepped-down = { $leads ->
     [yes] { $server } 仍是领导者。
    *[no] { $whole ->
-        [yes] { $server } 从未担任领导者。
+        [yes] 在本次运行中，{ $server } 没有担任过领导者。
        *[no] { $server } 最近没有担任领导者。
     }
 }
@@ -231,7 +231,7 @@ answer-survives = { $up ->
 answer-loses-entries = { $on_disk ->
     [yes] { $one ->
         [yes] 它会丢失条目 { $from }，尽管该条目已落盘：有一条规则已停用。
-       *[no] 它会丢失条目 { $from }–{ $to }，尽管这些条目已落盘：有一条规则已停用。
+       *[no] 它会丢失条目 { $from }–{ $to }，包括其中已落盘的条目：有一条规则已停用。
     }
    *[no] { $one ->
         [yes] 它会丢失尚未落盘的条目 { $from }。
@@ -239,7 +239,7 @@ answer-loses-entries = { $on_disk ->
     }
 }
 answer-loses-term = { $on_disk ->
-    [yes] 它会忘记任期 { $term }，尽管该任期已落盘：有一条规则已停用。
+    [yes] 它会忘记任期 { $term }，无论该任期是否已落盘：有一条规则已停用。
    *[no] 它会忘记尚未落盘的任期 { $term }。
 }
 answer-loses-vote = { $on_disk ->
@@ -292,8 +292,8 @@ answer-other-committed = { $server ->
 }在该索引处提交的是另一个条目，来自任期 { $term }。在正确的 Raft 中，领导者会用它替换未提交的条目。
 answer-later-than-leader = { $server } 的条目 { $index } 来自任期 { $own }。{ $leader } 是更早的任期 { $term } 的领导者，因此该条目只能等待另一个领导者。
 answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own }。任期 { $term } 的领导者 { $leader }{ $has ->
-    [yes] 在该索引处有另一个条目，来自任期 { $other }。因此只要 { $leader } 仍是领导者，这个条目就无法再提交；{ $leader } 联系上 { $server } 后，它会被删除。
-   *[no] 在该索引处没有条目，因此无法提交这个条目。{ $leader } 向 { $server } 发送该索引处或更早的冲突条目后，它会被删除。
+    [yes] 在该索引处有另一个条目，来自任期 { $other }。因此 { $leader } 无法提交 { $server } 的条目；如果 { $server } 接受了领导者的条目，它就会被删除。
+   *[no] 在该索引处没有条目，因此无法提交这个条目。如果 { $server } 接受了该索引处或更早的冲突条目，它就会被删除。
 }
 answer-left-over = 仅靠心跳不会删除它（§5.3）。{ $never ->
     [yes] 它永远无法提交，因为在它之前，来自更晚的任期 { $term } 的条目 { $index } 已经提交。
@@ -311,12 +311,12 @@ answer-nothing-erased = { $server ->
 }
 answer-overwritten = { $server } 于 { $at } 删除了自己的条目 { $index }，因为 { $leader } 的 AppendEntries 在该索引处带有另一个条目，来自任期 { $term }。
 answer-entry-was = { $op ->
-    [none] 被删除的条目由 { $creator } 于 { $at } 在任期 { $term } 中追加。
-   *[other] 被删除的条目（{ $op }）由 { $creator } 于 { $at } 在任期 { $term } 中追加。
+    [none] 丢失的条目由 { $creator } 于 { $at } 在任期 { $term } 中追加。
+   *[other] 丢失的条目（{ $op }）由 { $creator } 于 { $at } 在任期 { $term } 中追加。
 }它曾存储在 { $copies } 上。
-answer-entry-had = 被删除的条目来自任期 { $term }。
+answer-entry-had = 丢失的条目来自任期 { $term }。
 answer-honest-loss = { $lost ->
-    [yes] 它从未提交，所以给客户端的答复都不依赖于它。
+    [yes] 它没有提交，所以没有客户端被告知它已成功。
    *[no] 它已提交。在正确的 Raft 中，即使某台服务器丢失了自己的副本，以后的每个领导者也都拥有它。
 }
 
@@ -348,7 +348,7 @@ answer-client-waits = { $client } 于 { $at } 请求 { $op }。{ $asked ->
 answer-client-knows = { $outcome ->
     [done] { $client } 在 { $after } 后得知 { $op } 已执行。答复是“{ $output }”。
     [failed] { $client } 在 { $after } 后得知 { $op } 没有执行，以后也不会执行。
-   *[unknown] { $client } 在 { $after } 后放弃，不知道 { $op } 是否已执行：可能有服务器接受了它，但没有答复到达。
+   *[unknown] { $client } 在 { $after } 后放弃，不知道 { $op } 是否已执行：某次没有得到答复的尝试可能已被服务器接受。
 }
 answer-command-in-log = { $committed ->
     [yes] 该命令是 { $servers } 上的条目 { $index }，并且已提交。
@@ -359,13 +359,13 @@ answer-command-nowhere = 目前没有日志含有该命令。
 ## 进展
 
 answer-manual = 在手动模式下，时间停止，没有任何事情会自行发生。
-answer-progress = 能。{ $leader } 是任期 { $term } 的领导者，能联系到多数派 { $reached }，因此可以提交新条目。
+answer-progress = 能。{ $leader } 是任期 { $term } 的领导者，可以依靠多数派 { $reached }，因此可以提交新条目。
 answer-leader-paused = 目前不能：{ $leader } 领导任期 { $term }，但它已暂停。
-answer-no-quorum = 不能。{ $leader } 是任期 { $term } 的领导者，但{ $any ->
+answer-no-quorum = 目前不能。{ $leader } 是任期 { $term } 的领导者，但{ $any ->
     [yes] 只能依靠 { $reached }
    *[no] 联系不到任何投票成员
 }。提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
-answer-leader-outdated = 不能。{ $leader } 仍是任期 { $term } 的领导者，但 { $later } 已处于更高的任期，而没有{ $one ->
+answer-leader-outdated = 目前不能。{ $leader } 仍是任期 { $term } 的领导者，但 { $later } 已处于更高的任期，而没有{ $one ->
     [yes] 这台服务器
    *[no] 这些服务器
 }，{ $leader } 就凑不够多数派。在正确的 Raft 中，服务器会拒绝来自更早任期的请求。
@@ -375,7 +375,7 @@ answer-no-leader-yet = 目前不能，因为没有领导者。{ $one ->
 }
 answer-next-election = 在能赢得选举的服务器中，下一个到期的选举定时器是 { $server } 的，时间为 { $at }。
 answer-nobody-can-win = 不能。目前没有领导者，也没有服务器能赢得选举。{ $of } 台服务器中有 { $active } 台在运行。
-answer-terms-without-leader = 任期 { $terms } 结束时没有选出领导者。
+answer-terms-without-leader = 任期 { $terms } 中没有选出领导者。
 
 ## 消息
 
