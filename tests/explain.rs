@@ -128,7 +128,7 @@ const SLICES: &[Slice] = &[
             deliver(run, 3, 2);
         },
         because: "the voter has already voted for S1 in this term, so it does not vote for S2 as well",
-        on: "S3 refuses to vote for S2 in term 2: it has already voted for S1 in this term (§5.2).",
+        on: "S3 refuses to vote for S2 in term 2: it has already voted for S1 in its current term (§5.2).",
         falls: Some(Property::ElectionSafety),
     },
     Slice {

@@ -158,9 +158,9 @@ const STORIES: &[Story] = &[
             later(run, 400);
         },
         says: &[
-            "You requested a leadership transfer to S3. S1 stops accepting commands and first sends S3 the entries it lacks (D3.10).",
+            "You requested a leadership transfer to S3. S1 stops accepting commands and first sends S3 any entries it lacks (D3.10).",
             "S3 has caught up, so S1 sends it TimeoutNow, the request to start an election at once (§5.3, D3.10).",
-            "S2 did not take over from S3 within an election timeout. S3 cancels the transfer, remains leader and accepts commands again (D3.10).",
+            "The timeout for S3's leadership transfer to S2 expired. S3 cancels the transfer, remains leader and accepts commands again (D3.10).",
         ],
     },
     Story {
@@ -348,7 +348,7 @@ const STORIES: &[Story] = &[
             "S1 holds a lease and answers C1's request x? (under the leader's lease) immediately, without checking that it is still the leader (D6.4.1).",
             "S1 answers C1's request x? (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. It grants no vote for the minimum election timeout, because a leader may hold a lease (D3.8, D6.4.1).",
+            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. A leader may hold a lease, so for the minimum election timeout the server acts as if it had just heard from one (D3.8, D6.4.1).",
         ],
     },
     Story {
@@ -418,7 +418,7 @@ const STORIES: &[Story] = &[
             act(run, Action::Wipe { server: s(5) });
         },
         says: &[
-            "You crashed S1 in the middle of a write. Its disk has complete entries up to index 2 and part of the next one (D3.8).",
+            "You crashed S1 in the middle of a write. Its disk has complete entries up to index 2 and at most part of the next one (D3.8).",
             "It removes an incomplete entry that the checksum revealed at the end of its log (D3.8).",
             "You made S2's clock run 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
             "You made S2's clock run at normal speed (D6.4.1).",

@@ -244,10 +244,10 @@ deed-state-entries = { $count ->
    *[other] { $count } log entries
 }
 deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
-deed-vote-waits = It grants no vote for the minimum election timeout, because a leader may hold a lease
+deed-vote-waits = A leader may hold a lease, so for the minimum election timeout the server acts as if it had just heard from one
 deed-torn = { $index ->
-    [0] Its disk has part of the first entry
-   *[other] Its disk has complete entries up to index { $index } and part of the next one
+    [0] Its disk has at most part of the first entry
+   *[other] Its disk has complete entries up to index { $index } and at most part of the next one
 }
 deed-paused = Incoming messages are queued until it resumes
 deed-resumed = It now handles any messages that arrived in the meantime
@@ -293,7 +293,7 @@ deed-catches-up = { $server } becomes a voter once it has caught up
 deed-catch-up = The new servers become voters once they have caught up
 deed-takes-over = { $caught_up ->
     [yes] { $leader } stops accepting commands and sends TimeoutNow to { $to }
-   *[no] { $leader } stops accepting commands and first sends { $to } the entries it lacks
+   *[no] { $leader } stops accepting commands and first sends { $to } any entries it lacks
 }
 
 # Load by background clients. `mix` is a list of shares, `keys` the keys.
@@ -383,7 +383,7 @@ deed-index-asked = { $how ->
 }
 deed-index-came = { $how ->
     [answers] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log that far and answers the read
-    [waits] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log only up to entry { $applied }, so the read waits
+    [waits] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log only up to entry { $applied }, so it cannot answer the read yet
     [late] { $follower } receives ReadIndex { $index } from { $leader } but no longer needs it
    *[none] { $leader } has no ReadIndex for { $follower } because it does not lead term { $term }
 }

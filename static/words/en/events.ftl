@@ -57,7 +57,7 @@ event-election-timeout = { $manual ->
     [yes] { $server }'s election timeout was triggered manually
    *[no] { $role ->
         [candidate] { $server }'s election timeout expired before { $server } won the election in term { $term }
-        [pre-candidate] { $server }'s election timeout expired before a majority granted its PreVote
+        [pre-candidate] { $server }'s election timeout expired before it had enough PreVotes
        *[other] { $server }'s election timeout expired
     }
 }
@@ -117,8 +117,8 @@ event-heard-leader = it has recently heard from a leader
 event-just-started = it has only just started, and a leader may still hold a lease
 event-is-in-term = it is already in term { $term }
 event-voted-already = { $itself ->
-    [yes] it has already voted for itself in this term
-   *[no] it has already voted for { $other } in this term
+    [yes] it has already voted for itself in its current term
+   *[no] it has already voted for { $other } in its current term
 }
 event-log-taken-for-old = it wrongly considers { $candidate }'s log out of date
 event-log-empty = { $candidate }'s log is empty, but { $voter }'s is not
@@ -308,7 +308,7 @@ event-leaves = { $server } steps down, because it is not a voter in the committe
 event-catch-up-fails = { $single ->
     [yes] { $leader } cancels the membership change: { $learners } did not catch up fast enough and stays a non-voting member
    *[no] { $leader } cancels the membership change: not all new servers caught up fast enough. They stay non-voting members
-}. Try again when the log is shorter or the network is faster
+}. Try again once replication has caught up
 event-round-too-long = { $single ->
     [yes] { $learners } did not catch up with { $leader } in time, so another round follows
    *[no] Not all new servers caught up with { $leader } in time, so another round follows
@@ -330,7 +330,7 @@ event-sends-timeout-now = { $caught_up ->
 event-leaves-by-transfer = { $leader } is not a voter in the committed configuration and transfers its leadership to { $to } before it steps down
 event-transfer-fails = { $manual ->
     [yes] The timeout for { $server }'s leadership transfer to { $to } was triggered manually
-   *[no] { $to } did not take over from { $server } within an election timeout
+   *[no] The timeout for { $server }'s leadership transfer to { $to } expired
 }
 event-transfer-ends = { $leads_on ->
     [yes] { $server } cancels the transfer, remains leader and accepts commands again

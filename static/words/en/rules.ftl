@@ -146,7 +146,7 @@ recording-without-rule = { $recording ->
     [truncateOnlyOnConflict] Two requests arrive out of order. The delayed one carries fewer entries, so S2 deletes an entry that it has already acknowledged.
     [newTailReplacesSuffix] S2 replaces its second entry with the leader's but keeps its own third entry, which followed the old one.
     [commitUpToLastNew] S1 sends S2 a heartbeat while entries are waiting to be sent. Their logs agree only on the first entry, but S2 also commits its own second entry.
-    [commitUpToLastNew-lateReply] S1 processes a delayed rejection from term 2 and goes back too far. Its next request ends before S2's own last entry, and S2 commits that entry.
+    [commitUpToLastNew-lateReply] S1 processes a delayed rejection from term 2 and lowers nextIndex too far. Its next request ends before S2's own last entry, and S2 commits that entry.
     [matchFromRequest] S2 acknowledges a heartbeat, and S1 concludes that S2 also has an entry that S1 appended later.
     [leaderCountsSelfWhenDurable] S3 commits an entry that is only on S2's disk. S3 crashes before the entry reaches its own disk, and then helps to elect S1.
     [commitAfterQuorum] S1 commits an entry that no other server has, and S2 is elected without it.
@@ -162,7 +162,7 @@ recording-without-rule = { $recording ->
     [preVote] S3 receives nothing, but all servers receive its messages. It starts one election after another, and each higher term deposes a leader that could serve all the others.
     [checkQuorum] The other servers hear S1, but S1 hears none of them. It cannot commit anything, and its heartbeats keep the others from electing a leader that can.
     [stickiness] S4 was removed but does not know it. It starts one election after another, and each higher term deposes a leader that could serve the whole cluster.
-    [transferWaitsForCatchUp] S3 is asked to take over while it lacks ten entries. It starts an election, but no server may vote for it.
+    [transferWaitsForCatchUp] S3 is asked to take over while it lacks ten entries. It starts an election, but no other server may vote for it.
     [configurationOnAppend] After two configuration changes, S2 restarts and uses the old configuration of three servers. It gets two of those three votes, while S4 gets three of five.
     [oneChangeAtATime] S1 adds S4 and S5 at the same time and is elected by three of five servers. Two of the original three, unaware of either change, elect S2.
     [changeAfterOwnTermCommit] The bug found in 2015: starting from four servers, S1 adds one and S2 removes one in a different term. The two new configurations have majorities that share no server.
@@ -317,7 +317,7 @@ why-reason = { $rule ->
     [deleteConflicts] the log matches the leader's only up to index { $left }, but it ends at index { $right }
     [truncateOnlyOnConflict] the log has no conflict up to index { $left }, and prevLogIndex is { $right }
     [newTailReplacesSuffix] { $right ->
-        [0] no entries follow the replaced ones
+        [0] no entries after the new ones have to be deleted
         [one] 1 entry follows the replaced ones
        *[other] { $right } entries follow the replaced ones
     }
@@ -328,7 +328,7 @@ why-reason = { $rule ->
     [matchFromRequest] the acknowledged request covered the log up to index { $left }, and the leader's log ends at index { $right }
     [leaderCountsSelfWhenDurable] the leader's log is on disk up to index { $left } and in memory up to index { $right }
     [commitAfterQuorum] { $left ->
-        [0] no entry is known to be stored by a majority yet, and the leader's log ends at index { $right }
+        [0] the leader counts no entry as stored by a majority yet, and its log ends at index { $right }
        *[other] a majority has stored the log up to index { $left }, and the leader's log ends at index { $right }
     }
     [commitOnlyCurrentTerm] { $held ->
@@ -380,7 +380,7 @@ why-reason = { $rule ->
     }
     [snapshotKeepsSuffix] { $left ->
         [yes] the log contains the snapshot's last entry
-       *[no] the log does not contain the snapshot's last entry, so none of it can be kept
+       *[no] the log does not contain the snapshot's last entry, so the whole log is discarded
     }
     [snapshotCarriesConfiguration] { $held ->
         [yes] the snapshot's configuration, { $left }, is the one that the server already uses
@@ -428,7 +428,7 @@ why-refusal = { $rule ->
     [countVotesOnce] so the copy is ignored
     [lastTermFirst] so the last term decides
     [lengthBreaksTies] so the length decides
-    [voteKeptWithinTerm] so it cannot vote for another server before the term ends
+    [voteKeptWithinTerm] so it keeps that vote until the term ends
     [quorumOfAll] so a majority of all voters is still required
     [candidateStepsBack] so it becomes a follower
     [stepDownOnHigherTerm] so the server becomes a follower
@@ -442,8 +442,8 @@ why-refusal = { $rule ->
     [appendTimerOnlyCurrent] so the election timer keeps running
     [dropStaleReplies] so this one is ignored
     [refuseStaleAppend] so the request is rejected
-    [prevLogIndex] so the request is rejected
-    [prevLogTerm] so the request does not pass the check
+    [prevLogIndex] so the request fails the consistency check
+    [prevLogTerm] so the request fails the consistency check
     [heartbeatChecked] so it is rejected, as any other AppendEntries would be
     [deleteConflicts] so the conflicting entries are deleted
     [truncateOnlyOnConflict] so only entries that conflict are deleted
@@ -471,14 +471,14 @@ why-refusal = { $rule ->
     [leaderOutsideNotCounted] but the leader is not a voter and does not count itself
     [learnersCatchUpFirst] { $left ->
         [0] so it starts as a non-voting member
-       *[other] so the change is aborted
+       *[other] so the change is cancelled
     }
     [removedLeaderStepsDownAfterCommit] so it keeps leading only until that configuration is committed
     [snapshotOnlyIfNewer] so the snapshot is ignored
     [snapshotKeepsSuffix] so the entries after it are kept
     [snapshotCarriesConfiguration] so the server switches to the snapshot's configuration
     [snapshotCarriesSessions] so the server knows which commands were already applied
-    [sessionsRepeated] so the stored result is returned and the command is not applied again
+    [sessionsRepeated] so the command is answered from the session and not applied again
     [sessionsLate] so the command arrived too late and is not applied
     [sessions] so the command is not applied, because it may have been applied before
     [readConfirmed] so the read waits, because another server may be the leader by now
@@ -486,7 +486,7 @@ why-refusal = { $rule ->
     [leaseBoundedByDrift] so the shorter duration applies
     [leaseGivenUpOnTransfer] so its lease is no longer valid
     [leaseNeedsStickiness] so the lease is not used
-   *[restartedVoterWaits] so it waits one election timeout before it votes, in case that leader holds a lease
+   *[restartedVoterWaits] so it acts as if it had, in case that leader holds a lease
 }
 
 why-anyway = { $rule ->
@@ -502,7 +502,7 @@ why-anyway = { $rule ->
     [candidateStepsBack] so the server keeps asking for votes
     [stepDownOnHigherTerm] so the server adopts the term but keeps its role
     [preVote] so the server starts the election without asking first
-    [preVoteAsked] so the voter says that it would vote
+    [preVoteAsked] so the voter may still say that it would vote
     [checkQuorum] so the leader keeps leading, although another leader may have been elected
     [stickiness] so the server takes part in an election anyway
     [transferWaitsForCatchUp] so TimeoutNow is sent immediately
@@ -530,8 +530,8 @@ why-anyway = { $rule ->
     [checksumEndsLog] so the fragment is treated as an entry
     [freshIdentity] so the server returns under its old name with no memory of its votes or entries
     [configurationOnAppend] so the server uses the one known to be committed
-    [oneChangeAtATime] so a second change starts while the first is in progress
-    [changeAfterOwnTermCommit] so the leader starts a change, although an earlier leader's change may still be in progress
+    [oneChangeAtATime] so a second change may start while the first is in progress
+    [changeAfterOwnTermCommit] so the leader may start a change, although an earlier leader's change may still be in progress
     [jointPhase] so the new configuration takes effect immediately, and its majorities need not overlap with the old ones
     [learnersNotCounted] so they are counted like voters
     [leaderOutsideNotCounted] so the leader counts itself, although it is not a voter
@@ -548,11 +548,11 @@ why-anyway = { $rule ->
     [sessionsLate] so the command is applied although it arrived too late
     [sessions] so the command is applied without a session
     [readConfirmed] so the read is answered immediately, although another server may be the leader by now
-    [readAfterOwnTermCommit] so the read is answered, although more may be committed than the leader knows
+    [readAfterOwnTermCommit] so the read uses the current commitIndex, although more may be committed than the leader knows
     [leaseBoundedByDrift] so the longer duration applies, although other clocks may run faster
     [leaseGivenUpOnTransfer] so the leader relies on its lease anyway
-    [leaseNeedsStickiness] so the lease is used, although another leader may have been elected
-   *[restartedVoterWaits] so the server votes immediately, although that leader may hold a lease
+    [leaseNeedsStickiness] so the lease may be used, although another leader may have been elected
+   *[restartedVoterWaits] so the server may vote immediately, although that leader may hold a lease
 }
 
 # The ends of two logs, and what follows (§5.4.1).
@@ -618,16 +618,16 @@ why-not-stored = { $known ->
    *[no] Entry { $index } is not known to be stored on any server.
 }
 why-needed = { $joint ->
-    [yes] It needs { $enough } of the { $of } new { $of ->
-        [one] voter
-       *[other] voters
-    } and { $enough_old } of the { $of_old } old { $of_old ->
-        [one] voter
-       *[other] voters
+    [yes] It needs { $of ->
+        [one] the only new voter
+       *[other] { $enough } of the { $of } new voters
+    } and { $of_old ->
+        [one] the only old voter
+       *[other] { $enough_old } of the { $of_old } old voters
     }, and there is no acknowledgement yet from { $missing } (§5.3, §6).
-   *[no] It needs { $enough } of { $of } { $of ->
-        [one] voter
-       *[other] voters
+   *[no] It needs { $of ->
+        [one] the only voter
+       *[other] { $enough } of { $of } voters
     }, and there is no acknowledgement yet from { $missing } (§5.3).
 }
 why-absent = { $why ->

@@ -236,10 +236,10 @@ deed-state-entries = { $count ->
    *[other] { $count } 个日志条目
 }
 deed-torn-removed = 校验和发现其日志末尾有残缺的条目，已将其删除
-deed-vote-waits = 它在最短选举超时时间内不投票，因为某个领导者可能持有租约
+deed-vote-waits = 某个领导者可能持有租约，因此在最短选举超时时间内，该服务器视同刚刚收到过领导者的消息
 deed-torn = { $index ->
-    [0] 它的磁盘上有第一个条目的一部分
-   *[other] 它的磁盘上有到 { $index } 为止的完整条目，以及下一个条目的一部分
+    [0] 它的磁盘上至多有第一个条目的一部分
+   *[other] 它的磁盘上有到 { $index } 为止的完整条目，下一个条目至多只有一部分
 }
 deed-paused = 到达的消息会等到它恢复运行
 deed-resumed = 它现在收到期间到达的消息
@@ -285,7 +285,7 @@ deed-catches-up = { $server } 追上日志之后成为投票成员
 deed-catch-up = 新服务器追上日志之后成为投票成员
 deed-takes-over = { $caught_up ->
     [yes] { $leader } 停止接受命令，并向 { $to } 发送 TimeoutNow
-   *[no] { $leader } 停止接受命令，并先向 { $to } 发送它缺少的条目
+   *[no] { $leader } 停止接受命令，并先向 { $to } 发送它可能缺少的条目
 }
 
 deed-load-ends = 负载停止。已经开始的请求会继续
@@ -374,7 +374,7 @@ deed-index-asked = { $how ->
 }
 deed-index-came = { $how ->
     [answers] { $leader } 确认 ReadIndex { $index }。{ $follower } 的日志已应用到该处，因此回答读请求
-    [waits] { $leader } 确认 ReadIndex { $index }。{ $follower } 的日志只应用到条目 { $applied }，因此读请求等待
+    [waits] { $leader } 确认 ReadIndex { $index }。{ $follower } 的日志只应用到条目 { $applied }，因此还不能回答读请求
     [late] { $follower } 收到 { $leader } 的 ReadIndex { $index }，但已不再需要它
    *[none] { $leader } 没有可以给 { $follower } 的 ReadIndex，因为它不是任期 { $term } 的领导者
 }

@@ -101,8 +101,8 @@ event-heard-leader = 它最近收到过领导者的消息
 event-just-started = 它刚刚启动，而某个领导者可能仍持有租约
 event-is-in-term = 它已处于任期 { $term }
 event-voted-already = { $itself ->
-    [yes] 它在该任期中已经投票给自己
-   *[no] 它在该任期中已经投票给 { $other }
+    [yes] 它在当前任期中已经投票给自己
+   *[no] 它在当前任期中已经投票给 { $other }
 }
 event-log-taken-for-old = 它认为 { $candidate } 的日志陈旧，但事实并非如此
 event-log-empty = { $candidate } 的日志为空，而 { $voter } 的不为空
@@ -269,7 +269,7 @@ event-leaves = { $server } 退位，因为一个不包含它作为投票成员�
 event-catch-up-fails = { $single ->
     [yes] { $leader } 取消成员变更：{ $learners } 追赶得不够快，仍为学习者
    *[no] { $leader } 取消成员变更：并非所有新服务器都追赶得够快，它们仍为学习者
-}。请在日志较短或网络较快时重试
+}。请在日志复制追上之后重试
 event-round-too-long = { $single ->
     [yes] { $learners } 未能及时追上 { $leader }，所以再进行一轮
    *[no] 并非所有新服务器都及时追上了 { $leader }，所以再进行一轮
@@ -291,7 +291,7 @@ event-sends-timeout-now = { $caught_up ->
 event-leaves-by-transfer = { $leader } 不是已提交配置中的投票成员，它在退位之前把领导权转移给 { $to }
 event-transfer-fails = { $manual ->
     [yes] { $server } 向 { $to } 转移领导权的定时器由手动触发
-   *[no] { $to } 未能在一个选举超时时间内接替 { $server }
+   *[no] { $server } 向 { $to } 转移领导权已超时
 }
 event-transfer-ends = { $leads_on ->
     [yes] { $server } 取消转移，继续担任领导者，并重新接受命令

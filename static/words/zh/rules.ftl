@@ -143,7 +143,7 @@ recording-without-rule = { $recording ->
     [truncateOnlyOnConflict] 两个请求乱序到达。迟到的请求携带的条目较少，于是 S2 删除了一个自己已经确认的条目。
     [newTailReplacesSuffix] S2 把第二个条目替换为领导者的，却保留了自己原来跟在旧条目后面的第三个条目。
     [commitUpToLastNew] 在条目等待发送期间，S1 向 S2 发送心跳。它们的日志只有第一个条目一致，但 S2 也提交了自己的第二个条目。
-    [commitUpToLastNew-lateReply] S1 处理了来自任期 2 的一个迟到的拒绝，因此后退过多。它的下一个请求止于 S2 自己的最后一个条目之前，而 S2 提交了该条目。
+    [commitUpToLastNew-lateReply] S1 处理了来自任期 2 的一个迟到的拒绝，因此把 nextIndex 降得过低。它的下一个请求止于 S2 自己的最后一个条目之前，而 S2 提交了该条目。
     [matchFromRequest] S2 确认了一次心跳，S1 由此认为 S2 也拥有 S1 后来追加的条目。
     [leaderCountsSelfWhenDurable] S3 提交了一个只在 S2 的磁盘上的条目。该条目写入 S3 自己的磁盘之前，S3 崩溃，随后帮助选出了 S1。
     [commitAfterQuorum] S1 提交了一个其他服务器都没有的条目，而 S2 在缺少该条目的情况下当选。
@@ -159,7 +159,7 @@ recording-without-rule = { $recording ->
     [preVote] S3 收不到任何消息，但所有服务器都能收到它的消息。它接连发起选举，每个更高的任期都会使一个本可以为其他所有服务器工作的领导者下台。
     [checkQuorum] 其他服务器能收到 S1 的消息，但 S1 收不到它们的消息。它无法提交任何条目，而它的心跳又使其他服务器无法选出能够提交的领导者。
     [stickiness] S4 已被移除，但自己并不知道。它接连发起选举，每个更高的任期都会使一个本可以为整个集群工作的领导者下台。
-    [transferWaitsForCatchUp] S3 还缺少十个条目时就被要求接任。它发起选举，但没有服务器可以投票给它。
+    [transferWaitsForCatchUp] S3 还缺少十个条目时就被要求接任。它发起选举，但其他服务器都不能投票给它。
     [configurationOnAppend] 两次配置变更之后，S2 重启，并使用三台服务器的旧配置。它赢得这三台中的两台，而 S4 赢得五台中的三台。
     [oneChangeAtATime] S1 同时添加 S4 和 S5，并由五台服务器中的三台选为领导者。原来三台中的两台对这两次变更一无所知，选出了 S2。
     [changeAfterOwnTermCommit] 2015 年发现的缺陷：从四台服务器开始，S1 添加一台，S2 在另一个任期中移除一台。两个新配置的多数派没有共同的服务器。
@@ -299,7 +299,7 @@ why-reason = { $rule ->
     [deleteConflicts] 日志与领导者的日志只到索引 { $left } 为止匹配，但它止于索引 { $right }
     [truncateOnlyOnConflict] 日志到索引 { $left } 为止没有冲突，而 prevLogIndex 为 { $right }
     [newTailReplacesSuffix] { $right ->
-        [0] 被替换的条目之后没有其他条目
+        [0] 新条目之后没有需要删除的条目
        *[other] 被替换的条目之后还有 { $right } 个条目
     }
     [commitUpToLastNew] { $held ->
@@ -309,7 +309,7 @@ why-reason = { $rule ->
     [matchFromRequest] 被确认的请求包含到索引 { $left } 为止的日志，而领导者的日志止于索引 { $right }
     [leaderCountsSelfWhenDurable] 领导者的日志已落盘到索引 { $left }，内存中到索引 { $right }
     [commitAfterQuorum] { $left ->
-        [0] 尚不知有任何条目存储在多数派上，而领导者的日志止于索引 { $right }
+        [0] 领导者尚未统计到任何存储在多数派上的条目，而它的日志止于索引 { $right }
        *[other] 领导者统计到多数派拥有到索引 { $left } 为止的日志，而它自己的日志止于索引 { $right }
     }
     [commitOnlyCurrentTerm] { $held ->
@@ -402,7 +402,7 @@ why-refusal = { $rule ->
     [countVotesOnce] 因此忽略该副本
     [lastTermFirst] 因此以最后的任期为准
     [lengthBreaksTies] 因此以长度为准
-    [voteKeptWithinTerm] 因此在任期结束之前不能投票给其他服务器
+    [voteKeptWithinTerm] 因此这一投票在任期结束之前保持不变
     [quorumOfAll] 因此仍需要全体投票成员中的多数派
     [candidateStepsBack] 因此变为跟随者
     [stepDownOnHigherTerm] 因此该服务器变为跟随者
@@ -416,8 +416,8 @@ why-refusal = { $rule ->
     [appendTimerOnlyCurrent] 因此选举定时器继续计时
     [dropStaleReplies] 因此忽略它
     [refuseStaleAppend] 因此拒绝该请求
-    [prevLogIndex] 因此拒绝该请求
-    [prevLogTerm] 因此该请求未通过检查
+    [prevLogIndex] 因此该请求未通过一致性检查
+    [prevLogTerm] 因此该请求未通过一致性检查
     [heartbeatChecked] 因此像其他未通过检查的 AppendEntries 一样被拒绝
     [deleteConflicts] 因此删除冲突的条目
     [truncateOnlyOnConflict] 因此只删除冲突的条目
@@ -452,7 +452,7 @@ why-refusal = { $rule ->
     [snapshotKeepsSuffix] 因此保留其后的条目
     [snapshotCarriesConfiguration] 因此该服务器改用快照中的配置
     [snapshotCarriesSessions] 因此该服务器知道哪些命令已经应用过
-    [sessionsRepeated] 因此返回保存的结果，不再次应用该命令
+    [sessionsRepeated] 因此根据会话作答，不再次应用该命令
     [sessionsLate] 因此该命令到达过晚，不予应用
     [sessions] 因此不应用该命令，因为它之前可能已经应用过
     [readConfirmed] 因此读请求等待，因为此时可能已有另一个领导者
@@ -460,7 +460,7 @@ why-refusal = { $rule ->
     [leaseBoundedByDrift] 因此租约以较短的时间为准
     [leaseGivenUpOnTransfer] 因此它的租约不再有效
     [leaseNeedsStickiness] 因此不使用租约
-   *[restartedVoterWaits] 因此在一个选举超时时间内不投票，以防该领导者持有租约
+   *[restartedVoterWaits] 因此视同收到过，以防该领导者持有租约
 }
 
 why-anyway = { $rule ->
@@ -476,7 +476,7 @@ why-anyway = { $rule ->
     [candidateStepsBack] 因此该服务器继续请求选票
     [stepDownOnHigherTerm] 因此该服务器采用该任期，但保持原来的角色
     [preVote] 因此该服务器不先询问就发起选举
-    [preVoteAsked] 因此它表示会投票
+    [preVoteAsked] 因此它仍可能表示会投票
     [checkQuorum] 因此它继续领导，尽管可能已选出另一个领导者
     [stickiness] 因此它仍然参与选举
     [transferWaitsForCatchUp] 因此立即发送 TimeoutNow
@@ -504,8 +504,8 @@ why-anyway = { $rule ->
     [checksumEndsLog] 因此把残缺部分当作条目
     [freshIdentity] 因此它以原来的名字返回，却不记得自己的投票和条目
     [configurationOnAppend] 因此该服务器使用已知最后提交的配置
-    [oneChangeAtATime] 因此第一次变更尚在进行时就开始第二次
-    [changeAfterOwnTermCommit] 因此它开始变更，尽管先前领导者的变更可能仍在进行
+    [oneChangeAtATime] 因此第一次变更尚在进行时就可以开始第二次
+    [changeAfterOwnTermCommit] 因此它可以开始变更，尽管先前领导者的变更可能仍在进行
     [jointPhase] 因此新配置立即生效，而它的多数派不必与旧的多数派有交集
     [learnersNotCounted] 因此学习者与投票成员一样计入
     [leaderOutsideNotCounted] 因此领导者计入自己，尽管它不是投票成员
@@ -522,11 +522,11 @@ why-anyway = { $rule ->
     [sessionsLate] 因此仍应用该命令，尽管它到达过晚
     [sessions] 因此在没有会话的情况下应用该命令
     [readConfirmed] 因此立即回答读请求，尽管此时可能已有另一个领导者
-    [readAfterOwnTermCommit] 因此仍回答读请求，尽管实际提交的可能多于领导者所知
+    [readAfterOwnTermCommit] 因此读请求使用当前的 commitIndex，尽管实际提交的可能多于领导者所知
     [leaseBoundedByDrift] 因此租约以较长的时间为准，尽管其他时钟可能更快
     [leaseGivenUpOnTransfer] 因此它仍依赖自己的租约
-    [leaseNeedsStickiness] 因此仍使用租约，尽管可能已选出另一个领导者
-   *[restartedVoterWaits] 因此它立即投票，尽管该领导者可能持有租约
+    [leaseNeedsStickiness] 因此仍可使用租约，尽管可能已选出另一个领导者
+   *[restartedVoterWaits] 因此它可以立即投票，尽管该领导者可能持有租约
 }
 
 why-logs = { $ends }，{ $verdict }
