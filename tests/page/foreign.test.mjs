@@ -70,7 +70,7 @@ test("the stage shows each step of real logs as far as the files tell it, and po
   const shown = dialog(page);
   const server = (name) => shown.locator(".foreign-stage .server", { hasText: name });
   // At the end a leads term 3, and the others follow it: cluster/status said so.
-  assert.equal(await server("a").getAttribute("aria-label"), "a, leader, term 3, 10 of 10 entries committed");
+  assert.equal(await server("a").getAttribute("aria-label"), "a, leader, term 3, 10 of 10 entries known to be committed");
   assert.equal(await shown.locator(".foreign-follows").count(), 2);
   // From a chosen server, a button leads to what happens to it next.
   await server("c").click();

@@ -326,7 +326,7 @@ panel-shrunk = { $left ->
 } enough to violate { $property } ({ $tries } { $tries ->
     [one] run
    *[other] runs
-} tried). Do you want to replace this run with the shorter one?
+} tried). Do you want to replace this run with the shortest one found?
 panel-shrunk-title = Shortest run found that violates { $property }
 panel-shrunk-show = Show the shorter run
 panel-shrunk-leave = Keep this run
@@ -506,7 +506,7 @@ panel-state-find = Find a run that reaches this state
 panel-state-find-hint = Search for a run from a fresh cluster to this state; this ends any other search
 panel-state-no-search = This search is not possible: { $why }.
 panel-state-notation = Notation
-panel-state-notation-text = S1:L4 1122224 c2 means that S1 leads in term 4, that its log has entries from terms 1 1 2 2 2 2 4, and that its commitIndex is 2. L is a leader, P a pre-candidate, C a candidate, F a follower, x a crashed server. If you leave out the term, a server has the term of its last entry, or a later one if Raft requires it. Put dots between terms above 9, as in 9.10.12, and slashes between servers.
+panel-state-notation-text = S1:L4 1122224 c2 means that S1 leads in term 4, that its log has entries from terms 1 1 2 2 2 2 4, and that its commitIndex is 2. L is a leader, P a pre-candidate, C a candidate, F a follower, x a crashed server. If you leave out the term, a server has the term of its last entry, or a later one if Raft requires it. If a log has a term above 9, put dots between all of its terms, as in 9.10.12. Put slashes between servers.
 panel-start-state = Initial state of this run
 panel-start-state-possible = This run starts from a given state. The checks found no reason why Raft could not reach it.
 panel-start-state-anyway = You can still run it from here.
@@ -614,7 +614,7 @@ panel-compare-cut = Only the first { $events } events of each branch were compar
 panel-compare-end = At the end
 panel-compare-same-end = No difference: servers, logs, state machines and replies to clients are the same.
 panel-compare-until = { $events ->
-    [0] The branches have no events in common.
+    [0] The branches differ from the start:
     [one] The first event is the same, at { $at }. Then:
    *[other] The first { $events } events are the same, until { $at }. Then:
 }
@@ -937,7 +937,7 @@ panel-message = { $kind ->
     [pre-vote] PreVote granted
     [pre-vote-refused] PreVote refused
     [InstallSnapshot] InstallSnapshot
-    [installed] Snapshot installed
+    [installed] InstallSnapshot accepted
     [snapshot-refused] InstallSnapshot rejected
     [chunk] Snapshot chunk received
     [TimeoutNow] TimeoutNow
@@ -1033,8 +1033,8 @@ panel-invitation-examples = Examples
 panel-invitation-dismiss = Don't show this tip again
 # More than one server leads, each in a term of its own.
 panel-caption-leaders = { $count ->
-    [one] { $older } still believes that it is the leader, in an older term. Raft allows that, but prevents an old leader from committing new entries.
-   *[other] { $older } still believe that they are leaders, in older terms. Raft allows that, but prevents old leaders from committing new entries.
+    [one] { $older } still believes that it is the leader, in an older term. Raft allows that, but an old leader cannot commit any entry that it appends now.
+   *[other] { $older } still believe that they are leaders, in older terms. Raft allows that, but an old leader cannot commit any entry that it appends now.
 }
 
 panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. The name of a rule works too, and shows what is violated without it.
@@ -1223,7 +1223,7 @@ panel-example-about = { $name ->
     [snapshot] A follower needs entries that the leader has already discarded, so the leader sends its snapshot (§7).
     [joint-consensus] During the change, every decision needs a majority of the old servers and a majority of the new ones (§6).
     [slow-disk] A leader can commit before its own disk write is done, as long as a majority of the cluster has stored the entry (D10.2.1).
-    [cloudflare-2020] A faulty switch cut one etcd server off from the leader only, and its repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
+    [cloudflare-2020] A faulty switch cut one etcd server off from the leader only, and that server's repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
     [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing (§5.1), but don't cover what it decides outside the log.
     [ratis-130] A voter reset its timer before a slow disk write, and timed out just after the election. Votes must be stored first, so the timeout must be far longer than a write (§5.6).
     [willemt-116] A candidate that asked twice in one term was refused the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).

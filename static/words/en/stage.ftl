@@ -22,7 +22,7 @@ stage-role = { $role ->
 }
 stage-handing = leader → { $to }
 
-# Parts of a server's description: "S5, leader, disk stalled, term 1, 0 of 0 entries committed".
+# Parts of a server's description: "S5, leader, disk stalled, term 1, 0 of 0 entries known to be committed".
 stage-place = { $place ->
     [old] votes in the old configuration
     [new] votes in the new configuration
@@ -35,7 +35,7 @@ stage-hands-over = transferring leadership to { $to }
 stage-entries = term { $term }, { $committed } of { $entries } { $entries ->
     [one] entry
    *[other] entries
-} committed
+} known to be committed
 # Also stands under the server's name: short.
 stage-oddity = { $oddity ->
     [diskLies] disk lies
@@ -157,7 +157,7 @@ log-mode = { $mode ->
 }
 log-mode-about = How the leader replicates to this server, and how many entries are in flight
 log-next = nextIndex { $index }: the leader will send entries from here on
-log-match = matchIndex { $index }: the logs agree up to here
+log-match = matchIndex { $index }: as far as the leader knows, the logs match up to here
 
 ## The term tape
 

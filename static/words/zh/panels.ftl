@@ -292,7 +292,7 @@ panel-shrinking-on = 正在寻找更短的示例：经过 { $tries } 次尝试�
 panel-shrunk = { $left ->
     [0] 初始状态
    *[other] { $actions } 次操作中的 { $left } 次
-}就足以违反{ $property }（已尝试 { $tries } 次运行）。要用更短的运行替换本次运行吗？
+}就足以违反{ $property }（已尝试 { $tries } 次运行）。要用已找到的最短运行替换本次运行吗？
 panel-shrunk-title = 已找到的违反{ $property }的最短运行
 panel-shrunk-show = 显示更短的运行
 panel-shrunk-leave = 保留本次运行
@@ -424,7 +424,7 @@ panel-state-find = 寻找到达此状态的运行
 panel-state-find-hint = 搜索从全新的集群到此状态的运行；这会结束其他搜索
 panel-state-no-search = 无法进行此搜索：{ $why }。
 panel-state-notation = 记法
-panel-state-notation-text = S1:L4 1122224 c2 表示 S1 是任期 4 的领导者，其日志中的条目来自任期 1 1 2 2 2 2 4，commitIndex 为 2。L 为领导者，P 为预候选人，C 为候选人，F 为跟随者，x 为已崩溃的服务器。如果省略任期，服务器的任期就是其最后一个条目的任期；如果 Raft 要求，则是更晚的任期。任期大于 9 时用点分隔，例如 9.10.12；服务器之间用斜杠分隔。
+panel-state-notation-text = S1:L4 1122224 c2 表示 S1 是任期 4 的领导者，其日志中的条目来自任期 1 1 2 2 2 2 4，commitIndex 为 2。L 为领导者，P 为预候选人，C 为候选人，F 为跟随者，x 为已崩溃的服务器。如果省略任期，服务器的任期就是其最后一个条目的任期；如果 Raft 要求，则是更晚的任期。如果日志中有大于 9 的任期，其所有任期都用点分隔，例如 9.10.12；服务器之间用斜杠分隔。
 panel-start-state = 本次运行的初始状态
 panel-start-state-possible = 本次运行从给定的状态开始。就目前所知，Raft 可以到达它。
 panel-start-state-anyway = 你仍然可以从这里开始运行。
@@ -524,7 +524,7 @@ panel-compare-cut = 只比较了每个分支的前 { $events } 个事件。以�
 panel-compare-end = 最终
 panel-compare-same-end = 没有差异：服务器、日志、状态机和给客户端的答复都相同。
 panel-compare-until = { $events ->
-    [0] 两个分支没有共同的事件。
+    [0] 两个分支从一开始就不同：
    *[other] 前 { $events } 个事件相同，直到 { $at }。然后：
 }
 panel-compare-next = 在{ $branch }中，{ $at }：{ $what }
@@ -820,7 +820,7 @@ panel-message = { $kind ->
     [pre-vote] 同意预投票
     [pre-vote-refused] 拒绝预投票
     [InstallSnapshot] InstallSnapshot
-    [installed] 快照已安装
+    [installed] 接受 InstallSnapshot
     [snapshot-refused] 拒绝 InstallSnapshot
     [chunk] 已收到快照分块
     [TimeoutNow] TimeoutNow
@@ -911,7 +911,7 @@ panel-invitation-crash = 让领导者崩溃
 panel-invitation-choose = 选择一个示例
 panel-invitation-examples = 示例
 panel-invitation-dismiss = 不再显示此邀请
-panel-caption-leaders = { $older } 仍以为自己是较早任期的领导者。Raft 允许这种情况，但不让旧的领导者提交新的条目。
+panel-caption-leaders = { $older } 仍以为自己是较早任期的领导者。Raft 允许这种情况，但旧的领导者无法提交它此后追加的任何条目。
 
 panel-example-unknown = 没有名为“{ $name }”的示例。示例有：{ $names }。也可以写规则名，显示关闭它会违反什么。
 panel-step-number = 请输入步数

@@ -30,7 +30,7 @@ stage-place = { $place ->
 }
 stage-receives-snapshot = 正在接收快照
 stage-hands-over = 正在把领导权转移给 { $to }
-stage-entries = 任期 { $term }，{ $entries } 个条目中 { $committed } 个已提交
+stage-entries = 任期 { $term }，{ $entries } 个条目中 { $committed } 个已知已提交
 stage-oddity = { $oddity ->
     [diskLies] 磁盘谎报
     [diskStalls] 磁盘卡住
@@ -140,7 +140,7 @@ log-mode = { $mode ->
 }
 log-mode-about = 领导者以何种方式向这台服务器复制，以及有多少条目在途
 log-next = nextIndex { $index }：领导者接下来从这里开始发送条目
-log-match = matchIndex { $index }：两份日志到这里为止一致
+log-match = matchIndex { $index }：据领导者所知，两份日志到这里为止一致
 
 ## 任期时间轴
 
