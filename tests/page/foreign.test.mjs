@@ -87,7 +87,7 @@ test("the stage shows each step of real logs as far as the files tell it, and po
 
 /** The cells of a row of the inspector. */
 const known = (page, name) => dialog(page).locator(`.foreign-inspector tr:has(th:text-is("${name}")) td`).allTextContents();
-const UNKNOWN = ["not in this log so far"];
+const UNKNOWN = ["not in these files so far"];
 
 test("choosing a server shows what is known of it at this step, with file and line", async (t) => {
   const page = await open(t);

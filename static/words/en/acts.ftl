@@ -61,7 +61,7 @@ act-sea = { $sea ->
 act-sea-hint = { $sea ->
     [swell] Delay messages, lose a few, and cut a link now and then
     [storm] Delay, lose and duplicate messages, crash and pause servers, and partition the network
-    [nightmare] Lose one message in seven, crash leaders, pause servers, stall disks, and partition the network
+    [nightmare] Lose about one message in seven, crash leaders, pause servers, stall disks, and partition the network
    *[calm] Return to the default network and disks, and stop the faults of the other seas
 }
 act-manual = Manual mode
@@ -145,7 +145,7 @@ act-exact-clock-hint = Make this server's clock run at the normal rate, starting
 act-fast-clock = Speed up clock
 act-fast-clock-hint = Make this server's clock run fast, so that its next timers expire sooner; this is safe unless leases are on
 act-common-disk = Restore disk speed
-act-common-disk-hint = Make this disk as fast as the other servers' disks
+act-common-disk-hint = Return this disk to the write time set in the options
 act-slow-disk = Slow down disk
 act-slow-disk-hint = Make each write to this disk take 100 to 200 ms; messages that wait for the disk are sent later
 act-stall-disk = Stall disk

@@ -26,9 +26,9 @@ author-voter = { $joined ->
 author-down = { $server } is down
 author-candidate = { $server } is a candidate
 author-vote = { $server } has voted for { $candidate }
-author-snapshot = { $server } has a snapshot up to entry { $index }
+author-snapshot = { $server } has a snapshot that covers entry { $index }
 author-cannot-win = { $server } can't win an election
-author-term = { $server } is in term { $term }
+author-term = { $server } has reached term { $term }
 
 ## Lessons from files and links
 
@@ -100,7 +100,7 @@ studio-field = { $name ->
 studio-elsewhere = This run does not continue from the point where the learner begins. Go back to the beginning and play from there.
 studio-nothing = { $wrong ->
     [yes] Nothing distinguishes this mistake from your solution yet. Continue until something happens that the solution doesn't cause.
-   *[no] Nothing has changed since the learner's turn began. Play the solution first.
+   *[no] Nothing that can serve as a goal has happened since the learner's turn began. Play the solution first.
 }
 studio-file = Your lesson
 studio-challenge = A challenge: { $gestures ->

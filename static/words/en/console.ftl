@@ -78,7 +78,10 @@ console-quorums = { $new } and { $old }
 
 # Logs.
 
-console-no-server = There is no { $server }. This cluster has S1 to { $last }.
+console-no-server = { $last ->
+    [S1] There is no { $server }. This cluster has only S1.
+   *[other] There is no { $server }. This cluster has S1 to { $last }.
+}
 console-log-empty = { $server }'s log is empty.
 console-log-compacted = { $server }'s log is empty. A snapshot covers everything up to entry { $index }.
 console-log-covered = A snapshot covers the log up to entry { $index }.
@@ -170,7 +173,7 @@ console-takes = { $kind ->
 console-not-a-role = ‘{ $word }’ is not a role. A server can be a follower, candidate or leader.
 console-not-a-state = This is not a state: { $why }.
 console-on-or-off = A rule is on or off, not ‘{ $word }’.
-console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at once, write ‘joint’ followed by all the servers you want in the cluster.
+console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at once, write ‘joint’ followed by all the servers you want as voters.
 console-not-a-rate = ‘{ $word }’ is not a clock rate. Write +10% (fast), -10% (slow), 500ppm or 0 (exact).
 console-stall = Specify how long the disk stalls, for example ‘disk { $server } stall 2s’.
 console-not-a-disk = ‘{ $word }’ is not a disk setting. Use a write time such as 3s or 1-5ms, ‘common’, ‘stall 2s’, ‘lies’ or ‘honest’.
@@ -200,7 +203,7 @@ console-help = { $command ->
     [timeout] Make election timers expire now.
     [state] Make a server a follower, candidate or leader by legal steps; load a cluster state as a new run; or show the current state.
     [partition] Partition the network into groups. If you name one group, the other servers form the second.
-    [cut] Cut the link from S1 to S2. The other direction keeps working.
+    [cut] Cut the link from S1 to S2. The other direction is not affected.
     [mend] Restore the link from S1 to S2.
     [links] Cut links in a pattern such as bridge, or list the patterns.
     [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
@@ -219,7 +222,7 @@ console-help = { $command ->
     [tear] Crash servers in the middle of writing entries.
     [wipe] Erase servers' disks. A new, empty server starts under a new name for each; with the rule freshIdentity off, the old one comes back empty.
     [clock] Make a server's clock run fast or slow.
-    [disk] Set how long each write to a disk takes (common: as on the others); make the disk stall; or make it lie about its writes, which is outside Raft's fault model, or be honest again.
+    [disk] Set how long each write to a disk takes (common: as set by the option fsync); make the disk stall; or make it lie about its writes, which is outside Raft's fault model, or be honest again.
     [option] Set an option, for example preVote on.
     [options] List all options with their values.
     [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With ‘all’, more kinds of faults occur.

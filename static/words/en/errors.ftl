@@ -1,7 +1,10 @@
 # What cannot be done or read, and why.
 
 # Why an action would do nothing. Clauses without a full stop; they follow “Nothing was done: ”.
-cannot-no-server = there is no { $server }; the servers are S1 to { $last }
+cannot-no-server = { $last ->
+    [S1] there is no { $server }; the only server is S1
+   *[other] there is no { $server }; the servers are S1 to { $last }
+}
 cannot-while-down = { $server } has crashed; restart it first
 cannot-while-up = { $server } has not crashed
 cannot-while-paused = { $server } is paused; resume it first
@@ -87,11 +90,11 @@ preset-title = { $preset ->
 }
 preset-sentence = { $preset ->
     [halves] The servers are split into two sides by number. Only a side with a majority can elect a leader; if the voters are split evenly, neither can.
-    [minorityLeader] The leader is cut off with a minority and cannot commit anything, while the others elect a new one if they are a majority.
+    [minorityLeader] The leader is cut off with a minority of the servers. Unless its side has a majority of the voters, it cannot commit anything; if the other side has a majority, it elects a new leader.
     [ring] The servers form a ring in which each one reaches a majority of the cluster through its direct links, but no two reach the same majority.
     [bridge] Two halves share one server, the only one that reaches both.
     [oneWay] The leader's messages reach all the others, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow it forever and nothing is committed.
-    [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more servers, the leader loses its quorum, and only the hub can win an election.
+    [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more voters, the leader loses its quorum, and only the hub can win an election.
     [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If that server's log is behind theirs, they must not vote for it (§5.4.1).
    *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader time out again and again.
 }
@@ -119,7 +122,7 @@ warning-no-check-quorum = { $pre_vote ->
    *[no] Stickiness without CheckQuorum can leave a cluster unavailable indefinitely. A leader that can send but not receive keeps the others from electing a new one. Turn on CheckQuorum as well (D6.2).
 }
 warning-short-sessions = Sessions are too short. With { $clients } busy clients, a session can expire before its client's next command is applied. Set sessionLife to at least { $least } entries, or to 0 so that sessions never expire.
-warning-lease-without-stickiness = Leases need stickiness. Without it, servers may vote while the leader holds a lease, so lease reads fall back to ReadIndex.
+warning-lease-without-stickiness = Leases need stickiness. Without it, servers may vote while the leader holds a lease, so the rule leaseNeedsStickiness makes lease reads fall back to ReadIndex.
 warning-reads-without-lease = Reads are set to use a lease, but leases are off, so they use ReadIndex.
 warning-no-noop = Without the no-op, a new leader cannot answer ReadIndex or lease reads or change the configuration until it has committed a client's command in its own term.
 warning-loss = At least half of all messages are lost. Expect little progress.

@@ -283,7 +283,7 @@ foreign-message-fields = { $reject ->
 }
 foreign-page-server = Server at this step
 foreign-page-server-next = Go to this server's next step
-foreign-page-unknown = not in this log so far
+foreign-page-unknown = not in these files so far
 foreign-page-field = { $field ->
     [Term] Term
     [Role] Role

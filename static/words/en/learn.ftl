@@ -7,7 +7,10 @@ lesson-flaw = line { $line }: { $what }
 lesson-too-long = The lesson is { $bytes } bytes long; the maximum is { $most }. Split it in two.
 lesson-no-title = A lesson begins with its title, such as “# Votes and terms”.
 lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
-lesson-no-number = “{ $name }” takes a whole number above 0, not “{ $found }”.
+lesson-no-number = { $name ->
+    [seed] “seed” takes a whole number from 0 up, not “{ $found }”.
+   *[other] “{ $name }” takes a whole number above 0, not “{ $found }”.
+}
 lesson-no-count = “servers” takes a whole number from 1 to { $most }, not “{ $found }”.
 lesson-misspelled = There is no { $kind } “{ $found }”. Did you mean “{ $near }”?
 lesson-unknown = There is no { $kind } “{ $found }”. The choices are { $known }.
@@ -45,7 +48,7 @@ lesson-no-message = There is no message from { $from } to { $to }. { $count ->
     [0] No messages are in flight.
    *[other] In flight: { $ways }.
 }
-lesson-never = This never became true within 60 s: { $goal }.
+lesson-never = This did not become true within 60 s or 200,000 events: { $goal }.
 
 ## Lessons that do not do what they say
 
@@ -263,7 +266,7 @@ quiz-winners = Which servers could win an election now, if all running servers c
 quiz-winners-why = A candidate needs votes from a majority of all servers, including those that are down. A server votes only for a candidate whose log is at least as up to date as its own: the later last term wins, then the longer log (§5.4.1).
 quiz-vote = { $candidate } times out and asks { $voter } for its vote. Does { $voter } vote for it? If not, choose the first reason that applies.
 quiz-vote-term = No, it is in a later term
-quiz-vote-taken = No, it has already voted in that term
+quiz-vote-taken = No, it has already voted in the candidate's term
 quiz-vote-log = No, its log is more up to date
 quiz-vote-why = A server grants its vote if it is not in a later term than the candidate, has not voted for another server in the candidate's term, and does not have a more up-to-date log (Figure 2, RequestVote). The line below the stage says what happened here.
 quiz-append = { $leader } has just been elected and sends its first AppendEntries to { $follower }, with nextIndex { $next }. What does { $follower } do?
@@ -276,8 +279,8 @@ quiz-append-why = A follower first checks the leader's term, and then whether it
 
 sort-title = What came first?
 sort-begin = Put events in order
-sort-about = From this state, six of the events below can happen one after another. The seventh can't happen, wherever you put it.
-sort-task = Put the six events in an order in which they can happen, and leave out the seventh. An order is right if the cluster can go through it with nothing in between, and each event happens exactly as its line says. Several orders can be right.
+sort-about = From this state, six of the seven events below can happen one after another. The remaining one can't happen, wherever you put it.
+sort-task = Put six of the seven events in an order in which they can happen, and leave out the one that can't happen. An order is right if the cluster can go through it with nothing in between, and each event happens exactly as its line says. Several orders can be right.
 sort-command = A client's command reaches { $leader }, which appends it as entry { $index } (term { $term })
 sort-right = { $others ->
     [one] Right: it can happen like this. There is one other valid order.

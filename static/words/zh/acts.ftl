@@ -58,7 +58,7 @@ act-sea = { $sea ->
 act-sea-hint = { $sea ->
     [swell] 延迟消息，丢失少量消息，并不时切断一条链路
     [storm] 延迟、丢失和重复消息，使服务器崩溃或暂停，并使网络分区
-    [nightmare] 每七条消息丢失一条，使领导者崩溃、服务器暂停、磁盘停顿，并使网络分区
+    [nightmare] 大约每七条消息丢失一条，使领导者崩溃、服务器暂停、磁盘停顿，并使网络分区
    *[calm] 恢复默认的网络和磁盘，并停止其他海况的故障
 }
 act-manual = 手动模式
@@ -141,7 +141,7 @@ act-exact-clock-hint = 让它的时钟恢复正常速度，从之后的定时器
 act-fast-clock = 调快时钟
 act-fast-clock-hint = 让它的时钟变快，之后的定时器会更早到期；除非启用了租约，否则这是安全的
 act-common-disk = 恢复磁盘速度
-act-common-disk-hint = 让它的写入与其他服务器一样快
+act-common-disk-hint = 让它的写盘时间恢复为选项中设置的值
 act-slow-disk = 调慢磁盘
 act-slow-disk-hint = 让它的每次写入耗时 100 到 200 ms；等待落盘的消息会推迟发送
 act-stall-disk = 卡住磁盘

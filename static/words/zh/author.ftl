@@ -22,9 +22,9 @@ author-voter = { $joined ->
 author-down = { $server } 已停机
 author-candidate = { $server } 是候选人
 author-vote = { $server } 投票给了 { $candidate }
-author-snapshot = { $server } 的快照覆盖到条目 { $index }
+author-snapshot = { $server } 的快照已覆盖条目 { $index }
 author-cannot-win = { $server } 无法赢得选举
-author-term = { $server } 处于任期 { $term }
+author-term = { $server } 已到达任期 { $term }
 
 ## 来自文件和链接的课程
 
@@ -96,7 +96,7 @@ studio-field = { $name ->
 studio-elsewhere = 此运行不是从学习者开始的地方继续的。请回到起点，从那里开始操作。
 studio-nothing = { $wrong ->
     [yes] 目前还没有什么能把这种做法与你的解法区分开。请继续，直到出现解法不会带来的结果。
-   *[no] 从学习者的回合开始以来，什么都没有改变。请先演示解法。
+   *[no] 从学习者的回合开始以来，还没有发生可以作为目标的事。请先演示解法。
 }
 studio-file = 你的课程
 studio-challenge = 作为挑战：需要 { $gestures } 步

@@ -69,7 +69,10 @@ console-joint-until-leave = { $voters }，直到执行“leave”
 console-quorum = { $voters } 中的 { $needed }
 console-quorums = { $new } 和 { $old }
 
-console-no-server = 没有 { $server }。此集群有 S1 到 { $last }。
+console-no-server = { $last ->
+    [S1] 没有 { $server }。此集群只有 S1。
+   *[other] 没有 { $server }。此集群有 S1 到 { $last }。
+}
 console-log-empty = { $server } 的日志为空。
 console-log-compacted = { $server } 的日志为空。快照包含到条目 { $index } 为止的所有内容。
 console-log-covered = 快照包含到条目 { $index } 为止的日志。
@@ -146,7 +149,7 @@ console-takes = { $kind ->
 console-not-a-role = “{ $word }”不是角色。服务器可以是 follower、candidate 或 leader。
 console-not-a-state = 这不是状态：{ $why }。
 console-on-or-off = 规则只能为 on 或 off，不能为“{ $word }”。
-console-one-at-a-time = 一次只能添加或移除一台服务器（D4.1）。要一次更改多台，请写“joint”和集群应有的所有服务器。
+console-one-at-a-time = 一次只能添加或移除一台服务器（D4.1）。要一次更改多台，请写“joint”和所有应成为投票成员的服务器。
 console-not-a-rate = “{ $word }”不是时钟速率。请写 +10%（快）、-10%（慢）、500ppm 或 0（准确）。
 console-stall = 请指定磁盘卡住多久，例如“disk { $server } stall 2s”。
 console-not-a-disk = “{ $word }”不是磁盘设置。请写一次写入的时间（3s、1-5ms 或 common）、stall 2s、lies 或 honest。
@@ -175,7 +178,7 @@ console-help = { $command ->
     [timeout] 使选举定时器立即到期。
     [state] 通过合法的步骤使服务器成为 follower、candidate 或 leader；把整个集群的状态载入为新的运行；或显示当前状态。
     [partition] 把网络分成若干组。如果只指定一组，其余服务器组成第二组。
-    [cut] 切断从 S1 到 S2 的链路。另一个方向仍然畅通。
+    [cut] 切断从 S1 到 S2 的链路。另一个方向不受影响。
     [mend] 恢复从 S1 到 S2 的链路。
     [links] 按 bridge 等模式切断链路，或列出所有模式。
     [schedule] 反复注入一种故障，每次持续一段时间或永久；停止一个或所有定时故障；或列出它们。
@@ -194,7 +197,7 @@ console-help = { $command ->
     [tear] 在服务器写入条目的中途使其崩溃。
     [wipe] 清空服务器的磁盘。每台都由一台名字不同的空服务器代替；停用规则 freshIdentity 时，原来的服务器会带着空磁盘返回。
     [clock] 使服务器的时钟变快或变慢。
-    [disk] 设置每次写盘需要多久（common：与其他服务器相同）；使磁盘卡住；使磁盘谎报写入（这超出了 Raft 的故障模型），或恢复如实应答。
+    [disk] 设置每次写盘需要多久（common：按选项 fsync 的设置）；使磁盘卡住；使磁盘谎报写入（这超出了 Raft 的故障模型），或恢复如实应答。
     [option] 设置一个选项，例如 preVote on。
     [options] 列出所有选项及其值。
     [fuzz] 从这里开始加入随机故障，运行 1000 次或指定的次数，直到某项性质被违反。加上 all 会出现更多种类的故障。

@@ -1,7 +1,10 @@
 # 什么做不到或读不懂，以及原因。
 
 # 操作为何不起作用：不带句号的分句，接在“没有执行任何操作：”之后。
-cannot-no-server = 没有 { $server }；服务器为 S1 到 { $last }
+cannot-no-server = { $last ->
+    [S1] 没有 { $server }；唯一的服务器是 S1
+   *[other] 没有 { $server }；服务器为 S1 到 { $last }
+}
 cannot-while-down = { $server } 已崩溃；请先重启它
 cannot-while-up = { $server } 没有崩溃
 cannot-while-paused = { $server } 已暂停；请先恢复它
@@ -86,11 +89,11 @@ preset-title = { $preset ->
 }
 preset-sentence = { $preset ->
     [halves] 按编号把服务器分成两边。只有拥有多数派的一边能选出领导者；投票成员平分时两边都不行。
-    [minorityLeader] 领导者与少数服务器一起被隔开，无法提交任何条目，而多数派选出新的领导者。
+    [minorityLeader] 领导者与少数服务器一起被隔开。除非它这一边拥有投票成员的多数派，否则它无法提交任何条目；若另一边拥有多数派，就会选出新的领导者。
     [ring] 服务器组成一个环，每台都能联系到由邻居组成的多数派，但任何两台联系到的多数派都不相同。
     [bridge] 两半共享一台服务器，只有它能联系到两边。
     [oneWay] 领导者的消息能到达所有服务器，但它们的消息到不了领导者。没有 checkQuorum（D6.2）时，它们会永远追随它，而什么都无法提交。
-    [quorumLoss] 服务器只通过一个中心相连，而它不是领导者。从四台服务器起，领导者失去多数派，只有中心能赢得选举。
+    [quorumLoss] 服务器只通过一个中心相连，而它不是领导者。有四个或更多投票成员时，领导者失去多数派，只有中心能赢得选举。
     [constrainedElection] 领导者被隔开，其他服务器只与日志最旧的一台相连。若它的日志落后于它们，它们就不得投票给它（§5.4.1）。
    *[chained] 服务器组成一条链，领导者位于一端。收不到领导者消息的服务器不断超时。
 }
@@ -118,7 +121,7 @@ warning-no-check-quorum = { $pre_vote ->
    *[no] 启用领导者粘性而不启用 CheckQuorum，可能使集群永久停滞。如果领导者的消息能到达其他服务器，自己却收不到它们的消息，它就会妨碍选出新的领导者。请同时启用 CheckQuorum（D6.2）。
 }
 warning-short-sessions = 会话有效期太短。有 { $clients } 个忙碌的客户端时，会话可能在其客户端的下一条命令被应用之前过期。请把 sessionLife 至少设为 { $least } 个条目，或设为 0，使会话永不过期。
-warning-lease-without-stickiness = 租约需要领导者粘性。没有它，服务器会在领导者持有租约时投票，因此租约读会改用 ReadIndex。
+warning-lease-without-stickiness = 租约需要领导者粘性。没有它，服务器会在领导者持有租约时投票，因此规则 leaseNeedsStickiness 会让租约读改用 ReadIndex。
 warning-reads-without-lease = 读取设置为使用租约，但租约已关闭，因此使用 ReadIndex。
 warning-no-noop = 没有空操作条目时，新领导者在提交自己任期内的客户端命令之前，不回答 ReadIndex 读和租约读，也不变更配置。
 warning-loss = 至少有一半的消息会丢失。不要期待有多少进展。

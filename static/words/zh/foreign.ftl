@@ -218,7 +218,7 @@ foreign-message-fields = { $reject ->
 }
 foreign-page-server = 这一步的服务器
 foreign-page-server-next = 转到它的下一步
-foreign-page-unknown = 日志到此尚无记录
+foreign-page-unknown = 这些文件到此尚无记录
 foreign-page-field = { $field ->
     [Term] 任期
     [Role] 角色

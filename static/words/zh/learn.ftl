@@ -7,7 +7,10 @@ lesson-flaw = 第 { $line } 行：{ $what }
 lesson-too-long = 该课程有 { $bytes } 字节，上限为 { $most }。请把它分成两课。
 lesson-no-title = 课程须以标题开头，例如：# 投票与任期。
 lesson-no-minutes = 缺少时长。请在标题下方写一行，例如“minutes: 5”。
-lesson-no-number = “{ $name }”须为大于 0 的整数，而不是“{ $found }”。
+lesson-no-number = { $name ->
+    [seed] “seed”须为非负整数，而不是“{ $found }”。
+   *[other] “{ $name }”须为大于 0 的整数，而不是“{ $found }”。
+}
 lesson-no-count = “servers”须为 1 到 { $most } 的整数，而不是“{ $found }”。
 lesson-misspelled = 没有名为“{ $found }”的{ $kind }。是否想写“{ $near }”？
 lesson-unknown = 没有名为“{ $found }”的{ $kind }。可以使用 { $known }。
@@ -45,7 +48,7 @@ lesson-no-message = 没有从 { $from } 到 { $to } 的消息。{ $count ->
     [0] 没有消息在途。
    *[other] 在途的有 { $ways }。
 }
-lesson-never = 60 s 之内从未满足此条件：{ $goal }。
+lesson-never = 60 s 或 200,000 个事件之内未满足此条件：{ $goal }。
 
 ## 与内容不符的课程
 
@@ -244,7 +247,7 @@ quiz-winners = 如果所有运行中的服务器都能互相联系，现在哪�
 quiz-winners-why = 候选人需要全体服务器中多数派的选票，包括已停止的服务器。服务器只投票给日志至少与自己一样新的候选人：先比较最后的任期，再比较长度。（§5.4.1。）
 quiz-vote = { $candidate } 超时，并向 { $voter } 请求投票。{ $voter } 会投票给它吗？如果不会，请选择第一个成立的理由。
 quiz-vote-term = 不会，它处于更晚的任期
-quiz-vote-taken = 不会，它在该任期已经投过票
+quiz-vote-taken = 不会，它在候选人的任期已经投过票
 quiz-vote-log = 不会，它的日志更新
 quiz-vote-why = 得到选票需要三个条件：投票者不在更新的任期中，在候选人的任期中没有投票给别的服务器，并且候选人的日志至少与投票者的一样新。舞台下方的一行说明了这次的经过。（Figure 2，RequestVote。）
 quiz-append = { $leader } 刚刚当选，向 { $follower } 发送第一条 AppendEntries，nextIndex 为 { $next }。{ $follower } 会怎么做？
@@ -257,8 +260,8 @@ quiz-append-why = 跟随者先检查领导者的任期，再检查自己的日�
 
 sort-title = 哪个先发生？
 sort-begin = 给事件排序
-sort-about = 从这个状态开始，下面的事件中有六个依次发生。第七个无论放在哪里都不可能发生。
-sort-task = 请把这六个事件排成可能发生的顺序，并去掉另外那个。如果集群能依次经历这些事件，中间不发生别的事，并且每个事件都与该行所说的完全一致，这个顺序就是对的。正确的顺序可能不止一个。
+sort-about = 从这个状态开始，下面七个事件中有六个可以依次发生。剩下的一个无论放在哪里都不可能发生。
+sort-task = 请把七个事件中的六个排成可能发生的顺序，并去掉不可能发生的那个。如果集群能依次经历这些事件，中间不发生别的事，并且每个事件都与该行所说的完全一致，这个顺序就是对的。正确的顺序可能不止一个。
 sort-command = 客户端的命令到达 { $leader }，被存储为任期 { $term } 的条目 { $index }
 sort-right = 对，可以这样发生。另外还有 { $others } 个正确的顺序。
 sort-missing = 这些事件可以按这个顺序发生。但你去掉了一个同样可能发生的事件：{ $event }。
