@@ -816,7 +816,7 @@ fn an_entry_has_a_story() {
 
 #[test]
 fn votes_are_split_once_no_candidate_can_win() {
-    let split = |run: &Run| wavetank::questions::split_vote(run.world());
+    use wavetank::questions::split_vote as split;
     let mut run = by_hand("S1 1 / S2 1 / S3 1 / S4 1 / S5 1", &[]);
     for candidate in 1..=4 {
         assert_eq!(split(&run), None, "{candidate}");

@@ -56,8 +56,8 @@ pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, s
             done.and(say!("deed-links-left", some = !left.is_empty(), links = all(left)))
         }
         Action::SetOptions { options } => match &event.old_options {
-            Some(old) => draft(kind, sections, options_set(old, options)),
-            None => done,
+            Some(old) if **old != **options => draft(kind, sections, options_set(old, options)),
+            _ => done,
         },
         Action::Workload(workload) => draft(kind, sections, load(workload)),
         Action::Submit { op, to, mode, client } => {

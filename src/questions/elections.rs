@@ -10,6 +10,7 @@ use crate::raft::{
     Body, Configuration, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
 };
 use crate::sim::{Brief, Content, Event, EventId, Server, What, World};
+use crate::timeline::Run;
 use crate::words::{Arg, Said, all, say};
 
 /// The most refused votes that a candidate is asked about.
@@ -65,21 +66,23 @@ pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
     }
 }
 
-/// The newest term, if its votes are split: nobody leads it, and no candidate can get the votes of a majority any more.
+/// The newest term, if its votes are split: nobody has won it, and no candidate can get the votes of a majority any more.
 #[must_use]
-pub fn split_vote(world: &World) -> Option<Term> {
+pub fn split_vote(run: &Run) -> Option<Term> {
+    let world = run.world();
     let servers = world.servers();
     let term = servers.iter().filter(|server| server.up).map(|server| server.node.term()).max()?;
     let in_term = || servers.iter().filter(|server| server.up && server.node.term() == term);
     let stands = |server: &&Server| matches!(server.node.role(), Role::Candidate { .. });
     // With rules off, a server may vote again.
-    if in_term().any(|server| server.node.is_leader()) || world.rules() != Rules::ALL_ON {
+    if run.checker().leader_of(term).is_some() || world.rules() != Rules::ALL_ON {
         return None;
     }
     let can_win = |candidate: &Server| {
         let id = candidate.node.id();
+        // A crashed server in a later term no longer shows how it voted in this one.
         let may_vote = |voter: &&Server| {
-            voter.node.term() < term || voter.node.voted_for().is_none_or(|choice| choice == id)
+            voter.node.term() != term || voter.node.voted_for().is_none_or(|choice| choice == id)
         };
         let votes = servers.iter().filter(may_vote).map(|voter| voter.node.id()).collect();
         quorum::is_quorum(candidate.node.configuration(), votes)

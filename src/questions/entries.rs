@@ -2,7 +2,7 @@
 
 use super::answer::Answer;
 use super::figure2::Line;
-use super::safety::is_sound;
+use super::safety::was_always_sound;
 use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{Claim, Fate, why_not_committed};
@@ -99,7 +99,7 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
                 has,
                 other
             ))
-            .and_some((!has && is_sound(view.world())).then(|| outlook(view, own)))
+            .and_some((!has && was_always_sound(view.run)).then(|| outlook(view, own)))
             .line(Line::LeaderCommits)
             .then(Question::Safe(slot))
             .then(Question::Server(AboutServer::ELECTED, leader));

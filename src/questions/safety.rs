@@ -7,7 +7,7 @@ use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{ballot, rules_off};
 use crate::kv::Op;
-use crate::raft::{Body, Index, Message, Rule, ServerId, ServerSet, Term, Timer};
+use crate::raft::{Body, Index, Message, Rule, Rules, ServerId, ServerSet, Term, Timer};
 use crate::sim::{Action, Content, Packet, Server, World};
 use crate::timeline::Run;
 use crate::words::{Arg, clauses, say};
@@ -21,7 +21,7 @@ const PATIENCE: u64 = 8;
 pub(super) fn safe(view: View, slot: Slot) -> Answer {
     let index = slot.index;
     let world = view.world();
-    let sound = is_sound(world);
+    let sound = was_always_sound(view.run);
     let Some(term) = term_of(view, slot) else {
         if sound && slot.log.is_none() && view.run.checker().committed_at(index).is_some() {
             // Every server that has it has it in a snapshot.
@@ -55,12 +55,24 @@ pub(super) fn is_sound(world: &World) -> bool {
     world.rules().off().next().is_none() && lying(world).is_empty()
 }
 
+/// Whether Raft's guarantees have applied throughout. A rule that is on again does not undo the harm that was done without it.
+pub(super) fn was_always_sound(run: &Run) -> bool {
+    let harms = |action: &Action| match action {
+        Action::SetRules { off } => *off != Rules::ALL_ON,
+        _ => action.is_outside_fault_model(Rules::ALL_ON),
+    };
+    run.world().setup().rules_off == Rules::ALL_ON && !run.actions().iter().any(|done| harms(&done.action))
+}
+
 fn lying(world: &World) -> ServerSet {
     world.servers().iter().filter(|server| server.disk.lies).map(|server| server.node.id()).collect()
 }
 
-/// Why a world is not sound: the rules that are off, and the disks that lie.
+/// Why a run was not always sound: the rules that are off and the disks that lie, or else its past.
 fn causes(world: &World) -> Arg {
+    if is_sound(world) {
+        return say!("answer-cause-earlier").into();
+    }
     let (count, servers) = (world.rules().off().count(), lying(world));
     let rules = (count > 0).then(|| say!("answer-cause-rules", count, rules = rules_off(world.rules())));
     let disks = (!servers.is_empty()).then(|| say!("answer-cause-disks", count = servers.len(), servers));

@@ -37,7 +37,7 @@ impl AboutServer {
 /// There is no such server.
 pub(super) fn missing(view: View, id: ServerId) -> Answer {
     let last = view.world().ids().last().map_or_else(String::new, |last| last.to_string());
-    Answer::new(say!("answer-no-server", server = id, last))
+    Answer::new(say!("console-no-server", server = id, last))
 }
 
 /// A server is down, and since when.

@@ -85,7 +85,8 @@ fn resetting(run: &Run, id: ServerId, cause: EventId) -> Option<&Event> {
 /// What reset a server's election timer, as the catalogue selects by it, and who had sent that.
 #[must_use]
 pub fn reset_by(run: &Run, id: ServerId, timer: &Running) -> (&'static str, Option<ServerId>) {
-    if timer.from_us == 0 {
+    // In manual mode, much can happen at time 0.
+    if timer.from_us == 0 && timer.cause == EventId(0) {
         return ("began", None);
     }
     // A server that replaces a wiped one starts in that one's event.

@@ -218,11 +218,7 @@ fn snapshots_torn_writes_lost_disks_clocks_and_lies() {
         );
     }
     assert!(answer(&mut run, &format!("disk {c} 5-1ms")).unwrap_err().contains("reversed"));
-    assert!(
-        answer(&mut run, &format!("disk {c} Common"))
-            .unwrap()
-            .contains("as fast as the other servers' disks again")
-    );
+    assert!(answer(&mut run, &format!("disk {c} Common")).unwrap().contains("has the default speed again"));
     assert_eq!(disk(&run).fsync, None);
     assert!(answer(&mut run, "disk S9 3s").unwrap_err().contains("there is no S9"));
     assert!(answer(&mut run, &format!("disk {c} maybe")).unwrap_err().contains("‘lies’ or ‘honest’"));

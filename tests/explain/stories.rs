@@ -426,7 +426,7 @@ const STORIES: &[Story] = &[
             "You changed the settings of S3's disk. The disk no longer reports writes as complete before they are (D3.8).",
             "You changed the settings of S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
             "You could not make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
-            "You changed the settings of S3's disk. The disk is as fast as the other servers' disks again. The disk now reports writes as complete before they are",
+            "You changed the settings of S3's disk. The disk has the default speed again. The disk now reports writes as complete before they are",
             "You stalled S3's disk for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
             "You wiped S4's disk. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
             "You could not restart S4: S4 has lost its disk",

@@ -221,3 +221,34 @@ fn a_second_client_reaches_the_other_side_of_a_partition_while_the_first_waits()
     assert!(run.violations().is_empty());
     assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest());
 }
+
+#[test]
+fn an_entry_that_was_committed_without_a_rule_is_not_safe_once_the_rule_is_on_again() {
+    let mut run = by_hand("S1:L1 1 c1 / S2:F1 1 / S3:F1 1", &[Rule::CommitOnlyCurrentTerm]);
+    act(&mut run, Action::SetRules { off: wavetank::raft::Rules::ALL_ON });
+    says(&run, Question::Safe(slot(1)), "were broken earlier in this run");
+}
+
+#[test]
+fn a_term_whose_winner_has_crashed_had_no_split_vote() {
+    let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
+    stand(&mut run, 1);
+    stand(&mut run, 2);
+    deliver(&mut run, 1, 3);
+    deliver(&mut run, 3, 1);
+    assert_eq!(run.checker().leader_of(Term(2)), Some(s(1)));
+    act(&mut run, Action::Crash { server: s(1) });
+    assert_eq!(wavetank::questions::split_vote(&run), None);
+}
+
+#[test]
+fn a_timer_that_a_vote_reset_at_time_0_is_not_said_to_run_since_the_start() {
+    let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
+    stand(&mut run, 1);
+    deliver(&mut run, 1, 2);
+    let reset = |id| {
+        let timer = run.world().server(s(id)).and_then(|server| server.timer(Timer::Election));
+        reset_by(&run, s(id), &timer.unwrap())
+    };
+    assert_eq!([reset(2), reset(3)], [("voted", Some(s(1))), ("began", None)]);
+}

@@ -99,7 +99,7 @@ pub fn Caption() -> Html {
     });
     let deposed = use_view(|tank| tank.with(|run| harmless_leaders(run.world())));
     // Whether a frame sees these in the first election is a matter of timing, so no profile can be trusted to.
-    let split = use_view(move |tank| late.then(|| tank.with(|run| split_vote(run.world()))).flatten());
+    let split = use_view(move |tank| late.then(|| tank.with(split_vote)).flatten());
     let slow = use_view(move |tank| late.then(|| tank.with(|run| slow_disk(run.world()))).flatten());
     // A run that is told has words of its own.
     let step = use_view(|tank| {

@@ -108,7 +108,6 @@ answer-not-yet = { $question ->
     [yes] so far in this run.
    *[no] recently.
 }
-answer-no-server = There is no { $server }. This cluster has S1 to { $last }.
 answer-nobody-leads = No server is leader at the moment.
 answer-leads = { $leader } is the leader of term { $term }.
 answer-down = { $retired ->
@@ -357,6 +356,7 @@ answer-cause-rules = { $count ->
     [one] the rule { $rules } is off
    *[other] the rules { $rules } are off
 }
+answer-cause-earlier = Raft's rules or its fault model were broken earlier in this run
 answer-cause-disks = { $count ->
     [one] { $servers }'s disk lies
    *[other] the disks of { $servers } lie

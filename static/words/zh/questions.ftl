@@ -104,7 +104,6 @@ answer-not-yet = { $whole ->
     [committed] 没有条目提交过。
    *[erased] 没有日志丢失过条目。
 }
-answer-no-server = 没有 { $server }。这个集群有 S1 到 { $last }。
 answer-nobody-leads = 目前没有领导者。
 answer-leads = { $leader } 是任期 { $term } 的领导者。
 answer-down = { $retired ->
@@ -332,6 +331,7 @@ answer-undecided = { $committed ->
    *[no] 条目 { $index } 没有提交，所以还不能确定它是安全的。但从当前状态出发，没有找到会丢失它的运行。
 }
 answer-cause-rules = 规则{ $rules }已停用
+answer-cause-earlier = 本次运行早些时候违反过 Raft 的规则或故障模型
 answer-cause-disks = 服务器 { $servers } 的磁盘谎报
 
 ## 客户端
