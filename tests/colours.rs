@@ -1,4 +1,4 @@
-//! The colours of terms stay apart, for colour-blind eyes as well, and what is written on them can be read.
+//! The colours of terms stay apart, for colour-blind eyes as well, and text has enough contrast on every token that lies behind it.
 
 /// A colour as red, green and blue light, each from 0 to 1.
 type Light = [f64; 3];
@@ -33,11 +33,37 @@ fn style() -> String {
 /// The hexadecimal colour after a text.
 fn colour(style: &str, after: &str) -> Light {
     let at = style.find(after).unwrap_or_else(|| panic!("the style sheet has no `{after}`")) + after.len();
-    let hex = style[at..].trim_start().trim_start_matches('#');
+    light(&style[at..])
+}
+
+/// The hexadecimal colour at the start of a text.
+fn light(text: &str) -> Light {
+    let hex = text.trim_start().trim_start_matches('#');
     [0, 2, 4].map(|n| {
         let part = f64::from(u8::from_str_radix(&hex[n..n + 2], 16).unwrap()) / 255.0;
         if part <= 0.04045 { part / 12.92 } else { ((part + 0.055) / 1.055).powf(2.4) }
     })
+}
+
+/// The themes, in the order of `light-dark()`.
+const THEMES: [&str; 2] = ["light", "dark"];
+
+/// The value of a token in a theme: a colour, or `var()` of another token.
+fn value<'a>(style: &'a str, name: &str, theme: &str) -> &'a str {
+    let (_, rest) = style.split_once(&format!(" {name}: ")).unwrap_or_else(|| panic!("no token {name}"));
+    let (value, _) = rest.split_once(';').unwrap();
+    let Some(both) = value.strip_prefix("light-dark(") else { return value };
+    let (light, dark) = both.strip_suffix(')').unwrap().split_once(", ").unwrap();
+    if theme == "light" { light } else { dark }
+}
+
+/// The colour of a token in a theme.
+fn token(style: &str, name: &str, theme: &str) -> Light {
+    let value = value(style, name, theme);
+    match value.strip_prefix("var(") {
+        Some(alias) => token(style, alias.trim_end_matches(')'), theme),
+        None => light(value),
+    }
 }
 
 fn times(rows: &[Light; 3], light: Light) -> Light {
@@ -89,11 +115,11 @@ fn twelve_terms_stay_apart_for_all_eyes() {
 #[test]
 fn no_term_has_the_colour_of_a_button() {
     let style = style();
-    for theme in [("--accent: light-dark(", "light"), ("--accent: light-dark(#075a9c, ", "dark")] {
-        let button = oklab(colour(&style, theme.0));
+    for theme in THEMES {
+        let button = oklab(token(&style, "--accent", theme));
         for term in 1..=12 {
             let distance = apart(oklab(colour(&style, &format!("--t{term}:"))), button);
-            assert!(distance >= APART, "term {term}, {}: {distance:.3}", theme.1);
+            assert!(distance >= APART, "term {term}, {theme}: {distance:.3}");
         }
     }
 }
@@ -106,5 +132,43 @@ fn numbers_can_be_read_on_every_term() {
         let ink = colour(&style, &format!(".t{term} {{ --term: var(--t{term}); --on-term: "));
         let contrast = contrast(fill, ink);
         assert!(contrast >= READABLE, "term {term}: {contrast:.2}");
+    }
+}
+
+#[test]
+fn the_twelve_neutral_steps_run_from_background_to_text() {
+    let style = style();
+    for theme in THEMES {
+        let step = |n: u8| token(&style, &format!("--n{n}"), theme);
+        let contrasts: Vec<f64> = (1..=12).map(|n| contrast(step(n), step(1))).collect();
+        assert!(contrasts.is_sorted_by(|a, b| a < b), "{theme}: {contrasts:?}");
+        for (text, background) in (9..=12).flat_map(|text| (1..=5).map(move |background| (text, background)))
+        {
+            assert!(contrast(step(text), step(background)) >= READABLE, "{theme}: {text} on {background}");
+        }
+    }
+}
+
+#[test]
+fn every_neutral_use_is_an_alias_of_a_step() {
+    let style = style();
+    let uses = "ground panel deep raised hover line faint-line control-edge ink-soft ink outline rim";
+    for (name, theme) in uses.split(' ').flat_map(|name| THEMES.map(|theme| (name, theme))) {
+        let value = value(&style, &format!("--{name}"), theme);
+        assert!(value.starts_with("var(--n"), "{name}, {theme}: {value}");
+    }
+}
+
+#[test]
+fn each_kind_is_readable_on_its_dim_twin_and_on_a_panel() {
+    let style = style();
+    for theme in THEMES {
+        for kind in ["--leader", "--committed", "--durable", "--fault"] {
+            let dim = format!("{kind}-dim");
+            for (text, background) in [(kind, dim.as_str()), (kind, "--panel"), ("--ink", dim.as_str())] {
+                let contrast = contrast(token(&style, text, theme), token(&style, background, theme));
+                assert!(contrast >= READABLE, "{text} on {background}, {theme}: {contrast:.2}");
+            }
+        }
     }
 }

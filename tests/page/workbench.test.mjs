@@ -358,10 +358,13 @@ test("a lost entry gets its emphasis once, and none with reduced motion", async 
   }
 });
 
-test("the legend takes the colours of a dim term, of what is durable and of what is committed from their tokens", async (t) => {
+test("the legend takes the colours of all five kinds from their tokens", async (t) => {
   const page = await open(t, { query: "?seed=7", reducedMotion: true });
   await showPanel(page, "Legend");
-  const signs = [[".body.pre", "fill", "--term-dim"], [".glyph.pre", "fill", "--term-dim"], [".legend-disk", "stroke", "--durable"], [".tape-commit", "stroke", "--committed"]];
+  const signs = [
+    [".body.pre", "fill", "--term-dim"], [".glyph.pre", "fill", "--term-dim"], [".crown-ring", "stroke", "--leader"], [".tape-commit", "stroke", "--committed"],
+    [".legend-disk", "stroke", "--durable"], [".disk-body", "fill", "--durable-dim"], [".cross", "stroke", "--fault"], [".body.down", "fill", "--fault-dim"],
+  ];
   for (const [sign, property, token] of signs) {
     const [declared, colour] = await page.locator(`.legend ${sign}`).first().evaluate((it, [property, token]) => {
       const declared = getComputedStyle(it).getPropertyValue(token);
