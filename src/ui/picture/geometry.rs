@@ -35,6 +35,10 @@ impl Point {
 
 /// How far servers that are cut off move away.
 const APART: f64 = 34.0;
+/// How close servers get when the sides of a partition stand beside each other.
+const CLOSEST: f64 = 140.0;
+/// A server that leaves the top of the ring stays this far down, below the buttons in the corners.
+const CORNER: f64 = 104.0;
 
 /// Above the highest server, for its timers; below the lowest one, for its role and the line at the foot of the stage.
 const HEAD: f64 = 62.0;
@@ -178,18 +182,54 @@ impl Geometry {
     #[must_use]
     pub fn places(&self, cuts: &[ServerSet; MAX_SERVERS as usize]) -> Vec<Point> {
         let groups = groups(self.servers, cuts);
-        let mut places: Vec<Point> = ServerId::first(self.servers).map(|id| self.home(id)).collect();
+        let homes: Vec<Point> = ServerId::first(self.servers).map(|id| self.home(id)).collect();
         if groups.len() < 2 {
-            return places;
+            return homes;
         }
+        self.side_by_side(&groups, &homes).unwrap_or_else(|| self.outwards(&groups, homes))
+    }
+
+    /// Each group squeezed sideways, and the groups spread over the width of the ring. Nothing if that is too narrow.
+    fn side_by_side(&self, groups: &[ServerSet], homes: &[Point]) -> Option<Vec<Point>> {
+        let (center, aside, _) = self.ring();
+        let mut places = homes.to_vec();
+        let mut widths = Vec::new();
+        for group in groups {
+            let left = group.iter().map(|id| homes[id.slot()].x).fold(f64::MAX, f64::min);
+            for percent in (40..=100).step_by(5) {
+                for id in group.iter() {
+                    let Point { x, y } = homes[id.slot()];
+                    places[id.slot()] =
+                        Point { x: (x - left) * f64::from(percent) / 100.0, y: y.max(CORNER) };
+                }
+                if group.iter().all(|id| nearest(id, *group, &places) >= CLOSEST) {
+                    break;
+                }
+            }
+            widths.push((*group, group.iter().map(|id| places[id.slot()].x).fold(0.0, f64::max)));
+        }
+        let taken: f64 = widths.iter().map(|(_, width)| width).sum();
+        let between = (2.0 * aside - taken) / (groups.len() - 1) as f64;
+        let crowded = |group: &ServerSet| group.iter().any(|id| nearest(id, *group, &places) < CLOSEST);
+        if between < CLOSEST || groups.iter().any(crowded) {
+            return None;
+        }
+        // From left to right as in the ring. Of two groups with the same middle, the larger one is nearer to the clients.
+        let rank = |group: ServerSet| middle(group, homes).x.round() as i64 - i64::from(group.len());
+        let mut left = center.x - aside;
+        for (group, width) in crate::order::by_key(widths, |(group, _)| rank(*group)) {
+            group.iter().for_each(|id| places[id.slot()].x += left);
+            left += width + between;
+        }
+        Some(places)
+    }
+
+    /// Each group moved a little away from the middle of the ring.
+    fn outwards(&self, groups: &[ServerSet], mut places: Vec<Point>) -> Vec<Point> {
         let (center, ..) = self.ring();
         for group in groups {
             let n = f64::from(group.len());
-            let sum = group
-                .iter()
-                .map(|id| self.home(id))
-                .fold(Point::default(), |a, b| Point { x: a.x + b.x, y: a.y + b.y });
-            let middle = Point { x: sum.x / n, y: sum.y / n };
+            let middle = middle(*group, &places);
             let far = middle.distance(center);
             if far < 1.0 {
                 continue;
@@ -242,6 +282,18 @@ impl Geometry {
             Point { x: b.x - dx * gap_b + side_x, y: b.y - dy * gap_b + side_y },
         )
     }
+}
+
+/// The middle of a group.
+fn middle(group: ServerSet, places: &[Point]) -> Point {
+    let n = f64::from(group.len());
+    group.iter().map(|id| places[id.slot()]).fold(Point::default(), |sum, at| sum.moved(at.x / n, at.y / n))
+}
+
+/// The distance from a server to the nearest other one among these.
+fn nearest(id: ServerId, among: ServerSet, places: &[Point]) -> f64 {
+    let others = among.iter().filter(|other| *other != id);
+    others.map(|other| places[id.slot()].distance(places[other.slot()])).fold(f64::MAX, f64::min)
 }
 
 /// The groups of servers that hear each other, directly or through others, largest number of groups
@@ -362,6 +414,40 @@ mod tests {
         let places = geometry.places(&cuts);
         let apart = places[0].distance(places[4]);
         assert!(apart > geometry.home(id(1)).distance(geometry.home(id(5))) + 10.0);
+    }
+
+    /// The two sides of every partition, and where the servers stand in it.
+    fn partitions(geometry: Geometry) -> impl Iterator<Item = ([ServerSet; 2], Vec<Point>)> {
+        let all = ServerSet::first(geometry.servers);
+        (1..1_u16 << (geometry.servers - 1)).map(move |bits| {
+            let one: ServerSet = all.iter().filter(|id| bits >> id.slot() & 1 == 1).collect();
+            let mut cuts = [ServerSet::EMPTY; MAX_SERVERS as usize];
+            one.iter().for_each(|id| cuts[id.slot()] = all.minus(one));
+            ([one, all.minus(one)], geometry.places(&cuts))
+        })
+    }
+
+    #[test]
+    fn on_a_wide_stage_the_sides_of_a_partition_stand_left_and_right() {
+        let geometry = Geometry::new(5, 1, Room::new(ROOMS[2].0, ROOMS[2].1));
+        for (sides, places) in partitions(geometry) {
+            let [one, other] =
+                sides.map(|side| side.iter().map(|id| places[id.slot()].x).collect::<Vec<_>>());
+            let is_left =
+                |a: &[f64], b: &[f64]| a.iter().all(|a| b.iter().all(|b| a + 2.0 * geometry.radius() < *b));
+            assert!(is_left(&one, &other) || is_left(&other, &one), "{sides:?}: {places:?}");
+        }
+    }
+
+    #[test]
+    fn in_no_partition_do_servers_touch() {
+        for geometry in all() {
+            let all = ServerSet::first(geometry.servers);
+            for (sides, places) in partitions(geometry) {
+                let least = all.iter().map(|id| nearest(id, all, &places)).fold(f64::MAX, f64::min);
+                assert!(least > 2.0 * geometry.radius(), "{geometry:?} {sides:?}: {least}");
+            }
+        }
     }
 
     #[test]
