@@ -76,6 +76,25 @@ test("what the tape says names the time, who leads, and who has crashed", async 
   assert.match(await said(page), new RegExp(`no leader, ${leaders[0]} crashed`));
 });
 
+test("a short run fills most of the tape, until the user zooms", async (t) => {
+  const page = await ran(t, 400);
+  const { width } = await tape(page).boundingBox();
+  assert.ok((await head(page)) > 0.75 * width, "at first");
+  await call(page, "runFor", 600);
+  const grown = await head(page);
+  assert.ok(grown > 0.75 * width && grown < 0.9 * width, `${grown} of ${width}`);
+  await does(page, "zoom-out").click();
+  await call(page, "runFor", 100);
+  assert.ok((await head(page)) < 0.6 * width, "the chosen scale stays");
+});
+
+test("the line at the moment ends above the labels of the scale", async (t) => {
+  const page = await ran(t, 400);
+  const [scope, line] = await Promise.all([tape(page), page.locator(".tape-head")].map((it) => it.boundingBox()));
+  // The labels take the lowest twelve pixels.
+  assert.ok(line.y + line.height <= scope.y + scope.height - 12);
+});
+
 test("the moment is dragged back, and comes where it is let go", async (t) => {
   const page = await ran(t, 1500);
   const box = await tape(page).boundingBox();

@@ -32,7 +32,7 @@ impl Measure {
         }
     }
 
-    /// The stretch in sight when a run begins.
+    /// The stretch in sight of a run that is long enough to fill it.
     #[must_use]
     pub fn span_usual(self) -> f64 {
         match self {
@@ -69,6 +69,15 @@ impl Window {
     #[must_use]
     pub fn whole(measure: Measure, end: f64, width: f64) -> Window {
         Window { measure, from: 0.0, span: end.max(measure.span_min()), width }
+    }
+
+    /// The window for a run that ends there, unless the user has chosen one. It grows with the run from a quarter of the usual span
+    /// to all of it, in steps of one part in `parts`.
+    #[must_use]
+    pub fn fitted(&self, end: f64, parts: f64) -> Window {
+        let usual = self.measure.span_usual();
+        let share = ((end / 0.85 / usual * parts).ceil() / parts).clamp(0.25, 1.0);
+        Window { from: if share < 1.0 { 0.0 } else { self.from }, span: usual * share, ..*self }
     }
 
     /// Where a place is, in pixels.
@@ -210,6 +219,14 @@ mod tests {
 
     fn window(from: f64, span: f64) -> Window {
         Window { measure: Measure::Time, from, span, width: 1000.0 }
+    }
+
+    #[test]
+    fn the_window_grows_with_a_short_run_until_it_has_its_usual_span() {
+        let table = [(0.0, 0.0, 500_000.0), (600_000.0, 0.0, 1_000_000.0), (9_000_000.0, 70.0, 2_000_000.0)];
+        for (end, from, span) in table {
+            assert_eq!(window(70.0, 1.0).fitted(end, 4.0), window(from, span), "{end}");
+        }
     }
 
     #[test]

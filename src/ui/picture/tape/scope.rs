@@ -21,6 +21,8 @@ use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement}
 const FOLLOWED_AT: f64 = 0.9;
 /// With less motion the tape turns over like a page, and the moment begins anew here.
 const TURNED_TO: f64 = 0.2;
+/// In how many steps the window grows to its usual span: with motion, and with less.
+const GROWTH: (f64, f64) = (500.0, 4.0);
 /// What is said of the moment is renewed so often while time goes by, in real milliseconds.
 const SAID_MS: f64 = 700.0;
 
@@ -89,6 +91,8 @@ pub struct Scope {
     width: f64,
     /// Whether the window follows the moment.
     pub follows: bool,
+    /// Whether the window grows with a short run: it does until the user zooms or moves the tape.
+    grows: bool,
     /// Whether there is little room in height.
     pub low: bool,
     /// Whether all servers share one lane.
@@ -118,6 +122,7 @@ impl Default for Scope {
             window: Window { measure, from: 0.0, span: measure.span_usual(), width: 1.0 },
             width: 0.0,
             follows: true,
+            grows: true,
             low: false,
             folded: false,
             dark: true,
@@ -177,6 +182,10 @@ impl Scope {
     }
 
     fn follow(&mut self, run: &Position) {
+        if self.grows {
+            self.window =
+                self.window.fitted(run.places.end, if reduced_motion() { GROWTH.1 } else { GROWTH.0 });
+        }
         let x = self.window.x(run.head);
         // A leap is followed by one; time that goes by, evenly.
         let leap = !(0.0..=self.window.width * 1.1).contains(&x);
@@ -300,7 +309,7 @@ impl Scope {
             self.window = Window { measure, from: 0.0, span: measure.span_usual(), ..self.window };
             let run = self.position(tank);
             self.window = self.window.showing(run.head, FOLLOWED_AT, run.places.end);
-            self.follows = true;
+            (self.follows, self.grows) = (true, true);
         }
     }
 
@@ -311,6 +320,7 @@ impl Scope {
         let middle = self.window.width / 2.0;
         let head = if (0.0..=self.window.width).contains(&head) { head } else { middle };
         self.window = self.window.zoomed(times, x.unwrap_or(head), run.places.end);
+        self.grows = false;
         self.follows &= self.has_in_sight(run.head);
     }
 
@@ -324,13 +334,14 @@ impl Scope {
         let run = self.position(tank);
         // With some room for what comes.
         self.window = Window::whole(self.window.measure, run.places.end * 1.08, self.window.width);
-        self.follows = true;
+        (self.follows, self.grows) = (true, false);
     }
 
     /// Shows what lies `pixels` pixels further on, and no longer follows.
     pub fn pan(&mut self, pixels: f64, tank: &Tank) {
         let run = self.position(tank);
         self.window = self.window.moved(pixels, run.places.end);
+        self.grows = false;
         self.follows = self.has_in_sight(run.head);
     }
 
@@ -410,6 +421,7 @@ impl Scope {
                 let times = apart / (one - other).abs().max(1.0);
                 let now = f64::midpoint(one, other);
                 self.window = from.zoomed(times, middle, end).moved(middle - now, end);
+                self.grows = false;
             }
         }
         None
