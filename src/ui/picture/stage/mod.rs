@@ -145,7 +145,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let drag = drag.setter();
         move |_: PointerEvent| drag.set(None)
     };
-    // What is painted can be chosen too. A server is in front of what passes it.
+    // Messages are chosen by position, since they may be painted, or lie on each other. A server is in front of what passes it.
     let onclick = {
         let (painter, tank, root, on_packet) =
             (Rc::clone(&painter), tank.clone(), root.clone(), on_packet.clone());
@@ -153,8 +153,9 @@ pub fn Stage(props: &StageProps) -> Html {
         move |event: MouseEvent| {
             let server = event.target_dyn_into::<Element>().and_then(|at| at.closest(".server").ok()?);
             let at = drag::point(&event, root.cast::<Element>().as_ref(), geometry);
-            let picked =
-                at.filter(|_| server.is_none()).and_then(|at| painter.borrow().pick(at, tank.view_us()));
+            // A click without a pointer has no position.
+            let at = at.filter(|_| server.is_none() && event.detail() > 0);
+            let picked = at.and_then(|at| painter.borrow().pile(at, tank.view_us()).pick(1));
             picked.into_iter().for_each(|name| on_packet.emit(name));
         }
     };
@@ -163,11 +164,11 @@ pub fn Stage(props: &StageProps) -> Html {
         let (painter, tank, root, menu) = (Rc::clone(&painter), tank.clone(), root.clone(), menu.clone());
         let geometry = view.geometry;
         move |event: MouseEvent| {
-            let painted = || {
+            let message = || {
                 let at = drag::point(&event, root.cast::<Element>().as_ref(), geometry)?;
-                painter.borrow().pick(at, tank.view_us()).map(Thing::Message)
+                painter.borrow().pile(at, tank.view_us()).pick(0).map(Thing::Message)
             };
-            let Some(thing) = painted().or_else(|| Thing::at(&event)) else { return };
+            let Some(thing) = message().or_else(|| Thing::at(&event)) else { return };
             event.prevent_default();
             let count = menu.map_or(0, |(_, _, count)| count + 1);
             menu.set(Some((thing, (event.client_x(), event.client_y()), count)));
@@ -267,7 +268,15 @@ fn PacketGlyph(props: &PacketProps) -> Html {
     let PacketProps { packet, compact, way, tank, on_packet } = props;
     let way::Pose { at, scale, opacity } = way::pose(packet, *way, packet.stands.unwrap_or_default(), false);
     let name = packet.name;
-    let onclick = on_packet.reform(move |_: MouseEvent| name);
+    // A click without a pointer: from a screen reader. The stage handles all others.
+    let onclick = {
+        let on_packet = on_packet.clone();
+        move |event: MouseEvent| {
+            if event.detail() == 0 {
+                on_packet.emit(name);
+            }
+        }
+    };
     let class = classes!(
         "packet",
         packet.selected.then_some("selected"),

@@ -5,9 +5,8 @@ use super::easel::Easel;
 use super::source;
 use super::sprites::Sprite;
 use super::view::{PacketView, StageView, fraction};
-use super::way::pose;
+use super::way::{Pile, pose};
 use crate::raft::{ServerId, Timer};
-use crate::sim::PacketName;
 use crate::ui::browser::math;
 use crate::ui::browser::prefs::theme_in_force;
 use crate::ui::picture::geometry::Point;
@@ -137,15 +136,20 @@ impl Painter {
         self.paint_flows(tank, &view, moment);
     }
 
-    /// The message at a point of the stage, if one is on its way there.
-    pub fn pick(&self, at: Point, view_us: f64) -> Option<PacketName> {
-        let reach = if self.view.as_ref()?.geometry.compact { 26.0 } else { 20.0 };
-        let distance = |flying: &Flying| {
-            let part = fraction(flying.packet.name.sent_us, flying.packet.arrives_us, view_us);
-            pose(&flying.packet, flying.way, part, self.steps).at.distance(at)
-        };
-        let nearest = self.flying.iter().map(|flying| (distance(flying), flying.packet.name));
-        nearest.filter(|(far, _)| *far < reach).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
+    /// The messages at a point of the stage, whether they move or stand still.
+    pub fn pile(&self, at: Point, view_us: f64) -> Pile {
+        let Some(view) = &self.view else { return Pile::default() };
+        let moving = self.flying.iter().map(|Flying { packet, way, .. }| {
+            let part = fraction(packet.name.sent_us, packet.arrives_us, view_us);
+            // A target that moves is harder to hit.
+            (*packet, pose(packet, *way, part, self.steps).at.distance(at) * 0.75)
+        });
+        let standing = view.packets.iter().map(|packet| {
+            let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
+            (*packet, pose(packet, way, packet.stands.unwrap_or_default(), false).at.distance(at))
+        });
+        let reach = if view.geometry.compact { 20.5 } else { 16.5 };
+        Pile(moving.chain(standing).filter(|(_, distance)| *distance < reach).collect())
     }
 
     fn refresh_flying(&mut self, tank: &Tank, view: &StageView) {

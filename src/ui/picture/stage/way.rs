@@ -1,6 +1,7 @@
 //! Where a message is on its way, and how it looks there.
 
 use super::view::PacketView;
+use crate::sim::PacketName;
 use crate::ui::picture::geometry::Point;
 
 /// From this fraction of its way on, a doomed message falls.
@@ -33,12 +34,29 @@ pub fn pose(packet: &PacketView, (from, to): (Point, Point), part: f64, steps: b
     Pose { at, scale: 1.0 - 0.55 * fallen, opacity: 1.0 - 0.95 * fallen }
 }
 
+/// The messages under the pointer, each with its distance from it.
+#[derive(Default)]
+pub struct Pile(pub Vec<(PacketView, f64)>);
+
+impl Pile {
+    /// The message `steps` after the selected one, so that one click after another reaches them all. If none of them is selected,
+    /// the nearest one.
+    pub fn pick(&self, steps: usize) -> Option<PacketName> {
+        let picked = match self.0.iter().position(|(packet, _)| packet.selected) {
+            Some(selected) => self.0.get((selected + steps) % self.0.len()),
+            // The last one is drawn on top.
+            None => self.0.iter().rev().min_by(|a, b| a.1.total_cmp(&b.1)),
+        };
+        picked.map(|(packet, _)| packet.name)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::view::{Glyph, Shape};
     use super::*;
     use crate::raft::ServerId;
-    use crate::sim::{Endpoint, PacketName};
+    use crate::sim::Endpoint;
 
     fn packet(doomed: bool) -> PacketView {
         let end = |n| Endpoint::Server(ServerId::first(5).nth(n).expect("five servers"));
@@ -63,6 +81,24 @@ mod tests {
         let (early, late) = (at(true, 0.6), at(true, 1.0));
         assert!(early.at.y > 0.0 && late.at.y > early.at.y && late.opacity < early.opacity);
         assert!((late.at.x - 51.0).abs() < 1e-9 && late.scale < 0.5);
+    }
+
+    #[test]
+    fn a_click_picks_the_nearest_message_and_further_clicks_go_round_the_pile() {
+        let pick = |selected: Option<u8>, steps| {
+            let one = |(copy, distance)| {
+                let plain = packet(false);
+                let name = PacketName { copy, ..plain.name };
+                (PacketView { name, selected: selected == Some(copy), ..plain }, distance)
+            };
+            Pile([(0, 9.0), (1, 2.0), (2, 5.0)].map(one).into()).pick(steps).map(|name| name.copy)
+        };
+        assert_eq!(
+            [None, Some(1), Some(2), Some(0)].map(|selected| pick(selected, 1)),
+            [1, 2, 0, 1].map(Some)
+        );
+        assert_eq!(pick(Some(2), 0), Some(2));
+        assert_eq!(Pile::default().pick(1), None);
     }
 
     #[test]
