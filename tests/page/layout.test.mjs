@@ -50,7 +50,8 @@ const hidden = (page, selectors) =>
     const { left, right, top, bottom } = element.getBoundingClientRect();
     if (top < -1 || left < -1 || bottom > innerHeight + 1 || right > innerWidth + 1) return [`${selector} is cut off: ${top} to ${bottom}`];
     const over = [top + 3, (top + bottom) / 2, bottom - 3].map((y) => document.elementFromPoint((left + right) / 2, y));
-    return over.filter((at) => !element.contains(at)).map((at) => `${selector} is covered by ${at?.getAttribute("class")}`);
+    // A line that resizes panels can be grabbed on both sides of their border.
+    return over.filter((at) => !element.contains(at) && !at?.matches(".divider")).map((at) => `${selector} is covered by ${at?.getAttribute("class")}`);
   }), selectors);
 
 const underButton = (bodies) => bodies.some((body) => {
@@ -274,6 +275,85 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   await page.locator("[data-lesson=votes]").waitFor();
   assert.equal(await width(), 368);
 });
+
+test("the line between stage and logs is moved by pointer and keys, keeps both in sight, and stays where it was put", async (t) => {
+  const page = await open(t, { query: "?seed=7", size: { width: 1440, height: 900 } });
+  await elect(page);
+  const line = page.getByRole("separator", { name: "Height of the logs" });
+  const height = (selector = ".logs") => page.locator(selector).evaluate((it) => it.offsetHeight);
+  const drag = async (to) => {
+    await line.hover();
+    await page.mouse.down();
+    await page.mouse.move(300, to, { steps: 3 });
+    await page.mouse.up();
+    await drawn(page);
+  };
+  const [usual, stage] = [await height(), await height(".scene")];
+  await drag(0);
+  assert.equal(await height(), 245);
+  assert.equal(await height(".scene"), stage + usual - 245);
+  assert.equal(await page.locator(".log-row.dense").count(), 0, "the rows use the room");
+  await line.press("ArrowDown");
+  assert.equal(await height(), 213);
+  await page.reload();
+  await page.locator(".divider.moved").waitFor();
+  await page.waitForFunction(() => document.querySelector(".logs").offsetHeight === 213);
+  await drag(899);
+  assert.equal(await height(), 72);
+  await page.locator(".logs").evaluate((logs) => logs.scrollTo(0, 999));
+  assert.deepEqual(await hidden(page, [".log-name[data-server=S5]"]), [], "the last row can be scrolled to");
+  await line.press("Enter");
+  assert.equal(await height(), usual);
+});
+
+test("tall logs leave the stage its room in a low window, and a phone ignores their height", async (t) => {
+  const prepare = (page) => page.addInitScript(() => localStorage.setItem("wavetank.logs", "421"));
+  const page = await open(t, { query: "?seed=7&servers=9", size: { width: 1280, height: 720 }, prepare });
+  await elect(page);
+  assert.ok((await page.locator(".scene").boundingBox()).height >= 240);
+  assert.deepEqual(await hidden(page, [".stage-panel", ".logs", ".hands", ".strip"]), []);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.waitForFunction(() => document.querySelector(".logs").offsetHeight < 240);
+});
+
+for (const [width, height] of [[1024, 768], [1280, 720], [1440, 900]]) {
+  test(`the hand tools stand next to each server, cover none and move nothing, at ${width} × ${height}`, async (t) => {
+    const page = await open(t, { query: "?seed=7", size: { width, height }, reducedMotion: true });
+    await elect(page);
+    const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+    const apart = (a, b) => Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
+    const check = async () => {
+      const [servers, rings] = [await boxes(".stage .server"), await boxes(".stage .arc-track")];
+      for (const [n, server] of servers.entries()) {
+        await page.locator(".stage .server .body-letter").nth(n).hover();
+        await page.locator(`.hand-tools[data-server=S${n + 1}]`).waitFor();
+        const [row] = await boxes(".hand-tools");
+        assert.ok(apart(row, server) < 1 && rings.every((ring) => apart(row, ring) > -1), `S${n + 1}: ${JSON.stringify(row)}`);
+        assert.deepEqual(await hidden(page, [".hand-tools"]), []);
+        assert.deepEqual(await boxes(".stage .arc-track"), rings);
+      }
+    };
+    await check();
+    // The servers of one side stand close together.
+    await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
+    await check();
+  });
+}
+
+for (const [width, height] of [...PHONES, [1024, 768]]) {
+  test(`a sea is chosen on the stage, by a button that covers no server, at ${width} × ${height}`, async (t) => {
+    const page = await open(t, { query: "?seed=7", size: { width, height }, touch: true, reducedMotion: true });
+    await elect(page);
+    await page.locator(".sea").tap();
+    assert.deepEqual(await hidden(page, ["#sea-menu"]), []);
+    await page.locator("[data-do=sea-nightmare]").tap();
+    const sea = await page.locator(".sea", { hasText: "Sea: nightmare" }).boundingBox();
+    for (const ring of await page.locator(".server .arc-track").all()) {
+      const it = await ring.boundingBox();
+      assert.ok(it.x >= sea.x + sea.width || it.y >= sea.y + sea.height, JSON.stringify({ sea, it }));
+    }
+  });
+}
 
 test("a wide header opens Examples, Rules and Search, even in a folded rail, and stays one line", async (t) => {
   const page = await open(t, { query: "?seed=7&off=oneVotePerTerm", size: { width: 1280, height: 720 } });

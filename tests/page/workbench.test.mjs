@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { SIZES, THEMES, call, harness, showPanel, started } from "./lib.mjs";
 
 const { open } = harness();
@@ -247,6 +248,80 @@ test("a message can be chosen while it moves", async (t) => {
   assert.equal(await page.locator(".packet.selected").getAttribute("aria-label"), name);
 });
 
+test("one click after another reaches all messages that lie on one spot", async (t) => {
+  const page = await open(t, { query: "?seed=7&latency=100" });
+  await call(page, "pause");
+  // From the very beginning: some time has gone by already.
+  await call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
+  // A candidate that times out again sends its requests along the same links.
+  for (let n = 0; n < 3; n += 1) await call(page, "act", { fire: { server: "S2", timer: "election" } });
+  await call(page, "runFor", 50);
+  const { x, y, width, height } = await page.locator(".packet[aria-label$='from S2 to S5']").first().boundingBox();
+  const places = await page.locator(".packet").evaluateAll((all) => all.map((it) => [it.dataset.message, it.getBoundingClientRect().toJSON()]));
+  const there = places.filter(([, it]) => Math.hypot(it.x - x, it.y - y) < width * 0.55).map(([name]) => name);
+  assert.ok(there.length > 1, JSON.stringify(places));
+  const picked = [];
+  for (const _ of there) {
+    await page.mouse.click(x + width / 2, y + height / 2);
+    picked.push(await page.locator(".packet.selected").getAttribute("data-message"));
+  }
+  assert.deepEqual(picked.sort(), there.sort());
+});
+
+test("the hand tools crash, cut off, slow down and wipe the server under the mouse", async (t) => {
+  const page = await open(t, { query: "?seed=7", reducedMotion: true });
+  await call(page, "pause");
+  const tools = page.locator(".hand-tools");
+  const point = async () => {
+    await page.locator(".server[data-server=S3] .body-letter").hover({ force: true });
+    await tools.waitFor();
+  };
+  const use = async (name) => {
+    await point();
+    // The row stays while the pointer travels to it.
+    const { x, y, width, height } = await tools.getByText(name, { exact: true }).boundingBox();
+    await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await tools.waitFor({ state: "detached" });
+  };
+  await point();
+  assert.deepEqual(await tools.locator("button").evaluateAll((all) => all.map((it) => it.tabIndex)), [-1, -1, -1, -1]);
+  await accessible(page);
+  await page.mouse.move(5, 300);
+  await tools.waitFor({ state: "detached" });
+  await use("Cut off");
+  assert.deepEqual((await call(page, "state")).cuts.S3, ["S1", "S2", "S4", "S5"]);
+  for (const name of ["Reconnect", "Slow down disk", "Crash", "Restart", "Wipe disk"]) await use(name);
+  const { actions } = await call(page, "recording");
+  const done = actions.map(({ action }) => (typeof action === "string" ? action : `${Object.keys(action)} ${Object.values(action)[0].server}`));
+  assert.deepEqual(done.slice(1), ["heal", "setDisk S3", "crash S3", "restart S3", "wipe S3"]);
+});
+
+test("cutting off and reconnecting one server leaves the other sides as they are", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  for (const act of ["cut-off S1", "cut-off S2", "reconnect S1"]) await call(page, "do", act);
+  assert.deepEqual((await call(page, "state")).cuts, { S1: ["S2"], S2: ["S1", "S3", "S4", "S5"], S3: ["S2"], S4: ["S2"], S5: ["S2"] });
+});
+
+test("there are no hand tools for a finger, or while the sides of a partition are chosen", async (t) => {
+  const page = await open(t, { query: "?seed=7", touch: true });
+  await call(page, "pause");
+  const server = page.locator(".server[data-server=S3] .body-letter");
+  await server.dispatchEvent("pointermove", { pointerType: "touch", bubbles: true });
+  assert.equal(await page.locator(".hand-tools").count(), 0);
+  await server.hover();
+  await page.locator(".hand-tools").waitFor();
+  await page.keyboard.press("p");
+  await page.locator(".hand-tools").waitFor({ state: "detached" });
+});
+
+test("while the sides of a partition are chosen, only one button says that it cuts", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await page.locator("[data-do=partition]").click();
+  assert.deepEqual(await page.locator(".hands button").allInnerTexts(), ["Cut A | B", "Cancel", "Apply"]);
+});
+
 test("a right click offers what can be done to a server, a link or a message, beside the pointer", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await call(page, "pause");
@@ -381,6 +456,23 @@ test("the page opens with one primary button", async (t) => {
   assert.deepEqual(await page.locator(".primary:visible").evaluateAll((all) => all.map((it) => it.dataset.do)), ["play"]);
 });
 
+test("buttons that start a run or adjust the tape have no outline, unlike those that act on the cluster", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  const outlined = (name) => page.locator(`[data-do=${name}]`).evaluate((it) => getComputedStyle(it).borderTopColor !== "rgba(0, 0, 0, 0)");
+  assert.deepEqual(await Promise.all(["partition", "reset", "new-seed", "zoom-whole"].map(outlined)), [true, false, false, false]);
+});
+
+test("the page opens with at most forty stops of the Tab key", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  let stops = -1;
+  do {
+    await page.keyboard.press("Tab");
+    stops += 1;
+  } while (stops <= 40 && (await page.evaluate(() => document.activeElement !== document.body)));
+  assert.ok(stops > 20 && stops <= 40, `${stops}`);
+});
+
 test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   const focused = () => page.evaluate(() => document.activeElement.closest("[role=toolbar]")?.querySelectorAll("button").length);
@@ -443,6 +535,10 @@ test("a request that waits for the one before says so", async (t) => {
   await ask("x=1");
   await ask("y=2");
   await page.locator(".notice").getByText(/^C1 will send the .*y.* after its current one\.$/).waitFor();
+  const [story, notice] = await Promise.all([".tab-panel", ".notice"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(story.y + story.height <= notice.y, "the notice covers none of the story");
+  await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
+  assert.ok((await page.locator(".notice:visible").boundingBox()).width > 300, "a folded rail doesn't hide it");
 });
 
 test("a request to another server does not wait: the second client sends it", async (t) => {

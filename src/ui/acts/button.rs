@@ -18,13 +18,16 @@ pub struct DoProps {
     /// Whether its key stands on the button; else it is told with the hint.
     #[prop_or_default]
     pub shows_key: bool,
+    /// Whether the Tab key passes it by, since the act has another button.
+    #[prop_or_default]
+    pub skips_tab: bool,
 }
 
 /// The button of an act; none where the act is not offered. It stays focusable when it would do nothing, so that the reason can be read.
 #[component]
 pub fn DoButton(props: &DoProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
-    let DoProps { act, on, shows_key } = *props;
+    let DoProps { act, on, shows_key, skips_tab } = *props;
     let look = use_view_of(tank.clone(), page.clone(), move |tank, page| act.look(&Scene { tank, page }, on));
     let Some(look) = &*look else { return html! {} };
     let Look { label, hint, pressed, icon, why_not, spoken } = look.clone();
@@ -44,7 +47,7 @@ pub fn DoButton(props: &DoProps) -> Html {
     };
     let may_refuse = matches!(act.does, Does::Actions(_)) || why_not.is_some();
     html! {
-        <button type="button" class={classes!("button", act.class)} data-do={act.name} aria-pressed={pressed.map(|on| on.to_string())}
+        <button type="button" class={classes!("button", act.class)} data-do={act.name} tabindex={skips_tab.then_some("-1")} aria-pressed={pressed.map(|on| on.to_string())}
             aria-disabled={may_refuse.then(|| why_not.is_some().to_string())} aria-label={spoken.map(String::from)}
             title={sentence.clone()} aria-description={sentence} {onclick}>
             if let Some(path) = icon { <svg viewBox="0 0 20 20" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }

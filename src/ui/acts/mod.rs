@@ -156,6 +156,8 @@ pub struct Do {
     pub on: Kind,
     /// Where its button is.
     pub place: Place,
+    /// Whether it is also in the row at the server under the mouse.
+    pub hand_tool: bool,
     /// Its key, as the list of keys shows it; empty if it has none.
     pub key: &'static str,
     /// The command of the console that does the same; empty if there is none.
@@ -187,6 +189,7 @@ const ROW: Do = Do {
     name: "",
     on: Kind::All,
     place: Place::Nowhere,
+    hand_tool: false,
     key: "",
     command: "",
     label: Text::None,

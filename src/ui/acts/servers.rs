@@ -1,9 +1,10 @@
-//! Servers: what can be done to one, to its disk and to its clock.
+//! Servers: what can be done to one, to its links, to its disk and to its clock.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
 use crate::kv::Op;
 use crate::order;
-use crate::raft::{ServerId, Timer, TimerRange};
+use crate::pictures::tape::sides;
+use crate::raft::{ServerId, ServerSet, Timer, TimerRange};
 use crate::sim::{Action, Server, World};
 use crate::ui::tank::Selected;
 use crate::words::{Arg, Said, say};
@@ -58,6 +59,18 @@ fn wipes_outside_the_model(scene: &Scene, on: On) -> bool {
     })
 }
 
+/// Whether the server that is acted on is cut off from all others.
+fn is_alone(world: &World, on: On) -> bool {
+    sides(world.network().cuts(), world.servers().len() as u8).contains(&id(on).into_iter().collect())
+}
+
+/// The sides of the network, the largest first, without the server that is acted on.
+fn sides_without(world: &World, on: On) -> Vec<ServerSet> {
+    let sides = sides(world.network().cuts(), world.servers().len() as u8);
+    let rest = sides.into_iter().map(|side| side.minus(id(on).into_iter().collect()));
+    rest.filter(|side| !side.is_empty()).collect()
+}
+
 /// Fires the `count` election timers that would expire next.
 fn next_timeouts(world: &World, count: usize) -> Vec<Action> {
     let waits = |server: &Server| {
@@ -85,6 +98,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "crash",
+        hand_tool: true,
         key: "X",
         command: "kill",
         label: Text::Is(|| say!("act-crash")),
@@ -97,6 +111,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "restart",
+        hand_tool: true,
         key: "X",
         command: "restart",
         label: Text::Is(|| say!("act-restart")),
@@ -192,6 +207,36 @@ pub const ROWS: &[Do] = &[
         ..SERVER
     },
     Do {
+        name: "cut-off",
+        hand_tool: true,
+        command: "partition",
+        label: Text::Is(|| say!("act-cut-off")),
+        hint: Text::Is(|| say!("act-cut-off-hint")),
+        shows: |scene, on| scene.world(|world| world.servers().len() > 1 && !is_alone(world, on)),
+        does: Does::Actions(|world, on| {
+            let mut groups = sides_without(world, on);
+            groups.push(id(on).into_iter().collect());
+            vec![Action::Partition { groups }]
+        }),
+        ..SERVER
+    },
+    Do {
+        name: "reconnect",
+        hand_tool: true,
+        command: "partition",
+        label: Text::Is(|| say!("act-reconnect")),
+        hint: Text::Is(|| say!("act-reconnect-hint")),
+        shows: |scene, on| scene.world(|world| world.servers().len() > 1 && is_alone(world, on)),
+        does: Does::Actions(|world, on| {
+            let mut groups = sides_without(world, on);
+            if let (Some(largest), Some(server)) = (groups.first_mut(), id(on)) {
+                largest.insert(server);
+            }
+            vec![if groups.len() > 1 { Action::Partition { groups } } else { Action::Heal }]
+        }),
+        ..SERVER
+    },
+    Do {
         name: "snapshot",
         key: "K",
         command: "snapshot",
@@ -238,6 +283,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "common-disk",
+        hand_tool: true,
         command: "disk",
         label: Text::Is(|| say!("act-common-disk")),
         hint: Text::Is(|| say!("act-common-disk-hint")),
@@ -247,6 +293,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "slow-disk",
+        hand_tool: true,
         command: "disk",
         label: Text::Is(|| say!("act-slow-disk")),
         hint: Text::Is(|| say!("act-slow-disk-hint")),
@@ -264,6 +311,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "wipe",
+        hand_tool: true,
         command: "wipe",
         label: Text::Of(|scene, on| say!("act-wipe", outside = wipes_outside_the_model(scene, on))),
         hint: Text::Of(|scene, on| say!("act-wipe-hint", outside = wipes_outside_the_model(scene, on))),

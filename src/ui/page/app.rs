@@ -5,7 +5,7 @@ use super::js;
 use crate::ui::acts::{self, Scene};
 use crate::ui::browser::late::{Late, Turn};
 use crate::ui::export::ExportDialog;
-use crate::ui::page::divider::Divider;
+use crate::ui::page::divider::{RailDivider, SizedLogs};
 use crate::ui::page::header::{Header, bare_header};
 use crate::ui::page::keys::{KeysDialog, use_keys};
 use crate::ui::page::pointed::Pointed;
@@ -38,8 +38,8 @@ use crate::ui::panels::shorthand::use_paste;
 use crate::ui::panels::table::StateTable;
 use crate::ui::picture::diagram::Diagram;
 use crate::ui::picture::lanes::Lanes;
-use crate::ui::picture::logs::Logs;
 use crate::ui::picture::stage::Stage;
+use crate::ui::picture::stage::tools::HandTools;
 use crate::ui::picture::tape::TermTape;
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page_state::{Layout, Open, Page, PageState};
@@ -165,23 +165,23 @@ pub fn App(props: &AppProps) -> Html {
                 <main class="layout" id="main">
                     <div class="column-main">
                         <div class={classes!("scene", diagram_open.then_some("shared"))}>
-                            <Stage><Late><StageTools /><Invitation /></Late></Stage>
+                            <Stage><Late><StageTools /><Invitation /><HandTools /></Late></Stage>
                             <Diagram />
                         </div>
                         <Caption />
-                        <Late turn={Turn::Soon} meanwhile={html! { <div class="boot-rest" /> }}><Logs /><Hands /></Late>
+                        <Late turn={Turn::Soon} meanwhile={html! { <div class="boot-rest" /> }}><SizedLogs /><Hands /></Late>
                     </div>
                     <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                         <Late><Explains /></Late>
                         <Late turn={Turn::Soon} meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin") }</p> }}><Tabs {panels} /></Late>
+                        <Late><Notices /></Late>
                     </aside>
-                    <Late><Divider /></Late>
+                    <Late><RailDivider /></Late>
                     <div class="strip">
                         <Late turn={Turn::First} meanwhile={html! { <div class="transport" /> }}><Transport /></Late>
                         <Late meanwhile={html! { <div class="tape-room" /> }}><TermTape /></Late>
                     </div>
                 </main>
-                <Late><Notices /></Late>
                 // Always one node: in a list that grows, what stands before would be made anew.
                 { dialog }
                 <Late><HistoryDialog /><Pointed /><Toolbars /><PrintedLink /></Late>

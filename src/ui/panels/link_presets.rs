@@ -29,12 +29,13 @@ pub fn LinkPresets(props: &LinkPresetsProps) -> Html {
     };
     html! {
         <div class="group link-presets" role="group" aria-label={say!("panel-links").to_string()}>
+            <span class="links-instead">{ say!("panel-links-instead") }</span>
             <select class="field" aria-label={say!("panel-links-pattern").to_string()} aria-description={preset.sentence().to_string()} {onchange}>
                 { for LinkPreset::ALL.into_iter().map(|one| html! {
                     <option key={one.name()} value={one.name()} selected={one == *preset}>{ one.title().to_string() }</option>
                 }) }
             </select>
-            <ActionButton {action} name="link-preset" label={say!("panel-links-cut").to_string()} hint={preset.sentence().to_string()} done={props.done.clone()} />
+            <ActionButton {action} name="link-preset" label={say!("panel-links-apply").to_string()} hint={preset.sentence().to_string()} done={props.done.clone()} />
             <p class="links-about" aria-live="polite">{ preset.sentence() }</p>
         </div>
     }

@@ -45,9 +45,23 @@ pub fn mode_word(row: &Row) -> Option<Said> {
     Some(say!("log-mode", mode, entries = under_way))
 }
 
+/// The height of the panel with a full row for each server, its padding and its border.
+#[must_use]
+pub fn full_height(servers: usize) -> i32 {
+    (HEAD + servers as f64 * ROW) as i32 + 5
+}
+
+/// What the logs need.
+#[derive(Clone, PartialEq, Properties)]
+pub struct LogsProps {
+    /// The height of the panel, if the user has chosen it.
+    #[prop_or_default]
+    pub room: Option<i32>,
+}
+
 /// The logs.
 #[component]
-pub fn Logs() -> Html {
+pub fn Logs(props: &LogsProps) -> Html {
     let tank = use_tank();
     let extent = use_view(source::extent);
     let scroller = use_node_ref();
@@ -95,7 +109,8 @@ pub fn Logs() -> Html {
     let total = (columns as f64 * CELL).max(CELL * 4.0);
     // On a low or narrow screen other things have to stand below them.
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
-    let dense = low || extent.servers >= DENSE_FROM;
+    let dense =
+        props.room.map_or(low || extent.servers >= DENSE_FROM, |room| room < full_height(extent.servers));
     let row_height = if dense { ROW_DENSE } else { ROW };
     let height = HEAD + extent.servers as f64 * row_height;
     let onscroll = move |_: Event| look();

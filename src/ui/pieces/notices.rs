@@ -1,4 +1,4 @@
-//! Sentences for the person. What was not done stays until it is dismissed; what is only good to know goes by itself.
+//! Sentences for the person. A refusal and a sender's note stay until they are dismissed; other notes go by themselves.
 
 use crate::ui::browser::later::{Later, later};
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -32,8 +32,13 @@ pub fn Notices() -> Html {
         <div class="notices" role="log" aria-label={say!("page-notices").to_string()} aria-live="polite">
             { for notices.iter().map(|notice| {
                 let (tank, id) = (tank.clone(), notice.id);
+                let tone = match notice.tone {
+                    Tone::Note => None,
+                    Tone::Sender => Some("from-sender"),
+                    Tone::Trouble => Some("trouble"),
+                };
                 html! {
-                    <div key={id} class={classes!("notice", (notice.tone == Tone::Trouble).then_some("trouble"))}>
+                    <div key={id} class={classes!("notice", tone)}>
                         <span>{ notice.text.to_string() }</span>
                         <button type="button" class="button icon" aria-label={say!("page-dismiss").to_string()} onclick={move |_: MouseEvent| tank.dismiss(id)}>{ "✕" }</button>
                     </div>

@@ -45,7 +45,7 @@ pub fn open_link(tank: &Tank, text: &str) -> bool {
     };
     tank.notify(tone, text);
     if let Some(note) = note.filter(|_| opened.is_ok()) {
-        tank.notify(Tone::Note, say!("run-link-note", note));
+        tank.notify(Tone::Sender, say!("run-link-note", note));
     }
     opened.is_ok()
 }

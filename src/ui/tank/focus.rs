@@ -32,6 +32,8 @@ pub enum Selected {
 pub enum Tone {
     /// Good to know.
     Note,
+    /// Written by the person who sent the run.
+    Sender,
     /// Something was not done.
     Trouble,
 }

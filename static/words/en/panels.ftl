@@ -221,7 +221,8 @@ panel-fault-sentence = { $fault ->
 }
 panel-links = Cut links in a pattern
 panel-links-pattern = Pattern of cut links
-panel-links-cut = Cut these links
+panel-links-instead = Or choose a pattern:
+panel-links-apply = Apply
 
 ## Workload
 

@@ -450,6 +450,8 @@ page-send-about = Client C1 sends this to { $leader }, its best guess for the le
 
 page-divider = Width of the panels
 page-divider-hint = Drag to resize the panels, double-click to hide or show them
+page-logs-divider = Height of the logs
+page-logs-divider-hint = Drag to resize the logs, double-click to restore their height
 page-keys = Help
 page-keys-list = Keys
 page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and you are watching a real run of it.

@@ -210,7 +210,8 @@ panel-fault-sentence = { $fault ->
 }
 panel-links = 按模式切断链路
 panel-links-pattern = 切断链路的模式
-panel-links-cut = 切断这些链路
+panel-links-instead = 或选择一种模式：
+panel-links-apply = 应用
 
 ## 负载
 

@@ -404,6 +404,8 @@ page-send-about = 客户端 C1 把请求发送给 { $leader }，它猜测对方�
 
 page-divider = 面板宽度
 page-divider-hint = 拖动以调整面板宽度，双击以隐藏或显示
+page-logs-divider = 日志高度
+page-logs-divider-hint = 拖动以调整日志高度，双击以恢复默认高度
 page-keys = 帮助
 page-keys-list = 按键
 page-help = 多台服务器保存同一份数据的副本。它们选出一位领导者，由它把所有写入排成同一个顺序；只要多数服务器正常运行并能互相通信，集群就能继续工作。这就是共识算法 Raft，你看到的是它的一次真实运行。

@@ -10,6 +10,7 @@ mod painter;
 pub mod server;
 mod source;
 mod sprites;
+pub mod tools;
 pub mod view;
 mod way;
 

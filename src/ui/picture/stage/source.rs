@@ -9,6 +9,7 @@ use crate::sim::{
     Action, Answer, ClientId, Content, DropReason, Endpoint, Packet, PacketName, Server, What, World,
 };
 use crate::timeline::Run;
+use crate::timeline::tape::Cuts;
 use crate::ui::picture::geometry::{Geometry, Point, Room};
 use crate::ui::tank::{Selected, Tank, place};
 use crate::ui::words;
@@ -59,6 +60,11 @@ pub fn stage(tank: &Tank, room: Room) -> StageView {
             places,
         }
     })
+}
+
+/// What decides where the servers stand: their number, and the cut links.
+pub fn arrangement(tank: &Tank) -> (usize, Cuts) {
+    tank.with(|run| (run.world().servers().len(), *run.world().network().cuts()))
 }
 
 /// The messages that move: none while time stands still, or where they are too fast to be followed.
