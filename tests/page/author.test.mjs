@@ -144,7 +144,7 @@ async function record(page) {
   await press(page, "studio-turn");
   await now(page, "solution");
   await press(page, "studio-goal");
-  await page.getByText("Nothing that can serve as a goal has happened since the learner's turn began").waitFor();
+  await page.getByText("Nothing that can serve as a goal has happened since the student's turn began").waitFor();
   await onServer(page, "S1", "fire");
   await deliver(page, "S1", "S2");
   await deliver(page, "S2", "S1");

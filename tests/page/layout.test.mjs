@@ -274,6 +274,10 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   await page.locator(".rail-icons").getByRole("button", { name: "Learn" }).click();
   await page.locator("[data-lesson=votes]").waitFor();
   assert.equal(await width(), 368);
+  await line.press("Enter");
+  await page.locator(".stage .server").first().click();
+  await page.locator(".details").waitFor();
+  assert.equal(await width(), 368, "the details of a server unfold it");
 });
 
 test("the line between stage and logs is moved by pointer and keys, keeps both in sight, and stays where it was put", async (t) => {

@@ -1,6 +1,7 @@
 //! The two lines that resize panels, by pointer or by the arrow keys: between stage and rail, and between stage and logs. Their
-//! positions are remembered. At the edge, the first one folds the rail to icons, until a panel is asked for.
+//! positions are remembered. At the edge, the first one folds the rail to icons, until there is something new to show in it.
 
+use super::topics;
 use crate::ui::browser::late::Late;
 use crate::ui::browser::prefs::{self, use_media};
 use crate::ui::browser::resized::Resized;
@@ -130,9 +131,12 @@ pub fn RailDivider() -> Html {
     };
     let now = width.unwrap_or(USUAL);
     {
-        let (set, before) = (set.clone(), use_mut_ref(|| page.tabs_asked));
-        use_effect_with(page.tabs_asked, move |asked| {
-            if before.replace(*asked) != *asked && now == 0 {
+        let shown = (page.tabs_asked, (*use_view(topics::open)).clone());
+        let (set, before) = (set.clone(), use_mut_ref(|| shown.clone()));
+        use_effect_with(shown, move |shown| {
+            let (tabs_asked, topics) = before.replace(shown.clone());
+            let asked = shown.0 != tabs_asked || shown.1.iter().any(|topic| !topics.contains(topic));
+            if asked && now == 0 {
                 set.emit(USUAL);
             }
         });

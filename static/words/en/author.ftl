@@ -55,7 +55,7 @@ own-flaws-close = Close this list
 ## Recording a lesson
 
 studio-part = { $part ->
-    [turn] Where the learner begins
+    [turn] Where the student begins
     [solution] The solution
     [goals] The goal
     [title] Title
@@ -68,19 +68,19 @@ studio-part = { $part ->
 }
 studio-about = { $part ->
     [turn] { $done ->
-        [yes] The learner begins at this moment. You can choose another one, and then play the solution again.
-       *[no] Set up the cluster as the learner should find it: crash servers, stop time, hold messages.
+        [yes] The student begins at this moment. You can choose another one, and then play the solution again.
+       *[no] Set up the cluster as the student should find it: crash servers, stop time, hold messages.
     }
     [solution] { $done ->
         [yes] The page can demonstrate this solution.
        *[no] Now play the solution yourself.
     }
     [goals] These conditions became true during your solution. Choose the ones that count, and put them in your own words.
-   *[reply] Act out a mistake that learners will make, from the point where they begin. The page recognises it and gives your reply.
+   *[reply] Act out a mistake that students will make, from the point where they begin. The page recognises it and gives your reply.
 }
 studio-turn = { $again ->
     [yes] Begin here instead
-   *[no] The learner begins here
+   *[no] The student begins here
 }
 studio-goal = { $again ->
     [yes] Use this solution instead
@@ -92,15 +92,15 @@ studio-told-by = Recognised by
 studio-words = Describe the goal { $goal } in your own words
 studio-field = { $name ->
     [title] Name of the lesson
-    [task] The learner's task, and the reason for it
-    [hint] Help for learners who are stuck
+    [task] The student's task, and the reason for it
+    [hint] Help for students who are stuck
     [reply] Your reply
    *[end] What the lesson has shown (optional)
 }
-studio-elsewhere = This run does not continue from the point where the learner begins. Go back to the beginning and play from there.
+studio-elsewhere = This run does not continue from the point where the student begins. Go back to the beginning and play from there.
 studio-nothing = { $wrong ->
     [yes] Nothing distinguishes this mistake from your solution yet. Continue until something happens that the solution doesn't cause.
-   *[no] Nothing that can serve as a goal has happened since the learner's turn began. Play the solution first.
+   *[no] Nothing that can serve as a goal has happened since the student's turn began. Play the solution first.
 }
 studio-file = Your lesson
 studio-challenge = A challenge: { $gestures ->
@@ -126,7 +126,7 @@ studio-try = Try it
 
 handout-no = Picture or file
 handout-yes = Handout for a class
-handout-about = Learners read the diagram and fill in what the logs contain at the end. The answer key is on a separate page. The handout ends at the moment currently shown.
+handout-about = Students read the diagram and fill in what the logs contain at the end. The answer key is on a separate page. The handout ends at the moment currently shown.
 handout-from = Begins at (ms)
 handout-title-field = Title (optional)
 handout-preview = The handout, as it will be printed

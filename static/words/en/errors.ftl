@@ -64,7 +64,7 @@ cannot-vote-and-learn = a server cannot be both a voter and a non-voting member
 # Faults that recur.
 cannot-end-schedule = no schedule for ‘{ $fault }’ is active
 cannot-schedule-so-often = a schedule's interval must be between 1 ms and 600 s
-cannot-schedule-so-long = a fault can last 1 µs to 600 s; omit the duration to make the fault permanent
+cannot-schedule-so-long = a fault's duration must be between 1 µs and 600 s
 cannot-schedule-end-of-transfer = a leadership transfer ends by itself; leave out the duration
 cannot-schedule-endless-stall = a disk cannot stall forever; give a duration
 cannot-no-server-runs = no server is running

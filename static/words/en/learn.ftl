@@ -52,7 +52,7 @@ lesson-never = This did not become true within 60 s or 200,000 events: { $goal }
 
 ## Lessons that do not do what they say
 
-lesson-goal-from-the-start = This goal is reached before the learner has done anything.
+lesson-goal-from-the-start = This goal is reached before the student has done anything.
 lesson-goal-missed = This solution does not reach the goal on line { $line }: { $goal }.
 lesson-solution-called-wrong = The solution on line { $line } would get this reply.
 lesson-wrong-way-leads-there = This “wrong” block reaches all goals.

@@ -711,7 +711,7 @@ panel-link = Link
 panel-link-try = Try it in a new tab
 panel-link-copy = Copy link
 panel-link-length = { $count } characters.
-panel-link-long = Some chat and email apps cut off links longer than 2,000 to 8,000 characters: test it, or send a file.
+panel-link-long = Some chat and email apps cut off links longer than 2,000 to 8,000 characters. Test this link, or send a file.
 
 ## The console
 

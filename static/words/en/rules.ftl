@@ -478,7 +478,7 @@ why-refusal = { $rule ->
     [snapshotKeepsSuffix] so the entries after it are kept
     [snapshotCarriesConfiguration] so the server switches to the snapshot's configuration
     [snapshotCarriesSessions] so the server knows which commands were already applied
-    [sessionsRepeated] so the command is answered from the session and not applied again
+    [sessionsRepeated] so the command is not applied again
     [sessionsLate] so the command arrived too late and is not applied
     [sessions] so the command is not applied, because it may have been applied before
     [readConfirmed] so the read waits, because another server may be the leader by now

@@ -51,7 +51,7 @@ own-flaws-close = 关闭此列表
 ## 录制课程
 
 studio-part = { $part ->
-    [turn] 学习者从哪里开始
+    [turn] 学生从哪里开始
     [solution] 解法
     [goals] 目标
     [title] 标题
@@ -64,19 +64,19 @@ studio-part = { $part ->
 }
 studio-about = { $part ->
     [turn] { $done ->
-        [yes] 学习者从这一刻开始。你可以另选一个时刻，然后重新演示解法。
-       *[no] 把集群带到学习者将看到的状态：让服务器崩溃、停住时间、扣留消息。
+        [yes] 学生从这一刻开始。你可以另选一个时刻，然后重新演示解法。
+       *[no] 把集群带到学生将看到的状态：让服务器崩溃、停住时间、扣留消息。
     }
     [solution] { $done ->
         [yes] 页面可以演示你刚才的操作。
-       *[no] 现在请做学习者要做的事。
+       *[no] 现在请做学生要做的事。
     }
     [goals] 以下条件在此期间成立。请选择哪些算作目标，并用你自己的话表述。
-   *[reply] 从学习者开始的地方，演示一个他们会犯的错误。页面会识别它，并给出你的答复。
+   *[reply] 从学生开始的地方，演示一个他们会犯的错误。页面会识别它，并给出你的答复。
 }
 studio-turn = { $again ->
     [yes] 改为从这里开始
-   *[no] 学习者从这里开始
+   *[no] 学生从这里开始
 }
 studio-goal = { $again ->
     [yes] 改用这个解法
@@ -88,15 +88,15 @@ studio-told-by = 识别依据
 studio-words = 用你的话表述目标 { $goal }
 studio-field = { $name ->
     [title] 课程的名称
-    [task] 学习者要做什么，为什么
+    [task] 学生要做什么，为什么
     [hint] 对卡住的人有帮助的话
     [reply] 你的答复
    *[end] 这一课说明了什么（可选）
 }
-studio-elsewhere = 此运行不是从学习者开始的地方继续的。请回到起点，从那里开始操作。
+studio-elsewhere = 此运行不是从学生开始的地方继续的。请回到起点，从那里开始操作。
 studio-nothing = { $wrong ->
     [yes] 目前还没有什么能把这种做法与你的解法区分开。请继续，直到出现解法不会带来的结果。
-   *[no] 从学习者的回合开始以来，还没有发生可以作为目标的事。请先演示解法。
+   *[no] 从学生的回合开始以来，还没有发生可以作为目标的事。请先演示解法。
 }
 studio-file = 你的课程
 studio-challenge = 作为挑战：需要 { $gestures } 步
@@ -113,7 +113,7 @@ studio-try = 试一试
 
 handout-no = 图片或文件
 handout-yes = 课堂讲义
-handout-about = 学习者阅读时空图，填写日志最后的内容。答案单独占一页。讲义到页面所显示的时刻为止。
+handout-about = 学生阅读时空图，填写日志最后的内容。答案单独占一页。讲义到页面所显示的时刻为止。
 handout-from = 开始于（毫秒）
 handout-title-field = 标题（可选）
 handout-preview = 讲义打印后的样子

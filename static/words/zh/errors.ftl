@@ -63,7 +63,7 @@ cannot-vote-and-learn = 一台服务器不能既是投票成员又是学习者
 
 cannot-end-schedule = 没有针对“{ $fault }”的定时故障
 cannot-schedule-so-often = 定时故障可以每隔 1 ms 到 600 s 重复
-cannot-schedule-so-long = 一次故障可以持续 1 µs 到 600 s；省略时间则为永久
+cannot-schedule-so-long = 故障的持续时间必须在 1 µs 到 600 s 之间
 cannot-schedule-end-of-transfer = 领导权转移会自行结束；请省略持续时间
 cannot-schedule-endless-stall = 磁盘不能永久卡住；请指定持续时间
 cannot-no-server-runs = 没有服务器在运行

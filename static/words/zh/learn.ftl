@@ -52,7 +52,7 @@ lesson-never = 60 s 或 200,000 个事件之内未满足此条件：{ $goal }。
 
 ## 与内容不符的课程
 
-lesson-goal-from-the-start = 学习者尚未做任何事，此目标就已达到。
+lesson-goal-from-the-start = 学生尚未做任何事，此目标就已达到。
 lesson-goal-missed = 此解法没有达到第 { $line } 行的目标：{ $goal }。
 lesson-solution-called-wrong = 第 { $line } 行的解法会得到这条答复。
 lesson-wrong-way-leads-there = 此做法标为错误，却达到了所有目标。

@@ -452,7 +452,7 @@ why-refusal = { $rule ->
     [snapshotKeepsSuffix] 因此保留其后的条目
     [snapshotCarriesConfiguration] 因此该服务器改用快照中的配置
     [snapshotCarriesSessions] 因此该服务器知道哪些命令已经应用过
-    [sessionsRepeated] 因此根据会话作答，不再次应用该命令
+    [sessionsRepeated] 因此不再次应用该命令
     [sessionsLate] 因此该命令到达过晚，不予应用
     [sessions] 因此不应用该命令，因为它之前可能已经应用过
     [readConfirmed] 因此读请求等待，因为此时可能已有另一个领导者
