@@ -9,7 +9,7 @@ use crate::order::Map;
 use crate::raft::{
     Body, Configuration, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
 };
-use crate::sim::{Brief, Content, Event, EventId, Server, What, World};
+use crate::sim::{Brief, Content, Event, EventId, Server, What};
 use crate::timeline::Run;
 use crate::words::{Arg, Said, all, say};
 
