@@ -386,7 +386,7 @@ fn what_is_no_command_is_refused_with_a_sentence_that_helps_and_nothing_happens(
         ("frobnicate", "There is no command ‘frobnicate’. ‘help’ lists all commands."),
         ("<script>alert(1)</script>", "There is no command ‘<script>alert(1)</script>’."),
         ("kill", "Usage: kill S1 … – Crash servers."),
-        ("kill Sx", "‘Sx’ is not a server. Use one of S1 to S9."),
+        ("kill Sx", "‘Sx’ is not a server. Server names range from S1 to S9."),
         ("kill S12", "‘S12’ is not a server"),
         ("kill SS1", "‘SS1’ is not a server"),
         ("kill S0", "‘S0’ is not a server"),

@@ -129,7 +129,8 @@ fn leadership_is_handed_over() {
     assert!(answer(&mut run, "transfer S9").unwrap_err().contains("there is no S9"));
     later(&mut run, 200);
     let why = answer(&mut run, &format!("state {leader} leader")).unwrap_err();
-    assert!(why.ends_with(&format!("‘transfer {leader}’ transfers leadership to {leader}.")), "{why}");
+    let advice = format!("‘transfer {leader}’ asks it to transfer leadership to {leader}.");
+    assert!(why.ends_with(&advice), "{why}");
     texts(&mut run, &format!("kill {}", others[1]));
     run.run_until(run.world().now_us() + 160_000);
     if super::leader(&run).is_none() && role(&run, leader) == RoleName::Follower {

@@ -163,7 +163,7 @@ act-wipe-hint = { $outside ->
    *[no] Erase this server's disk; the server cannot return, and a new, empty one waits to be added (D3.8)
 }
 act-honest-disk = Make disk honest
-act-honest-disk-hint = Make this disk report writes only once they are complete; earlier reports may still be false
+act-honest-disk-hint = Make this disk finish the writes it has already reported, and report new ones only once they are complete
 act-lying-disk = Make disk lie ⚠
 act-lying-disk-hint = Make this disk report writes as complete before they are; this is outside Raft's fault model, so any property may be violated (D3.8)
 

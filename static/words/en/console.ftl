@@ -68,7 +68,7 @@ console-role = { $role ->
 console-role-of-outsider = { $role }, { $standing }
 console-since = { $committed ->
     [yes] { $index }
-   *[no] { $index } (uncommitted)
+   *[no] { $index } (not known to be committed)
 }
 console-since-start = start
 console-joint-until-leave = { $voters }, until ‘leave’
@@ -126,7 +126,7 @@ console-tear = { $manual ->
 }
 console-leads = { $server } is already the leader.
 console-cannot-win = { $led ->
-    [yes] { $server } can't win now: { $why }. ‘transfer { $server }’ transfers leadership to { $server }.
+    [yes] { $server } can't win now: { $why }. If there is a leader, ‘transfer { $server }’ asks it to transfer leadership to { $server }.
    *[no] { $server } can't win now: { $why }.
 }
 console-manual-election = { $server } times out. Time is stopped, so deliver the requests and replies yourself.
@@ -177,7 +177,7 @@ console-one-at-a-time = Add or remove one server at a time (D4.1). To change sev
 console-not-a-rate = ‘{ $word }’ is not a clock rate. Write +10% (fast), -10% (slow), 500ppm or 0 (exact).
 console-stall = Specify how long the disk stalls, for example ‘disk { $server } stall 2s’.
 console-not-a-disk = ‘{ $word }’ is not a disk setting. Use a write time such as 3s or 1-5ms, ‘common’, ‘stall 2s’, ‘lies’ or ‘honest’.
-console-not-a-server = ‘{ $word }’ is not a server. Use one of S1 to { $last }.
+console-not-a-server = ‘{ $word }’ is not a server. Server names range from S1 to { $last }.
 console-two-servers = Name two different servers.
 console-not-a-share = ‘{ $word }’ is not a percentage. Write 50%, 0.1% or 200ppm.
 console-not-a-fault = ‘{ $word }’ can't be scheduled. These faults can: { $faults }.

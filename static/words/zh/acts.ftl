@@ -159,7 +159,7 @@ act-wipe-hint = { $outside ->
    *[no] 清空它的磁盘；它不能再回来，另有一台空的新服务器等待加入（D3.8）
 }
 act-honest-disk = 让磁盘如实应答
-act-honest-disk-hint = 写入真正落盘后才确认；此前的确认仍可能是假的
+act-honest-disk-hint = 先把已确认的写入全部落盘；此后写入真正落盘后才确认
 act-lying-disk = 让磁盘谎报 ⚠
 act-lying-disk-hint = 写入尚未落盘就确认；这超出了 Raft 的故障模型，任何性质都可能被违反（D3.8）
 

@@ -62,7 +62,7 @@ console-role = { $role ->
 console-role-of-outsider = { $role }，{ $standing }
 console-since = { $committed ->
     [yes] { $index }
-   *[no] { $index }（未提交）
+   *[no] { $index }（尚不知是否已提交）
 }
 console-since-start = 开始
 console-joint-until-leave = { $voters }，直到执行“leave”
@@ -108,7 +108,7 @@ console-tear = { $manual ->
 }
 console-leads = { $server } 已经是领导者。
 console-cannot-win = { $led ->
-    [yes] { $server } 现在无法获胜：{ $why }。可用“transfer { $server }”让领导者移交领导权。
+    [yes] { $server } 现在无法获胜：{ $why }。如果有领导者，可用“transfer { $server }”请它移交领导权。
    *[no] { $server } 现在无法获胜：{ $why }。
 }
 console-manual-election = { $server } 超时。时间已停住，请自行送达请求和回复。
@@ -153,7 +153,7 @@ console-one-at-a-time = 一次只能添加或移除一台服务器（D4.1）。�
 console-not-a-rate = “{ $word }”不是时钟速率。请写 +10%（快）、-10%（慢）、500ppm 或 0（准确）。
 console-stall = 请指定磁盘卡住多久，例如“disk { $server } stall 2s”。
 console-not-a-disk = “{ $word }”不是磁盘设置。请写一次写入的时间（3s、1-5ms 或 common）、stall 2s、lies 或 honest。
-console-not-a-server = “{ $word }”不是服务器。请写 S1 到 { $last }。
+console-not-a-server = “{ $word }”不是服务器。服务器的名称从 S1 到 { $last }。
 console-two-servers = 请指定两台不同的服务器。
 console-not-a-share = “{ $word }”不是百分比。请写 50%、0.1% 或 200ppm。
 console-not-a-fault = 不能定时触发“{ $word }”。可以定时触发的故障有：{ $faults }。
