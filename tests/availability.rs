@@ -252,9 +252,9 @@ fn a_voter_of_the_old_configuration_is_refused_as_one_that_leaves() {
     bench.change(to_joint("145", true));
     assert_eq!(
         bench.transfer(2),
-        ["refused: S2 is leaving the configuration; choose a server that is staying"]
+        ["refused: S2 is not a voter in the new configuration; choose a server that is"]
     );
-    assert_eq!(bench.transfer(9), ["refused: S9 is not a voter, and only voters can be elected"]);
+    assert_eq!(bench.transfer(9), ["refused: S9 is not a voter, and only voters can take over leadership"]);
 }
 
 // Catching up and joint consensus (§6, D4.2.1).

@@ -165,10 +165,10 @@ fn a_schedule_that_finds_nothing_to_do_says_so() {
         sentences,
         [
             "The schedule ‘crash’ has no effect this time: no server is running.",
-            "The schedule ‘crashLeader’ has no effect this time: there is no active leader at the moment; wait for an election.",
+            "The schedule ‘crashLeader’ has no effect this time: there is no active leader at the moment.",
             "The schedule ‘pause’ has no effect this time: no server is running.",
             "The schedule ‘cut’ has no effect this time: there are no links left to cut.",
-            "The schedule ‘transfer’ has no effect this time: there is no active leader at the moment; wait for an election.",
+            "The schedule ‘transfer’ has no effect this time: there is no active leader at the moment.",
         ]
     );
 }

@@ -79,7 +79,7 @@ fn a_write_that_is_done_before_the_snapshots_gives_up_nothing() {
 #[test]
 fn only_what_is_applied_can_be_put_into_a_snapshot_and_only_once() {
     let mut bench = follower("2222", 3);
-    let refused = "refused: nothing has been applied since the last snapshot, or a snapshot is being written";
+    let refused = "refused: its log holds no applied entries to compact, or a snapshot is being written";
     assert_eq!(bench.take_snapshot(4, 4), [refused], "entry 4 is not committed");
     assert_eq!(bench.take_snapshot(0, 4), [refused]);
     bench.take_snapshot(2, 4);
@@ -536,7 +536,7 @@ fn without_that_a_snapshot_is_taken_only_by_hand() {
     let _ = run.act(Action::Snapshot { server: s(2) });
     wait(&mut run, 5);
     let again = run.act(Action::Snapshot { server: s(2) });
-    assert!(again.unwrap_err().to_string().contains("nothing has been applied since"));
+    assert!(again.unwrap_err().to_string().contains("log holds no applied entries"));
 }
 
 /// S3 was down while the others went on for some seconds, and compacted. It has just come up again.

@@ -87,8 +87,8 @@ fn what_makes_no_sense_is_refused() {
     let mut bench = Bench::of(options(), learners, 1, "").elected();
     for (to, why) in [
         (1, "it is already the leader"),
-        (4, "S4 is not a voter, and only voters can be elected"),
-        (5, "S5 is not a voter, and only voters can be elected"),
+        (4, "S4 is not a voter, and only voters can take over leadership"),
+        (5, "S5 is not a voter, and only voters can take over leadership"),
     ] {
         assert_eq!(bench.transfer(to), [format!("refused: {why}")]);
     }
@@ -102,7 +102,7 @@ fn what_makes_no_sense_is_refused() {
     let mut bench = Bench::of(options(), joint, 1, "").elected();
     assert_eq!(
         bench.transfer(2),
-        ["refused: S2 is leaving the configuration; choose a server that is staying"]
+        ["refused: S2 is not a voter in the new configuration; choose a server that is"]
     );
     assert!(has(&bench.transfer(4), "transfer timer"));
 }

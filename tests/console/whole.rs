@@ -70,7 +70,7 @@ fn nobody_can_be_added_while_nobody_leads_or_may_decide() {
     let mut run = in_state("S1:F2 11 / S2:F2 11 / S3:F2 11");
     assert_eq!(
         answer(&mut run, "add S4").unwrap_err(),
-        "Nothing was done: there is no active leader at the moment; wait for an election."
+        "Nothing was done: there is no active leader at the moment."
     );
     assert_eq!(run.world().servers().len(), 3);
     let mut run = in_state("S1:L2 11 c2 / S2:F2 11 / S3:F2 11");

@@ -293,7 +293,7 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "You made S1 take a snapshot. The snapshot covers the log up to entry 5, and those entries are removed from the log once the snapshot is on disk (§7).",
-            "You could not make S1 take a snapshot: S1 refuses, because nothing has been applied since the last snapshot, or a snapshot is being written.",
+            "You could not make S1 take a snapshot: S1 refuses, because its log holds no applied entries to compact, or a snapshot is being written.",
             "S1 has written its snapshot up to entry 5 to disk. It discards the log entries that the snapshot covers (§7, D3.8).",
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",

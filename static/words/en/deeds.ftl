@@ -126,7 +126,7 @@ deed-rules-on = { $by ->
 }
 deed-rules = { $by ->
     [you] You changed the rules. Now off: { $rules }
-   *[ask] turn off { $rules }
+   *[ask] run with only { $rules } turned off
 }
 deed-manual = { $by ->
     [you] You switched to manual mode. Nothing happens until you fire a timer or deliver a message

@@ -124,7 +124,7 @@ deed-rules-on = { $by ->
 }
 deed-rules = { $by ->
     [you] 你更改了规则。从现在起停用：{ $rules }
-   *[ask] 停用 { $rules }
+   *[ask] 只停用 { $rules }
 }
 deed-manual = { $by ->
     [you] 你切换到手动模式。在你触发定时器或送达消息之前，什么都不会发生
