@@ -94,8 +94,8 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
             json!(2),
             "branch 2 has the ‘parent’ 2, counting from 0, but there is no such branch",
         ),
-        ("/branches/1/parent", json!(1), "branch 2 is its own ancestor"),
-        ("/branches/0/parent", json!(1), "branch 1 is its own ancestor"),
+        ("/branches/1/parent", json!(1), "the ancestors of branch 2 form a cycle"),
+        ("/branches/0/parent", json!(1), "the ancestors of branch 1 form a cycle"),
         ("/branches/1/parent", json!(-1), "line 1 column"),
         (
             "/branches/1/fork",

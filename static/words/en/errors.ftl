@@ -189,7 +189,7 @@ error-had-newer-log = { $count ->
 error-empty-log = empty
 error-restart-forgets-commit = { $server } is a follower in term { $term }, which no other server has reached. So it was a candidate in that term itself and has restarted since, but a restart would have reset its commitIndex, which is { $commit }
 error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without entry { $commit }. A leader has every entry that was committed in earlier terms
-error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader }, the only leader that could have committed that entry, has not committed it
+error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader } has not committed that entry, and no other leader can have done so
 error-commit-no-majority = { $server } has commitIndex { $commit }, but its entry { $commit } is on fewer than { $most } servers
 
 # Client histories from a file. The names between ‘’ are fields of the file.
@@ -289,7 +289,7 @@ error-no-current-branch = { $count ->
 error-opens-too-late = it opens after more than { $most } events, the maximum for a run
 error-forks-too-late = the fork comes after more than { $most } events, the maximum for a run
 error-no-parent = branch { $number } has the ‘parent’ { $parent }, counting from 0, but there is no such branch
-error-own-parent = branch { $number } is its own ancestor
+error-own-parent = the ancestors of branch { $number } form a cycle
 error-digests-out-of-order = the digests are not in event order
 error-captions-out-of-order = the captions are not in event order
 error-text-too-long = { $what ->
@@ -313,11 +313,11 @@ error-link-would-be-too-long = This run is too long for a link: it would have { 
 error-link-of-too-much = This run is too long for a link: it takes { $count } bytes before compression, and the maximum is { $most }. Save the run as a file instead.
 error-link-newer = The link uses version { $version }, but this copy of Wavetank only reads versions up to { $known }. Reload the page, update the package, or open the link where it was made.
 error-link-no-version = The link claims to use version 0, which never existed. Copy the whole link again.
-error-link-too-long = The link has { $count } characters; the maximum is { $most }. Was it pasted twice? Copy it again, or ask for the run as a file.
-error-link-character = Character { $place } of the link is ‘{ $character }’, which is not valid in a link to a run. The link was changed in transit; copy the whole link again.
-error-link-cut-off = The end of the link is missing. Copy the whole link again. If a program shortens it, ask for the run as a file.
-error-link-damaged = The link was changed in transit: its checksum does not match. Copy the whole link again, or ask for the run as a file.
-error-link-unfolds = The link expands to more than { $most } bytes, the maximum for a link to a run. Ask the sender for the run as a file.
+error-link-too-long = The link has { $count } characters; the maximum is { $most }. Was it pasted twice? Copy it again, or ask for a file instead.
+error-link-character = Character { $place } of the link is ‘{ $character }’, which is not valid in a Wavetank link. The link was changed in transit; copy the whole link again.
+error-link-cut-off = The end of the link is missing. Copy the whole link again. If a program shortens it, ask for a file instead.
+error-link-damaged = The link was changed in transit and cannot be unpacked. Copy the whole link again, or ask for a file instead.
+error-link-unfolds = The link expands to more than { $most } bytes, the maximum for a Wavetank link. Ask the sender for a file instead.
 
 # What runs and branches are called until somebody names them. Of a copy, the name comes first.
 run-of-seed = Seed { $seed }

@@ -174,7 +174,7 @@ error-had-newer-log = 日志比该领导者当选时的日志（{ $log }）更�
 error-empty-log = 当时为空
 error-restart-forgets-commit = { $server } 是任期 { $term } 的跟随者，而没有其他服务器到达过该任期。因此它自己曾是该任期的候选人，此后又重启过，但重启会重置它的 commitIndex，而现在它为 { $commit }
 error-commit-later-leader = { $server } 的 commitIndex 为 { $commit }，但任期 { $term } 的领导者当选时没有该条目。后来的每个领导者都拥有所有已提交的条目
-error-commit-not-by-leader = { $server } 的 commitIndex 为 { $commit }，但唯一可能提交该条目的领导者 { $leader } 并没有提交它
+error-commit-not-by-leader = { $server } 的 commitIndex 为 { $commit }，但 { $leader } 并没有提交该条目，其他领导者也不可能提交过它
 error-commit-no-majority = { $server } 的 commitIndex 为 { $commit }，但它的条目 { $commit } 没有存储在 { $most } 服务器上
 
 # 来自文件的客户端历史。“”中的名称是文件中的字段。
@@ -270,7 +270,7 @@ error-no-current-branch = “current”为分支 { $current }（从 0 开始计�
 error-opens-too-late = 它在超过 { $most } 个事件之后打开，而这是一次运行的上限
 error-forks-too-late = 它在超过 { $most } 个事件之后分叉，而这是一次运行的上限
 error-no-parent = 分支 { $number } 的父分支为 { $parent }（从 0 开始计数），而它不存在
-error-own-parent = 分支 { $number } 是它自己的祖先
+error-own-parent = 分支 { $number } 的祖先构成了环
 error-digests-out-of-order = 摘要没有按事件的顺序排列
 error-captions-out-of-order = 说明没有按事件的顺序排列
 error-text-too-long = { $what ->
@@ -294,11 +294,11 @@ error-link-would-be-too-long = 此运行太长，无法放入链接：链接将�
 error-link-of-too-much = 此运行太长，无法放入链接：压缩前有 { $count } 字节，而上限为 { $most }。请改为把运行保存到文件。
 error-link-newer = 链接的版本为 { $version }，而此 Wavetank 只能读取到版本 { $known }。请重新加载页面、更新软件包，或在创建它的地方打开链接。
 error-link-no-version = 链接声称版本为 0，而该版本从未存在。请重新复制整个链接。
-error-link-too-long = 链接有 { $count } 个字符；上限为 { $most }。是否粘贴了两次？请重新复制，或请对方以文件形式发送运行。
+error-link-too-long = 链接有 { $count } 个字符；上限为 { $most }。是否粘贴了两次？请重新复制，或请对方改为发送文件。
 error-link-character = 链接的第 { $place } 个字符为“{ $character }”，而链接中不会出现该字符。链接在传送中被改动；请重新复制整个链接。
-error-link-cut-off = 链接缺少结尾。请重新复制整个链接。如果有程序截短了它，请对方以文件形式发送运行。
-error-link-damaged = 链接在传送中被改动：校验和不匹配。请重新复制整个链接，或请对方以文件形式发送运行。
-error-link-unfolds = 链接展开后超过 { $most } 字节，而运行的链接不会如此。请对方以文件形式发送运行。
+error-link-cut-off = 链接缺少结尾。请重新复制整个链接。如果有程序截短了它，请对方改为发送文件。
+error-link-damaged = 链接在传送中被改动，无法解压。请重新复制整个链接，或请对方改为发送文件。
+error-link-unfolds = 链接展开后超过 { $most } 字节，这是 Wavetank 链接的上限。请对方改为发送文件。
 
 # 尚未命名的运行和分支的称呼。
 run-of-seed = 种子 { $seed }
