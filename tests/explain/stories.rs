@@ -344,7 +344,7 @@ const STORIES: &[Story] = &[
             "C1 sends S1 the request x? (under the leader's lease) (D6.4).",
             "C1's request x? (by ReadIndex) waits until S1 has committed an entry of its own term (D6.4).",
             "S1 records commitIndex 3 for C1's request x? (by ReadIndex) and checks with S2 and S3 that it is still the leader (D6.4).",
-            "A majority has confirmed that S1 is still leader, so it answers the reads from C1",
+            "A majority has confirmed that S1 is still leader, so S1 answers the reads from C1",
             "S1 holds a lease and answers C1's request x? (under the leader's lease) immediately, without checking that it is still the leader (D6.4.1).",
             "S1 answers C1's request x? (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",

@@ -75,14 +75,14 @@ test("100,000 operations are judged in the worker while the page goes on, and ca
   await page.locator("[data-do=history-cancel]").click();
   await dialog(page).waitFor({ state: "hidden" });
   await drop(page, "large.ndjson", text);
-  await dialog(page).getByText("100,000 operations were checked.").waitFor();
-  await dialog(page).getByText("80 of 100,000 operations are shown.").waitFor();
+  await dialog(page).getByText("The check was run on 100,000 operations.").waitFor();
+  await dialog(page).getByText("The picture shows 80 of 100,000 operations.").waitFor();
 });
 
 test("a history that cannot be read says why, and a run is still opened as a run", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await drop(page, "queue.edn", event(0, "invoke", "enqueue", 1));
-  await dialog(page).getByText("‘enqueue’ is not an operation on a register or a key-value store.").waitFor();
+  await dialog(page).getByText("‘enqueue’ is not an operation that can be checked").waitFor();
   await page.keyboard.press("Escape");
   const run = await page.evaluate(() => JSON.stringify(window.wavetank.recording()));
   await drop(page, "run.json", run);

@@ -86,6 +86,6 @@ mod tests {
     #[test]
     fn what_is_no_history_is_refused_with_a_sentence() {
         let (_, result) = judged("{:process 0, :type :invoke, :f :enqueue, :value 1}");
-        assert!(result.unwrap_err().ends_with("put, append and delete."));
+        assert!(result.unwrap_err().ends_with("(with a value) and delete."));
     }
 }

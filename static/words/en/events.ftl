@@ -253,7 +253,7 @@ event-snapshot-installed = { $sends ->
    *[other] { $follower } confirms that it has everything in { $leader }'s snapshot, up to entry { $upto }
 }
 event-snapshot-wanted = { $sends ->
-    [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the next chunk
+    [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the chunk that starts there
     [no] { $follower } asks for the snapshot from byte { $byte } on, but { $leader } is no longer waiting for this reply
    *[unknown] { $leader } learns that { $follower } needs the snapshot from byte { $byte } on
 }
@@ -351,7 +351,7 @@ event-considers-votes-again = { $manual ->
 
 event-lease-expires = { $server }'s lease, or its attempt to get one, has expired. Without a lease, { $server } answers reads with ReadIndex
 event-reads = { $confirmed ->
-    [yes] A majority has confirmed that { $server } is still leader, so it answers the reads from { $clients }
+    [yes] A majority has confirmed that { $server } is still leader, so { $server } answers the reads from { $clients }
    *[no] { $server } answers the reads from { $clients }
 }
 event-reads-by-lease = { $server } answers the reads from { $clients } under its lease

@@ -60,9 +60,9 @@ foreign-gzip-cut-off = the end of the gzip file is missing; everything before it
 foreign-cut-off = the last record is incomplete, as after a crash
 foreign-hash = the record does not match its checksum and was skipped
 foreign-no-more-records = these bytes are not a record, so the rest of the file was not read
-foreign-no-record = these bytes are not a record and were skipped
+foreign-no-record = these bytes could not be read as a record and were skipped
 foreign-no-json = the record is not JSON of the expected form and was skipped
-foreign-no-header = the first record does not say which server wrote the file
+foreign-no-header = the record was skipped, because no readable header says which server wrote the file
 foreign-unknown-record = the record is of an unknown kind and was skipped
 foreign-no-value = a variable of this state has no valid TLA+ value
 foreign-no-term = this state has no variable `currentTerm` with a term for each server, so it was skipped
@@ -73,8 +73,8 @@ foreign-missing-entries = { $count ->
 
 foreign-damage = { $place }: { $what }
 foreign-more-damage = { $count ->
-    [one] and damage in 1 more place
-   *[other] and damage in { $count } more places
+    [one] and damage in at least 1 more place
+   *[other] and damage in at least { $count } more places
 }
 
 # What was read of a file.

@@ -3,13 +3,13 @@ history-is-none = this is not a history but { $kind }. { $instead }
 history-in-line = line { $line }: { $why }
 history-edn-end = the file ends in the middle of a value
 history-edn-deep = values are nested more than { $most } deep
-history-edn-bracket = ‘{ $bracket }’ has no matching opening bracket
+history-edn-bracket = unexpected ‘{ $bracket }’; check the brackets before it
 history-jepsen-event = an event needs :process, :type and :f
 history-jepsen-kind = ‘{ $kind }’ is not a type of event; use :invoke, :ok, :fail or :info
 history-not-invoked = process { $process } completes an operation that it never invoked. Is the beginning of the file missing?
 history-mixed-keys = some operations name a key and others do not
-history-cas-values = cas needs two values, [expected new]
-history-unknown-operation = ‘{ $name }’ is not an operation on a register or a key-value store. Only these can be checked: read, write, cas, get, put, append and delete
+history-cas-values = cas needs two values, [expected new], and the second cannot be nil
+history-unknown-operation = ‘{ $name }’ is not an operation that can be checked, or not in this form. Only registers and key-value stores are supported: read, write, cas, get, put, append (with a value) and delete
 history-operation-number = Op { $number }
 history-page-cut = this Porcupine page has no data. Was it cut off?
 history-page-without = { $notes ->
@@ -44,8 +44,8 @@ history-judging = Checked { $judged } of { $keys } { $keys ->
 } …
 history-progress = Progress of the check
 history-operations = { $count ->
-    [one] One operation was checked.
-   *[other] { $count } operations were checked.
+    [one] The check was run on one operation.
+   *[other] The check was run on { $count } operations.
 }
 history-undecided = { $megabytes } MB of memory was not enough for a verdict. The command line can use more: wavetank check-history --memory 4GB.
 history-picture = The operations of each client over time
@@ -57,7 +57,7 @@ history-picture-title = { $verdict ->
     [no] Not linearizable
    *[other] Undecided: the longest valid orders found
 }
-history-picture-part = { $shown } of { $all } operations are shown.
+history-picture-part = The picture shows { $shown } of { $all } operations.
 history-picture-nobody = unknown
 history-picture-signs = Numbers: the order in which operations take effect. Dashed: never returned. Cross: has to come next but does not fit.
 

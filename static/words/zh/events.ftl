@@ -218,7 +218,7 @@ event-snapshot-installed = { $sends ->
    *[other] { $follower } 确认已拥有 { $leader } 到条目 { $upto } 为止的快照中的全部内容
 }
 event-snapshot-wanted = { $sends ->
-    [yes] { $follower } 需要从第 { $byte } 字节开始的快照，所以 { $leader } 发送下一个分块
+    [yes] { $follower } 需要从第 { $byte } 字节开始的快照，所以 { $leader } 发送从该处开始的分块
     [no] { $follower } 请求从第 { $byte } 字节开始的快照，但 { $leader } 已不再等待这条回复
    *[unknown] { $leader } 得知 { $follower } 需要从第 { $byte } 字节开始的快照
 }
@@ -312,7 +312,7 @@ event-considers-votes-again = { $manual ->
 
 event-lease-expires = { $server } 的租约，或它获取租约的尝试，已经到期。没有租约时，{ $server } 通过 ReadIndex 回答读请求
 event-reads = { $confirmed ->
-    [yes] 多数派已确认 { $server } 仍是领导者，所以它回答 { $clients } 的读请求
+    [yes] 多数派已确认 { $server } 仍是领导者，所以 { $server } 回答 { $clients } 的读请求
    *[no] { $server } 回答 { $clients } 的读请求
 }
 event-reads-by-lease = { $server } 凭租约回答 { $clients } 的读请求

@@ -60,9 +60,9 @@ foreign-gzip-cut-off = gzip 文件缺少末尾；之前的内容都已读取
 foreign-cut-off = 最后一条记录不完整，崩溃之后会出现这种情况
 foreign-hash = 记录与其校验和不符，已跳过
 foreign-no-more-records = 这些字节不是记录，因此未读取文件的其余部分
-foreign-no-record = 这些字节不是记录，已跳过
+foreign-no-record = 这些字节无法作为记录读取，已跳过
 foreign-no-json = 记录不是预期格式的 JSON，已跳过
-foreign-no-header = 第一条记录没有说明文件由哪台服务器写出
+foreign-no-header = 没有可读的文件头说明文件由哪台服务器写出，已跳过此记录
 foreign-unknown-record = 记录的类型未知，已跳过
 foreign-no-value = 此状态中有一个变量不是 TLA+ 的值
 foreign-no-term = 此状态没有为每台服务器给出任期的变量 `currentTerm`，已跳过
@@ -71,7 +71,7 @@ foreign-missing-entries = { $count ->
    *[other] 在此之前缺少条目 { $from } 到 { $to }
 }
 foreign-damage = { $place }：{ $what }
-foreign-more-damage = 另有 { $count } 处损坏
+foreign-more-damage = 另有至少 { $count } 处损坏
 
 # 从文件中读取的内容。
 foreign-read = { $name }：{ $kind }，{ $facts } 条事实
