@@ -17,7 +17,7 @@ fn the_flaws_of_a_lesson_are_named() {
         ("goal: B :: leaders = 0", "reached before the learner has done anything"),
         ("goal: B :: violated(3)", "such as ElectionSafety"),
         ("goal: B :: log(S1) = 1.0", "‘1.0’ is not a log"),
-        ("tools: deliver", "what “timeout” needs"),
+        ("tools: deliver", "none of the tools for “timeout”"),
         ("wrong: B :: term(S1) = 1", "The solution on line 14 would get this reply."),
         ("wrong: B :: term(S2) = 1", "No “wrong” block leads to this reply"),
         ("```wrong\ntimeout S1\n```", "This “wrong” block reaches all goals."),

@@ -85,7 +85,7 @@ format-message = { $kind ->
     [stale] rejected, term is { $detail }
     [mismatch] no match at { $detail }
     [snapshot] InstallSnapshot up to { $detail }
-    [more] next chunk of the snapshot up to { $detail }
+    [more] needs next chunk of the snapshot up to { $detail }
     [timeoutNow] TimeoutNow, term { $detail }
     [readIndex] ReadIndex, term { $detail }
    *[readIndexReply] ReadIndex reply, term { $detail }

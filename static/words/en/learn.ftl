@@ -25,7 +25,7 @@ lesson-open-mark = A “{ $mark }” opens here and is not closed in the same pa
 lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
-lesson-no-reason = The deciding rule is missing. Write it below the answers, after “because: ”.
+lesson-no-reason = The reason for the right answer is missing. Write it below the answers, after “because: ”.
 lesson-second-question = A step can ask only one question. Put “---” between the two.
 lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it. Lesson text can't contain lists.
 lesson-reply-without-choice = Put a reply below the answer that it belongs to.
@@ -61,7 +61,7 @@ lesson-right-answers = { $count ->
     [0] No answer to this question is right.
    *[other] More than one answer to this question is right: lines { $lines }.
 }
-lesson-tool-missing = The step does not offer what “{ $command }” needs: { $tools }.
+lesson-tool-missing = The step offers none of the tools for “{ $command }”: { $tools }.
 lesson-not-par = The par is { $par }, but the first solution takes { $gestures ->
     [one] 1 gesture
    *[other] { $gestures } gestures
@@ -85,7 +85,7 @@ learn-outcome = { $right ->
 }
 learn-happens = What happens
 learn-solution = The solution
-learn-undecided = None of the answers fits what happened. Start the step over.
+learn-undecided = None of the answers fits what happened.
 learn-goals = Goals
 learn-goal-state = { $reached ->
     [yes] Reached:
@@ -131,13 +131,13 @@ learn-count = { $done ->
 } A gesture is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you hold for later counts twice.
 learn-par-open = This par comes from the shortest known run, so you may be able to beat it.
 learn-foul = { $experiment ->
-    [yes] This run does not count: it turns another rule on or off, or the same thing happens with the missing rule on.
+    [yes] This run does not count: it turns a rule on or off, or it reaches the goal even with all rules on.
    *[no] This run turns a rule on or off, or uses a tool that the step does not offer, so it does not count.
 } Press “Start over” to try again.
 quiz-try-again = That is not right. Try another answer. “Start over” restores the cluster.
 quiz-event = The event in question
 learn-best = Your best result is { $best }.
-learn-otherwise = This is taking more steps than necessary. You can ask for a hint or start over.
+learn-otherwise = This is taking more steps than necessary. You can start over.
 quiz-give-up = Show the answer
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.

@@ -72,7 +72,7 @@ format-message = { $kind ->
     [stale] 已拒绝，当前任期为 { $detail }
     [mismatch] 在 { $detail } 处不匹配
     [snapshot] InstallSnapshot，到 { $detail } 为止
-    [more] 快照的下一部分，到 { $detail } 为止
+    [more] 需要快照（到 { $detail } 为止）的下一部分
     [timeoutNow] TimeoutNow，任期 { $detail }
     [readIndex] ReadIndex，任期 { $detail }
    *[readIndexReply] ReadIndex 的回复，任期 { $detail }

@@ -25,7 +25,7 @@ lesson-open-mark = 此处的“{ $mark }”在同一段中没有结束。
 lesson-rule-idle = “because”指向规则 { $rule }，但在“then”块中没有服务器用到它。请指向起决定作用的规则。
 lesson-no-thing = “{ $found }”不是舞台上的对象。请写 [S1]、表示链路的 [S1>S2]、表示条目的 [S1:3]，或表示 Figure 2 规则的 [oneVotePerTerm]；其他文字写在前面：[领导者](S1)。
 lesson-too-few-choices = 问题至少需要两个答案，即以“- ”开头的行。
-lesson-no-reason = 缺少起决定作用的规则。请在答案下方的“because: ”之后写出。
+lesson-no-reason = 缺少正确答案的理由。请在答案下方的“because: ”之后写出。
 lesson-second-question = 每个步骤只提一个问题。请在两者之间加上“---”。
 lesson-choice-without-question = 此答案没有问题。请在上方写“ask: ”和问题。课程文字中没有列表。
 lesson-reply-without-choice = 答复须写在对应的答案下方。
@@ -61,7 +61,7 @@ lesson-right-answers = { $count ->
     [0] 此问题没有一个答案成立。
    *[other] 此问题有多个正确答案：第 { $lines } 行。
 }
-lesson-tool-missing = 此步骤没有提供“{ $command }”所需的操作：{ $tools }。
+lesson-tool-missing = 此步骤没有提供任何可用于“{ $command }”的工具：{ $tools }。
 lesson-not-par = 标准步数为 { $par }，而第一个解法用了 { $gestures } 步。
 lesson-no-quest = 无法从此处开始搜索：{ $why }。
 
@@ -82,7 +82,7 @@ learn-outcome = { $right ->
 }
 learn-happens = 发生的事情
 learn-solution = 解法
-learn-undecided = 没有一个答案符合实际情况。请重做这一步。
+learn-undecided = 没有一个答案符合实际情况。
 learn-goals = 目标
 learn-goal-state = { $reached ->
     [yes] 已达到：
@@ -125,13 +125,13 @@ learn-count = { $done ->
 }一次超时、一次请求及其答复、一次写入、一次成员变更、一次故障及其修复各算一步。留到以后才送达的消息算两步。
 learn-par-open = 这个标准步数是已知最短的运行，你有可能做得更好。
 learn-foul = { $experiment ->
-    [yes] 这次运行不算数：它切换了别的规则，或者即使打开缺少的规则，结果也一样。
+    [yes] 这次运行不算数：它切换了规则，或者即使打开所有规则也能达到目标。
    *[no] 这次运行切换了规则，或使用了本步骤未提供的工具，因此不算数。
 }点“重做”可以再试一次。
 quiz-try-again = 不对，请换一个答案。点“重做”可以还原集群。
 quiz-event = 题目所问的事件
 learn-best = 你的最佳成绩是 { $best } 步。
-learn-otherwise = 你用的步数已经超过了所需。可以查看提示，或者重做。
+learn-otherwise = 你用的步数已经超过了所需。可以重做。
 quiz-give-up = 显示答案
 learn-no-experiment = 没有这个实验。
 learn-no-lesson = 没有这一课。“学习”标签页列出了所有课程。
