@@ -58,7 +58,10 @@ fn timeouts_that_are_all_the_same_elect_nobody() {
 fn the_timer_rules() {
     assert!(falls(Rule::VoteTimerOnlyOnGrant).contains("the term keeps rising"));
     let told = falls(Rule::AppendTimerOnlyCurrent);
-    assert!(told.contains("S2 and S3 from electing a leader, yet there is none in term 3"), "{told}");
+    assert!(
+        told.contains("S2 and S3 from electing a leader, yet there is no working leader in term 3"),
+        "{told}"
+    );
 }
 
 #[test]
@@ -76,7 +79,10 @@ fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_i
 #[test]
 fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is_promised() {
     let told = falls(Rule::CheckQuorum);
-    assert!(told.contains("S2 and S3 from electing a leader, yet there is none in term 2"), "{told}");
+    assert!(
+        told.contains("S2 and S3 from electing a leader, yet there is no working leader in term 2"),
+        "{told}"
+    );
     let run = with_options(Rule::CheckQuorum, |options| options.check_quorum = false);
     assert!(server(&run, 1).node.is_leader() && commit(&run, 2) == 0, "nothing goes on");
     assert_eq!(liveness(&run), None);

@@ -490,7 +490,7 @@ panel-state-field = State to load, in compact notation
 panel-state-copy-hint = Copy this state; you can paste it anywhere on the page, or add it to the address after ?state=
 panel-state-open = Load state
 panel-state-open-hint = Start a new run from this state with the current setup; you can go back to this run
-panel-state-long = it is { $bytes } bytes long, but { $most } is the maximum
+panel-state-long = the text is { $bytes } bytes long, but { $most } is the maximum
 panel-state-unreadable = This state cannot be loaded: { $why }.
 panel-state-possible = The state was loaded as a new run. The checks found no reason why Raft could not reach it.
 panel-state-impossible = { $more ->
@@ -624,12 +624,12 @@ panel-compare-over = In { $branch }, nothing more happens.
 panel-compare-go = Go there
 panel-compare-go-hint = Show this branch, paused right after its first difference
 panel-compare-lanes = Servers of { $branch } over time
-panel-compare-key = Full height: leader. Half height: candidate. Low: follower. Empty: crashed. Colours stand for terms, and a dashed line marks the first difference.
+panel-compare-key = Full height: leader. Half height: candidate or pre-candidate. Low: follower. Empty: crashed. Colours stand for terms, and a dashed line marks the first difference.
 
 ## Stored runs
 
 panel-runs = Runs
-panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them. Of the others, it keeps the { $unnamed } most recent with actions and the { $untouched } most recent without. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
+panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them. Of the others, the browser keeps the { $unnamed } most recent with actions and the { $untouched } most recent without. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
 panel-runs-add = Add from files
 panel-runs-add-hint = Add runs from files; you can also drop the files here
 panel-runs-loading = Loading …
@@ -783,8 +783,8 @@ panel-details-client = Client { $client }
 panel-details-entry = { $server }, index { $index }
 panel-details-event = Event { $number }
 panel-event-unknown = This event belongs to another run or another branch.
-panel-entry-gone = This entry is no longer in the log.
-panel-no-server = There is no such server in this run.
+panel-entry-gone = This entry is not in the log at this moment.
+panel-no-server = This server does not exist at this moment.
 
 ## A server
 

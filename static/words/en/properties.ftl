@@ -106,9 +106,9 @@ property-applied-other = { $same ->
 
 # Liveness: what has not happened in time.
 property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a stable leader, yet the term keeps rising: it was { $was } and is now { $is }.
-property-no-leader = For { $time }, nothing has prevented { $servers } from electing a leader, yet there is none in term { $term }.
+property-no-leader = For { $time }, nothing has prevented { $servers } from electing a leader, yet there is no working leader in term { $term }.
 property-follower-behind = At { $at }, the leader { $leader } had entries up to { $index } in its log. { $follower } receives the leader's messages, but has committed entries only up to { $commit }.
-property-no-reply = { $client } sent { $op } at { $at } and still has no reply, although { $leader } has led a majority since { $since } or earlier.
+property-no-reply = { $client } sent { $op } at { $at } and still has no result, although { $leader } has led a majority since { $since } or earlier.
 
 # Labels of the values that prove a violation.
 property-entry-number = entry { $index }

@@ -412,7 +412,7 @@ panel-state-field = 要载入的状态，用简写记法
 panel-state-copy-hint = 复制此状态；可以粘贴到页面的任意位置，或加在地址的 ?state= 之后
 panel-state-open = 载入状态
 panel-state-open-hint = 用当前设置从此状态开始新的运行；之后可以返回本次运行
-panel-state-long = 它有 { $bytes } 字节，而上限为 { $most }
+panel-state-long = 文本有 { $bytes } 字节，而上限为 { $most }
 panel-state-unreadable = 无法载入此状态：{ $why }。
 panel-state-possible = 已载入此状态，作为新的运行。没有已知的理由表明 Raft 无法到达它。
 panel-state-impossible = { $more ->
@@ -533,7 +533,7 @@ panel-compare-over = 在{ $branch }中，之后没有发生任何事件。
 panel-compare-go = 前往
 panel-compare-go-hint = 显示此分支，并停在第一处差异之后
 panel-compare-lanes = { $branch }中的服务器随时间的变化
-panel-compare-key = 满高：领导者。半高：候选人。低：跟随者。空白：已崩溃。颜色表示任期；虚线标出第一处差异。
+panel-compare-key = 满高：领导者。半高：候选人或预候选人。低：跟随者。空白：已崩溃。颜色表示任期；虚线标出第一处差异。
 
 ## 保存的运行
 
@@ -678,8 +678,8 @@ panel-details-client = 客户端 { $client }
 panel-details-entry = { $server }，索引 { $index }
 panel-details-event = 事件 { $number }
 panel-event-unknown = 此事件属于另一次运行或另一个分支。
-panel-entry-gone = 此条目已不在日志中。
-panel-no-server = 本次运行中没有这台服务器。
+panel-entry-gone = 此条目此刻不在日志中。
+panel-no-server = 此刻没有这台服务器。
 
 ## 服务器
 

@@ -101,9 +101,9 @@ property-applied-other = { $same ->
 }
 
 property-elections-go-on = 在 { $time } 内，没有任何因素妨碍 { $servers } 选出稳定的领导者，但它们的任期仍在上升：从 { $was } 升到了 { $is }。
-property-no-leader = 在 { $time } 内，没有任何因素妨碍 { $servers } 选出领导者，但它们在任期 { $term } 中仍没有领导者。
+property-no-leader = 在 { $time } 内，没有任何因素妨碍 { $servers } 选出领导者，但任期 { $term } 中仍没有正常工作的领导者。
 property-follower-behind = 在 { $at }，领导者 { $leader } 的日志中已有到 { $index } 为止的条目。{ $follower } 能收到它的消息，却只提交了到 { $commit } 为止的条目。
-property-no-reply = { $client } 在 { $at } 发送了 { $op }，至今没有得到答复，尽管最迟从 { $since } 起 { $leader } 就领导着多数派。
+property-no-reply = { $client } 在 { $at } 发送了 { $op }，至今没有得到结果，尽管最迟从 { $since } 起 { $leader } 就领导着多数派。
 
 property-entry-number = 条目 { $index }
 property-fact-on = { $server } 上
