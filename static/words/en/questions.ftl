@@ -130,7 +130,7 @@ answer-not-asked = { $whole ->
 answer-if-asked = If { $candidate } asked now, { $vote }.
 answer-cannot-ask = No vote is possible now: { $why }.
 
-answer-other-leads = { $server } is not the leader, because { $leader } leads term { $term }.
+answer-other-leads = { $server } is not the leader. { $leader } leads term { $term }.
 answer-newer-leader = { $server } does not know yet that { $leader } leads the newer term { $term }. As soon as it sees that term, it must step down (§5.1).
 answer-is-candidate = { $none ->
     [yes] { $server } is a candidate in term { $term } and has no votes yet. It needs { $needed }.
@@ -345,8 +345,8 @@ answer-no-entry = There is no such log entry at index { $index } now.
 answer-safe = No. Entry { $index } is committed, so every server that can win an election has it, and leaders never delete entries from their own logs (§5.4).
 answer-will-be-lost = Yes.
 answer-can-be-lost = { $committed ->
-    [yes] Yes. Entry { $index } is committed, but { $causes }, and { $winner } can still be elected without it and overwrite it.
-   *[no] Yes. Entry { $index } is not committed, and { $winner } can still be elected without it and overwrite it.
+    [yes] Yes. Entry { $index } is committed, but { $causes }, and { $winner }, which lacks the entry, can still overwrite it as leader.
+   *[no] Yes. Entry { $index } is not committed, and { $winner }, which lacks the entry, can still overwrite it as leader.
 } A search has just found a run that shows this.
 answer-undecided = { $committed ->
     [yes] Entry { $index } is committed, but { $causes }, so nothing is certain. A search found no run that loses the entry.

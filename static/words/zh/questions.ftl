@@ -125,7 +125,7 @@ answer-not-asked = { $whole ->
 answer-if-asked = 如果 { $candidate } 现在请求：{ $vote }。
 answer-cannot-ask = 现在无法投票：{ $why }。
 
-answer-other-leads = { $server } 不是领导者，因为 { $leader } 是任期 { $term } 的领导者。
+answer-other-leads = { $server } 不是领导者。{ $leader } 是任期 { $term } 的领导者。
 answer-newer-leader = { $server } 还不知道 { $leader } 已是更新的任期 { $term } 的领导者。它一看到该任期就必须退位（§5.1）。
 answer-is-candidate = { $none ->
     [yes] { $server } 是任期 { $term } 的候选人，尚未获得选票。它需要 { $needed }。
@@ -323,8 +323,8 @@ answer-no-entry = 索引 { $index } 处现在没有这样的日志条目。
 answer-safe = 不会。条目 { $index } 已提交，所以每台能赢得选举的服务器都拥有它，而领导者从不删除自己日志中的条目（§5.4）。
 answer-will-be-lost = 会。
 answer-can-be-lost = { $committed ->
-    [yes] 会。条目 { $index } 已提交，但{ $causes }，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
-   *[no] 会。条目 { $index } 没有提交，{ $winner } 仍可能在缺少它的情况下当选并覆盖它。
+    [yes] 会。条目 { $index } 已提交，但{ $causes }，缺少该条目的 { $winner } 仍可能以领导者身份覆盖它。
+   *[no] 会。条目 { $index } 没有提交，缺少该条目的 { $winner } 仍可能以领导者身份覆盖它。
 }刚刚找到了一次能说明这一点的运行。
 answer-undecided = { $committed ->
     [yes] 条目 { $index } 已提交，但{ $causes }，所以没有把握。没有找到会丢失该条目的运行。
