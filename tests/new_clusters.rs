@@ -38,7 +38,7 @@ fn explanations_say_why_a_majority_is_not_enough() {
     let told: String = scene.trace.iter().map(|event| sentence(event, scene).text.to_string()).collect();
     assert!(told.contains("needs every vote") && !told.contains("majority"), "{told}");
     let why = ballot(run.world(), s(1)).unwrap().why_not().unwrap().to_string();
-    assert!(why.ends_with("a candidate needs every vote"), "{why}");
+    assert!(why.ends_with("a candidate whose log is empty needs every vote"), "{why}");
 }
 
 #[test]

@@ -62,7 +62,7 @@ test("who acts in the past begins a branch; the old future stays and can be gone
   const [digest, { events }] = [await call(page, "digest"), await state(page)];
   await toStart(page);
   await crash(page);
-  await page.getByText("You changed the past, so this is a new branch").waitFor();
+  await page.getByText("You are now on a new branch").waitFor();
   assert.equal(await rows(page).count(), 2);
   const child = rows(page).nth(1);
   assert.match(await heading(child).innerText(), /crashed S1/);

@@ -116,7 +116,7 @@ test("a change by joint consensus shows both majorities until it is left", async
   await page.getByLabel("Stay in the joint configuration").check();
   await button(page, "Ask the leader to make this change").click();
   await runFor(page, 300);
-  await page.locator(".stage-hint", { hasText: "a majority of the old voters S1, S2, S3, S4 and S5 (left bracket)" }).waitFor();
+  await page.locator(".stage-hint", { hasText: "a majority of the old voters S1, S2, S3, S4 and S5 (left bracket on the stage)" }).waitFor();
   await count(page, ".servers .bracket.old", 5);
   await count(page, ".servers .bracket.new", 3);
   await page.getByText("S2 still votes in the old configuration, but not in the new one.").waitFor();

@@ -124,7 +124,7 @@ test("whoever acts in a recording that is done again gets a run of their own, an
   await button(page, "Replay the last steps").click();
   await page.getByRole("button", { name: /^S5, / }).click();
   await button(page, /^Crash$/).click();
-  await page.getByText("You changed the past, so this is a new branch").waitFor();
+  await page.getByText("You are now on a new branch").waitFor();
   assert.equal(await page.getByRole("region", { name: "Recording" }).count(), 0);
   await file(page, /^Back to previous/);
   // It is there as it was left, and goes on as it went: one promise after the other falls.

@@ -596,7 +596,7 @@ why-own-vote = { $voter } would vote for itself
 # Why a server could not win an election, in sentences behind a colon.
 why-no-majority = only { $voters } would vote for it
 why-would-refuse = { $voter } would refuse because { $reason }
-why-every-vote = With an empty log, a candidate needs every vote
+why-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote
 why-no-contact = { $servers } cannot be reached
 
 why-no-such-server = there is no { $server } (the last server is { $last })

@@ -69,7 +69,7 @@ stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
 stage-hint-manual = Manual mode: time is stopped. Select a message to deliver it, or a server to fire its timer.
 stage-hint-flow = Too fast to show individual messages; brighter links carry more traffic. Slow down to see each message.
 stage-hint-cut = Some links are cut. Drag a server back to the others, click a cut link to restore it, or heal the network.
-stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } (left bracket) and a majority of the new voters { $new } (dashed bracket, right).
+stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } (left bracket on the stage) and a majority of the new voters { $new } (dashed bracket, right).
 stage-drag-further = Drag { $server } further away to cut it off.
 stage-drop-heals = Drop here to reconnect all servers.
 stage-drop-cuts = Drop here to cut { $server } off from { $others }.
@@ -504,7 +504,7 @@ run-none-before = { $what ->
 run-before-action = You are just before your last action. Play repeats it; any other action starts a new branch.
 run-nothing-to-undo = Nothing to undo.
 
-run-branched = You changed the past, so this is a new branch. The original is ‘{ $from }’ under Branches.
+run-branched = You are now on a new branch. The original is ‘{ $from }’ under Branches.
 run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores the replaced branch.
 run-only-branch = This is the only branch. Start a new run instead.
 # In a branch's name: when it began.
@@ -529,7 +529,7 @@ run-cannot-pack = This browser is too old to pack a run into a link. Save the ru
 run-not-saved = The browser did not save the file. Allow downloads and try again.
 
 run-failure = Wavetank has crashed
-run-failure-about = This is a bug in the page, not in Raft, and it is not your fault. Your run is not lost: reload the page to continue it. If that fails too, a new run starts and this one stays in the list of runs. To be safe, save the run as a file.
+run-failure-about = This is a bug in the page, not in Raft, and it is not your fault. Your run is not lost: reload the page to continue it. If that fails too, a new run starts and this one stays in the Runs list. To be safe, save the run as a file.
 run-save = Save the run
 run-reload = Reload the page
 
@@ -597,7 +597,7 @@ run-search-memory-or = Not within { $steps } { $steps ->
    *[other] states
 }: allow more memory, or lower the limits for { $bounds }.
 run-search-cancelled = Cancelled.
-run-hunt-violated = { $property } is already violated here. Go back to a moment before that, or turn all rules on and replay the run.
+run-hunt-violated = { $property } is already violated here. Go back to a moment before the violation. If a rule is off, you can also turn it on and replay the run.
 run-search-bound = { $bound ->
     [terms] new terms
     [entries] new entries
@@ -648,7 +648,7 @@ export-about = { $what ->
     [etcd] The trace that etcd's Raft library writes for its TLA+ specification. PreVote, leadership transfer and ReadIndex are not in it.
     [itf] The state after each change, for Apalache and Quint, with the main variables of Ongaro's raft.tla.
     [tlc] The same states in TLC's JSON, to check your own TLA+ formulas on a run.
-    [tla] With this module, TLC checks whether Ongaro's raft.tla allows the run. It needs a run with the option ‘paper’.
+    [tla] With this module, TLC checks whether Ongaro's raft.tla allows the run. The run must use the option ‘paper’ and must not begin with a given state.
    *[recording] Everything needed to replay the run, on this page or on the command line.
 }
 export-preview = Export preview: { $what }
@@ -695,7 +695,7 @@ export-cancel = Cancel
 export-cancelled = Cancelled. Nothing was written.
 export-saved = Saved: { $file }
 export-copied = Copied.
-export-too-long-to-copy = The text is { $size } MB, but the clipboard takes at most { $most } MB. Save the file instead.
+export-too-long-to-copy = The export is { $size } MB, but the limit for copying is { $most } MB. Save the file instead.
 export-no-clipboard = The browser did not allow access to the clipboard. Save the file instead.
 export-no-picture = The browser could not create the picture. Try again, or choose SVG.
 export-no-room = The browser has no room left for the file. Free some space and try again.

@@ -567,7 +567,7 @@ why-own-vote = { $voter } 会投票给自己
 
 why-no-majority = 只有 { $voters } 会投票给它
 why-would-refuse = { $voter } 会拒绝，因为{ $reason }
-why-every-vote = 日志为空时它需要全部选票
+why-every-vote = 启用选项 unanimousStart 时，日志为空的候选人需要全部选票
 why-no-contact = 无法联系到 { $servers }
 
 why-no-such-server = 没有 { $server }（最后一台服务器是 { $last }）

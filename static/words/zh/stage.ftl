@@ -59,7 +59,7 @@ stage-hint-side-b = B 侧：{ $servers }。现在可以切断链路，或继续�
 stage-hint-manual = 手动模式：时间已停住。选中一条消息来送达它，或选中一台服务器来触发它的定时器。
 stage-hint-flow = 速度太快，无法显示单条消息；链路越亮，流量越大。放慢速度即可看到每条消息。
 stage-hint-cut = 部分链路已切断。把服务器拖回其他服务器旁边，点击被切断的链路，或恢复整个网络。
-stage-joint = 联合共识：每个决定都需要旧投票成员 { $old } 的多数派（左括线）和新投票成员 { $new } 的多数派（右侧虚括线）。
+stage-joint = 联合共识：每个决定都需要旧投票成员 { $old } 的多数派（舞台上的左括线）和新投票成员 { $new } 的多数派（右侧虚括线）。
 stage-drag-further = 把 { $server } 拖得更远一些，即可将其隔离。
 stage-drop-heals = 在此松开，重新连通所有服务器。
 stage-drop-cuts = 在此松开，把 { $server } 与 { $others } 隔开。
@@ -457,7 +457,7 @@ run-none-before = { $what ->
 run-before-action = 现在正好在你上一次操作之前。播放会重复该操作；执行其他操作则会创建新分支。
 run-nothing-to-undo = 没有可撤销的操作。
 
-run-branched = 你改变了过去，所以这是一条新分支。原来的运行在“分支”面板中，名为“{ $from }”。
+run-branched = 你现在位于一条新分支上。原来的运行在“分支”面板中，名为“{ $from }”。
 run-branches-full = 这次运行已有 { $most } 条分支，达到上限，因此每条新分支都会取代一条旧分支，未命名的优先。可用“分支”面板中的“撤销此处的上一次更改”恢复。
 run-only-branch = 这是唯一的分支。请改为开始新的运行。
 run-at-start = 开始时
@@ -518,7 +518,7 @@ run-search-steps = { $steps } 步之内不会（已搜索 { $states } 个状态�
 run-search-memory = { $steps } 步之内不会。搜索 { $states } 个状态后内存耗尽：请允许使用更多内存。
 run-search-memory-or = { $steps } 步之内不会。搜索 { $states } 个状态后内存耗尽：请允许使用更多内存，或降低以下限制：{ $bounds }。
 run-search-cancelled = 已取消。
-run-hunt-violated = 此处{ $property }已被违反。请回到在此之前的时刻，或启用所有规则后重放本次运行。
+run-hunt-violated = 此处{ $property }已被违反。请回到违反之前的时刻。如果有规则被关闭，也可以启用它后重放本次运行。
 run-search-bound = { $bound ->
     [terms] 新任期
     [entries] 新条目
@@ -569,7 +569,7 @@ export-about = { $what ->
     [etcd] etcd 的 Raft 库为其 TLA+ 规约写出的跟踪记录。不包含预投票、领导权转移和 ReadIndex。
     [itf] 每次变化后的状态，供 Apalache 和 Quint 使用，包含 Ongaro 的 raft.tla 的主要变量。
     [tlc] 相同的状态，采用 TLC 的 JSON 格式，可用你自己的 TLA+ 公式检查一次运行。
-    [tla] TLC 用此模块检查 Ongaro 的 raft.tla 是否允许此次运行。需要使用选项“paper”的运行。
+    [tla] TLC 用此模块检查 Ongaro 的 raft.tla 是否允许此次运行。运行必须使用选项“paper”，且不能从给定状态开始。
    *[recording] 在本页或命令行中重放本次运行所需的一切。
 }
 export-preview = 导出后的效果：{ $what }
@@ -612,7 +612,7 @@ export-cancel = 取消
 export-cancelled = 已取消，没有写出任何内容。
 export-saved = 已保存：{ $file }
 export-copied = 已复制。
-export-too-long-to-copy = 文本有 { $size } MB，而剪贴板最多接受 { $most } MB。请改为保存文件。
+export-too-long-to-copy = 导出内容有 { $size } MB，而复制的上限是 { $most } MB。请改为保存文件。
 export-no-clipboard = 浏览器不允许访问剪贴板。请改为保存文件。
 export-no-picture = 浏览器无法生成图片。请重试，或选择 SVG。
 export-no-room = 浏览器没有足够的空间存放文件。请腾出空间后重试。
