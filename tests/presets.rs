@@ -109,12 +109,7 @@ fn a_preset_that_means_nothing_is_refused_with_a_sentence() {
             !matches!(preset, LinkPreset::Halves | LinkPreset::Ring | LinkPreset::Bridge);
         if drawn_around_leader {
             let why = why_not(&mut run, preset);
-            assert_eq!(
-                why,
-                format!(
-                    "‘{preset}’ is arranged around an active leader, and there is none; wait until one is elected"
-                )
-            );
+            assert_eq!(why, format!("‘{preset}’ is arranged around an active leader, and there is none"));
         }
     }
     for (servers, name, least) in [(1, "halves", 2), (3, "ring", 4), (2, "bridge", 3), (2, "quorumLoss", 3)] {

@@ -9,7 +9,7 @@ use std::fmt::Write;
 
 /// The room above for a title, and below for what the shapes mean.
 const TITLE_PX: f64 = 28.0;
-const KEY_PX: f64 = 44.0;
+const KEY_PX: f64 = 61.0;
 
 /// How wide and how high the SVG of a sheet is.
 #[must_use]
@@ -186,9 +186,10 @@ fn outline(shape: Shape, x: f64, y: f64, r: f64) -> String {
     }
 }
 
-/// What the shapes and dashes mean, in two lines.
+/// What the shapes and dashes mean, in three lines.
 fn key(out: &mut String, top: f64) {
-    let lines = [say!("diagram-title-signs"), say!("diagram-title-letters")].map(String::from);
+    let lines = [say!("diagram-title-signs"), say!("diagram-title-letters"), say!("diagram-title-replies")]
+        .map(String::from);
     for (n, text) in lines.iter().enumerate() {
         let y = top + 16.0 + 17.0 * n as f64;
         line(

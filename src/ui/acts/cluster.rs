@@ -9,8 +9,8 @@ use crate::words::{all, say};
 
 /// The two sides of the partition that is put together, if both have a server.
 fn sides(scene: &Scene) -> Option<Vec<ServerSet>> {
-    let side = scene.page.partition.filter(|side| !side.is_empty())?;
     let all = ServerSet::first(scene.world(|world| world.servers().len() as u8));
+    let side = scene.page.partition.filter(|side| !side.is_empty() && *side != all)?;
     Some(vec![all.minus(side), side])
 }
 
@@ -21,7 +21,7 @@ fn leader(world: &World) -> Option<ServerId> {
 
 /// Brings every server back that is down or paused.
 fn bring_all_back(world: &World) -> Vec<Action> {
-    let stopped = world.servers().iter().filter(|server| !server.up || server.paused);
+    let stopped = world.servers().iter().filter(|server| !server.is_active() && !server.retired);
     let back = |up: bool, server| if up { Action::Resume { server } } else { Action::Restart { server } };
     stopped.map(|server| back(server.up, server.node.id())).collect()
 }

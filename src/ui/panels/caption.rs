@@ -2,7 +2,7 @@
 
 use crate::explain::{Claim, Fate, Headline, headline};
 use crate::questions::{harmless_leaders, split_vote, why};
-use crate::raft::ServerId;
+use crate::raft::{Rules, ServerId};
 use crate::sim::{EventId, Server, World};
 use crate::timeline::Start;
 use crate::ui::browser::late::use_late;
@@ -43,7 +43,9 @@ impl Latest {
             match headline(run, EventId(self.next)) {
                 Headline::Found(said) => {
                     let deletes = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted, .. });
-                    let deleted = run.violations().is_empty() && said.claims.iter().any(deletes);
+                    let deleted = said.claims.iter().any(deletes)
+                        && run.violations().is_empty()
+                        && run.world().rules() == Rules::ALL_ON;
                     let (event, text) = (said.about.event, said.text.to_string());
                     self.told = Some(Rc::new(Told { event, text, deleted }));
                 }

@@ -254,7 +254,7 @@ act-close-key = Cancel, or clear the selection
 
 act-no-leader = there is no leader at the moment
 act-all-run = all servers are running
-act-no-side = side B is empty, so click at least one server to move it there
+act-no-side = each side needs a server; click a server to move it to the other side
 act-change-under-way = the cluster has to leave joint consensus first (§6)
 act-unknown = there is no action called ‘{ $name }’; the actions are { $names }
 act-needs-server = ‘{ $name }’ needs a server, as in ‘{ $name } S1’, or two if it acts on a link

@@ -118,7 +118,7 @@ studio-shorter = { $gestures ->
 }
 studio-take = Use that solution
 studio-shortest = No shorter solution was found.
-studio-not-shorter = That solution needs a cluster at rest, with no messages in flight and time stopped. Begin the lesson in such a state, or keep your solution.
+studio-not-shorter = In this lesson, that solution is not shorter or misses a goal. The search assumes a cluster at rest, with time stopped and no messages in flight.
 studio-discard = Start over
 studio-try = Try it
 

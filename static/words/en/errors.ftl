@@ -99,7 +99,7 @@ preset-sentence = { $preset ->
    *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader time out again and again.
 }
 cannot-preset-so-few = ‘{ $preset }’ needs at least { $least } servers
-cannot-preset-without-leader = ‘{ $preset }’ is arranged around an active leader, and there is none; wait until one is elected
+cannot-preset-without-leader = ‘{ $preset }’ is arranged around an active leader, and there is none
 
 # Options. The name is that of the option, as it is typed.
 cannot-out-of-range = { $value } is out of range for { $name }; use { $least } to { $most }
@@ -188,7 +188,7 @@ error-had-newer-log = { $count ->
 }
 error-empty-log = empty
 error-restart-forgets-commit = { $server } is a follower in term { $term }, which no other server has reached. So it was a candidate in that term itself and has restarted since, but a restart would have reset its commitIndex, which is { $commit }
-error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without entry { $commit }. A leader has every entry that was committed in earlier terms
+error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without that entry, or without the later one that would have committed it. A leader has every entry that was committed in earlier terms
 error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader } has not committed that entry, and no other leader can have done so
 error-commit-no-majority = { $server } has commitIndex { $commit }, but its entry { $commit } is on fewer than { $most } servers
 

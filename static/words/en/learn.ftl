@@ -29,7 +29,7 @@ lesson-no-reason = The reason for the right answer is missing. Write it below th
 lesson-second-question = A step can ask only one question. Put “---” between the two.
 lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it. Lesson text can't contain lists.
 lesson-reply-without-choice = Put a reply below the answer that it belongs to.
-lesson-reason-without-question = “because: ” belongs to a question, and this step has none.
+lesson-reason-without-question = “because: ” belongs to a question, and this step has no question above it.
 lesson-event-without-question = “then” is the event that a question is about, and this step has no question above it.
 lesson-undecided-choice = Is this answer right? Write “- [x] ” or “- [ ] ” before it, or add “::” and the condition that makes it right.
 lesson-no-condition = The condition is missing: write “::” and a goal after the sentence, as in “S1 leads :: role(S1) = leader” (docs/goals.md).
@@ -115,6 +115,7 @@ learn-next = { $label ->
     [next] Next
    *[skip] Skip
 }
+learn-list-unreadable = The list cannot be read ({ $why })
 learn-unreadable = This lesson can't be opened ({ $why })
 learn-about = { $minutes } min · { $source }{ $state ->
     [done] {" "}· done ✓

@@ -477,7 +477,7 @@ panel-hunt-none = No property was violated in { $runs } { $runs ->
 }).
 panel-hunt-found = { $property } was violated in run { $run }. { $what }
 panel-hunt-show = Open this run
-panel-hunt-title = { $property } violated by random faults
+panel-hunt-title = { $property } violated under random faults
 panel-hunt-begun = Trying { $runs } { $runs ->
     [one] run
    *[other] runs

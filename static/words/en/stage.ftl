@@ -388,7 +388,8 @@ diagram-title = Events { $first } to { $last }, { $from } to { $to }, { $servers
 }
 diagram-title-empty = No events
 diagram-title-signs = △ timer   ● message received   ■ written to disk   ◆ action   ○ client   ✓ commitIndex advances   ✕ lost   ‖ held or waiting
-diagram-title-letters = A AppendEntries (solid)   h heartbeat (dotted)   V RequestVote (dashed)   P PreVote   I InstallSnapshot   C client   hollow letter: reply, −: refused   L, F, C: role with term
+diagram-title-letters = A AppendEntries (solid)   h heartbeat (dotted)   V RequestVote (dashed)   P PreVote   I InstallSnapshot   T TimeoutNow   R ReadIndex   C client
+diagram-title-replies = hollow letter: reply, −: refused   L, F, C: role with term
 
 ## The page
 

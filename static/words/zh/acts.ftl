@@ -248,7 +248,7 @@ act-close-key = 取消，或清除选择
 
 act-no-leader = 目前没有领导者
 act-all-run = 所有服务器都在运行
-act-no-side = B 侧还没有服务器，请至少点击一台，把它移到 B 侧
+act-no-side = 每一侧都需要服务器；点击服务器可把它移到另一侧
 act-change-under-way = 集群必须先离开联合共识（§6）
 act-unknown = 没有名为“{ $name }”的操作，只有 { $names }
 act-needs-server = “{ $name }”需要指定一台服务器，例如“{ $name } S1”；作用于链路时需要两台

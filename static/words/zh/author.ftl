@@ -105,7 +105,7 @@ studio-searching = 已搜索 { $states } 个状态
 studio-shorter = { $gestures } 步就够了。
 studio-take = 采用那个解法
 studio-shortest = 没有找到更短的做法。
-studio-not-shorter = 那种做法需要静止的集群：没有在途消息，时间停住。请让课程从这样的状态开始，或保留你的解法。
+studio-not-shorter = 在本课程中，那种解法并不更短，或未能达成目标。搜索假定集群静止：时间停住，且没有在途消息。
 studio-discard = 重新开始
 studio-try = 试一试
 

@@ -98,7 +98,7 @@ preset-sentence = { $preset ->
    *[chained] 服务器组成一条链，领导者位于一端。收不到领导者消息的服务器不断超时。
 }
 cannot-preset-so-few = “{ $preset }”至少需要 { $least } 台服务器
-cannot-preset-without-leader = “{ $preset }”围绕正常工作的领导者布置，而目前没有；请等到选出领导者
+cannot-preset-without-leader = “{ $preset }”围绕正常工作的领导者布置，而目前没有
 
 # 选项。name 是输入时使用的选项名。
 cannot-out-of-range = { $name }：{ $value } 超出范围；请使用 { $least } 到 { $most }
@@ -173,7 +173,7 @@ error-voted-for-itself = 已投票给自己的有 { $who }
 error-had-newer-log = 日志比该领导者当选时的日志（{ $log }）更新的有 { $who }
 error-empty-log = 当时为空
 error-restart-forgets-commit = { $server } 是任期 { $term } 的跟随者，而没有其他服务器到达过该任期。因此它自己曾是该任期的候选人，此后又重启过，但重启会重置它的 commitIndex，而现在它为 { $commit }
-error-commit-later-leader = { $server } 的 commitIndex 为 { $commit }，但任期 { $term } 的领导者当选时没有该条目。后来的每个领导者都拥有所有已提交的条目
+error-commit-later-leader = { $server } 的 commitIndex 为 { $commit }，但任期 { $term } 的领导者当选时没有该条目，或没有本可使它提交的后续条目。后来的每个领导者都拥有所有已提交的条目
 error-commit-not-by-leader = { $server } 的 commitIndex 为 { $commit }，但 { $leader } 并没有提交该条目，其他领导者也不可能提交过它
 error-commit-no-majority = { $server } 的 commitIndex 为 { $commit }，但它的条目 { $commit } 没有存储在 { $most } 服务器上
 

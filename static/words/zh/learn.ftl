@@ -29,7 +29,7 @@ lesson-no-reason = 缺少正确答案的理由。请在答案下方的“because
 lesson-second-question = 每个步骤只提一个问题。请在两者之间加上“---”。
 lesson-choice-without-question = 此答案没有问题。请在上方写“ask: ”和问题。课程文字中没有列表。
 lesson-reply-without-choice = 答复须写在对应的答案下方。
-lesson-reason-without-question = “because: ”属于问题，而此步骤没有问题。
+lesson-reason-without-question = “because: ”属于问题，而此步骤中它的上方没有问题。
 lesson-event-without-question = “then”是问题所涉及的事件，而此步骤上方没有问题。
 lesson-undecided-choice = 此答案是否正确？请在前面写“- [x] ”或“- [ ] ”，或在“::”之后写出使其正确的条件。
 lesson-no-condition = 缺少条件：请在句子之后写“::”和目标，例如“S1 是领导者 :: role(S1) = leader”（docs/goals.md）。
@@ -109,6 +109,7 @@ learn-next = { $label ->
     [next] 下一步
    *[skip] 跳过
 }
+learn-list-unreadable = 无法读取列表：{ $why }
 learn-unreadable = 无法打开此课程：{ $why }
 learn-about = { $minutes } 分钟 · { $source }{ $state ->
     [done] {" "}· 已完成 ✓

@@ -402,7 +402,7 @@ panel-hunt-progress = 已完成 { $runs } / { $all } 次运行，模拟了 { $mi
 panel-hunt-none = { $runs } 次运行（模拟 { $minutes } 分钟）中没有性质被违反。
 panel-hunt-found = 第 { $run } 次运行违反了{ $property }。{ $what }
 panel-hunt-show = 打开这次运行
-panel-hunt-title = 随机故障违反了{ $property }
+panel-hunt-title = 随机故障下违反了{ $property }
 panel-hunt-begun = 正在从这里尝试 { $runs } 次带有随机故障的运行。结果将显示在这里和“假如”下的“搜索”中。
 
 ## 文本形式的状态

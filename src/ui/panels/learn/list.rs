@@ -48,7 +48,7 @@ thread_local! {
 async fn index() -> Result<Rc<Index>, String> {
     let language = Language::spoken().code;
     let lessons = serde_json::from_str(&load::file("index.json").await?);
-    let lessons = lessons.map_err(|why| say!("learn-unreadable", why = why.to_string()).to_string())?;
+    let lessons = lessons.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
     let index =
         Index { language, lessons, experiments: rules_panel::rows().await?, pairs: pairs::all().await? };
     let index = Rc::new(index);

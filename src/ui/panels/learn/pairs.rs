@@ -26,7 +26,7 @@ pub struct Pair {
 /// A sentence, when they can't be fetched or read.
 pub async fn all() -> Result<Vec<Pair>, String> {
     let pairs = serde_json::from_str(&fetch::text("together/index.json").await?);
-    pairs.map_err(|why| say!("learn-unreadable", why = why.to_string()).into())
+    pairs.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).into())
 }
 
 /// The one with that recording.

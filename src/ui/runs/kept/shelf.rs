@@ -356,7 +356,7 @@ pub async fn add(tank: &Tank, files: Vec<File>, show_one: bool) -> Said {
 
 async fn read_file(file: &File) -> Result<String, String> {
     if file.size() > TEXT_MAX as f64 {
-        let megabytes = (file.size() / 1e6).round() as u64;
+        let megabytes = (file.size() / f64::from(1 << 20)).ceil() as u64;
         return Err(say!("run-file-too-large", megabytes, most = TEXT_MAX >> 20).into());
     }
     let text = JsFuture::from(file.text()).await.map_err(|_| String::from(say!("run-file-unreadable")))?;
