@@ -392,7 +392,7 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "A command without a session is not applied",
-            "S1 tells C1 that its session has ended. C1 asks S1 for a new one (D6.3).",
+            "S1 tells C1 that its session has expired. C1 asks S1 for a new one (D6.3).",
         ],
     },
     Story {

@@ -379,7 +379,7 @@ test("what stands under the stage stays while somebody points at it, and votes t
 });
 
 /** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */
-async function lost(t, options) {
+async function lost(t, { off = [], ...options } = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
   await call(page, "pause");
   await call(page, "runFor", 1000);
@@ -392,6 +392,7 @@ async function lost(t, options) {
   await call(page, "act", { propose: { server: newest, op: { put: { key: "new", value: "2" } } } });
   await call(page, "runFor", 200);
   await call(page, "act", "heal");
+  if (off.length) await call(page, "act", { setRules: { off } });
   await page.evaluate((leader) => {
     const { wavetank } = window;
     const logs = () => wavetank.state().servers.find(({ id }) => id === leader).log;
@@ -399,6 +400,12 @@ async function lost(t, options) {
   }, leader);
   return { page, leader };
 }
+
+test("while a rule is off, the caption does not say that Raft allows a deletion", async (t) => {
+  const { page } = await lost(t, { off: ["truncateOnlyOnConflict"] });
+  await caption(page).getByText(/deletes/).waitFor();
+  assert.doesNotMatch(await caption(page).textContent(), /Raft allows this/);
+});
 
 test("a deleted entry leaves a ghost for two seconds, which answers why it was deleted", async (t) => {
   const { page, leader } = await lost(t);
@@ -498,6 +505,27 @@ test("time stands still while the sides of a partition are chosen, and goes on a
   assert.equal(await now(), before);
   await page.keyboard.press("Escape");
   await page.waitForFunction((before) => window.wavetank.state().nowUs > before, before);
+});
+
+test("a partition needs a server on each side", async (t) => {
+  const page = await open(t, { query: "?seed=7&servers=3" });
+  await page.locator("[data-do=partition]").click();
+  const possible = [];
+  for (const server of await page.locator(".stage .server").all()) {
+    await server.click();
+    possible.push(await page.locator("[data-do=cut]").isEnabled());
+  }
+  assert.deepEqual(possible, [true, true, false]);
+});
+
+test("bringing all servers back leaves out one that has lost its disk", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "act", { wipe: { server: "S1" } });
+  await call(page, "act", { crash: { server: "S2" } });
+  await page.keyboard.press("b");
+  const { actions } = await call(page, "recording");
+  assert.deepEqual(actions.slice(2).map(({ action }) => action), [{ restart: { server: "S2" } }]);
 });
 
 test("Back returns to the run that a link has replaced", async (t) => {

@@ -220,7 +220,7 @@ mod tests {
         assert_eq!(why.unwrap().to_string(), "One picture holds up to 200 columns. Showing 801 to 1,000.");
         let (drawn, why) = columns((Some(0), Some(99)), 9);
         assert_eq!(drawn, (1, 9));
-        assert_eq!(why.unwrap().to_string(), "No log goes beyond index 9. Showing 1 to 9.");
+        assert_eq!(why.unwrap().to_string(), "The range must ascend and lie within 1 to 9. Showing 1 to 9.");
         assert_eq!(columns((Some(8), Some(3)), 9).0, (3, 3));
     }
 

@@ -396,13 +396,13 @@ deed-read = { $how ->
    *[round] { $server } records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
 }
 deed-answered = { $server } answers { $client }'s { $request } with ‘{ $output }’
-deed-answered-ended = { $server } tells { $client } that its session has ended
+deed-answered-ended = { $server } tells { $client } that its session has expired
 deed-answered-last = { $server } replies to { $client }, which does not try again
 deed-answered-late = { $server }'s reply reaches { $client }, which is no longer waiting for it
 deed-told-leader = { $server } tells { $client } that { $leader } is the leader. { $client } now asks { $next }
 deed-told-wait = { $server } tells { $client } that it is not the leader. { $client } waits briefly before it tries again
 deed-told-erased = { $server } tells { $client } that another entry has replaced its command in the log. { $client } will send the command again
-deed-told-session-ended = { $server } tells { $client } that its session has ended. { $client } asks { $next } for a new one
+deed-told-session-ended = { $server } tells { $client } that its session has expired. { $client } asks { $next } for a new one
 deed-told-session = { $server } has opened a session for { $client }, which now sends its command to { $next }
 deed-outcome = { $outcome ->
     [done] { $client }'s { $request } returned ‘{ $output }’

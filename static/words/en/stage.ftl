@@ -676,7 +676,7 @@ export-from = From index
 export-to = To index
 export-index-free = automatic
 export-columns-most = One picture holds up to { $most } columns. Showing { $first } to { $last }.
-export-columns-there = No log goes beyond index { $known }. Showing { $first } to { $last }.
+export-columns-there = The range must ascend and lie within 1 to { $known }. Showing { $first } to { $last }.
 export-no-entries = no entries
 # Beside a log: "term 3, leader".
 export-note = term { $term }, { $state }

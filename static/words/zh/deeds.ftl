@@ -387,13 +387,13 @@ deed-read = { $how ->
    *[round] { $server } 记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
 }
 deed-answered = { $server } 用“{ $output }”答复 { $client } 的{ $request }
-deed-answered-ended = { $server } 告诉 { $client } 它的会话已结束
+deed-answered-ended = { $server } 告诉 { $client } 它的会话已过期
 deed-answered-last = { $server } 答复 { $client }，后者不再重试
 deed-answered-late = { $server } 的答复到达 { $client }，但后者已不再等待它
 deed-told-leader = { $server } 告诉 { $client } 领导者是 { $leader }。{ $client } 接下来询问 { $next }
 deed-told-wait = { $server } 告诉 { $client } 自己不是领导者。{ $client } 稍等片刻后重试
 deed-told-erased = { $server } 告诉 { $client } 它的命令在日志中已被另一个条目取代。{ $client } 会重新发送
-deed-told-session-ended = { $server } 告诉 { $client } 它的会话已结束。{ $client } 向 { $next } 请求新的会话
+deed-told-session-ended = { $server } 告诉 { $client } 它的会话已过期。{ $client } 向 { $next } 请求新的会话
 deed-told-session = { $server } 为 { $client } 打开了会话，后者接下来把命令发送给 { $next }
 deed-outcome = { $outcome ->
     [done] { $client } 得到“{ $output }”，这是对{ $request } 的答复
