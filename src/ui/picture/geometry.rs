@@ -40,6 +40,9 @@ const CLOSEST: f64 = 140.0;
 /// A server that leaves the top of the ring stays this far down, below the buttons in the corners.
 const CORNER: f64 = 104.0;
 
+/// Below the lowest server of a narrow stage, where the clients stand.
+const COMPACT_FOOT: f64 = 185.0;
+
 /// Above the highest server, for its timers; below the lowest one, for its role and the line at the foot of the stage.
 const HEAD: f64 = 62.0;
 const FOOT: f64 = 108.0;
@@ -158,7 +161,7 @@ impl Geometry {
 
     /// The middle of the ring, and how far it reaches to the sides and up.
     fn ring(&self) -> (Point, f64, f64) {
-        let (left, right, foot) = if self.compact { (70.0, 70.0, 185.0) } else { (LEFT, RIGHT, FOOT) };
+        let (left, right, foot) = if self.compact { (70.0, 70.0, COMPACT_FOOT) } else { (LEFT, RIGHT, FOOT) };
         // With an odd number nobody stands right below the middle.
         let lowest =
             (0..usize::from(self.servers)).map(|slot| math::sin(self.turn(slot))).fold(0.0, f64::max);
@@ -243,7 +246,8 @@ impl Geometry {
                 // Nobody is moved off the stage.
                 let room = self.radius() + 18.0;
                 place.x = (place.x + dx * shift * wide).clamp(room, self.width - room);
-                place.y = (place.y + dy * shift * 0.6).clamp(room, self.height - room - 36.0);
+                let foot = if self.compact { COMPACT_FOOT } else { room + 36.0 };
+                place.y = (place.y + dy * shift * 0.6).clamp(room, self.height - foot);
             }
         }
         places
@@ -446,6 +450,17 @@ mod tests {
             for (sides, places) in partitions(geometry) {
                 let least = all.iter().map(|id| nearest(id, all, &places)).fold(f64::MAX, f64::min);
                 assert!(least > 2.0 * geometry.radius(), "{geometry:?} {sides:?}: {least}");
+            }
+        }
+    }
+
+    #[test]
+    fn on_a_narrow_stage_no_partition_pushes_a_server_towards_the_clients() {
+        for geometry in all().filter(|geometry| geometry.compact) {
+            let lowest = |places: &[Point]| places.iter().map(|place| place.y).fold(0.0, f64::max);
+            let usual = lowest(&geometry.places(&Default::default()));
+            for (sides, places) in partitions(geometry) {
+                assert!(lowest(&places) <= usual + 0.01, "{geometry:?} {sides:?}");
             }
         }
     }

@@ -68,7 +68,8 @@ fn put(row: &HtmlElement, server: &Element) -> Option<()> {
         let all = panel.query_selector_all(selector).ok()?;
         Some((0..all.length()).filter_map(|n| all.item(n)?.dyn_ref().map(Rect::of)).collect())
     };
-    let (rings, taken) = (rects(".arc-track")?, rects(".server, .client > g, .button:not(.hand-tools *)")?);
+    let (rings, taken) =
+        (rects(".arc-track")?, rects(".server, .client > g, .invitation p, .button:not(.hand-tools *)")?);
     let (own, stage) = (Rect::of(row), Rect::of(&panel));
     let at = place((own.right - own.left, own.bottom - own.top), Rect::of(server), stage, &rings, &taken);
     let (x, y) = (at.left - stage.left, at.top - stage.top);
