@@ -350,7 +350,7 @@ fn FeedRow(props: &RowProps) -> Html {
                 <span class="feed-time">{ Arg::Moment(row.at_us).to_string() }</span>
                 <span class="feed-text">
                     { unbroken(&row.sentence.text.to_string()) }
-                    if !citation.is_empty() { <span class="feed-section">{ format!(" ({citation})") }</span> }
+                    if !citation.is_empty() { <span class="feed-section" title={say!("page-help-sources").to_string()}>{ format!(" ({citation})") }</span> }
                     { say!("full-stop") }
                 </span>
             </button>
@@ -410,7 +410,7 @@ fn decision(event: &Event, n: usize, guard: &Guard) -> Html {
             <span class="feed-verdict" aria-hidden="true">{ sign }</span>
             <span>
                 { explained(words::sentence(because(guard)), false) }
-                <span class="feed-section">
+                <span class="feed-section" title={say!("page-help-sources").to_string()}>
                     { " " }{ say!("panel-by-rule", rule = guard.rule.title(), section = guard.rule.section()) }
                 </span>
             </span>

@@ -97,7 +97,7 @@ pub fn answered(answer: &Answer) -> Html {
             if let Some(line) = answer.line {
                 <p class="answer-line" data-line={line.name()}>{ line.said() }{ say!("full-stop") }</p>
             } else if let Some(rule) = answer.rule {
-                <p class="answer-line">{ say!("ask-rule", rule = rule.title(), section = rule.section()) }</p>
+                <p class="answer-line" title={say!("page-help-sources").to_string()}>{ say!("ask-rule", rule = rule.title(), section = rule.section()) }</p>
             }
         </div>
     }

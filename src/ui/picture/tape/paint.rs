@@ -1,5 +1,5 @@
-//! Paints a picture of a tape onto a canvas. What a server is, is said by height, pattern and letter; the
-//! term by a number, where there is room, and by colour.
+//! Paints a picture of a tape onto a canvas. A server's role is shown by height and pattern, its
+//! term by colour, and both by a label where there is room.
 
 use super::colours::Colours;
 use super::frame::{AXIS, COMMITS, Frame, GUTTER, STRIP, share};
@@ -8,10 +8,14 @@ use super::view::Places;
 use crate::pictures::tape::{Picture, Spot, Stretch, Window, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{Class, Cuts, InForce, Life, MarkKind, Standing};
+use crate::ui::picture::role_key;
+use crate::words::say;
 use std::cell::Cell;
 use std::f64::consts::TAU;
 use web_sys::CanvasRenderingContext2d as Context;
 
+/// No label fits into a stretch that is shorter than this.
+const LABEL_MIN: f64 = 22.0;
 /// From one line of a hatching to the next.
 const HATCH: f64 = 6.0;
 /// How wide the tick of a commit is.
@@ -212,22 +216,20 @@ impl<'a> Painter<'a> {
         c.stroke_rect(stretch.x + 0.5, top + 0.5, stretch.end - stretch.x - 1.0, height - 1.0);
     }
 
-    /// The letter of the role and the number of the term, where there is room.
+    /// The role and the term, or the term alone, as there is room. A letter for the role would not do: C1 is a client.
     fn label(&self, lane: usize, stretch: &Stretch<Standing>, role: RoleName) {
-        let Standing { term, .. } = stretch.point.what;
-        let letter = match role {
-            RoleName::Leader => "L",
-            RoleName::Candidate => "C",
-            RoleName::PreCandidate => "P",
-            RoleName::Follower => "",
-        };
-        let text = format!("{letter}{term}");
         // What began before the left edge is labelled at the edge.
         let room = stretch.end - stretch.x;
-        let needed = text.len() as f64 * 8.5 + 5.0;
-        if room < needed {
+        if room < LABEL_MIN {
             return;
         }
+        let term = stretch.point.what.term;
+        let badge = say!("stage-term", term).to_string();
+        let named = || format!("{} {badge}", say!("stage-role", role = role_key(role)));
+        let texts = [(role != RoleName::Follower).then(named), Some(badge.clone())];
+        let needed = |text: &String| text.len() as f64 * 7.5 + 7.0;
+        let Some(text) = texts.into_iter().flatten().find(|text| needed(text) <= room) else { return };
+        let needed = needed(&text);
         let c = self.context;
         c.set_text_align("left");
         self.font(if role == RoleName::Follower { PLAIN } else { BOLD });
