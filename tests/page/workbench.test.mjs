@@ -507,6 +507,17 @@ test("time stands still while the sides of a partition are chosen, and goes on a
   await page.waitForFunction((before) => window.wavetank.state().nowUs > before, before);
 });
 
+test("the sentence about a pattern of cuts is shown whole on a laptop", async (t) => {
+  const page = await open(t, { query: "?seed=7", size: SIZES.tablet });
+  await page.locator("[data-do=partition]").click();
+  await page.locator(".link-presets select").focus();
+  const shown = await page.locator(".links-about").evaluate((about) => {
+    const { left, right } = about.getBoundingClientRect();
+    return getComputedStyle(about).opacity === "1" && about.scrollHeight <= about.clientHeight + 1 && left >= 0 && right <= innerWidth;
+  });
+  assert.ok(shown);
+});
+
 test("a partition needs a server on each side", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3" });
   await page.locator("[data-do=partition]").click();

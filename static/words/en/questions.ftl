@@ -337,7 +337,7 @@ answer-entry-was = { $op ->
 } The entry had been stored on { $copies }.
 answer-entry-had = The lost entry was from term { $term }.
 answer-honest-loss = { $lost ->
-    [yes] It has not been committed, so no client has been told that it succeeded.
+    [yes] That entry has not been committed, and Raft protects only committed entries. A client's retry may put the same command into a new entry.
    *[no] It is committed. In correct Raft, every future leader has it, even if a server loses its copy.
 }
 

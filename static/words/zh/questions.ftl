@@ -315,7 +315,7 @@ answer-entry-was = { $op ->
 }它曾存储在 { $copies } 上。
 answer-entry-had = 丢失的条目来自任期 { $term }。
 answer-honest-loss = { $lost ->
-    [yes] 它没有提交，所以没有客户端被告知它已成功。
+    [yes] 该条目没有提交，而 Raft 只保护已提交的条目。客户端重试时，同一命令可能进入新的条目。
    *[no] 它已提交。在正确的 Raft 中，即使某台服务器丢失了自己的副本，以后的每个领导者也都拥有它。
 }
 
