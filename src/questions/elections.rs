@@ -12,6 +12,7 @@ use crate::raft::{
 use crate::sim::{Brief, Content, Event, EventId, Server, What};
 use crate::timeline::Run;
 use crate::words::{Arg, Said, all, say};
+use std::cmp::Ordering;
 
 /// The most refused votes that a candidate is asked about.
 const REFUSALS_MAX: usize = 4;
@@ -66,7 +67,7 @@ pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
     }
 }
 
-/// The newest term, if its votes are split: nobody has won it, and no candidate can get the votes of a majority any more.
+/// The newest term, if its votes are split: nobody has won it, and no candidate can get a majority from the servers that run.
 #[must_use]
 pub fn split_vote(run: &Run) -> Option<Term> {
     let world = run.world();
@@ -78,17 +79,23 @@ pub fn split_vote(run: &Run) -> Option<Term> {
     if run.checker().leader_of(term).is_some() || world.rules() != Rules::ALL_ON {
         return None;
     }
-    let can_win = |candidate: &Server| {
-        let id = candidate.node.id();
+    let is_quorum = |candidate: &Server, counts: &dyn Fn(&Server) -> bool| {
+        let voters = servers.iter().filter(|voter| counts(voter)).map(|voter| voter.node.id());
+        quorum::is_quorum(candidate.node.configuration(), voters.collect())
+    };
+    let may_vote = |voter: &Server, id: ServerId| match voter.node.term().cmp(&term) {
+        Ordering::Less => voter.up,
+        Ordering::Equal => voter.node.voted_for().map_or(voter.up, |choice| choice == id),
         // A crashed server in a later term no longer shows how it voted in this one.
-        let may_vote = |voter: &&Server| {
-            voter.node.term() != term || voter.node.voted_for().is_none_or(|choice| choice == id)
-        };
-        let votes = servers.iter().filter(may_vote).map(|voter| voter.node.id()).collect();
-        quorum::is_quorum(candidate.node.configuration(), votes)
+        Ordering::Greater => true,
+    };
+    // Without a running majority, the election fails for another reason.
+    let is_blocked = |candidate: &Server| {
+        is_quorum(candidate, &|voter| voter.up)
+            && !is_quorum(candidate, &|voter| may_vote(voter, candidate.node.id()))
     };
     let mut candidates = in_term().filter(stands).peekable();
-    (candidates.peek().is_some() && !candidates.any(can_win)).then_some(term)
+    (candidates.peek().is_some() && candidates.all(is_blocked)).then_some(term)
 }
 
 /// Why a server leads; or what it is instead, and who leads.

@@ -1,13 +1,14 @@
 //! Entries: who wrote them, where they are, why they are committed or not, and why they were deleted.
 
 use super::answer::Answer;
+use super::elections::needed;
 use super::figure2::Line;
 use super::safety::was_always_sound;
 use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{Claim, Fate, why_not_committed};
 use crate::kv::{Command, Op};
-use crate::raft::{Body, Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term};
+use crate::raft::{Body, Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
 use crate::sim::{Content, Event, EventId, Server, What};
 use crate::timeline::{Recording, Run};
 use crate::words::{Arg, Said, say};
@@ -100,6 +101,7 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
                 other
             ))
             .and_some((!has && was_always_sound(view.run)).then(|| outlook(view, own)))
+            .and_some(too_few_copies(view, server, index, own))
             .line(Line::LeaderCommits)
             .then(Question::Safe(slot))
             .then(Question::Server(AboutServer::ELECTED, leader));
@@ -118,6 +120,15 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
         Some(server) => answer.then(Question::Server(AboutServer::NEXT, server.node.id())),
         None => answer,
     }
+}
+
+/// Which servers have an entry of this server's log, if they are no majority of its configuration.
+fn too_few_copies(view: View, id: ServerId, index: Index, term: Term) -> Option<Said> {
+    let configuration = view.server(id)?.node.configuration();
+    let holders = view.world().servers().iter().filter(|it| it.node.log().term_at(index) == Some(term));
+    let copies: ServerSet = holders.map(|it| it.node.id()).collect();
+    (!quorum::is_quorum(configuration, copies))
+        .then(|| say!("answer-too-few-copies", copies, needed = needed(configuration, "voters", false)))
 }
 
 /// What can become of an entry from term `own` that lies beyond the leader's log. Terms never decrease along a log, so the entry

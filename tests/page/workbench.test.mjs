@@ -375,7 +375,7 @@ test("what stands under the stage stays while somebody points at it, and votes t
   assert.ok((await caption.innerText()).startsWith(before), "the sentence is still there");
   await page.mouse.move(5, 300);
   await page.waitForFunction((before) => !document.querySelector(".caption-text").textContent.startsWith(before), before);
-  await page.getByText("Split vote: no candidate can win the election for term 2.").waitFor();
+  await page.getByText("Split vote: the running servers cannot give any candidate a majority in term 2.").waitFor();
 });
 
 /** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */

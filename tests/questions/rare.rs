@@ -252,3 +252,24 @@ fn a_timer_that_a_vote_reset_at_time_0_is_not_said_to_run_since_the_start() {
     };
     assert_eq!([reset(2), reset(3)], [("voted", Some(s(1))), ("began", None)]);
 }
+
+#[test]
+fn votes_are_split_although_a_crashed_server_has_not_voted() {
+    let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
+    act(&mut run, Action::Crash { server: s(3) });
+    stand(&mut run, 1);
+    stand(&mut run, 2);
+    assert_eq!(wavetank::questions::split_vote(&run), Some(Term(2)));
+    act(&mut run, Action::Crash { server: s(2) });
+    assert_eq!(wavetank::questions::split_vote(&run), None, "no majority runs");
+}
+
+#[test]
+fn the_entry_of_a_deposed_leader_is_said_to_have_too_few_copies() {
+    let run = by_hand("S1:L1 1 / S2:F1 1 / S3:L2 / S4:F2 / S5:F2", &[]);
+    says(
+        &run,
+        Question::Committed(slot_of(1, 1)),
+        "only on S1 and S2, and committing it takes 3 of 5 voters.",
+    );
+}

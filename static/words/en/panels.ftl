@@ -1006,7 +1006,7 @@ panel-outcome-unknown = ? outcome unknown
 # The line under the stage.
 panel-caption = Caption
 # No candidate can get a majority in this term.
-panel-caption-split = Split vote: no candidate can win the election for term { $term }. After the next election timeout, a server tries again.
+panel-caption-split = Split vote: the running servers cannot give any candidate a majority in term { $term }. After the next election timeout, a server tries again.
 panel-caption-deleted = Raft allows this: only committed entries are permanent.
 panel-caption-begin = { $first ->
     [yes] These Raft servers replicate the same data. They elect a leader to put all writes in order.

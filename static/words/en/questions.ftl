@@ -316,6 +316,7 @@ answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }
     [yes] has a different entry at that index, from term { $other }. So { $leader } cannot commit { $server }'s entry, which will be deleted if { $server } accepts the leader's.
    *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted if { $server } accepts a conflicting entry at or before that index.
 }
+answer-too-few-copies = The entry is stored only on { $copies }, and committing it takes { $needed }.
 answer-left-over = Heartbeats alone do not delete it (§5.3). { $never ->
     [yes] It can never be committed, because entry { $index }, from the later term { $term }, is committed before it.
    *[no] It can be committed only if a server that has it is elected first.

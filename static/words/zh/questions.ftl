@@ -294,6 +294,7 @@ answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own
     [yes] 在该索引处有另一个条目，来自任期 { $other }。因此 { $leader } 无法提交 { $server } 的条目；如果 { $server } 接受了领导者的条目，它就会被删除。
    *[no] 在该索引处没有条目，因此无法提交这个条目。如果 { $server } 接受了该索引处或更早的冲突条目，它就会被删除。
 }
+answer-too-few-copies = 该条目只保存在 { $copies } 上，而提交它需要{ $needed }。
 answer-left-over = 仅靠心跳不会删除它（§5.3）。{ $never ->
     [yes] 它永远无法提交，因为在它之前，来自更晚的任期 { $term } 的条目 { $index } 已经提交。
    *[no] 只有拥有它的服务器先当选，它才可能提交。

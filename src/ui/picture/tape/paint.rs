@@ -220,7 +220,8 @@ impl<'a> Painter<'a> {
     fn label(&self, lane: usize, stretch: &Stretch<Standing>, role: RoleName) {
         // What began before the left edge is labelled at the edge.
         let room = stretch.end - stretch.x;
-        if room < LABEL_MIN {
+        // In a folded tape, the labels of rival candidates would lie on each other.
+        if room < LABEL_MIN || (self.frame.folded && role != RoleName::Leader) {
             return;
         }
         let term = stretch.point.what.term;
@@ -247,7 +248,7 @@ impl<'a> Painter<'a> {
         } else if self.frame.lane >= 12.0 {
             // The bar is lower than the text, so it leaves a gap for it.
             c.set_fill_style_str(&self.colours.ground);
-            c.fill_rect(stretch.x + 2.0, top, needed - 3.0, self.frame.lane);
+            c.fill_rect(stretch.x, top, needed - 1.0, self.frame.lane);
             c.set_fill_style_str(&self.colours.ink);
             self.text(&text, stretch.x + 3.0, middle);
         }
