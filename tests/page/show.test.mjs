@@ -73,14 +73,14 @@ test("Figure 8 is told in the five parts of the paper, of which the last two are
   assert.deepEqual(await logs(), ["124", "12", "12", "1", "13"]);
   const next = page.getByRole("button", { name: "Next step" });
   await next.click();
-  await told("(d) If S1 crashes now");
+  await told("(d) S1 crashes");
   assert.deepEqual(await logs(), ["13", "13", "13", "13", "13"]);
   await next.click();
-  await told("(e) If S1 first stores its entry");
+  await told("(e) Back to (c)");
   assert.deepEqual(await logs(), ["124", "124", "124", "1", "13"]);
   await page.getByText("step 5 of 5").waitFor();
   await page.getByRole("button", { name: "Previous step" }).click();
-  await told("(d) If S1 crashes now");
+  await told("(d) S1 crashes");
   await page.getByRole("button", { name: "File", exact: true }).click();
   await page.getByRole("group", { name: "File" }).getByRole("button", { name: "Present" }).click();
   await page.locator(".present").waitFor();
@@ -114,4 +114,13 @@ test("on paper there are stage, logs and the sentence, dark on light, and nothin
   assert.deepEqual(await Promise.all(["nav", ".rail", ".hands", ".transport"].map(shown)), [false, false, false, false]);
   const ground = await page.evaluate(() => getComputedStyle(document.querySelector(".logs")).backgroundColor);
   assert.equal(ground, "rgb(255, 255, 255)");
+});
+
+test("an example offers to be presented, and there Next ends with the last step", async (t) => {
+  const page = await open(t, { query: "?show=figure-8&step=4" });
+  await page.locator(".playback").getByRole("button", { name: "Present" }).click();
+  const next = page.locator(".present [data-do=next-step]");
+  await next.click();
+  await page.getByText("step 5 of 5").waitFor();
+  assert.equal(await next.isEnabled(), false);
 });

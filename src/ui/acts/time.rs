@@ -70,6 +70,11 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-next-step")),
         hint: Text::Is(|| say!("act-next-step-hint")),
         shows: |scene, _| scene.page.layout != Layout::Workbench,
+        unless: |scene, _| {
+            let is_last =
+                scene.tank.playback().is_some_and(|view| view.done > 0 && view.done == view.marks.len());
+            is_last.then(|| say!("act-no-next-step"))
+        },
         does: Does::This(|scene, _| match scene.tank.playback() {
             Some(_) => scene.tank.next_mark(),
             None => {

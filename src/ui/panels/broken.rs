@@ -4,6 +4,7 @@ use crate::check::Violation;
 use crate::raft::{Rule, Rules};
 use crate::sim::Action;
 use crate::timeline::{Recording, RecordingError};
+use crate::ui::acts::{self, DoButton, On};
 use crate::ui::browser::sight::into_sight;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::tank::{Tank, Tone};
@@ -195,6 +196,7 @@ pub fn PlaybackPanel() -> Html {
                 if steps > 0 {
                     <button type="button" class="button" aria-disabled={at_start} onclick={does(Tank::previous_mark)}>{ say!("panel-recording-back") }</button>
                     <button type="button" class="button primary" aria-disabled={(view.done == steps).to_string()} onclick={does(Tank::next_mark)}>{ say!("panel-recording-next") }</button>
+                    if let Some(act) = acts::named("present") { <DoButton {act} on={On::All} /> }
                 }
                 <EarlierRun />
             </div>

@@ -16,6 +16,7 @@ act-step-hint = Pause, then run exactly one event
 act-previous-step = ◂ Back
 act-previous-step-hint = Go back one step
 act-next-step = Next ▸
+act-no-next-step = this is the last step
 act-next-step-hint = Go forward one step
 act-present = { $on ->
     [yes] End presentation

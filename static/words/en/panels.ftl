@@ -1120,7 +1120,7 @@ panel-figure-part = { $part ->
     [figure-8-a] (a) S1 leads term 2 and has replicated its entry to S2 only.
     [figure-8-b] (b) S1 has crashed. S3 and S4 elect S5 for term 3, and S5 appends a different entry at index 2.
     [figure-8-c] (c) S5 has crashed. S1 is elected for term 4 and copies its old entry to S3. Now the entry from term 2 is on a majority, but it is not committed.
-    [figure-8-d] (d) If S1 crashes now, S2, S3 and S4 can elect S5, which overwrites the entry with its own from term 3.
+    [figure-8-d] (d) S1 crashes, S2, S3 and S4 elect S5, and S1 returns. S5 overwrites the entry everywhere with its own from term 3.
     [split-vote-a] (a) S5 is down. S1 and S2 time out at the same moment, and each votes for itself in term 1.
     [split-vote-b] (b) S3 votes for S1, and S4 for S2. Neither has 3 of 5 votes, so term 1 has no leader.
     [split-vote-c] (c) Both time out together again, and term 2 has no leader.
@@ -1184,7 +1184,7 @@ panel-figure-part = { $part ->
     [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
     [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
     [no-noop-b] (b) The next write is from term 2, and commits both entries.
-   *[figure-8-e] (e) If S1 first stores its entry from term 4 on a majority, both entries are committed, and S5 can't win any more.
+   *[figure-8-e] (e) Back to (c): if S1 stores its entry from term 4 on a majority before it crashes, both entries are committed, and S5 can't win any more.
 }
 panel-example-about = { $name ->
     [figure-6] The leader is ahead; three followers lack entries. Press Play and watch the leader bring them up to date.

@@ -13,6 +13,7 @@ act-step-hint = 暂停，然后只执行一个事件
 act-previous-step = ◂ 上一步
 act-previous-step-hint = 后退一步
 act-next-step = 下一步 ▸
+act-no-next-step = 这已是最后一步
 act-next-step-hint = 前进一步
 act-present = { $on ->
     [yes] 结束演示
