@@ -281,7 +281,7 @@ for (const theme of THEMES) {
   for (const size of ["wide", "phone"]) {
     test(`axe finds nothing in the new panels, and nothing stands out, ${theme}, ${size}`, async (t) => {
       const { page } = await elected(t, { theme, size: SIZES[size], query: "&sessions=yes" });
-      await button(page, "Add S6").click();
+      await page.keyboard.press("+");
       await runFor(page, 300);
       const look = async (what) => {
         await accessible(page);
