@@ -424,7 +424,7 @@ mod tests {
             (r#"{"options":{"heartbeatUs":0}}"#, "0 ms is out of range for heartbeat"),
             (r#"{"options":7}"#, "invalid type"),
             (r#"{"rulesOff":["x"]}"#, "unknown variant `x`"),
-            (r#"{"start":"S1:Q"}"#, "starting state"),
+            (r#"{"start":"S1:Q"}"#, "initial state"),
             ("5", "invalid type"),
             ("", "not a setup"),
         ];
