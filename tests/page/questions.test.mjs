@@ -372,5 +372,5 @@ test("a question about something that has not happened says so, and leads to an 
   assert.equal(await ask(page, "why was the vote refused"), "Why was a vote refused?");
   assert.equal((await answered(page)).answer, "No vote has been refused so far in this run.");
   await panel(page).locator("[data-do=show-example]").click();
-  await page.locator(".show-steps").waitFor();
+  await page.locator(".playback").waitFor();
 });
