@@ -205,7 +205,7 @@ fn what_makes_no_schedule_is_refused_with_a_sentence() {
         (every(Fault::Crash, 0, None), "no schedule for ‘crash’ is active"),
         (every(Fault::Crash, 999, None), "between 1 ms and 600 s"),
         (every(Fault::Crash, 600_000_001, None), "between 1 ms and 600 s"),
-        (every(Fault::Crash, S, Some(0)), "omit the duration to make the fault permanent"),
+        (every(Fault::Crash, S, Some(0)), "duration must be between 1 µs and 600 s"),
         (every(Fault::Crash, S, Some(u64::MAX)), "duration must be between 1 µs and 600 s"),
         (every(Fault::StallDisk, S, None), "give a duration"),
         (every(Fault::Transfer, S, Some(S)), "leave out the duration"),
