@@ -98,3 +98,12 @@ fn different_committed_entries_may_have_the_same_term() {
     let trace = json!({"#meta": {"format": "ITF"}, "vars": [], "states": [state]});
     check([(verdicts(&account(&trace.to_string())), "committed a different entry of the same term.")]);
 }
+
+#[test]
+fn a_record_that_never_ends_is_refused() {
+    let mut intake = Intake::new("file");
+    intake.take(br##"{"#meta": {"format": "ITF"}, "vars": [], "states": ["##).unwrap();
+    let mebibyte = vec![b' '; 1 << 20];
+    let taken = (0..256).try_for_each(|_| intake.take(&mebibyte));
+    check([(error(taken), "A single record is larger than 256 MB.")]);
+}

@@ -1,7 +1,9 @@
 //! What authors are told about faulty lessons, and learners about generated questions.
 
 use crate::{check, error, lines};
+use wavetank::learn::grade::Assignment;
 use wavetank::learn::lesson::{TEXT_MAX, judge, parse, question, sorting};
+use wavetank::learn::record::{Progress, Work};
 
 /// A challenge whose body begins on line 11.
 fn lesson(body: &str) -> String {
@@ -67,4 +69,14 @@ fn a_wrong_order_of_events_is_explained() {
         (verdicts.clone(), "you left out one that can also happen"),
         (verdicts, "S2 isn't the leader and doesn't accept commands."),
     ]);
+}
+
+#[test]
+fn a_run_with_too_many_events_is_not_graded() {
+    let lesson = parse(&lesson("").replace("servers 3\nmanual", "servers 1\noption heartbeat 1ms")).unwrap();
+    let mut run = lesson.opening(0).unwrap().recording();
+    run.end.at_us = 300_000_000;
+    let works = vec![Work { step: 0, goals: vec![0], from: 0, run: run.into() }];
+    let grade = Assignment::new(lesson).unwrap().grade(&Progress { works, ..Progress::default() });
+    check([(format!("{:?}", grade.tasks), "more than 200,000 events, which is too many to replay")]);
 }

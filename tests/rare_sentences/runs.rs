@@ -12,6 +12,7 @@ use wavetank::pictures::diagram::Diagram;
 use wavetank::questions::{self, AboutServer, Asked, Fate, Meant, Question, find};
 use wavetank::raft::Index;
 use wavetank::sim::{Action, ClientId, EventId, Setup, World, notation};
+use wavetank::simulation::reach::reach;
 use wavetank::timeline::compare::Comparing;
 use wavetank::timeline::{Recording, Run};
 
@@ -170,4 +171,10 @@ fn shrinking_can_be_cancelled_before_it_finds_anything() {
     let mut run = cluster(5, 1);
     wait(&mut run, 40_000);
     check([(error(shrink(&run.recording(), &Target::Any, 1, |_, _| false)), "cancelled before it found")]);
+}
+
+#[test]
+fn a_search_for_a_distant_state_names_its_depth() {
+    let reached = reach("S1:F100", r#"{"restarts":100}"#).unwrap();
+    check([(reached.sentence, "no run of up to 60 steps reaches this state (61 states explored).")]);
 }
