@@ -1,0 +1,256 @@
+// What the details, the state table and the stage say in states that a run seldom stops in.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { call, harness, showPanel } from "./lib.mjs";
+
+const { open } = harness();
+
+const runFor = (page, ms) => call(page, "runFor", ms);
+const act = (page, ...actions) => page.evaluate((actions) => actions.forEach((action) => window.wavetank.act(action)), actions);
+const timeOut = (server) => ({ fire: { server, timer: "election" } });
+const put = (value, to) => ({ submit: { op: { put: { key: "x", value } }, to } });
+const get = (mode, to) => ({ submit: { op: { get: { key: "x" } }, mode, to } });
+const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id}, `) });
+const details = (page) => page.locator("#details");
+const says = (place, text) => place.getByText(text).first().waitFor();
+
+/** A paused run at its start, with three servers unless `query` says otherwise. */
+async function atStart(t, query = "") {
+  const page = await open(t, { query: `?seed=7&servers=3&noop=yes${query}` });
+  await call(page, "seek", "start");
+  return page;
+}
+
+/** A paused run in which S1 leads and has committed its no-op. */
+async function elected(t, query) {
+  const page = await atStart(t, query);
+  await act(page, timeOut("S1"));
+  await runFor(page, 150);
+  assert.deepEqual((await call(page, "state")).leaders, ["S1"]);
+  return page;
+}
+
+/** Asserts lines of the details, by name. A value is a text or a pattern. */
+async function shows(page, expected) {
+  await details(page).locator(".lines").first().waitFor();
+  // A term under the pointer would add its definition to the name of its line.
+  await page.mouse.move(0, 0);
+  await details(page).getByRole("tooltip").waitFor({ state: "detached" });
+  const read = (rows) => rows.map((row) => [...row.children].map((cell) => cell.innerText.replace(/\s/g, " ")));
+  const lines = new Map(await details(page).locator(".lines > div").evaluateAll(read));
+  for (const [name, value] of Object.entries(expected)) {
+    assert.ok(lines.has(name), `no line ‘${name}’ among ${[...lines.keys()].join(", ")}`);
+    if (value instanceof RegExp) assert.match(lines.get(name), value);
+    else assert.equal(lines.get(name), value);
+  }
+}
+
+/** Closes the details, and shows a panel in their place. */
+async function turnTo(page, panel) {
+  if (await details(page).count()) await page.keyboard.press("Escape");
+  await showPanel(page, panel);
+}
+
+/** Runs until a message is in flight whose content, as JSON, matches; selects it in the state table. */
+async function selectMessage(page, pattern) {
+  const row = await page.evaluate((pattern) => {
+    for (let ms = 0; ms < 1000; ms += 1) {
+      const messages = window.wavetank.state().messages.toSorted((a, b) => a.arrivesUs - b.arrivesUs);
+      const row = messages.findIndex(({ content }) => pattern.test(JSON.stringify(content)));
+      if (row >= 0) return row;
+      window.wavetank.runFor(1);
+    }
+    return -1;
+  }, pattern);
+  assert.ok(row >= 0, `no message matches ${pattern}`);
+  await turnTo(page, "State");
+  await page.locator(".table-wrap .messages button").nth(row).click();
+}
+
+const MOMENT = /^\d+\.\d+ ms$/;
+
+test("the details follow a read: its mode, the heartbeat round, the lease and a follower's ReadIndex", async (t) => {
+  const page = await atStart(t, "&lease=yes&stickiness=yes&checkQuorum=yes");
+  // With these options, servers that have just started refuse their votes for the shortest election timeout.
+  await runFor(page, 151);
+  await act(page, timeOut("S1"));
+  await runFor(page, 149);
+  await act(page, get("readIndex"), put("1"));
+  await turnTo(page, "Clients");
+  await says(page.locator(".lanes"), "1 queued");
+  await says(page.locator(".lane-text"), "x? (ReadIndex): waiting, attempt 1");
+  await page.locator(".lanes").getByRole("button", { name: "C1", exact: true }).click();
+  await shows(page, { Since: "300.00 ms", Attempts: "1" });
+  await selectMessage(page, /"get"/);
+  await shows(page, { "Read mode": "ReadIndex" });
+  await runFor(page, 16);
+  await server(page, "S1").click();
+  await shows(page, { "Pending reads": /^1 \(heartbeat round \d+ of \d+ confirmed\)$/, "Lease until": MOMENT, "CheckQuorum timer": /\d ms/ });
+  await selectMessage(page, /"appendEntries"/);
+  await shows(page, { "Heartbeat round": /^[1-9]\d*$/ });
+  await server(page, "S2").click();
+  await shows(page, { "Leader presumed alive": /^until [\d.]+ ms \(D4\.2\.3, D9\.6\)$/ });
+
+  await runFor(page, 200);
+  await act(page, get("follower", "S2"));
+  await selectMessage(page, /"readIndex":/);
+  await shows(page, { Request: "how far must I apply my log before I answer a read?" });
+  await selectMessage(page, /"readIndexReply"/);
+  await shows(page, { Reply: "apply the log up to index 2 first" });
+  await runFor(page, 100);
+  await act(page, get("follower", "S2"), { stepDown: { server: "S1" } });
+  await selectMessage(page, /"readIndexReply"/);
+  await shows(page, { Reply: "not the leader in the request's term" });
+});
+
+test("the details follow a PreVote, a leadership transfer, and a leader that loses its quorum", async (t) => {
+  const page = await atStart(t, "&preVote=yes&checkQuorum=yes");
+  await act(page, timeOut("S1"));
+  await server(page, "S1").click();
+  await says(details(page), /^PreVotes/);
+  await selectMessage(page, /"preVote"/);
+  await shows(page, { "Election term": "1" });
+  await runFor(page, 150);
+
+  await act(page, { transfer: { to: "S2" } });
+  await server(page, "S1").click();
+  await shows(page, { "Transferring leadership to": "S2, which was told to start an election (D3.10)", "Transfer timeout": /450\.00 ms/ });
+  await selectMessage(page, /"timeoutNow"/);
+  await shows(page, { Request: "S2 should start an election at once" });
+  await selectMessage(page, /"requestVote"/);
+  await shows(page, { "Leadership transfer": "yes, requested by the leader" });
+
+  await runFor(page, 100);
+  await act(page, { crash: { server: "S1" } }, { crash: { server: "S3" } });
+  await runFor(page, 700);
+  await server(page, "S2").click();
+  await details(page).getByRole("button", { name: "Why did S2 stop being leader?" }).click();
+  await says(details(page), /^Rule: .+ \(D6\.2\)\.$/);
+});
+
+test("the details follow a new server that catches up, and its snapshot", async (t) => {
+  const page = await elected(t, "&catchUpRounds=10&snapshotChunk=4");
+  await act(page, put("1"));
+  await runFor(page, 150);
+  await act(page, { snapshot: { server: "S1" } });
+  await runFor(page, 10);
+  await turnTo(page, "State");
+  await says(page.locator(".state-table"), /^1 to 2$/);
+
+  // Without its followers S1 cannot commit that S4 is a learner, so the change waits although S4 has caught up.
+  await act(page, { crash: { server: "S2" } }, { crash: { server: "S3" } }, { boot: { server: "S4" } }, { change: { change: { add: "S4" } } });
+  await server(page, "S1").click();
+  await shows(page, { "Catching up": /^\{?S4\}?: round 1, up to index 3$/, "Catch-up round timeout": /460\.00 ms/ });
+  await selectMessage(page, /"more"/);
+  await shows(page, { Reply: "send more, from byte 4" });
+  await runFor(page, 1000);
+  await server(page, "S1").click();
+  await shows(page, { "Catching up": /S4\}?: done; the change ‘.*S4.*’ is next$/ });
+
+  await server(page, "S4").click();
+  await call(page, "seek", { ms: 100 });
+  await says(details(page), "This server does not exist at this moment.");
+});
+
+test("the details say why a client's request was refused, and that it failed", async (t) => {
+  const page = await atStart(t, "&election=20000-30000&backtrack=hints&clientAttempts=1");
+  await act(page, put("1"));
+  await selectMessage(page, /"notLeader"/);
+  await shows(page, { Reply: "not the leader; no leader is known" });
+  await runFor(page, 1000);
+  await turnTo(page, "Clients");
+  await page.locator(".lanes").getByRole("button", { name: "C1", exact: true }).click();
+  await says(details(page), /: ✕ failed$/);
+
+  await act(page, timeOut("S1"));
+  await runFor(page, 150);
+  await act(page, put("2", "S2"));
+  await selectMessage(page, /"notLeader"/);
+  await shows(page, { Reply: "not the leader; try S1" });
+
+  // S1 appends the request as entry 2 while it is cut off; two later leaders have other entries from there on.
+  await act(page, { partition: { groups: [["S1"], ["S2", "S3"]] } }, timeOut("S2"));
+  await runFor(page, 100);
+  await page.locator('[data-log=S1] [data-index="2"]').click();
+  await says(details(page), "none at the moment");
+  await act(page, timeOut("S3"));
+  await runFor(page, 100);
+  await act(page, "heal");
+  await selectMessage(page, /"mismatch"/);
+  await says(details(page), "conflict: term 1 starts at index 1");
+  await selectMessage(page, /"erased"/);
+  await shows(page, { Reply: "another entry was committed in its place" });
+
+  await page.locator('[data-log=S1] [data-index="2"]').click();
+  await call(page, "seek", { ms: 100 });
+  await says(details(page), "This entry is not in the log at this moment.");
+});
+
+test("a server's details show a session until it expires, the register, and the disk's faults", async (t) => {
+  const page = await elected(t, "&sessions=yes&sessionLife=2");
+  await act(page, put("1"));
+  await selectMessage(page, /"session":true/);
+  await says(details(page), "yes; should take effect at most once");
+  await runFor(page, 100);
+  await server(page, "S1").click();
+  await says(details(page), "last command: no. 2; expires after 2 entries without a new command");
+  await act(page, ...["1", "2", "3"].map((value) => ({ propose: { server: "S1", op: { set: { value } } } })));
+  await runFor(page, 100);
+  await says(details(page), "expired; last command: no. 2");
+  await shows(page, { "(register)": "3" });
+
+  await details(page).getByText("Snapshot, disk and clock").click();
+  await details(page).locator("[data-do=lying-disk]").click();
+  await details(page).getByRole("button", { name: "Make disk honest" }).click();
+  await details(page).locator("[data-do=lying-disk]").waitFor();
+  await details(page).locator("[name=diskFsync]").fill("slow");
+  await page.keyboard.press("Enter");
+  await says(page.locator(".notice"), /S1's disk was not changed: .+, or leave the field empty\./);
+});
+
+test("the page describes a link, a copy, a partition, and more messages than it can show", async (t) => {
+  const page = await elected(t, "&servers=5&latency=10-15");
+  await runFor(page, 5);
+  await page.locator("[data-link=S1-S2]").dispatchEvent("click");
+  await shows(page, { Latency: /^10.15 ms$/, Loss: "0%", "Messages in flight": /^\d$/ });
+
+  await act(page, { send: { from: "S1", to: "S2" } });
+  const { name } = (await call(page, "state")).messages.find(({ name }) => name === "S1>S2@155000");
+  await act(page, { duplicate: { message: name } }, { drop: { message: name } });
+  await turnTo(page, "State");
+  await page.locator(".table-wrap .messages").getByRole("button", { name: "S1 → S2" }).last().click();
+  await shows(page, { Copy: "1" });
+
+  await page.evaluate(() => {
+    while (window.wavetank.state().messages.length < 410) {
+      window.wavetank.act({ fire: { server: "S1", timer: "heartbeat" } });
+      window.wavetank.runFor(0.01);
+    }
+  });
+  const count = (await call(page, "state")).messages.length;
+  await turnTo(page, "State");
+  await says(page.locator(".table-wrap"), new RegExp(`^and ${count - 60} more$`));
+  await says(page.locator(".stage-more"), `and ${count - 400} more messages`);
+
+  await runFor(page, 40);
+  await act(page, { partition: { groups: [["S1", "S2", "S3", "S4"], ["S5"]] } });
+  await says(page.locator(".table-wrap"), /Messages from S1 to \{?S5\}? are lost/);
+  // Hovering waits until a server has come to rest at its new place.
+  await server(page, "S3").hover();
+  await page.mouse.down();
+  const box = await server(page, "S5").boundingBox();
+  await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 4 });
+  await says(page.locator(".stage-hint"), /Drop here to put .*S3.*S5.* on one side, cut off from all other servers\./);
+});
+
+test("a key that can do nothing says why, and the glossary explains the dotted terms", async (t) => {
+  const page = await atStart(t);
+  await page.keyboard.press("m");
+  await says(page.locator(".notice"), "There are no messages in flight.");
+  await act(page, ...["S1", "S2", "S3"].map((server) => ({ crash: { server } })));
+  await page.keyboard.press("t");
+  await says(page.locator(".notice"), /no election timer is running/i);
+  await page.keyboard.press("j");
+  await says(page.getByRole("dialog"), /^Terms with a dotted underline show their definitions/);
+});
