@@ -3,7 +3,7 @@
 use super::answer::Answer;
 use super::elections::needed;
 use super::figure2::Line;
-use super::safety::was_always_sound;
+use super::sound::was_always_sound;
 use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{Claim, Fate, why_not_committed};

@@ -17,6 +17,7 @@ mod progress;
 mod replication;
 mod safety;
 mod servers;
+mod sound;
 mod timeouts;
 mod view;
 mod what_if;

@@ -3,11 +3,12 @@
 use super::answer::{Answer, Shown};
 use super::entries::{is_committed, term_of};
 use super::figure2::Line;
+use super::sound::{is_sound, lying, was_always_sound};
 use super::view::View;
 use super::{AboutServer, Question, Slot};
 use crate::explain::{ballot, rules_off};
 use crate::kv::Op;
-use crate::raft::{Body, Index, Message, Rule, Rules, ServerId, ServerSet, Term, Timer};
+use crate::raft::{Body, Index, Message, Rule, ServerId, Term, Timer};
 use crate::sim::{Action, Content, Packet, Server, World};
 use crate::timeline::Run;
 use crate::words::{Arg, clauses, say};
@@ -48,24 +49,6 @@ pub(super) fn safe(view: View, slot: Slot) -> Answer {
         None => Answer::new(say!("answer-undecided", index, committed, causes)),
     };
     answer.line(Line::VoteGrant).then(Question::Committed(slot))
-}
-
-/// Whether Raft's guarantees apply now: every rule is on, and no disk lies.
-pub(super) fn is_sound(world: &World) -> bool {
-    world.rules().off().next().is_none() && lying(world).is_empty()
-}
-
-/// Whether Raft's guarantees have applied throughout. A rule that is on again does not undo the harm that was done without it.
-pub(super) fn was_always_sound(run: &Run) -> bool {
-    let harms = |action: &Action| match action {
-        Action::SetRules { off } => *off != Rules::ALL_ON,
-        _ => action.is_outside_fault_model(Rules::ALL_ON),
-    };
-    run.world().setup().rules_off == Rules::ALL_ON && !run.actions().iter().any(|done| harms(&done.action))
-}
-
-fn lying(world: &World) -> ServerSet {
-    world.servers().iter().filter(|server| server.disk.lies).map(|server| server.node.id()).collect()
 }
 
 /// Why a run was not always sound: the rules that are off and the disks that lie, or else its past.

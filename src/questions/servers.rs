@@ -2,7 +2,7 @@
 
 use super::answer::Answer;
 use super::figure2::Line;
-use super::safety::is_sound;
+use super::sound::is_sound;
 use super::view::{View, stands};
 use super::{AboutServer, Question};
 use crate::explain::{Because, Claim, who_believes};

@@ -1,0 +1,24 @@
+//! Whether a run keeps to Raft's rules and fault model, on which all of its guarantees rest.
+
+use crate::raft::{Rules, ServerSet};
+use crate::sim::{Action, World};
+use crate::timeline::Run;
+
+/// Whether Raft's guarantees apply now: every rule is on, and no disk lies.
+pub(super) fn is_sound(world: &World) -> bool {
+    world.rules().off().next().is_none() && lying(world).is_empty()
+}
+
+/// Whether Raft's guarantees have applied throughout. A rule that is on again does not undo the harm that was done without it.
+pub(super) fn was_always_sound(run: &Run) -> bool {
+    let harms = |action: &Action| match action {
+        Action::SetRules { off } => *off != Rules::ALL_ON,
+        _ => action.is_outside_fault_model(Rules::ALL_ON),
+    };
+    run.world().setup().rules_off == Rules::ALL_ON && !run.actions().iter().any(|done| harms(&done.action))
+}
+
+/// The servers whose disks lie.
+pub(super) fn lying(world: &World) -> ServerSet {
+    world.servers().iter().filter(|server| server.disk.lies).map(|server| server.node.id()).collect()
+}
