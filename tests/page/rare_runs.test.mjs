@@ -1,0 +1,368 @@
+// What the page says in rare states: unusual runs, wrong input, damaged files, and a browser that refuses.
+
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { call, drawn, file, harness, showPanel, started } from "./lib.mjs";
+
+const { open } = harness();
+
+const does = (page, name) => page.locator(`[data-do="${name}"]`);
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const shows = (within, text) => within.getByText(text).first().waitFor();
+const notice = (page, text) => shows(page.locator(".notices"), text);
+const act = (page, action) => call(page, "act", action);
+const put = (value) => ({ op: { put: { key: "x", value } } });
+const upload = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+const choose = (page, name, text) => page.locator("header input[type=file]").setInputFiles(upload(name, text));
+
+/** Text that does not compress: 44 characters for each of `count`. */
+const noise = (count, salt = "") =>
+  Array.from({ length: count }, (_, n) => createHash("sha256").update(`${salt} ${n}`).digest("base64")).join("");
+
+/** Goes to a fresh run of the same setup, before its first event. */
+const rewind = async (page) => call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
+
+/** A page, paused before the first event of its run. */
+async function begun(t, query = "?seed=7", options = {}) {
+  const page = await open(t, { query, ...options });
+  await call(page, "pause");
+  await rewind(page);
+  return page;
+}
+
+/** Opens the page at another address. */
+async function visit(page, query) {
+  await page.goto(new URL(query, page.url()).href);
+  await started(page);
+}
+
+/** Loads a state in compact notation. */
+async function loadState(page, text) {
+  await showPanel(page, "State");
+  await page.locator("[name=open-state]").fill(text);
+  await button(page, "Load state").click();
+}
+
+/** Moves the pointer along the whole tape and across its lanes, and returns all that the tape says on the way. */
+async function tips(page) {
+  await does(page, "zoom-whole").click();
+  return page.locator(".tape-scope").evaluate((tape) => {
+    const { left, top, width, height } = tape.getBoundingClientRect();
+    const lines = new Set();
+    // The names of the lanes take the first pixels.
+    for (let x = 50; x < width; x += 1) {
+      const at = { clientX: left + x, clientY: top + ((x * 7) % height) };
+      tape.dispatchEvent(new PointerEvent("pointermove", { ...at, pointerType: "mouse", bubbles: true }));
+      for (const line of document.querySelector(".tape-tip").textContent.split("\n").slice(1)) lines.add(line);
+    }
+    return [...lines].join("\n");
+  });
+}
+
+test("the tape names each kind of mark under the pointer", async (t) => {
+  const page = await begun(t, "?seed=7&servers=3");
+  await call(page, "runFor", 1000);
+  const [leader] = (await call(page, "state")).leaders;
+  const others = ["S1", "S2", "S3"].filter((id) => id !== leader);
+  await act(page, { submit: put("kept") });
+  await call(page, "runFor", 500);
+  await act(page, { snapshot: { server: leader } });
+  await act(page, { partition: { groups: [[leader], others] } });
+  await act(page, { propose: { server: leader, ...put("lost") } });
+  await call(page, "runFor", 1000);
+  await act(page, { propose: { server: others[0], ...put("other") } });
+  await act(page, "heal");
+  await call(page, "runFor", 500);
+  await act(page, { boot: { server: "S4" } });
+  await act(page, { schedule: { fault: "crash", everyUs: 700_000, forUs: 100_000 } });
+  await act(page, { schedule: { fault: "partition", everyUs: 1_000_000, forUs: 100_000 } });
+  await call(page, "runFor", 2300);
+  await act(page, "calm");
+  await act(page, { partition: { groups: [["S1"], ["S2"], ["S3"], ["S4"]] } });
+  await act(page, { submit: put("unanswered") });
+  await call(page, "runFor", 15_000);
+  const said = await tips(page);
+  assert.match(said, new RegExp(`^${leader} commits up to index \\d`, "m"));
+  assert.match(said, new RegExp(`^${leader}: snapshot up to index \\d$`, "m"));
+  assert.match(said, new RegExp(`^${leader} loses its entries from index \\d on$`, "m"));
+  assert.match(said, new RegExp(`^cut off from ${others[0]}.+${others[1]}$`, "m"));
+  assert.match(said, /^▾ .+ \(and 2 more here\)$/m);
+  assert.match(said, /^scheduled fault or repair on S\d/m);
+  assert.match(said, /^scheduled fault or repair( \(and \d more here\))?$/m);
+  assert.match(said, /^C\d gives up on request \d; its outcome is unknown$/m);
+  assert.match(said, /^S4: not added yet$/m);
+});
+
+test("a run says when it has nothing to undo, to jump to or to do, and when its branches are alike or too many", async (t) => {
+  const page = await open(t, { query: "?seed=7&servers=1" });
+  await call(page, "pause");
+  await page.keyboard.press("Control+z");
+  await notice(page, "Nothing to undo.");
+  await rewind(page);
+  await call(page, "runFor", 600);
+  await page.locator(".tape-jumps select").selectOption("deletion");
+  await does(page, "jump-back").click();
+  await notice(page, "No earlier deletion of a log entry.");
+
+  const result = page.locator(".compare-result");
+  await call(page, "seek", "start");
+  await call(page, "do", "fork");
+  await call(page, "runFor", 600);
+  await showPanel(page, "Branches");
+  await does(page, "compare").click();
+  await shows(result, /^No difference found between .+ and .+, compared event by event\.$/);
+  await act(page, { schedule: { fault: "pause", everyUs: 60_000_000 } });
+  await does(page, "compare").click();
+  await shows(result, /^In .+, nothing more happens\.$/);
+  await call(page, "do", "undo");
+  await act(page, { schedule: { fault: "pause", everyUs: 90_000_000 } });
+  // To the same end; the half microsecond guards against rounding down.
+  await call(page, "runFor", (600_000.5 - (await call(page, "state")).nowUs) / 1000);
+  await does(page, "compare").click();
+  await shows(result, "No difference: servers, logs, state machines and replies to clients are the same.");
+
+  await act(page, "calm");
+  await act(page, { crash: { server: "S1" } });
+  await call(page, "runFor", 1000);
+  await button(page, "Step").click();
+  await notice(page, "Nothing more will happen on its own.");
+  await does(page, "jump-on").click();
+  await notice(page, "No later deletion of a log entry found.");
+
+  await page.evaluate(() => {
+    for (let n = 0; n < 63; n += 1) {
+      window.wavetank.seek("start");
+      window.wavetank.do("fork");
+      window.wavetank.runFor(600);
+    }
+  });
+  await notice(page, "This run has reached the limit of 64 branches");
+});
+
+test("forms refuse wrong input, and schedules and workloads can be stopped", async (t) => {
+  const page = await begun(t);
+  await showPanel(page, "Options");
+  const schedule = async (every) => {
+    await page.locator("[name=every]").fill(every);
+    await page.locator("[name=for]").fill("");
+    await does(page, "schedule").click();
+  };
+  await schedule("0");
+  await notice(page, "The interval must be at least 1 ms.");
+  await schedule("often");
+  await notice(page, /^No schedule was started: .+\.$/);
+  await schedule("2000");
+  const stop = page.getByRole("button", { name: /^Stop: every 2.*s, crash/ });
+  assert.equal(await stop.innerText(), "Stop");
+  await stop.click();
+  await stop.waitFor({ state: "detached" });
+
+  await call(page, "do", "setup");
+  await page.locator(".setup [name=seed]").fill("many");
+  await page.keyboard.press("Tab");
+  await shows(page, /^‘seed=many’ cannot be used \(.+\)\.$/);
+  await page.keyboard.press("Escape");
+
+  // The field limits characters, and the notation bytes.
+  await loadState(page, "é".repeat(2001));
+  await shows(page, "the text is 4,002 bytes long, but 4,000 is the maximum");
+  await loadState(page, "S1:P1 1 / S2:F1 1 / S3:F1 1");
+  await does(page, "find-way").click();
+  await shows(page, /^This search is not possible: the search does not cover PreVote/);
+  await page.locator(".rail-back").click();
+  await loadState(page, "S1:L2 12 c2 / S2:L2 22 c2 / S3:L2 11 c2 / S4:L2 2 c1 / S5:L2 1 c1");
+  await shows(page, /^And \d+ more reasons\.$/);
+});
+
+test("a violation by lying disks is marked on the tape, and can be neither repaired nor hunted", async (t) => {
+  const page = await begun(t, "?seed=7&servers=3");
+  await call(page, "runFor", 1000);
+  await page.evaluate(() => {
+    const { wavetank } = window;
+    for (const server of ["S1", "S2", "S3"]) wavetank.act({ setDisk: { server, lies: true } });
+    wavetank.act({ submit: { op: { put: { key: "x", value: "1" } } } });
+    wavetank.runFor(200);
+    for (const server of ["S1", "S2", "S3"]) wavetank.act({ crash: { server } });
+    for (const server of ["S1", "S2", "S3"]) wavetank.act({ restart: { server } });
+    wavetank.runFor(1000);
+  });
+  await drawn(page);
+  assert.match(await tips(page), /^Violated: \w+/m);
+  await button(page, "Turn on all rules and replay").click();
+  await notice(page, "All rules were on in this run.");
+  await showPanel(page, "Search");
+  await button(page, "Hunt from here").click();
+  await shows(page, /is already violated here\. Go back to a moment before the violation\./);
+
+  // The same run without a rule that has nothing to do with it.
+  const recording = await call(page, "recording");
+  await visit(page, "?seed=7&servers=3&off=snapshotOnlyIfNewer");
+  await call(page, "pause");
+  await call(page, "load", { ...recording, setup: (await call(page, "recording")).setup });
+  await button(page, "Turn the rule on and replay").click();
+  await notice(page, "No rule that you turned on refused anything, yet a property is violated");
+});
+
+test("the diagram of a long run moves earlier, later and back to the current moment", async (t) => {
+  const page = await begun(t);
+  await call(page, "runFor", 70_000);
+  await act(page, { partition: { groups: [["S1", "S2", "S3"], ["S4", "S5"]] } });
+  await does(page, "diagram").click();
+  const stretch = page.locator(".diagram-stretch");
+  const first = async () => Number(/Events ([\d,]+) to/.exec(await stretch.innerText())[1].replaceAll(",", ""));
+  const move = async (name) => {
+    const before = await stretch.locator("span").innerText();
+    await button(stretch, name).click();
+    await stretch.getByText(before).waitFor({ state: "detached" });
+    return first();
+  };
+  await button(stretch, "Earlier").waitFor();
+  const now = await first();
+  await page.locator(".diagram-canvas").press("End");
+  await shows(page.locator("#diagram-now"), "Whole cluster");
+  const earlier = await move("Earlier");
+  assert.ok(earlier < now, `${earlier} is before ${now}`);
+  assert.ok((await move("Later")) > earlier);
+  await move("Earlier");
+  assert.equal(await move("Current moment"), now);
+});
+
+test("exports, links and files say what the browser refused", async (t) => {
+  const page = await begun(t, "?seed=7&off=oneVotePerTerm");
+  const dialog = page.getByRole("dialog");
+  const exported = async (what, refusal) => {
+    await dialog.getByRole("radio", { name: what, exact: true }).check();
+    await page.evaluate(refusal);
+    await does(page, "export-save").click();
+  };
+  await file(page, "Export");
+  await dialog.getByRole("radio", { name: "Logs", exact: true }).check();
+  const format = dialog.getByRole("combobox", { name: "Format" });
+  await format.selectOption({ index: 0 });
+  const [download] = await Promise.all([page.waitForEvent("download"), does(page, "export-save").click()]);
+  const svg = await readFile(await download.path(), "utf8");
+  assert.match(svg, />no entries</);
+  assert.match(svg, /5 servers · without \w+/);
+  await format.selectOption({ index: 1 });
+  await exported("Logs", () => void (HTMLCanvasElement.prototype.toBlob = (done) => done(null)));
+  await shows(dialog, "The browser could not create the picture. Try again, or choose SVG.");
+  await exported("Recording", () => void (URL.createObjectURL = undefined));
+  await shows(dialog, "The browser did not save the file. Allow downloads and try again.");
+  await exported("Recording", () => void (window.Blob = undefined));
+  await shows(dialog, "The browser has no room left for the file.");
+  await visit(page, "?seed=8");
+
+  await call(page, "pause");
+  await act(page, { submit: put(noise(80)) });
+  await does(page, "share").click();
+  await shows(dialog, "Some chat and email apps cut off links longer than 2,000 to 8,000 characters.");
+  await page.keyboard.press("Escape");
+  await page.evaluate(() => delete window.CompressionStream);
+  await does(page, "share").click();
+  await shows(dialog, "This browser is too old to pack a run into a link.");
+  await page.keyboard.press("Escape");
+
+  await page.evaluate(() => delete window.Worker);
+  await showPanel(page, "Search");
+  await button(page, "Hunt from here").click();
+  await shows(page, "The worker could not be started.");
+
+  const dataTransfer = await page.evaluateHandle(() => {
+    const data = new DataTransfer();
+    data.items.add(new File([" ".repeat(33 << 20)], "large.wavetank.json"));
+    return data;
+  });
+  await page.dispatchEvent("body", "dragover", { dataTransfer });
+  await shows(page, "Drop the files to open them");
+  await page.dispatchEvent("body", "drop", { dataTransfer });
+  await shows(page, /The file is 3\d MB; the maximum for a run is 32 MB\./);
+  await page.evaluate(() => void (File.prototype.text = () => Promise.reject(new DOMException("gone", "NotReadableError"))));
+  await choose(page, "lesson.md", "# Gone");
+  await shows(page, "The file could not be read. Choose it again.");
+});
+
+test("missing or damaged words, lists, lessons and stored runs are explained", async (t) => {
+  const page = await begun(t, "?seed=7", { expected: [/language-zh/, /Failed to load resource/] });
+  await page.route("**/language-zh*", (route) => route.abort());
+  await does(page, "language").click();
+  await notice(page, /^The page could not switch to /);
+
+  const damaged = (route) => route.fulfill({ body: "damaged" });
+  for (const [path, text] of [
+    [/lessons\/en\/index\.json/, /\(expected value at line 1 column 1\)$/],
+    [/broken\/index\.json/, /The list of demonstrations cannot be read \(.+\)\. Reload the page\./],
+  ]) {
+    await page.route(path, damaged);
+    await showPanel(page, "Legend");
+    await showPanel(page, "Lessons");
+    await shows(page, text);
+    await page.unroute(path);
+  }
+  await showPanel(page, "Legend");
+  await showPanel(page, "Lessons");
+  await page.locator('.examples input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));
+  await notice(page, "This file contains no lesson progress.");
+
+  await page.route(/lessons\/en\/votes\.md/, damaged);
+  for (const [lesson, text] of [
+    ["no.such", "There is no such lesson."],
+    ["lab:nothing", "There is no such experiment."],
+    ["own:0", "This lesson is no longer kept in this browser."],
+    ["shared", "The address contains no lesson."],
+    ["votes", /^This lesson can't be opened \(.+\)/],
+  ]) {
+    await visit(page, `?lesson=${lesson}`);
+    await notice(page, text);
+  }
+
+  // The storage answers with damaged text, or with nothing.
+  for (const [stored, text] of [
+    ["damaged", /The run in this tab cannot be opened again\. \w+/],
+    [undefined, "The run in this tab is no longer in the browser's storage."],
+  ]) {
+    await visit(page, `?seed=${stored ? 8 : 9}`);
+    await page.addInitScript((stored) => {
+      localStorage.clear();
+      Object.defineProperty(window, "wavetankKept", {
+        configurable: true,
+        set: (kept) => Object.defineProperty(window, "wavetankKept", { value: { ...kept, text: async () => stored } }),
+      });
+    }, stored);
+    await page.reload();
+    await notice(page, text);
+  }
+});
+
+test("a lesson of one's own says when it cannot be stored, solved, linked or judged", async (t) => {
+  // The worker that plays the lesson may still be loading.
+  const page = await begun(t, "?seed=7", { expected: [/\.(wasm|ftl) net::ERR_ABORTED/] });
+  const fence = "```";
+  const lesson = (text) =>
+    ["# Alone", "minutes: 1", "", text, "", `${fence}start`, "servers 1", "manual", fence, "goal: S1 is in term 99 :: term(S1) = 99"]
+      .concat("hint: search", `${fence}solution`, "timeout S1", fence, "")
+      .join("\n");
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await choose(page, "alone.md", lesson(`Go on.\n\n${noise(1000)}`));
+  await notice(page, "This browser could not store the lesson, so it will be gone when you reload.");
+  await button(page, "Hint").click();
+  await shows(page, "The search found no solution from here within its limits.");
+  await page.route(/worker-\w+\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: 'postMessage("damaged")' }));
+  await button(page, "Hint").click();
+  await shows(page, /^The search could not run\. The worker's answer could not be read: /);
+  await button(page, "Close the lesson").click();
+  await showPanel(page, "Lessons");
+  await does(page, "own-share").click();
+  await shows(page, "This lesson is too long for a link. Save it as a file instead.");
+
+  const answers = ["- Two. :: leaders = 2", "  > No.", "- Three. :: leaders = 3", "  > No."];
+  const question = ["ask: How many lead?", ...answers, `${fence}then`, "timeout S1", fence, "because: Nobody has voted."];
+  await choose(page, "odd.md", ["# Odd", "minutes: 1", "", "Guess.", "", `${fence}start`, "servers 3", "manual", fence, ...question, ""].join("\n"));
+  await page.locator(".lesson").locator("[data-choice]").first().click();
+  await notice(page, "None of the answers fits what happened.");
+});
