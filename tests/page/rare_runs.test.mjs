@@ -277,7 +277,7 @@ test("exports, links and files say what the browser refused", async (t) => {
   await page.dispatchEvent("body", "dragover", { dataTransfer });
   await shows(page, "Drop the files to open them");
   await page.dispatchEvent("body", "drop", { dataTransfer });
-  await shows(page, /The file is 3\d MB; the maximum for a run is 32 MB\./);
+  await shows(page, /The file is 33 MB; the maximum for a run is 32 MB\./);
   await page.evaluate(() => void (File.prototype.text = () => Promise.reject(new DOMException("gone", "NotReadableError"))));
   await choose(page, "lesson.md", "# Gone");
   await shows(page, "The file could not be read. Choose it again.");
