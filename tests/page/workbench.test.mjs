@@ -518,6 +518,14 @@ test("the sentence about a pattern of cuts is shown whole on a laptop", async (t
   assert.ok(shown);
 });
 
+test("a tiny stage has no hand tools, which would lie on their server", async (t) => {
+  const page = await open(t, { query: "?seed=7", size: { width: 844, height: 390 } });
+  await call(page, "pause");
+  await page.locator(".stage .server").first().hover();
+  await page.locator(".hand-tools").waitFor({ state: "attached" });
+  assert.equal(await page.locator(".hand-tools").isVisible(), false);
+});
+
 test("a partition needs a server on each side", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3" });
   await page.locator("[data-do=partition]").click();
