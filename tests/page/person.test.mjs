@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, harness, showPanel } from "./lib.mjs";
+import { SIZES, call, drawn, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -104,6 +104,9 @@ test("a server dragged away from the others is cut off, and dragged to one of th
   };
   await drag({ x: stage.x + stage.width - 30, y: stage.y + 30 });
   await page.waitForFunction((id) => (window.wavetank.state().cuts[id] ?? []).length === 4, leader);
+  // The sides move apart; a person waits until they stand.
+  await drawn(page);
+  await page.waitForFunction(() => [...document.querySelectorAll(".stage .server")].every((it) => it.getAnimations().length === 0));
   const box = await server(page, other).boundingBox();
   await drag({ x: box.x + box.width / 2, y: box.y - 20 });
   await page.waitForFunction(() => Object.keys(window.wavetank.state().cuts).length === 0);
