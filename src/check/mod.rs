@@ -154,7 +154,7 @@ impl Checker {
 
     /// What a client asks and is told.
     fn look_at_client(&mut self, world: &World, step: &Stepped) {
-        let client = step.client.and_then(|id| world.clients().iter().find(|client| client.id == id));
+        let client = step.client.and_then(|id| world.client(id));
         if let Some(finding) = client.and_then(|client| self.linearizability.look(client, step.event)) {
             self.report(Property::Linearizability, finding, step.event, world.now_us());
         }

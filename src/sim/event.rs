@@ -45,7 +45,7 @@ pub struct Event {
     /// Where links were cut or mended: all that are cut from now on.
     #[serde(skip)]
     pub cuts: Option<Box<Cuts>>,
-    /// Where options were set: those that were in force before.
+    /// If the event set options, those that were in force before.
     #[serde(skip)]
     pub old_options: Option<Box<Options>>,
 }
@@ -67,7 +67,7 @@ impl Event {
     }
 }
 
-/// The decision by which a vote, or the word to give one, was refused, if it was.
+/// The decision by which a vote or a pre-vote was refused, if it was.
 #[must_use]
 pub fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
     use Rule::*;

@@ -55,7 +55,7 @@ impl Checkpoints {
         Checkpoints { all: vec![Arc::new(Checkpoint::of(run))], complete: 0..0 }
     }
 
-    /// The last one with at most `events` events.
+    /// The last one with at most this many events.
     pub(super) fn before_event(&self, events: u64) -> &Arc<Checkpoint> {
         self.last_of(self.all.partition_point(|checkpoint| checkpoint.events() <= events))
     }
@@ -74,7 +74,7 @@ impl Checkpoints {
         self.all.iter()
     }
 
-    /// Those with at most `events` events: what a branch shares that begins there.
+    /// Those with at most this many events. A branch that begins there shares them.
     pub(super) fn until(&self, events: u64) -> Checkpoints {
         let shared =
             self.all.iter().filter(|checkpoint| checkpoint.events() <= events.max(self.all[0].events()));

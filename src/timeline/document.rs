@@ -227,7 +227,7 @@ impl Document {
         self.branches.get(usize::try_from(self.current).ok()?)
     }
 
-    /// The document with another branch, which leaves the one that is shown after `events` events, has this
+    /// The document with another branch, which leaves the one that is shown after this many events, has this
     /// recording up to now, and is shown from now on. Without it, where there are as many as there can be.
     #[must_use]
     pub fn forked(mut self, recording: Recording, events: u64) -> Document {

@@ -516,7 +516,7 @@ impl Timeline {
         true
     }
 
-    /// Lets things happen until it is so, by at most `budget` events. Whether it is so.
+    /// Runs until the condition holds, for at most `budget` events. Returns whether it holds.
     fn step_until(&mut self, budget: u64, is_so: impl Fn(&Timeline) -> bool) -> bool {
         let most = self.run.world.events().saturating_add(budget);
         while self.run.world.events() < most && self.step() {

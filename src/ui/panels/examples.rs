@@ -201,7 +201,7 @@ pub fn show(tank: &Tank, name: &str, steps: usize) {
     }
 }
 
-/// Opens an example after `steps` of its steps.
+/// Opens an example at the given step.
 fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
     match opens {
         Opens::Figure | Opens::Retold(_) => {

@@ -102,7 +102,7 @@ pub async fn recording(file: &str) -> Result<Recording, String> {
     Recording::from_json(&text).map_err(|error| error.to_string())
 }
 
-/// Fetches the recording of that name and shows it after `steps` of its steps.
+/// Fetches the recording of that name and shows it at the given step.
 pub fn show(tank: &Tank, name: &str, title: String, steps: usize) {
     let (tank, name) = (tank.clone(), name.to_owned());
     spawn_local(async move {

@@ -313,7 +313,7 @@ impl Scope {
         }
     }
 
-    /// Shows `times` times as much, around `x` (of the plot); without one, around the moment.
+    /// Multiplies the visible span by `times`, around `x` (of the plot); without one, around the moment.
     pub fn zoom(&mut self, times: f64, x: Option<f64>, tank: &Tank) {
         let run = self.position(tank);
         let head = self.window.x(run.head);
@@ -337,7 +337,7 @@ impl Scope {
         (self.follows, self.grows) = (true, false);
     }
 
-    /// Shows what lies `pixels` pixels further on, and no longer follows.
+    /// Scrolls the tape by this many pixels, and stops following the moment.
     pub fn pan(&mut self, pixels: f64, tank: &Tank) {
         let run = self.position(tank);
         self.window = self.window.moved(pixels, run.places.end);
