@@ -197,7 +197,11 @@ impl Observer for Hunter<'_> {
 impl Watch for Hunter<'_> {
     fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
         event.iter().for_each(|event| self.counts.happened(event));
-        self.seeker.happened(world, step, event);
+        self.seeker.happened(world, step, None);
+    }
+
+    fn compares(&self) -> bool {
+        false
     }
 }
 

@@ -15,8 +15,9 @@ pub struct Counts(Map<&'static str, u64>);
 impl Counts {
     /// Adds `times` to the count of `what`.
     pub fn count(&mut self, what: &'static str, times: u64) {
-        // A name mostly comes from one place in the code, and addresses compare faster than texts.
-        if let Some((_, count)) = self.0.pairs_mut().find(|(name, _)| std::ptr::eq(**name, what)) {
+        // A name mostly comes from one place in the code, and addresses compare faster than texts. The most frequent
+        // names are late in the alphabet.
+        if let Some((_, count)) = self.0.pairs_mut().rfind(|(name, _)| std::ptr::eq(**name, what)) {
             *count += times;
             return;
         }

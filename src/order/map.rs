@@ -53,7 +53,7 @@ impl<K, V> Map<K, V> {
     }
 
     /// The keys and their values, to change the values.
-    pub fn pairs_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
+    pub fn pairs_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
 

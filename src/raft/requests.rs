@@ -17,6 +17,12 @@ impl Node {
         self.request_for(peer, |from, most| self.log.slice(from, most))
     }
 
+    /// Whether [`Node::rpc_for`] has a request for that peer.
+    #[must_use]
+    pub fn has_request_for(&self, peer: ServerId) -> bool {
+        self.request_for(peer, |_, _| Entries::default()).is_some()
+    }
+
     /// [`Node::rpc_for`], with entries from where the caller has them.
     pub(super) fn request_for(
         &self,

@@ -30,8 +30,8 @@ pub struct Event {
     pub server: Option<ServerId>,
     /// The events without which it would not have happened, or not then.
     pub causes: [Option<EventId>; 2],
-    /// What the server decided, in order. Events that decided the same share it.
-    pub guards: Arc<[Guard]>,
+    /// What the server decided, in order.
+    pub guards: Guards,
     /// The server before and after.
     pub change: Option<Change>,
     /// The messages that left.
@@ -51,6 +51,33 @@ pub struct Event {
 }
 
 impl Event {
+    /// An event that has just begun.
+    #[inline]
+    pub(super) fn new(
+        id: EventId,
+        at_us: u64,
+        what: What,
+        server: Option<ServerId>,
+        causes: [Option<EventId>; 2],
+        change: Option<Change>,
+    ) -> Event {
+        Event {
+            id,
+            at_us,
+            what,
+            server,
+            causes,
+            guards: Guards::default(),
+            change,
+            sent: Sent::default(),
+            waiting: 0,
+            wrote: None,
+            finished: None,
+            cuts: None,
+            old_options: None,
+        }
+    }
+
     /// Whether a schedule did it: an action that has a cause, while nothing in the run is the cause of what
     /// somebody does.
     #[must_use]
@@ -74,6 +101,30 @@ pub fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
     let gates =
         [Stickiness, RefuseStaleVoteRequest, PreVote, OneVotePerTerm, LogUpToDate, PreVoteLogUpToDate];
     guards.iter().find(|guard| gates.contains(&guard.rule) && guard.refused())
+}
+
+/// The decisions of an event. Events that decided the same share them, and an empty list costs nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Guards(Option<Arc<[Guard]>>);
+
+impl From<&[Guard]> for Guards {
+    fn from(guards: &[Guard]) -> Guards {
+        Guards((!guards.is_empty()).then(|| guards.into()))
+    }
+}
+
+impl Deref for Guards {
+    type Target = [Guard];
+
+    fn deref(&self) -> &[Guard] {
+        self.0.as_deref().unwrap_or(&[])
+    }
+}
+
+impl Serialize for Guards {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        (**self).serialize(serializer)
+    }
 }
 
 /// The messages that left in an event, in their order. Mostly there is one, and that takes no memory of its own.
@@ -184,6 +235,13 @@ pub struct Change {
     pub after: Arc<Brief>,
     /// From which index on the log was written to.
     pub log_from: Option<Index>,
+}
+
+impl Change {
+    /// A server that stays as it is.
+    pub(super) fn none(before: Arc<Brief>) -> Change {
+        Change { after: Arc::clone(&before), before, log_from: None }
+    }
 }
 
 /// A server's state in brief.

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::content::{Answer, Content, DropReason};
 use super::disk::Disk;
 use super::draw::Shape;
-use super::event::{Brief, Change, Event, EventId, Finished, Sent, Stepped, TookEffect, What};
+use super::event::{Change, Event, EventId, Stepped, TookEffect, What};
 use super::names::{ClientId, Endpoint, PacketName};
 use super::net::{Network, Packet};
 use super::options::Options;
@@ -31,6 +31,11 @@ pub trait Watch: Observer {
     /// Something has happened. The event is built only for an observer that watches; its guards are
     /// empty: the watcher has heard them.
     fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>);
+
+    /// Whether its events need [`Event::change`], which takes a copy of each state that a server passes through.
+    fn compares(&self) -> bool {
+        true
+    }
 }
 
 /// A watcher that is told of what was decided once the event is over. All of them come to the world as one type,
@@ -110,8 +115,8 @@ pub struct World {
     /// The commands of sessions that were carried out in the event under way.
     took_effect: Vec<TookEffect>,
     /// The event under way, as watchers will hear it. None without watchers.
-    told: Option<Told>,
-    /// Whether an event had no watcher: servers may have changed since they were told of last.
+    told: Option<Event>,
+    /// Whether an event had no [`Change`]: servers may have changed since they were told of last.
     unseen: bool,
     /// The command that was applied last, by its bytes: mostly the next server applies the same one.
     applied: Option<(Arc<[u8]>, Arc<Command>)>,
@@ -131,21 +136,6 @@ struct Draft {
     refused: Option<(ServerId, Refused)>,
     /// Whether the server wants a snapshot of its state machine.
     snapshot_due: bool,
-}
-
-/// The part of an event that only watchers hear.
-#[derive(Clone, Debug)]
-struct Told {
-    what: What,
-    before: Option<Arc<Brief>>,
-    causes: [Option<EventId>; 2],
-    sent: Sent,
-    waiting: u32,
-    wrote: Option<Token>,
-    finished: Option<Box<Finished>>,
-    /// Whether links were cut or mended.
-    recut: bool,
-    old_options: Option<Box<Options>>,
 }
 
 // To look at.
@@ -216,7 +206,8 @@ impl World {
     /// The first of the [leaders](World::leaders).
     #[must_use]
     pub fn leader(&self) -> Option<&Server> {
-        self.leaders().first().copied()
+        let leaders = self.servers.iter().filter(|server| server.up && server.node.is_leader());
+        leaders.max_by_key(|server| server.node.term())
     }
 
     /// The names of all servers.
@@ -655,31 +646,22 @@ impl World {
         what: impl FnOnce() -> What,
         watch: &W,
     ) -> Draft {
+        let draft = self.draft(server);
+        let compares = watch.watches() && watch.compares();
+        self.unseen |= !compares;
         if watch.watches() {
-            self.begin_to_tell(server, causes, what());
-        } else {
-            self.unseen = true;
+            let change = if compares { self.unchanged(server) } else { None };
+            self.told = Some(Event::new(draft.id, self.now_us, what(), server, causes, change));
         }
-        self.draft(server)
+        draft
     }
 
-    fn begin_to_tell(&mut self, server: Option<ServerId>, causes: [Option<EventId>; 2], what: What) {
+    /// The server as it is before an event.
+    fn unchanged(&mut self, server: Option<ServerId>) -> Option<Change> {
         if std::mem::take(&mut self.unseen) {
             self.servers.iter_mut().for_each(Server::forget_told);
         }
-        let before = server.map(|id| self.servers[id.slot()].told());
-        let sent = Sent::default();
-        self.told = Some(Told {
-            what,
-            before,
-            causes,
-            sent,
-            waiting: 0,
-            wrote: None,
-            finished: None,
-            recut: false,
-            old_options: None,
-        });
+        server.map(|id| Change::none(self.servers[id.slot()].told()))
     }
 
     fn draft(&mut self, server: Option<ServerId>) -> Draft {
@@ -711,27 +693,13 @@ impl World {
     }
 
     fn event(&mut self, draft: &Draft) -> Option<Event> {
-        let Draft { id, server, log_from, .. } = *draft;
-        let Told { what, before, causes, sent, waiting, wrote, finished, recut, old_options } =
-            self.told.take()?;
-        Some(Event {
-            id,
-            at_us: self.now_us,
-            what,
-            server,
-            causes,
-            guards: Arc::default(),
-            change: server.zip(before).map(|(server, before)| Change {
-                before,
-                after: self.servers[server.slot()].tell(),
-                log_from,
-            }),
-            sent,
-            waiting,
-            wrote,
-            finished,
-            cuts: recut.then(|| Box::new(*self.network.cuts())),
-            old_options,
-        })
+        if let (Some(id), Some(Event { change: Some(change), .. })) = (draft.server, &mut self.told) {
+            change.log_from = draft.log_from;
+            let server = &mut self.servers[id.slot()];
+            if *change.after != server.brief() {
+                change.after = server.tell();
+            }
+        }
+        self.told.take()
     }
 }

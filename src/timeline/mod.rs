@@ -47,7 +47,7 @@ use checkpoints::Checkpoint;
 
 use crate::check::{Checker, Violation};
 use crate::raft::Guard;
-use crate::sim::{Action, Anyone, Audience, Digest, Event, EventId, Refusal, Setup, Stepped, World};
+use crate::sim::{Action, Anyone, Audience, Digest, Event, EventId, Guards, Refusal, Setup, Stepped, World};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -119,17 +119,17 @@ struct Eyes {
 /// Recent lists of decisions, most recently used first. Followers mostly decide the same as each other, and the
 /// same as the last time, so their events share one list.
 #[derive(Clone, Debug, Default)]
-struct Decided([Arc<[Guard]>; 8]);
+struct Decided([Guards; 8]);
 
 impl Decided {
-    fn share(&mut self, guards: &[Guard]) -> Arc<[Guard]> {
+    fn share(&mut self, guards: &[Guard]) -> Guards {
         let oldest = self.0.len() - 1;
         let place = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
             self.0[oldest] = guards.into();
             oldest
         });
         (0..place).rev().for_each(|at| self.0.swap(at, at + 1));
-        Arc::clone(&self.0[0])
+        self.0[0].clone()
     }
 }
 

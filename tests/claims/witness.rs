@@ -72,7 +72,7 @@ impl Watch for Witness {
     fn happened(&mut self, world: &World, stepped: &Stepped, event: Option<Event>) {
         self.checker.happened(world, stepped, None);
         let mut event = event.expect("a watcher is told");
-        event.guards = std::mem::take(&mut self.guards).into();
+        event.guards = std::mem::take(&mut self.guards)[..].into();
         let event = Arc::new(event);
         if self.trace.len() == REMEMBERED {
             self.trace.pop_front();

@@ -125,7 +125,8 @@ impl Liveness {
 
     /// The waiting begins anew.
     fn begin(&mut self, world: &World, promise: Option<Promise>) {
-        let since_us = aftermath_us(world);
+        // While time stands still nothing is due, and the action that ends this begins the waiting again.
+        let since_us = if world.is_manual() { world.now_us() } else { aftermath_us(world) };
         *self = Liveness::waiting(promise, since_us, self.judged);
         self.look_again(world, since_us);
     }

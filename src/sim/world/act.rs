@@ -1,6 +1,6 @@
 //! What a person or a script does to the world.
 
-use super::{Draft, Told, Watch, World};
+use super::{Draft, Watch, World};
 use crate::kv::{Command, Op, TEXT_MAX};
 use crate::raft::{
     Change, Configuration, Durable, Input, MAX_SERVERS, Node, Payload, ReadMode, RoleName, Rule, Rules,
@@ -11,14 +11,14 @@ use crate::sim::bounds::{check_range, check_span};
 use crate::sim::client::{QUEUE_MAX, Wish};
 use crate::sim::content::DropReason;
 use crate::sim::disk::Disk;
-use crate::sim::event::{EventId, What};
+use crate::sim::event::{self, Event, EventId, What};
 use crate::sim::names::{ClientId, Endpoint, PacketName};
 use crate::sim::net::{Packet, cuts_between};
 use crate::sim::options::Options;
 use crate::sim::presets::{Cuts, Places};
 use crate::sim::server::{Running, Server};
 use crate::sim::workload::Workload;
-use crate::words::say;
+use crate::words::{Said, say};
 
 impl World {
     /// Whether an action would do anything.
@@ -35,8 +35,7 @@ impl World {
         ensure(!(self.options.paper && action.is_beyond_paper()), Refusal::BeyondPaper)?;
         match action {
             Action::Crash { server: id } => {
-                let down = Refusal::Nonsense { why: say!("cannot-crash", server = *id) };
-                ensure(server(*id)?.up, down)
+                makes_sense(server(*id)?.up, || say!("cannot-crash", server = *id))
             }
             Action::Restart { server: id } => {
                 ensure(!server(*id)?.up, Refusal::Up { server: *id })?;
@@ -55,7 +54,7 @@ impl World {
             Action::Send { from, to, empty } => {
                 server(*to)?;
                 let node = &active(*from)?.node;
-                let some = node.rpc_for(*to).is_some();
+                let some = node.has_request_for(*to);
                 if *empty && from != to {
                     check_heartbeat(node, *to)?;
                 }
@@ -66,8 +65,8 @@ impl World {
                 message(*name)?;
                 let between_servers = name.from.server().is_some() && name.to.server().is_some();
                 ensure(between_servers, Refusal::ClientLink)?;
-                let why = say!("cannot-duplicate-again", message = *name);
-                ensure(self.network.next_copy(*name).is_some(), Refusal::Nonsense { why })
+                let why = || say!("cannot-duplicate-again", message = *name);
+                makes_sense(self.network.next_copy(*name).is_some(), why)
             }
             Action::Hold { message: name } => ensure(!message(*name)?.held, Refusal::Held { message: *name }),
             Action::Release { message: name } => {
@@ -148,8 +147,7 @@ impl World {
             }
             Action::Snapshot { server: id } => active(*id).map(drop),
             Action::Tear { server: id } => {
-                let why = say!("cannot-tear", server = *id);
-                ensure(running(*id)?.disk.writing_entries() > 0, Refusal::Nonsense { why })
+                makes_sense(running(*id)?.disk.writing_entries() > 0, || say!("cannot-tear", server = *id))
             }
             Action::Wipe { server: id } => {
                 ensure(!server(*id)?.retired, Refusal::Retired { server: *id })?;
@@ -183,7 +181,7 @@ impl World {
                 let client = client.unwrap_or(ClientId::PERSON);
                 let unknown = || Refusal::Nonsense { why: say!("cannot-no-client", client) };
                 let queued = self.client(client).ok_or_else(unknown)?.queue.len();
-                ensure(queued < QUEUE_MAX, Refusal::Nonsense { why: say!("cannot-queue", queued) })?;
+                makes_sense(queued < QUEUE_MAX, || say!("cannot-queue", queued))?;
                 check_texts(op)
             }
         }
@@ -222,7 +220,7 @@ impl World {
             Some((server, why)) => Err(Refusal::Declined { server, why }),
             None => Ok(()),
         });
-        if let Some(Told { what: What::Acted { refused, .. }, .. }) = &mut self.told {
+        if let Some(Event { what: What::Acted { refused, .. }, .. }) = &mut self.told {
             *refused = done.clone().err();
         }
         draft.acted = done.is_ok() && !action.only_asks();
@@ -318,7 +316,7 @@ impl World {
             | Action::LinkPreset { .. } => {
                 self.network.set_cuts(self.cuts_after(action));
                 if let Some(told) = &mut self.told {
-                    told.recut = true;
+                    told.cuts = Some(Box::new(*self.network.cuts()));
                 }
             }
             Action::SetLink { from, to, link } => match (from, to) {
@@ -449,7 +447,8 @@ impl World {
         if draft.server.is_none() {
             draft.server = Some(id);
             if let Some(told) = &mut self.told {
-                told.before = Some(server.tell());
+                told.server = Some(id);
+                told.change = watch.compares().then(|| event::Change::none(server.tell()));
             }
             draft.reborn = true;
         }
@@ -550,6 +549,11 @@ impl Action {
                 | Action::Propose { .. }
         )
     }
+}
+
+/// Refuses an action unless the condition holds. Storms take many actions, so the reason is worded only when needed.
+fn makes_sense(held: bool, why: impl FnOnce() -> Said) -> Result<(), Refusal> {
+    if held { Ok(()) } else { Err(Refusal::Nonsense { why: why() }) }
 }
 
 /// Whether a server can send that other one a heartbeat.
