@@ -138,6 +138,20 @@ fn operations_for_porcupine_and_lines_of_ones_own_are_read() {
 }
 
 #[test]
+fn an_unknown_operation_for_porcupine_is_refused_with_those_that_its_format_has() {
+    let why = read(&OPERATIONS.replace("\"Op\":2", "\"Op\":7")).unwrap_err();
+    assert!(why.starts_with("‘Op 7’ is not") && why.ends_with("0 (get), 1 (put) and 2 (append)"), "{why}");
+    let described = |words: &str| read(&PAGE.replace("put('x', 'a', '0') -\\u003e ('OK')", words));
+    let why = described("enqueue(1)").unwrap_err();
+    assert!(why.starts_with("‘enqueue(1)’ is not"), "{why}");
+    for example in
+        ["get('x') -> 'a'", "put('x', 'a')", "append('x', 'a')", "read() -> 1", "write(1)", "cas(1, 2) -> ok"]
+    {
+        assert!(why.contains(example) && described(example).is_ok(), "{example}: {why}");
+    }
+}
+
+#[test]
 fn what_cannot_be_judged_is_refused_and_the_place_is_named() {
     let table = [
         ("{:process 0, :type :invoke, :f :enqueue, :value 1}", "line 1: ‘enqueue’ is not an operation"),

@@ -161,8 +161,7 @@ fn of_operations(written: Vec<Written>) -> Result<Account, String> {
             1 => (written_to(key, &value), Output::Done),
             2 => (Op::Append { key, value }, Output::Done),
             other => {
-                let name = say!("history-operation-number", number = u64::from(other)).to_string();
-                return Err(say!("history-unknown-operation", name).into());
+                return Err(say!("history-unknown-number", number = u64::from(other)).into());
             }
         };
         let answer = (!unanswered).then_some(answer.into());
@@ -180,7 +179,7 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
         let strange = drawn.iter().find(|drawn| Told::of(&drawn.description).is_none());
         let name =
             strange.map(|drawn| shortened_to(WORDS_MAX, drawn.description.clone())).unwrap_or_default();
-        return Err(say!("history-unknown-operation", name).into());
+        return Err(say!("history-unknown-description", name).into());
     };
     let versions = Versions::of(&told);
     let time = |original: &str, place: i64| original.parse().unwrap_or(place);

@@ -10,7 +10,8 @@ history-not-invoked = process { $process } completes an operation that it never 
 history-mixed-keys = some operations name a key and others do not
 history-cas-values = cas needs two values, [expected new], and the second cannot be nil
 history-unknown-operation = ‘{ $name }’ is not an operation that can be checked, or not in this form. Only registers and key-value stores are supported: read, write, cas, get, put, append (with a value) and delete
-history-operation-number = Op { $number }
+history-unknown-number = ‘Op { $number }’ is not an operation that can be checked. Only the key-value store of MIT's course is supported: 0 (get), 1 (put) and 2 (append)
+history-unknown-description = ‘{ $name }’ is not an operation that can be checked, or not in this form. Only the models of MIT's course and of Porcupine's own tests are supported: get('x') -> 'a', put('x', 'a'), append('x', 'a'), read() -> 1, write(1) and cas(1, 2) -> ok
 history-page-cut = this Porcupine page has no data. Was it cut off?
 history-page-without = { $notes ->
     [0] this Porcupine page has no client operations, so there is nothing to check

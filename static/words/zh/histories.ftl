@@ -10,7 +10,8 @@ history-not-invoked = 进程 { $process } 完成了它从未调用的操作。�
 history-mixed-keys = 一部分操作指明了键，另一部分没有
 history-cas-values = cas 需要两个值：[预期值 新值]，且新值不能是 nil
 history-unknown-operation = “{ $name }”不是可以检查的操作，或者不能以这种形式检查。只支持寄存器和键值存储：read、write、cas、get、put、append（须带值）和 delete
-history-operation-number = Op { $number }
+history-unknown-number = “Op { $number }”不是可以检查的操作。只支持 MIT 课程的键值存储：0（get）、1（put）和 2（append）
+history-unknown-description = “{ $name }”不是可以检查的操作，或者不能以这种形式检查。只支持 MIT 课程和 Porcupine 自带测试中的模型：get('x') -> 'a'、put('x', 'a')、append('x', 'a')、read() -> 1、write(1) 和 cas(1, 2) -> ok
 history-page-cut = 此 Porcupine 页面没有数据。它是否被截断了？
 history-page-without = { $notes ->
     [0] 此 Porcupine 页面没有客户端操作，因此没有可检查的内容
