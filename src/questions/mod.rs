@@ -32,6 +32,7 @@ pub use meaning::TERMS;
 pub use occasions::Occasion;
 pub use offers::{about_client, about_entry, about_event, about_message, about_server, latest, now, why};
 pub use servers::harmless_leaders;
+pub use sound::is_harmless_deletion;
 pub use timeouts::reset_by;
 pub use what_if::{arrival, reply_to};
 

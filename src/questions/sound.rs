@@ -1,5 +1,6 @@
 //! Whether a run keeps to Raft's rules and fault model, on which all of its guarantees rest.
 
+use crate::explain::{Claim, Fate, Sentence};
 use crate::raft::{Rules, ServerSet};
 use crate::sim::{Action, World};
 use crate::timeline::Run;
@@ -16,6 +17,14 @@ pub(super) fn was_always_sound(run: &Run) -> bool {
         _ => action.is_outside_fault_model(Rules::ALL_ON),
     };
     run.world().setup().rules_off == Rules::ALL_ON && !run.actions().iter().any(|done| harms(&done.action))
+}
+
+/// Whether a sentence tells of entries that were deleted as Raft allows: they cannot have been committed.
+#[must_use]
+pub fn is_harmless_deletion(run: &Run, said: &Sentence) -> bool {
+    let deletes = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted, .. });
+    // A sound run can still violate a property, if it starts from a state that Raft cannot reach.
+    said.claims.iter().any(deletes) && was_always_sound(run) && run.violations().is_empty()
 }
 
 /// The servers whose disks lie.

@@ -6,7 +6,8 @@ use wavetank::explain::{
     Filter, Headline, Kind, Scene, Sentence, headline, is_headline, is_repeated_refusal, matters, sentence,
 };
 use wavetank::kv::Op;
-use wavetank::raft::{Index, ServerId, Timer};
+use wavetank::questions::is_harmless_deletion;
+use wavetank::raft::{Index, Rule, Rules, ServerId, Timer};
 use wavetank::sim::{Action, Event, EventId, Options, Setup, What};
 use wavetank::timeline::Run;
 
@@ -93,6 +94,24 @@ fn a_deleted_entry_matters_and_one_that_is_there_already_does_not() {
         assert!(text.contains(does), "{text}");
         assert_eq!(matters, deletes, "{text}");
     }
+}
+
+#[test]
+fn a_deletion_is_harmless_only_if_no_rule_was_ever_off_and_no_disk_has_lied() {
+    let is_harmless_after = |actions: &[Action]| {
+        let mut run = by_hand("S1:L3 13 / S2:F3 12 / S3:F3 1", &[]);
+        deliver(&mut run, 1, 2);
+        for action in actions {
+            run.act(action.clone()).unwrap();
+        }
+        run.act(Action::Mislead { leader: s(1), follower: s(2), next: Index(2) }).unwrap();
+        assert!(request(&mut run, false).1.contains("deletes entry 2"));
+        sentences(&run).iter().any(|said| is_harmless_deletion(&run, said))
+    };
+    assert!(is_harmless_after(&[]));
+    assert!(!is_harmless_after(&[Action::SetDisk { server: s(3), lies: true, fsync: None }]));
+    let off_and_on = [Rules::without(&[Rule::LogUpToDate]), Rules::ALL_ON];
+    assert!(!is_harmless_after(&off_and_on.map(|off| Action::SetRules { off })));
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! The line under the stage: the last thing that mattered, in a sentence, and the way to its reasons.
 
-use crate::explain::{Claim, Fate, Headline, headline};
-use crate::questions::{harmless_leaders, split_vote, why};
-use crate::raft::{Rules, ServerId};
+use crate::explain::{Headline, headline};
+use crate::questions::{harmless_leaders, is_harmless_deletion, split_vote, why};
+use crate::raft::ServerId;
 use crate::sim::{EventId, Server, World};
 use crate::timeline::Start;
 use crate::ui::browser::late::use_late;
@@ -42,10 +42,7 @@ impl Latest {
             }
             match headline(run, EventId(self.next)) {
                 Headline::Found(said) => {
-                    let deletes = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted, .. });
-                    let deleted = said.claims.iter().any(deletes)
-                        && run.violations().is_empty()
-                        && run.world().rules() == Rules::ALL_ON;
+                    let deleted = is_harmless_deletion(run, &said);
                     let (event, text) = (said.about.event, said.text.to_string());
                     self.told = Some(Rc::new(Told { event, text, deleted }));
                 }
