@@ -523,7 +523,7 @@ run-repair-refused-nothing = { $held ->
    *[no] The whole run was replayed. No rule that you turned on refused anything, yet a property is violated: the cause is something else.
 }
 
-run-from-link = Shared run. Your changes stay on this computer.
+run-from-link = Shared run. In its story so far, ‘you’ means the sender. Your changes stay on this computer.
 run-link-note = The sender wrote: ‘{ $note }’
 run-link-not-opened = The link could not be opened. { $why }
 run-cannot-pack = This browser is too old to pack a run into a link. Save the run as a file instead.

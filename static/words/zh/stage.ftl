@@ -472,7 +472,7 @@ run-repair-refused-nothing = { $held ->
    *[no] 已重放整个运行。重新启用的规则没有拒绝任何操作，但仍有性质被违反：原因在别处。
 }
 
-run-from-link = 这是分享的运行。你的更改只保留在这台电脑上。
+run-from-link = 这是分享的运行，已有事件中的“你”指分享者。你的更改只保留在这台电脑上。
 run-link-note = 发送者留言：“{ $note }”
 run-link-not-opened = 无法打开链接。{ $why }
 run-cannot-pack = 此浏览器太旧，无法把运行打包成链接。请改为保存到文件。
