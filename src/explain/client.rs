@@ -10,8 +10,38 @@ use super::terms::only_a_term;
 use super::words::{request, short};
 use crate::kv::{Op, Output};
 use crate::raft::{Index, Message, ReadMode, RoleName, Rule, ServerSet, Term};
-use crate::sim::{Answer, Brief, ClientId, Endpoint, Event, Finished, Outcome, PacketName};
+use crate::sim::{
+    Action, Answer, Brief, ClientId, Content, Endpoint, Event, Finished, Outcome, PacketName, What,
+};
 use crate::words::{Said, say};
+
+/// Whether an event is a step of a request that an action submitted, as opposed to one of the background workload.
+pub(super) fn is_step_of_submitted(event: &Event, scene: Scene) -> bool {
+    let Some(client) = step_of(event) else { return false };
+    // Any other client may have sent either kind, so its latest request decides.
+    let by_action = |other: &Event| match other.what {
+        What::Acted { action: Action::Submit { client: Some(by), .. }, refused: None } if by == client => {
+            Some(true)
+        }
+        What::Ticked { client: by } if by == client && !other.sent.is_empty() => Some(false),
+        _ => None,
+    };
+    client == ClientId::PERSON || scene.before(event.id).find_map(by_action) == Some(true)
+}
+
+/// The client whose request arrives, is held up or lost, or ends in an event. A reply that redirects it only repeats the server's decision.
+fn step_of(event: &Event) -> Option<ClientId> {
+    let (What::Delivered { message, content: Content::Request { .. } }
+    | What::Dropped { message, .. }
+    | What::Queued { message, .. }) = &event.what
+    else {
+        return event.finished.as_ref().map(|finished| finished.client);
+    };
+    match (message.from, message.to) {
+        (Endpoint::Client(client), _) | (_, Endpoint::Client(client)) => Some(client),
+        _ => None,
+    }
+}
 
 /// A request has reached a server.
 pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) -> Draft {

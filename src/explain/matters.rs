@@ -1,19 +1,20 @@
-//! The story of a run: elections, refused votes, commits, losses, faults, and what people do. Heartbeats, granted votes and acknowledgements do not
-//! belong to it.
+//! The story of a run: elections, refused votes, commits, losses, faults, what people do, and the steps of their requests. Heartbeats,
+//! granted votes and acknowledgements do not belong to it.
 
 use super::claim::{Claim, Fate};
 use super::kind::Kind;
 use super::scene::Scene;
 use super::sentence::{Sentence, sentence};
+use crate::kv::Op;
 use crate::raft::{Body, RoleName, ServerId, Term, Timer};
-use crate::sim::{Change, Content, Event, EventId, What};
+use crate::sim::{Change, Content, Event, EventId, Finished, Outcome, What};
 use crate::timeline::Run;
 
 /// The most events that are put into words in the search for a headline. Routine ones do not count.
 const TOLD_MAX: usize = 1000;
 
-/// Whether an event is one of the many that keep a cluster as it is: a heartbeat, its reply, or the loss of a message. Such an event
-/// never [`matters`], and recognising it takes no sentence, so a reader can skip thousands of them in a frame.
+/// Whether an event is one of the many that keep a cluster as it is: a heartbeat, its reply, or the loss of a message between servers.
+/// Such an event never [`matters`], and recognising it takes no sentence, so a reader can skip thousands of them in a frame.
 #[must_use]
 pub fn is_routine(event: &Event) -> bool {
     let usual = match &event.what {
@@ -22,7 +23,7 @@ pub fn is_routine(event: &Event) -> bool {
             Body::AppendEntries { entries, .. } => entries.is_empty(),
             body => matches!(body, Body::AppendEntriesReply { .. }),
         },
-        What::Dropped { .. } | What::Queued { .. } => true,
+        What::Dropped { content, .. } | What::Queued { content, .. } => matches!(content, Content::Raft(_)),
         _ => false,
     };
     let same = |change: &Change| change.log_from.is_none() && change.before == change.after;
@@ -81,18 +82,26 @@ pub enum Headline {
 #[must_use]
 pub fn matters(sentence: &Sentence) -> bool {
     sentence.acted
+        || sentence.submitted
         || matches!(sentence.kind, Kind::Action | Kind::Fault)
         || sentence.claims.iter().any(is_news)
 }
 
 /// Whether an event deserves to stand alone as the latest news. The aftermath of an election does not, since it would hide the result:
-/// a rival that is refused a vote, or that follows the winner.
+/// a rival that is refused a vote, or that follows the winner. Nor does the reply to a write, which would hide the commit.
 #[must_use]
 pub fn is_headline(event: &Event, sentence: &Sentence, run: &Run) -> bool {
     let is_late = |claim: &Claim| matches!(claim, Claim::Vote { asked, .. } if run.checker().leader_of(*asked).is_some());
     let mut news = sentence.claims.iter().filter(|claim| is_news(claim)).peekable();
     let only_late_refusal = news.peek().is_some() && news.all(is_late);
-    matters(sentence) && !only_late_refusal && !gives_up(event)
+    matters(sentence) && !only_late_refusal && !gives_up(event) && !confirms_write(event)
+}
+
+/// Whether a client learns that its write has been done.
+fn confirms_write(event: &Event) -> bool {
+    let confirms =
+        |over: &Finished| matches!(over.outcome, Outcome::Done(_)) && !matches!(over.op, Op::Get { .. });
+    event.finished.as_deref().is_some_and(confirms)
 }
 
 /// Whether a message makes a candidate a follower.

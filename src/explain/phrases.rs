@@ -207,7 +207,11 @@ pub(super) fn dropped(name: PacketName, content: &Content, reason: DropReason) -
     let text = say!("deed-dropped", reason = why, from = name.from, what = noun(content), to = name.to);
     // Whoever asked will ask again: because the other one is down (§5.5), or since no answer comes (§5.1).
     let section = if reason == DropReason::Down { "§5.5" } else { "§5.1" };
-    draft(Kind::Network, &[section], text)
+    let lost = draft(Kind::Network, &[section], text);
+    match content {
+        Content::Request { .. } => lost.and(say!("deed-awaits-timeout", client = name.from)).also("§8"),
+        _ => lost,
+    }
 }
 
 /// A message has come to a paused server.

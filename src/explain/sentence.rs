@@ -31,6 +31,9 @@ pub struct Sentence {
     /// Whether the event is an action, of a person or of a schedule.
     #[serde(skip)]
     pub acted: bool,
+    /// Whether the event is a step of a request that an action submitted: it arrives, is held up or lost, or ends.
+    #[serde(skip)]
+    pub submitted: bool,
 }
 
 /// What a sentence speaks of: where a click on it leads.
@@ -100,6 +103,7 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
         kind: draft.kind,
         claims: draft.claims,
         acted: matches!(event.what, What::Acted { .. }),
+        submitted: client::is_step_of_submitted(event, scene),
         about: About {
             event: event.id,
             server: event.server.or_else(|| acted_on(event).iter().next()),

@@ -8,7 +8,7 @@ use wavetank::explain::{
 use wavetank::kv::Op;
 use wavetank::questions::is_harmless_deletion;
 use wavetank::raft::{Index, Rule, Rules, ServerId, Timer};
-use wavetank::sim::{Action, Event, EventId, Options, Setup, What};
+use wavetank::sim::{Action, ClientId, Event, EventId, Options, Setup, What};
 use wavetank::timeline::Run;
 
 /// The sentences of a run: those of its story, and the others.
@@ -154,6 +154,49 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
         .iter()
         .rfind(|event| matches!(event.what, What::Ticked { .. }) && !event.sent.is_empty());
     assert!(!matters(&sentence(tick.unwrap(), Scene::of(&run))));
+}
+
+/// Asserts that the story has these lines about a request, and no others.
+fn assert_steps(run: &Run, request: &str, expected: &[&str]) {
+    let story = told(run).0;
+    let steps: Vec<&String> = story.iter().filter(|line| line.contains(request)).collect();
+    let fit = steps.iter().zip(expected).all(|(line, part)| line.contains(part));
+    assert!(fit && steps.len() == expected.len(), "{steps:#?}");
+}
+
+#[test]
+fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are_not() {
+    // The second client also sends the workload's requests.
+    for client in [ClientId::PERSON, ClientId::SECOND] {
+        let options = Options { workload_every_us: 300_000, ..Options::default() };
+        let mut run = Run::new(&Setup { options, ..Setup::new(3, 7) }).unwrap();
+        run.run_until(1_000_000);
+        let to = ServerId::first(3).find(|id| Some(*id) != leader(&run));
+        let op = Op::Put { key: "x".into(), value: "1".into() };
+        let sent = run.act(Action::Submit { op, to, mode: None, client: Some(client) }).unwrap();
+        run.run_until(1_199_000);
+        let found = headline(&run, sent);
+        assert!(
+            matches!(&found, Headline::Found(said) if said.to_string().contains(" commits ")),
+            "{found:?}"
+        );
+        run.run_until(2_000_000);
+        assert_steps(&run, "request x←1", &[" sends ", " redirects ", " appends ", " answers "]);
+        assert_steps(&run, "request k", &[]);
+        assert!(told(&run).1.iter().any(|line| line.contains("appends C2's request k")));
+    }
+}
+
+#[test]
+fn a_request_to_a_crashed_server_is_told_as_lost_and_is_the_headline_until_the_client_retries() {
+    let (mut run, first) = plain_run();
+    let sent = run.act(put("x", "2")).unwrap();
+    run.run_until(2_050_000);
+    let Headline::Found(said) = headline(&run, sent) else { panic!("the request is news") };
+    let lost = format!("C1's request x←2 does not reach {first}, which is down");
+    let waits = "Without a reply, C1 waits for its timeout and then tries again or gives up";
+    assert_eq!(said.text.to_string(), format!("{lost}. {waits}"));
+    assert_steps(&run, "request x←2", &[" sends ", &lost]);
 }
 
 #[test]

@@ -328,6 +328,7 @@ deed-dropped = { $reason ->
     [down] { $from }'s { $what } does not reach { $to }, which is down
    *[byHand] { $from }'s { $what } does not reach { $to } because you dropped it
 }
+deed-awaits-timeout = Without a reply, { $client } waits for its timeout and then tries again or gives up
 deed-queued = { $from }'s { $what } waits because { $to } is paused
 deed-message = { $kind ->
     [response] reply

@@ -319,6 +319,7 @@ deed-dropped = { $reason ->
     [down] { $to } 已停机，收不到 { $from } 的{ $what }
    *[byHand] 你丢弃了 { $from } 发给 { $to } 的{ $what }
 }
+deed-awaits-timeout = 收不到答复时，{ $client } 会等到超时，然后重试或放弃
 deed-queued = { $to } 已暂停，稍后才会处理 { $from } 的{ $what }
 deed-message = { $kind ->
     [response] 答复
