@@ -51,8 +51,7 @@ async function tips(page) {
   return page.locator(".tape-scope").evaluate((tape) => {
     const { left, top, width, height } = tape.getBoundingClientRect();
     const lines = new Set();
-    // The names of the lanes take the first pixels.
-    for (let x = 50; x < width; x += 1) {
+    for (let x = 0; x < width; x += 1) {
       const at = { clientX: left + x, clientY: top + ((x * 7) % height) };
       tape.dispatchEvent(new PointerEvent("pointermove", { ...at, pointerType: "mouse", bubbles: true }));
       for (const line of document.querySelector(".tape-tip").textContent.split("\n").slice(1)) lines.add(line);
@@ -92,7 +91,7 @@ test("the tape names each kind of mark under the pointer", async (t) => {
   assert.match(said, /^scheduled fault or repair on S\d/m);
   assert.match(said, /^scheduled fault or repair( \(and \d more here\))?$/m);
   assert.match(said, /^C\d gives up on request \d; its outcome is unknown$/m);
-  assert.match(said, /^S4: not added yet$/m);
+  assert.deepEqual(said.match(/^.+: not added yet$/gm), ["S4: not added yet"]);
 });
 
 test("a run says when it has nothing to undo, to jump to or to do, and when its branches are alike or too many", async (t) => {

@@ -446,7 +446,8 @@ impl Scope {
     pub fn tip(&self, pointer: Pointer, tank: &Tank) {
         let Some(elements) = &self.elements else { return };
         let Some(frame) = self.painted.as_ref().map(|painted| painted.frame) else { return };
-        let x = pointer.x - GUTTER;
+        // The names of the lanes have no time of their own.
+        let x = (pointer.x - GUTTER).max(0.0);
         let lines = source::with_view(tank, self.window.measure, |view| {
             let nth_action = |n| source::action_text(tank, n);
             let run = view.position;
