@@ -84,6 +84,14 @@ test("who acts in the past begins a branch; the old future stays and can be gone
   await page.waitForFunction((events) => window.wavetank.state().events === events, there.events);
 });
 
+test("the end of a branch is written as the clock writes it, unless the branch is still running", async (t) => {
+  const page = await played(t);
+  await call(page, "runFor", 99.9);
+  await rows(page).getByText(`0 actions, ends at ${await page.locator(".clock output").textContent()}`).waitFor();
+  await page.locator("[data-do=play]").click();
+  await rows(page).getByText("0 actions, still running").waitFor();
+});
+
 test("what would do nothing in the past is no branch", async (t) => {
   const page = await played(t);
   await toStart(page);

@@ -5,6 +5,7 @@ use crate::pictures::tape::{Measure, Window};
 use crate::timeline::{BranchId, NAME_MAX, Recording, Timeline};
 use crate::ui::picture::tape::thumbnail;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::tank::Tank;
 use crate::words::{Arg, say};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -25,6 +26,8 @@ struct Row {
     /// Where it leaves which branch, in microseconds.
     leaves: Option<(String, u64)>,
     actions: usize,
+    /// Whether time passes at its end.
+    grows: bool,
     end_us: u64,
     /// How it runs here, if not as where it was made.
     differs: Option<String>,
@@ -37,9 +40,15 @@ fn leaves_at(own: &Recording, parent: &Recording) -> u64 {
 }
 
 /// The tree, row by row: each branch after the one that it left.
-fn rows(timeline: &Timeline) -> Vec<Row> {
+fn rows(tank: &Tank) -> Vec<Row> {
     let mut rows = Vec::new();
-    add_below(timeline, None, 0, &mut rows);
+    tank.look(|timeline| add_below(timeline, None, 0, &mut rows));
+    let grows = tank.is_playing() && tank.look(Timeline::is_at_end);
+    if let Some(row) = rows.iter_mut().find(|row| row.current && grows) {
+        row.grows = true;
+        // Its picture grows by tenths of a second, not in every frame.
+        row.end_us -= row.end_us % 100_000;
+    }
     rows
 }
 
@@ -54,8 +63,8 @@ fn add_below(timeline: &Timeline, parent: Option<BranchId>, depth: usize, rows: 
             leaves: from
                 .map(|from| (from.name().to_owned(), leaves_at(branch.recording(), from.recording()))),
             actions: branch.recording().actions.len(),
-            // A branch that goes on is told in tenths of a second: more would only flicker.
-            end_us: branch.recording().end.at_us / 100_000 * 100_000,
+            grows: false,
+            end_us: branch.recording().end.at_us,
             differs: standing(branch.standing(), branch.made_by()),
         });
         add_below(timeline, Some(branch.id()), depth + 1, rows);
@@ -66,7 +75,7 @@ fn add_below(timeline: &Timeline, parent: Option<BranchId>, depth: usize, rows: 
 #[component]
 pub fn Branches() -> Html {
     let tank = use_tank();
-    let rows = use_view(|tank| tank.look(rows));
+    let rows = use_view(rows);
     let undo = use_view(|tank| tank.look(Timeline::can_undo));
     let take_back = move |_: MouseEvent| tank.undo_branches();
     let span_us = rows.iter().map(|row| row.end_us).max().unwrap_or_default().max(1_000_000);
@@ -96,8 +105,8 @@ struct RowProps {
 fn BranchRow(props: &RowProps) -> Html {
     let tank = use_tank();
     let naming = use_state(|| false);
-    let Row { id, name, depth, current, leaves, actions, end_us, differs } = props.row.clone();
-    let does = |what: fn(&crate::ui::tank::Tank, BranchId)| {
+    let Row { id, name, depth, current, leaves, actions, grows, end_us, differs } = props.row.clone();
+    let does = |what: fn(&Tank, BranchId)| {
         let tank = tank.clone();
         move |_: MouseEvent| what(&tank, id)
     };
@@ -110,11 +119,12 @@ fn BranchRow(props: &RowProps) -> Html {
             naming.set(false);
         })
     };
-    let length = say!("panel-branch-length", actions, length = Arg::Time(end_us));
+    let end = say!("panel-branch-end", grows, at = Arg::Moment(end_us));
+    let length = say!("panel-branch-length", actions, end);
     let facts = match leaves {
         None => length,
         Some((from, 0)) => say!("panel-branch-from-start", from, length),
-        Some((from, at_us)) => say!("panel-branch-from", from, at = Arg::Time(at_us), length),
+        Some((from, at_us)) => say!("panel-branch-from", from, at = Arg::Moment(at_us), length),
     };
     let indent = format!("branch-row depth-{}", depth.min(4));
     html! {
@@ -122,7 +132,7 @@ fn BranchRow(props: &RowProps) -> Html {
             if *naming {
                 <Naming name={name.clone()} {done} />
             } else {
-                <button type="button" class="branch-name" onclick={does(crate::ui::tank::Tank::switch)} aria-pressed={current.to_string()}
+                <button type="button" class="branch-name" onclick={does(Tank::switch)} aria-pressed={current.to_string()}
                     title={say!("panel-branch-show", current).to_string()}>
                     <span class="branch-mark" aria-hidden="true">{ if current { "●" } else { "○" } }</span>{ name.clone() }
                 </button>
@@ -135,7 +145,7 @@ fn BranchRow(props: &RowProps) -> Html {
             <div class="actions">
                 <button type="button" class="button small" onclick={let naming = naming.clone(); move |_: MouseEvent| naming.set(true)} aria-label={say!("panel-branch-rename-it", branch = name.clone()).to_string()}>{ say!("panel-branch-rename") }</button>
                 if !props.only {
-                    <button type="button" class="button small" onclick={does(crate::ui::tank::Tank::delete_branch)} aria-label={say!("panel-branch-delete-it", branch = name.clone()).to_string()}>{ say!("panel-branch-delete") }</button>
+                    <button type="button" class="button small" onclick={does(Tank::delete_branch)} aria-label={say!("panel-branch-delete-it", branch = name.clone()).to_string()}>{ say!("panel-branch-delete") }</button>
                 }
             </div>
         </li>

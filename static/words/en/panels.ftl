@@ -580,8 +580,12 @@ panel-branches-note = Each branch is one continuation of this run. To create one
 panel-branches-undo = Undo the last change here
 panel-branches-undo-hint = Undo the last rename or deletion in this list
 panel-branch-length = { $actions ->
-    [one] 1 action, { $length }
-   *[other] { $actions } actions, { $length }
+    [one] 1 action, { $end }
+   *[other] { $actions } actions, { $end }
+}
+panel-branch-end = { $grows ->
+    [yes] still running
+   *[no] ends at { $at }
 }
 panel-branch-from-start = Branches off ‘{ $from }’ at the start; { $length }
 panel-branch-from = Branches off ‘{ $from }’ at { $at }; { $length }

@@ -492,7 +492,11 @@ panel-branches = 本次运行的分支
 panel-branches-note = 分支是本次运行的不同走向。要创建分支，请回到过去并改变一些东西。其他运行在“文件”的“运行记录”中。
 panel-branches-undo = 撤销此处的上一次更改
 panel-branches-undo-hint = 撤销此列表中上一次重命名或删除
-panel-branch-length = { $actions } 次操作，{ $length }
+panel-branch-length = { $actions } 次操作，{ $end }
+panel-branch-end = { $grows ->
+    [yes] 仍在运行
+   *[no] 结束于 { $at }
+}
 panel-branch-from-start = 在开始时离开“{ $from }”；{ $length }
 panel-branch-from = 在 { $at } 离开“{ $from }”；{ $length }
 panel-branch-show = { $current ->
