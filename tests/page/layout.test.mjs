@@ -327,12 +327,12 @@ for (const [width, height] of [[1024, 768], [1280, 720], [1440, 900]]) {
     const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
     const apart = (a, b) => Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
     const check = async () => {
-      const [servers, rings] = [await boxes(".stage .server"), await boxes(".stage .arc-track")];
+      const [servers, rings, invitation] = [await boxes(".stage .server"), await boxes(".stage .arc-track"), await boxes(".invitation > *")];
       for (const [n, server] of servers.entries()) {
         await page.locator(".stage .server .body-letter").nth(n).hover();
         await page.locator(`.hand-tools[data-server=S${n + 1}]`).waitFor();
         const [row] = await boxes(".hand-tools");
-        assert.ok(apart(row, server) < 1 && rings.every((ring) => apart(row, ring) > -1), `S${n + 1}: ${JSON.stringify(row)}`);
+        assert.ok(apart(row, server) < 1 && [server, ...rings, ...invitation].every((it) => apart(row, it) > -1), `S${n + 1}: ${JSON.stringify(row)}`);
         assert.deepEqual(await hidden(page, [".hand-tools"]), []);
         assert.deepEqual(await boxes(".stage .arc-track"), rings);
       }

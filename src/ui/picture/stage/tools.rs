@@ -39,40 +39,50 @@ impl Rect {
     }
 }
 
-/// Where a row of that size goes: on the stage and next to its server, where it covers the least of the servers' `rings`, and then
-/// of what else is `taken`.
-fn place((width, height): (f64, f64), server: Rect, stage: Rect, rings: &[Rect], taken: &[Rect]) -> Rect {
+/// Where a row of that size goes: on the stage and next to its server, where it covers the least of what is `taken`. Nowhere, if
+/// every such place lies on the server itself or on something `forbidden`.
+fn place(
+    (width, height): (f64, f64),
+    server: Rect,
+    stage: Rect,
+    forbidden: &[Rect],
+    taken: &[Rect],
+) -> Option<Rect> {
     let at = |left: f64, top: f64| {
         let left = left.min(stage.right - MARGIN - width).max(stage.left + MARGIN);
         let top = top.min(stage.bottom - MARGIN - height).max(stage.top + MARGIN);
         Rect { left, top, right: left + width, bottom: top + height }
     };
-    let (left, top) =
-        ((server.left + server.right - width) / 2.0, (server.top + server.bottom - height) / 2.0);
-    let (above, below) = (at(left, server.top - height), at(left, server.bottom));
-    let (before, after) = (at(server.left - width, top), at(server.right, top));
     // Messages pass inside the ring, so the outside comes first.
     let is_high = server.top + server.bottom < stage.top + stage.bottom;
+    let (above, below) = (server.top - height, server.bottom);
     let (first, last) = if is_high { (above, below) } else { (below, above) };
-    let covers =
-        |row: Rect| [rings, taken].map(|all| all.iter().map(|other| row.overlap(*other)).sum::<f64>());
-    [before, after, last]
-        .into_iter()
-        .fold(first, |best, row| if covers(row) < covers(best) { row } else { best })
+    // At the middle of each side, and then at its ends.
+    let places = [0.5, 0.0, 1.0].into_iter().flat_map(|part| {
+        let left = server.left + part * (server.right - server.left - width);
+        let top = server.top + part * (server.bottom - server.top - height);
+        [at(left, first), at(server.left - width, top), at(server.right, top), at(left, last)]
+    });
+    // In whole pixels, so that touching does not count.
+    let covers = |row: &Rect, all: &[Rect]| all.iter().map(|other| row.overlap(*other)).sum::<f64>() as u32;
+    places
+        .filter(|row| covers(row, &[server]) + covers(row, forbidden) == 0)
+        .min_by_key(|row| covers(row, taken))
 }
 
-/// Moves the row to its server.
+/// Moves the row to its server, or hides it if there is no place.
 fn put(row: &HtmlElement, server: &Element) -> Option<()> {
     let panel = row.parent_element()?;
     let rects = |selector: &str| -> Option<Vec<Rect>> {
         let all = panel.query_selector_all(selector).ok()?;
         Some((0..all.length()).filter_map(|n| all.item(n)?.dyn_ref().map(Rect::of)).collect())
     };
-    let (rings, taken) =
-        (rects(".arc-track")?, rects(".server, .client > g, .invitation p, .button:not(.hand-tools *)")?);
+    let forbidden = rects(".arc-track, .invitation > *")?;
+    let taken = rects(".server, .client > g, .button:not(.hand-tools *)")?;
     let (own, stage) = (Rect::of(row), Rect::of(&panel));
-    let at = place((own.right - own.left, own.bottom - own.top), Rect::of(server), stage, &rings, &taken);
-    let (x, y) = (at.left - stage.left, at.top - stage.top);
+    let at = place((own.right - own.left, own.bottom - own.top), Rect::of(server), stage, &forbidden, &taken);
+    row.style().set_property("visibility", if at.is_some() { "" } else { "hidden" }).ok()?;
+    let (x, y) = at.map(|at| (at.left - stage.left, at.top - stage.top))?;
     row.style().set_property("translate", &format!("{x:.0}px {y:.0}px")).ok()
 }
 
@@ -175,9 +185,10 @@ mod tests {
             (server(900.0, 100.0), vec![], (796.0, 70.0)),
             (server(400.0, 0.0), vec![], (200.0, 35.0)),
             (server(400.0, 0.0), vec![server(150.0, 0.0)], (500.0, 35.0)),
+            (server(0.0, 400.0), vec![server(50.0, 290.0), server(200.0, 435.0)], (100.0, 400.0)),
         ];
         for (server, others, corner) in table {
-            let row = place((200.0, 30.0), server, STAGE, &[vec![server], others].concat(), &[]);
+            let row = place((200.0, 30.0), server, STAGE, &others, &[]).unwrap();
             assert_eq!((row.left, row.top), corner, "{server:?}");
         }
     }
@@ -186,7 +197,13 @@ mod tests {
     fn the_row_covers_a_button_rather_than_a_server() {
         let own = server(400.0, 300.0);
         let rings = [own, server(250.0, 300.0), server(550.0, 300.0), server(400.0, 180.0)];
-        let row = place((200.0, 30.0), own, STAGE, &rings, &[server(400.0, 400.0)]);
+        let row = place((200.0, 30.0), own, STAGE, &rings, &[server(400.0, 400.0)]).unwrap();
         assert_eq!((row.left, row.top), (350.0, 400.0));
+    }
+
+    #[test]
+    fn a_tiny_stage_has_no_place_beside_the_server() {
+        let stage = Rect { right: 300.0, bottom: 120.0, ..STAGE };
+        assert_eq!(place((200.0, 30.0), server(100.0, 10.0), stage, &[], &[]), None);
     }
 }
