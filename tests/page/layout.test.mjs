@@ -321,7 +321,7 @@ test("tall logs leave the stage its room in a low window, and a phone ignores th
 });
 
 for (const [width, height] of [[1024, 768], [1280, 720], [1440, 900]]) {
-  test(`the hand tools stand next to each server, cover none and move nothing, at ${width} × ${height}`, async (t) => {
+  test(`the hand tools stand next to each server, cover none and move nothing, and no cut mark lies on a label, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height }, reducedMotion: true });
     await elect(page);
     const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
@@ -341,6 +341,8 @@ for (const [width, height] of [[1024, 768], [1280, 720], [1440, 900]]) {
     // The servers of one side stand close together.
     await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
     await check();
+    const [marks, labels] = [await boxes(".stage .cut-mark"), await boxes(".stage .server-name")];
+    assert.deepEqual(marks.map((mark) => labels.every((label) => apart(mark, label) > -1)), Array(6).fill(true));
   });
 }
 

@@ -40,6 +40,9 @@ const CLOSEST: f64 = 140.0;
 /// A server that leaves the top of the ring stays this far down, below the buttons in the corners.
 const CORNER: f64 = 104.0;
 
+/// The radius of the mark on a cut link.
+pub const CUT_MARK: f64 = 10.0;
+
 /// Below the lowest server of a narrow stage, where the clients stand.
 const COMPACT_FOOT: f64 = 185.0;
 
@@ -267,6 +270,29 @@ impl Geometry {
         }
     }
 
+    /// The distance from a server's middle down to the baseline of its label.
+    #[must_use]
+    pub fn label_drop(radius: f64) -> f64 {
+        radius + 31.0
+    }
+
+    /// Where the mark of a cut link stands: at this fraction of the link, or as near to it as servers and their labels allow.
+    #[must_use]
+    pub fn cut_mark(&self, places: &[Point], from: Point, to: Point, fraction: f64) -> Point {
+        let shifts = (0..8).flat_map(|step| [0.04, -0.04].map(|size| size * f64::from(step)));
+        let mut points = shifts.map(|shift| from.towards(to, fraction + shift));
+        let free = points.find(|at| !places.iter().any(|server| self.hides_mark(*server, *at)));
+        free.unwrap_or(from.towards(to, fraction))
+    }
+
+    /// Whether a cut mark would touch the server at that place, or a label of usual length below it.
+    fn hides_mark(&self, server: Point, mark: Point) -> bool {
+        let label = server.moved(0.0, Geometry::label_drop(self.radius()) - 0.3 * self.letters);
+        let on_label = (mark.x - label.x).abs() < 2.6 * self.letters + CUT_MARK
+            && (mark.y - label.y).abs() < 0.7 * self.letters + CUT_MARK;
+        on_label || server.distance(mark) < self.radius() + 2.0 * CUT_MARK
+    }
+
     /// The way of a message: where it starts and ends. Each direction keeps to its right.
     #[must_use]
     pub fn way(&self, places: &[Point], from: Endpoint, to: Endpoint) -> (Point, Point) {
@@ -450,6 +476,19 @@ mod tests {
             for (sides, places) in partitions(geometry) {
                 let least = all.iter().map(|id| nearest(id, all, &places)).fold(f64::MAX, f64::min);
                 assert!(least > 2.0 * geometry.radius(), "{geometry:?} {sides:?}: {least}");
+            }
+        }
+    }
+
+    #[test]
+    fn on_a_wide_stage_no_cut_mark_of_five_servers_lies_on_a_label() {
+        for geometry in all().filter(|geometry| geometry.servers == 5 && !geometry.compact) {
+            for ([one, other], places) in partitions(geometry) {
+                for (a, b) in one.iter().flat_map(|a| other.iter().map(move |b| (a, b))) {
+                    let mark = geometry.cut_mark(&places, places[a.slot()], places[b.slot()], 0.5);
+                    let hidden = places.iter().any(|server| geometry.hides_mark(*server, mark));
+                    assert!(!hidden, "{geometry:?} {one:?}: {a} to {b}");
+                }
             }
         }
     }

@@ -4,7 +4,7 @@ use super::view::{ClientView, LinkView, StageView};
 use crate::raft::ServerId;
 use crate::sim::{ClientId, Endpoint};
 use crate::ui::browser::math;
-use crate::ui::picture::geometry::{Geometry, Point};
+use crate::ui::picture::geometry::{CUT_MARK, Geometry, Point};
 use crate::words::say;
 use yew::prelude::*;
 
@@ -15,6 +15,8 @@ pub struct LinkLayerProps {
     pub links: Vec<LinkView>,
     /// Where the servers stand.
     pub places: Vec<Point>,
+    /// The stage's measures.
+    pub geometry: Geometry,
     /// A link was chosen.
     pub on_link: Callback<(ServerId, ServerId)>,
 }
@@ -44,23 +46,23 @@ fn one(props: &LinkLayerProps, link: &LinkView) -> Html {
             data-link={format!("{}-{}", link.a, link.b)} {onclick}>
             { line(classes!("link-hit")) }
             { line(classes!("link", state)) }
-            if link.cut_ab { { mark(a, b, link.cut_ba) } }
-            if link.cut_ba && !link.cut_ab { { mark(b, a, false) } }
+            if link.cut_ab { { mark(props, a, b, link.cut_ba) } }
+            if link.cut_ba && !link.cut_ab { { mark(props, b, a, false) } }
         </g>
     }
 }
 
-/// Where nothing passes: a ✕ in the middle; in one direction only, before the end, with an arrow that
+/// Where nothing passes: a ✕ near the middle; in one direction only, before the end, with an arrow that
 /// shows which.
-fn mark(from: Point, to: Point, both: bool) -> Html {
-    let at = from.towards(to, if both { 0.5 } else { 0.62 });
+fn mark(props: &LinkLayerProps, from: Point, to: Point, both: bool) -> Html {
+    let at = props.geometry.cut_mark(&props.places, from, to, if both { 0.5 } else { 0.62 });
     let turn = math::atan2(to.y - from.y, to.x - from.x).to_degrees();
     html! {
         <g class="cut-mark" transform={format!("translate({:.1} {:.1})", at.x, at.y)}>
             if !both {
                 <path class="cut-arrow" d="M-34 0h20m-7-6 7 6-7 6" transform={format!("rotate({turn:.1})")} />
             }
-            <circle r="10" />
+            <circle r={CUT_MARK.to_string()} />
             <path d="M-5-5 5 5M5-5-5 5" />
         </g>
     }

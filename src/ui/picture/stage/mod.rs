@@ -186,7 +186,7 @@ pub fn Stage(props: &StageProps) -> Html {
             <svg ref={root} class={classes} role="group" aria-label={say!("stage-cluster").to_string()}
                 viewBox={format!("0 0 {} {}", geometry.width(), geometry.height())} font-size={geometry.letters.to_string()}
                 {onpointermove} {onpointerup} {onpointercancel} {onclick} {oncontextmenu}>
-                <LinkLayer links={view.links.clone()} places={view.places.clone()} {on_link} />
+                <LinkLayer links={view.links.clone()} places={view.places.clone()} {geometry} {on_link} />
                 { links::clients(&view, &on_client) }
                 { links::handing(&view) }
                 <g class="servers">

@@ -3,7 +3,7 @@
 use super::glyphs;
 use super::view::{ServerView, WaitingView};
 use crate::raft::{RoleName, ServerId};
-use crate::ui::picture::geometry::Point;
+use crate::ui::picture::geometry::{Geometry, Point};
 use crate::ui::picture::{in_a_row, role_key};
 use crate::ui::tank::place::Place;
 use crate::ui::words;
@@ -92,7 +92,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
                     </g>
                 }
             </g>
-            <text class="server-name" y={(radius + 31.0).to_string()}>
+            <text class="server-name" y={Geometry::label_drop(*radius).to_string()}>
                 <tspan class={classes!("role", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"))}>{ word(server) }</tspan>
                 if let Some(oddity) = server.oddity { <tspan class="role" x="0" dy="1.1em">{ say!("stage-oddity", oddity) }</tspan> }
             </text>
