@@ -413,7 +413,8 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
   await ghost.waitFor();
   await caption(page).getByText("Raft allows this: only committed entries are permanent.").waitFor();
   assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost the entry lost.1 .term 1. at index 1`));
-  await ghost.click();
+  assert.equal(await page.locator(`[data-log=${leader}] .cell-text`).first().textContent(), "new←2", "its successor keeps its room");
+  await ghost.locator(".ghost-corner").click({ position: { x: 9, y: 4 } });
   await page.locator(".details").getByText(/deleted/).first().waitFor();
   await call(page, "runFor", 2100);
   await ghost.waitFor({ state: "detached" });

@@ -26,8 +26,6 @@ pub const HEAD: f64 = 20.0;
 pub const DENSE_FROM: usize = 7;
 /// The width of the names in front of them.
 const NAMES: f64 = 121.0;
-/// How wide a ghost is beside the entry that has taken its place.
-const BESIDE: f64 = 18.0;
 /// Columns drawn on both sides of what is in sight.
 const SPARE: u64 = 4;
 
@@ -207,7 +205,6 @@ pub struct LogRowProps {
 #[component]
 pub fn LogRow(props: &LogRowProps) -> Html {
     let &LogRowProps { ref row, y, dense, lined, ref choose, ref ghosts, first } = props;
-    let is_haunted = |index| ghosts.iter().any(|ghost| ghost.index == index);
     let bottom = if dense { ROW_DENSE } else { ROW };
     let id = row.id;
     html! {
@@ -216,7 +213,7 @@ pub fn LogRow(props: &LogRowProps) -> Html {
             if lined { <line class="log-line" x1="0" x2="100%" y1="0.5" y2="0.5" /> }
             if row.retired { <text class="log-empty" x="14" y={(bottom / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost") }</text> }
             { compacted(row, dense, choose) }
-            { for row.cells.iter().map(|cell| cell_html(row, cell, first, dense, is_haunted(cell.index), choose)) }
+            { for row.cells.iter().map(|cell| cell_html(row, cell, first, dense, choose)) }
             // A list of their own, where keys count: a ghost that is made anew would get its emphasis again.
             { ghosts.iter().map(|ghost| ghost_html(id, ghost, row.term_at(ghost.index).is_some(), dense, choose)).collect::<Html>() }
             if row.commit.0 > 0 {
@@ -256,19 +253,9 @@ fn compacted(row: &Row, dense: bool, choose: &Callback<Selected>) -> Html {
     }
 }
 
-/// An entry. Beside a ghost it is narrower.
-fn cell_html(
-    row: &Row,
-    cell: &Cell,
-    first: u64,
-    dense: bool,
-    haunted: bool,
-    choose: &Callback<Selected>,
-) -> Html {
+/// An entry.
+fn cell_html(row: &Row, cell: &Cell, first: u64, dense: bool, choose: &Callback<Selected>) -> Html {
     let (id, index) = (row.id, cell.index);
-    let width = if haunted { CELL - BESIDE } else { CELL };
-    // Where its signs stand: the check, and the plus with it and without.
-    let [check, both, plus] = if haunted { [35.0, 26.0, 36.0] } else { [46.0, 33.0, 51.0] };
     let onclick = choose.reform(move |_: MouseEvent| Selected::Entry(id, index));
     let class = classes!(
         "cell",
@@ -290,22 +277,22 @@ fn cell_html(
     html! {
         <g key={index.0} {class} data-index={index.to_string()} {onclick}>
             <title>{ say!("log-entry", server = row.server(), index, entry = cell.text.as_str(), term = cell.term, state) }</title>
-            <rect class="cell-box" x={x(3.0)} y="3" width={(width - 6.0).to_string()} height={if dense { "18" } else { "31" }} rx={if cell.configuration { "13" } else { "4" }} />
+            <rect class="cell-box" x={x(3.0)} y="3" width={(CELL - 6.0).to_string()} height={if dense { "18" } else { "31" }} rx={if cell.configuration { "13" } else { "4" }} />
             <rect class="cell-band" x={x(5.0)} y="5" width="20" height="13" rx="3" />
             <text class="cell-term" x={x(15.0)} y="15.5">{ cell.term.to_string() }</text>
-            if cell.committed && !dense { <path class="cell-check" d={format!("M{} 11.5l3 3.5 6-7", x(check))} /> }
+            if cell.committed && !dense { <path class="cell-check" d={format!("M{} 11.5l3 3.5 6-7", x(46.0))} /> }
             if cell.accused { <rect class="cell-accused" x={x(1.5)} y="1.5" width={(CELL - 3.0).to_string()} height={if dense { "21" } else { "34" }} rx="5" /> }
-            if !cell.durable { <path class="cell-volatile" d={format!("M{} 9.5h7m-3.5-3.5v7", x(if cell.committed && !dense { both } else { plus }))} /> }
+            if !cell.durable { <path class="cell-volatile" d={format!("M{} 9.5h7m-3.5-3.5v7", x(if cell.committed && !dense { 33.0 } else { 51.0 }))} /> }
             if dense {
-                <text class="cell-text" x={x(27.0)} y="16.5" letter-spacing={haunted.then_some("-1.2")}>{ ends(&cell.text, if haunted { 3 } else { 5 }) }</text>
+                <text class="cell-text" x={x(27.0)} y="16.5">{ ends(&cell.text, 5) }</text>
             } else {
-                <text class="cell-text" x={x(width / 2.0)} y="29.5">{ ends(&cell.text, if haunted { 5 } else { 7 }) }</text>
+                <text class="cell-text" x={x(CELL / 2.0)} y="29.5">{ ends(&cell.text, 7) }</text>
             }
         </g>
     }
 }
 
-/// A ghost: in the place of the entry, or beside the one that stands there now.
+/// A ghost: in the place of the entry, or as a corner on the one that stands there now.
 fn ghost_html(
     server: ServerId,
     ghost: &Ghost,
@@ -318,14 +305,17 @@ fn ghost_html(
     let onclick = choose.reform(move |_: MouseEvent| {
         Selected::Question(Question::Erased(Slot { index, log: Some(server) }).into())
     });
-    let (x, width) = if replaced { (CELL - 3.0 - BESIDE + 2.0, BESIDE - 2.0) } else { (3.0, CELL - 6.0) };
     let height = if dense { 18 } else { 31 };
     html! {
-        <g key={format!("ghost-{index}-{term}")} class={classes!("ghost", term_class(term))} transform={format!("translate({} 0)", (index.0 - 1) as f64 * CELL)} {onclick}>
+        <g key={format!("ghost-{index}-{term}")} class={classes!("ghost", term_class(term), replaced.then_some("replaced"))} transform={format!("translate({} 0)", (index.0 - 1) as f64 * CELL)} {onclick}>
             <title>{ say!("log-ghost", server, index, entry = text.as_str(), term) }</title>
-            <rect x={x.to_string()} y="3" width={width.to_string()} height={height.to_string()} rx="4" />
-            <text x={(x + 8.0).to_string()} y="16.5">{ term.to_string() }</text>
-            if !replaced { <text class="ghost-text" x="27" y="16.5">{ ends(text, 5) }</text> }
+            <rect x="3" y="3" width={(CELL - 6.0).to_string()} height={height.to_string()} rx="4" />
+            if replaced {
+                <path class="ghost-corner" d="M55 1h12v12z" />
+            } else {
+                <text x="11" y="16.5">{ term.to_string() }</text>
+                <text class="ghost-text" x="27" y="16.5">{ ends(text, 5) }</text>
+            }
         </g>
     }
 }
