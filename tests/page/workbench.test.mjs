@@ -441,9 +441,11 @@ test("a lost entry gets its emphasis once, and none with reduced motion", async 
   }
 });
 
-test("the legend takes the colours of all five kinds from their tokens", async (t) => {
+test("the logs lead to the legend, which takes the colours of all five kinds from their tokens", async (t) => {
   const page = await open(t, { query: "?seed=7", reducedMotion: true });
-  await showPanel(page, "Legend");
+  await page.getByRole("button", { name: "Legend" }).click();
+  const ghost = await page.locator(".legend li", { hasText: "just deleted" }).boundingBox();
+  assert.ok(ghost.y < SIZES.wide.height / 2, "the marks of the logs come first");
   const signs = [
     [".body.pre", "fill", "--term-dim"], [".glyph.pre", "fill", "--term-dim"], [".crown-ring", "stroke", "--leader"], [".tape-commit", "stroke", "--committed"],
     [".legend-disk", "stroke", "--durable"], [".disk-body", "fill", "--durable-dim"], [".cross", "stroke", "--fault"], [".body.down", "fill", "--fault-dim"],

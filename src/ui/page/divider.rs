@@ -7,7 +7,7 @@ use crate::ui::browser::prefs::{self, use_media};
 use crate::ui::browser::resized::Resized;
 use crate::ui::picture::logs::{self, Logs};
 use crate::ui::pieces::context::use_view;
-use crate::ui::pieces::page_state::{Change, PLACES, use_page};
+use crate::ui::pieces::page_state::{Change, LEGEND, PLACES, TABS, use_page};
 use crate::words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};
@@ -175,7 +175,15 @@ struct LogsDividerProps {
     room: UseStateSetter<Option<i32>>,
 }
 
-/// The line between stage and logs. It stands right before the logs.
+/// The button in the corner of the logs that opens the legend.
+#[component]
+fn LegendButton() -> Html {
+    let page = use_page();
+    let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(LEGEND));
+    html! { <button type="button" class="logs-legend" {onclick}>{ say!("page-tab", name = TABS[LEGEND]) }</button> }
+}
+
+/// The line between stage and logs, and the button in their corner. The line stands right before the logs.
 #[component]
 fn LogsDivider(props: &LogsDividerProps) -> Html {
     let line = use_node_ref();
@@ -207,8 +215,11 @@ fn LogsDivider(props: &LogsDividerProps) -> Html {
         panel().map_or(now, |logs| logs.get_bounding_client_rect().bottom().round() as i32 - y)
     });
     html! {
-        <Line {line} upright=false class={classes!("of-logs", sized.then_some("moved"))} {now} {on_drag} {on_step} {on_toggle}
-            label={say!("page-logs-divider").to_string()} hint={say!("page-logs-divider-hint").to_string()} />
+        <>
+            <LegendButton />
+            <Line {line} upright=false class={classes!("of-logs", sized.then_some("moved"))} {now} {on_drag} {on_step} {on_toggle}
+                label={say!("page-logs-divider").to_string()} hint={say!("page-logs-divider-hint").to_string()} />
+        </>
     }
 }
 

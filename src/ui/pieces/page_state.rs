@@ -47,6 +47,8 @@ pub const TABS: [&str; 11] = [
 ];
 /// Where the examples are among them.
 pub const EXAMPLES: usize = 2;
+/// Where the legend is among them.
+pub const LEGEND: usize = 3;
 /// Where the rules are among them.
 pub const RULES: usize = 4;
 /// Where the search is among them.

@@ -96,14 +96,16 @@ stage-legend-of-signs = { $sign ->
     [disk] Disk write. Messages that depend on it wait at the edge, in a dashed ring
     [cut] Cut link. With an arrow, only that direction is cut
     [committed] Entry that this server knows to be committed. The green line marks commitIndex
-    [open] Entry not known to be committed (+ = not on disk yet)
+    [open] Entry not known to be committed
+    [volatile] Entry that is not on disk yet
     [configuration] Configuration entry: + new voter, ~ new learner, − removed server
     [compacted] Entries replaced by a snapshot
     [progress] Leader's view of a follower: ▲ nextIndex, ● matchIndex
-    [tapeRoles] Term tape: thin = follower, hatched = candidate, full = leader, with the term number
-    [tapeCut] Term tape: a line above a lane = on the larger side, but cut off from at least one server
-    [tapeDown] Term tape: crash; slanted lines = cut off from the larger side
-   *[tapeMarks] Term tape: action · commit · property violated
+    [ghost] Entry that was just deleted. If another took its place, only a corner remains. Click it to ask why
+    [tapeRoles] Thin = follower, hatched = candidate, full = leader, with the term number
+    [tapeCut] A line above a lane = on the larger side, but cut off from at least one server
+    [tapeDown] Crash; slanted lines = cut off from the larger side
+   *[tapeMarks] Action · commit · property violated
 }
 
 ## What clients asked, over time

@@ -18,9 +18,72 @@ fn icon(inner: &str) -> Html {
     Html::from_html_unchecked(svg.into())
 }
 
-/// The key to the pictures.
+/// The key to the pictures. The logs come first, since their button leads here.
 pub fn legend() -> Html {
-    let rows = [
+    html! {
+        <>
+            <h3>{ say!("log-title") }</h3>{ list(of_logs()) }
+            <h3>{ say!("stage-title") }</h3>{ list(of_stage()) }
+            <h3>{ say!("tape-title") }</h3>{ list(of_tape()) }
+        </>
+    }
+}
+
+/// Pictures, each with its name in the catalogue.
+type Signs = Vec<(Html, &'static str)>;
+
+fn list(signs: Signs) -> Html {
+    html! {
+        <ul class="legend">
+            { for signs.into_iter().map(|(picture, sign)| html! {
+                <li key={sign}>{ picture }<span>{ say!("stage-legend-of-signs", sign) }</span></li>
+            }) }
+        </ul>
+    }
+}
+
+fn of_logs() -> Signs {
+    vec![
+        (
+            icon(
+                r#"<g class="legend-cell committed"><rect x="-42" y="-26" width="84" height="52" rx="8"/><path class="cell-check" d="M-18 0l12 14 24-28"/></g>"#,
+            ),
+            "committed",
+        ),
+        (icon(r#"<g class="legend-cell"><rect x="-42" y="-26" width="84" height="52" rx="8"/></g>"#), "open"),
+        (
+            icon(
+                r#"<g class="cell volatile" transform="scale(2.8)"><rect class="cell-box" x="-15" y="-9" width="30" height="18" rx="3"/><path class="cell-volatile" d="M-4 0h8M0-4v8"/></g>"#,
+            ),
+            "volatile",
+        ),
+        (
+            icon(
+                r#"<g class="legend-cell config"><rect x="-42" y="-24" width="84" height="48" rx="24"/></g>"#,
+            ),
+            "configuration",
+        ),
+        (
+            icon(r#"<g class="compacted"><rect x="-44" y="-24" width="88" height="48" rx="4"/></g>"#),
+            "compacted",
+        ),
+        (
+            icon(
+                r#"<path class="next-arrow" d="M-22-18 0 10h-44z" transform="translate(4 6)"/><circle class="match-dot" cx="26" cy="4" r="11"/>"#,
+            ),
+            "progress",
+        ),
+        (
+            icon(
+                r#"<g class="ghost t1" transform="scale(2.8)"><rect x="-15" y="-9" width="30" height="18" rx="3"/><path class="ghost-corner" d="M5-9h10v10z"/></g>"#,
+            ),
+            "ghost",
+        ),
+    ]
+}
+
+fn of_stage() -> Signs {
+    vec![
         (
             icon(r#"<circle class="body t1" r="36"/><text class="body-letter t1 big" y="12">S1</text>"#),
             "follower",
@@ -81,29 +144,11 @@ pub fn legend() -> Html {
             ),
             "cut",
         ),
-        (
-            icon(
-                r#"<g class="legend-cell committed"><rect x="-42" y="-26" width="84" height="52" rx="8"/><path class="cell-check" d="M-18 0l12 14 24-28"/></g>"#,
-            ),
-            "committed",
-        ),
-        (icon(r#"<g class="legend-cell"><rect x="-42" y="-26" width="84" height="52" rx="8"/></g>"#), "open"),
-        (
-            icon(
-                r#"<g class="legend-cell config"><rect x="-42" y="-24" width="84" height="48" rx="24"/></g>"#,
-            ),
-            "configuration",
-        ),
-        (
-            icon(r#"<g class="compacted"><rect x="-44" y="-24" width="88" height="48" rx="4"/></g>"#),
-            "compacted",
-        ),
-        (
-            icon(
-                r#"<path class="next-arrow" d="M-22-18 0 10h-44z" transform="translate(4 6)"/><circle class="match-dot" cx="26" cy="4" r="11"/>"#,
-            ),
-            "progress",
-        ),
+    ]
+}
+
+fn of_tape() -> Signs {
+    vec![
         (
             icon(
                 r#"<g class="t1"><rect class="tape-thumb-bar" x="-42" y="8" width="28" height="12"/><rect class="tape-thumb-bar" x="-14" y="-2" width="14" height="22"/><rect class="tape-thumb-bar" x="0" y="-12" width="42" height="32"/></g>"#,
@@ -128,12 +173,5 @@ pub fn legend() -> Html {
             ),
             "tapeMarks",
         ),
-    ];
-    html! {
-        <ul class="legend">
-            { for rows.into_iter().enumerate().map(|(n, (picture, sign))| html! {
-                <li key={n}>{ picture }<span>{ say!("stage-legend-of-signs", sign) }</span></li>
-            }) }
-        </ul>
-    }
+    ]
 }
