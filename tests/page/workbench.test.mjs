@@ -203,6 +203,11 @@ for (const size of [{ width: 320, height: 568 }, { width: 390, height: 844 }, { 
     await page.getByRole("button", { name: "Why is S1 not the leader?" }).waitFor();
     assert.ok((await page.locator(".server.selected .body").boundingBox()).y < half);
     assert.deepEqual(await scrolls(), [0, 0]);
+    if (size.height > 800) assert.ok((await bottom(".ask")) <= (await sheetTop(page)), "the client's input is in sight");
+    await page.getByRole("button", { name: "Collapse" }).tap();
+    await stands(page, "low");
+    await page.locator(".server").first().tap();
+    await stands(page, "half");
   });
 }
 

@@ -6,9 +6,10 @@ use crate::ui::panels::broken::{Broken, PlaybackPanel, ShrinkPanel};
 use crate::ui::panels::details::Details;
 use crate::ui::panels::learn::{self, Flaws, Sheet, Studio};
 use crate::ui::panels::shorthand::StartState;
-use crate::ui::pieces::context::use_view;
+use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::use_page;
 use crate::words::say;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, PointerEvent};
 use yew::prelude::*;
@@ -93,9 +94,11 @@ pub fn Explains() -> Html {
 fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     let page = use_page();
     let told = use_view(|tank| (topics::open(tank), learn::open_step()));
-    let (raised, place) = (stop.clone(), place.clone());
+    let (raised, place, before) = (stop.clone(), place.clone(), use_mut_ref(Rc::default));
     use_effect_with(told, move |told| {
-        if !told.0.is_empty() {
+        let before = before.replace(Rc::clone(told));
+        // A topic that closes is no reason.
+        if told.0.iter().any(|topic| !before.0.contains(topic) || told.1 != before.1) {
             raise(&raised);
         }
         if let Some(sheet) = sheet(&place) {
@@ -118,7 +121,7 @@ fn sheet(handle: &NodeRef) -> Option<HtmlElement> {
 /// Brings the sheet to its heights, which the style sheet knows by the rail's `data-stop`.
 #[component]
 fn Handle() -> Html {
-    let stop = use_state_eq(|| Stop::Low);
+    let (tank, stop) = (use_tank(), use_state_eq(|| Stop::Low));
     let held = use_mut_ref(|| None::<Held>);
     let place = use_node_ref();
     use_raised(&stop, &place);
@@ -179,9 +182,24 @@ fn Handle() -> Html {
             }
         }
     };
+    let lower = {
+        let (stop, place) = (stop.clone(), place.clone());
+        move |_: MouseEvent| {
+            stop.set(Stop::Low);
+            // So that selecting the same thing raises the sheet again.
+            tank.select(None);
+            // This button goes away. If the handle takes no focus, the page has it.
+            let _ = place.cast::<HtmlElement>().map(|handle| handle.focus());
+        }
+    };
     html! {
-        <button ref={place} type="button" class="rail-handle" aria-expanded={(*stop != Stop::Low).to_string()} aria-label={say!("page-rail-handle").to_string()}
-            {onpointerdown} {onpointermove} {onpointerup} {onclick}></button>
+        <>
+            <button ref={place} type="button" class="rail-handle" aria-expanded={(*stop != Stop::Low).to_string()} aria-label={say!("page-rail-handle").to_string()}
+                {onpointerdown} {onpointermove} {onpointerup} {onclick}></button>
+            if *stop != Stop::Low {
+                <button type="button" class="rail-lower" onclick={lower}>{ say!("page-rail-lower") }</button>
+            }
+        </>
     }
 }
 

@@ -716,6 +716,7 @@ page-skip = { $to ->
 page-tagline = Raft, live: servers that agree on one log
 page-rail = Story, details and tools
 page-rail-handle = Raise or lower the panels
+page-rail-lower = Collapse
 page-topic = { $name ->
     [state] Initial state
     [lesson] Lesson

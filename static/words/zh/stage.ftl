@@ -633,6 +633,7 @@ page-skip = { $to ->
 page-tagline = Raft 实况：多台服务器就同一份日志达成一致
 page-rail = 经过、详情和工具
 page-rail-handle = 面板：升高或降低
+page-rail-lower = 收起
 page-topic = { $name ->
     [state] 初始状态
     [lesson] 课程
