@@ -606,6 +606,16 @@ test("a request to another server does not wait: the second client sends it", as
   await caption(page).getByText(/^C2 sends S5 the request/).waitFor();
 });
 
+test("on a phone, the client's notes are clear of the servers, and the invitation has two lines at most", async (t) => {
+  const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7", reducedMotion: true });
+  await call(page, "pause");
+  await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
+  await call(page, "runFor", 2000);
+  await call(page, "act", { crash: { server: "S4" } });
+  const [note, label, tip] = await Promise.all([".client-note.faint", "[data-server=S4] .server-name", "[data-offer=partition] p"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(note.y > label.y + 2 * label.height && tip.height < 30, JSON.stringify({ note, label, tip }));
+});
+
 test("on a phone, what is refused is said above the stage", async (t) => {
   const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7" });
   await page.locator(".ask input").fill("nonsense here");

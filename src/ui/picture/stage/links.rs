@@ -121,11 +121,20 @@ fn client_glyph(view: &StageView, client: &ClientView, on_client: &Callback<Clie
                 <rect class="client-body" x="-27" y="-22" width="54" height="44" rx="9" />
                 <text class="client-name" y="7">{ id.to_string() }</text>
                 if roomy || asked { <text class="client-note" y="40">{ says }</text> }
-                if roomy && asked {
-                    <text class="client-note faint" y="-31">{ say!("stage-client-believes", client = id, leader = client.believes) }</text>
-                }
+                if roomy && asked { { belief(view, client) } }
             </g>
         </g>
+    }
+}
+
+/// Whom a client believes to lead, in words. On a narrow stage a server's label is right above it, so they stand beside it, unless
+/// another client does.
+fn belief(view: &StageView, client: &ClientView) -> Html {
+    let words = say!("stage-client-believes", client = client.id, leader = client.believes);
+    match (view.geometry.compact, view.clients.len()) {
+        (false, _) => html! { <text class="client-note faint" y="-31">{ words }</text> },
+        (true, 1) => html! { <text class="client-note faint beside" x="36" y="6">{ words }</text> },
+        (true, _) => html! {},
     }
 }
 
