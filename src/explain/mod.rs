@@ -27,6 +27,7 @@ mod rule_words;
 mod scene;
 mod sentence;
 mod snapshots;
+mod split;
 mod standing;
 mod terms;
 mod timers;
@@ -45,6 +46,7 @@ pub use matters::{Headline, headline, is_headline, is_repeated_refusal, is_routi
 pub use phrases::{option_value, phrase};
 pub use scene::Scene;
 pub use sentence::{About, Sentence, sentence};
+pub use split::split_term;
 pub use standing::standing;
 pub use what_if::{Ballot, Verdict, ballot, would_vote};
 pub use why::{Vote, absent, who_believes, why_not_committed, why_vote};

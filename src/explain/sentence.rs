@@ -123,7 +123,7 @@ fn delivered(event: &Event, said: &Message, scene: Scene) -> Draft {
         Body::RequestVoteReply { asked, granted } => votes::came(event, said, *asked, *granted, scene),
         Body::PreVote { asked, .. } => votes::would_be_asked(event, said, *asked, scene),
         Body::PreVoteReply { asked, granted } => votes::would_be_came(event, said, *asked, *granted, scene),
-        Body::TimeoutNow => votes::told_to_stand(event, said),
+        Body::TimeoutNow => votes::told_to_stand(event, said, scene),
         Body::ReadIndex { .. } => client::index_asked(event, said),
         Body::ReadIndexReply { asked, index, .. } => client::index_came(event, said, *asked, *index),
         Body::AppendEntries { prev_index, entries, .. } => {

@@ -20,7 +20,7 @@ pub(super) fn fired(event: &Event, timer: Timer, scene: Scene) -> Draft {
     match timer {
         Timer::Election => election_timeout(event, id, scene),
         Timer::Heartbeat => heartbeat(event, id),
-        Timer::Quorum => quorum(event, id),
+        Timer::Quorum => quorum(event, id, scene),
         Timer::Stickiness => {
             let text = say!("event-considers-votes-again", server = id, manual = is_manual(event));
             draft(Kind::Election, &["D4.2.3", "D9.6"], text)
@@ -75,7 +75,7 @@ fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
             .claim(role_change(event));
     }
     if now.term > before.term {
-        return draft(&["§5.2"]).becomes_candidate(event);
+        return draft(&["§5.2"]).becomes_candidate(event, scene);
     }
     if before.configuration.members().is_empty() {
         return draft(&["D4.2.1"]).and(say!("event-knows-no-cluster"));
@@ -126,7 +126,7 @@ fn asks_nobody(event: &Event, server: ServerId, pre: bool) -> Said {
     say!("event-no-majority-yet", server, term = now.term, pre, why)
 }
 
-fn quorum(event: &Event, leader: ServerId) -> Draft {
+fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
     let sections = &["D6.2"];
     let Some(guard) = of(event, Rule::CheckQuorum) else {
         return draft(Kind::Election, sections, say!("event-quorum-check-needless", server = leader));
@@ -141,7 +141,11 @@ fn quorum(event: &Event, leader: ServerId) -> Draft {
     let draft =
         draft(Kind::Election, sections, text).claim([Claim::Heard { leader, heard, majority: guard.held }]);
     let (before, now) = change_of(event);
-    if now.term > before.term { draft.becomes_candidate(event) } else { draft.claim(role_change(event)) }
+    if now.term > before.term {
+        draft.becomes_candidate(event, scene)
+    } else {
+        draft.claim(role_change(event))
+    }
 }
 
 fn transfer(event: &Event, server: ServerId) -> Draft {

@@ -7,6 +7,7 @@ use super::kind::Kind;
 use super::quorums::{self, Tally, share};
 use super::roles::{gives_up, role_change};
 use super::scene::{Scene, change_of};
+use super::split::follows_split_vote;
 use super::terms::{only_a_term, stale_reply};
 use crate::raft::{Body, Guard, Index, Message, RoleName, Rule, ServerId, Term, Value, quorum};
 use crate::sim::{Action, Content, Event, What, vote_refused};
@@ -230,20 +231,20 @@ pub(super) fn would_be_came(
     }
     if after.role != RoleName::PreCandidate {
         let (have, claim) = enough(event, candidate, &quorums::promised(scene, event, candidate), true);
-        return draft(Kind::Election, &["D9.6", "§5.2"], have).claim(claim).becomes_candidate(event);
+        return draft(Kind::Election, &["D9.6", "§5.2"], have).claim(claim).becomes_candidate(event, scene);
     }
     let text = say!("event-pre-vote-answered", voter, candidate, term = asked, granted);
     draft(Kind::Election, sections, text)
 }
 
 /// The leader has asked a server to take over (D3.10).
-pub(super) fn told_to_stand(event: &Event, said: &Message) -> Draft {
+pub(super) fn told_to_stand(event: &Event, said: &Message, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
     let (to, from) = (said.to, said.from);
     let draft = |text| draft(Kind::Election, &["D3.10"], text);
     let receives = say!("event-receives-timeout-now", from);
     if after.term > said.term && after.role == RoleName::Candidate && before.term <= said.term {
-        return draft(does(to, [receives])).becomes_candidate(event);
+        return draft(does(to, [receives])).becomes_candidate(event, scene);
     }
     let why = match after.role {
         _ if before.term > said.term => "old",
@@ -256,11 +257,12 @@ pub(super) fn told_to_stand(event: &Event, said: &Message) -> Draft {
 
 impl Draft {
     /// One more sentence: the server that this is about has begun an election.
-    pub(super) fn becomes_candidate(self, event: &Event) -> Draft {
+    pub(super) fn becomes_candidate(self, event: &Event, scene: Scene) -> Draft {
         let (before, after) = change_of(event);
         let again = before.role == RoleName::Candidate;
-        self.and(say!("event-becomes-candidate", term = after.term, again, waits = event.waiting > 0))
-            .claim(role_change(event))
-            .waits(event)
+        let stands = say!("event-becomes-candidate", term = after.term, again, waits = event.waiting > 0);
+        let split =
+            follows_split_vote(event, scene).then(|| say!("event-after-split-vote", term = before.term));
+        split.into_iter().fold(self.and(stands), Draft::and).claim(role_change(event)).waits(event)
     }
 }

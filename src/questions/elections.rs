@@ -4,7 +4,7 @@ use super::answer::Answer;
 use super::figure2::Line;
 use super::view::{View, stands};
 use super::{AboutServer, Question, servers};
-use crate::explain::{Ballot, Claim, ballot, why_vote, would_vote};
+use crate::explain::{Ballot, Claim, ballot, split_term, why_vote, would_vote};
 use crate::order::Map;
 use crate::raft::{
     Body, Configuration, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
@@ -12,7 +12,6 @@ use crate::raft::{
 use crate::sim::{Brief, Content, Event, EventId, Server, What};
 use crate::timeline::Run;
 use crate::words::{Arg, Said, all, say};
-use std::cmp::Ordering;
 
 /// The most refused votes that a candidate is asked about.
 const REFUSALS_MAX: usize = 4;
@@ -71,31 +70,9 @@ pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
 #[must_use]
 pub fn split_vote(run: &Run) -> Option<Term> {
     let world = run.world();
-    let servers = world.servers();
-    let term = servers.iter().filter(|server| server.up).map(|server| server.node.term()).max()?;
-    let in_term = || servers.iter().filter(|server| server.up && server.node.term() == term);
-    let stands = |server: &&Server| matches!(server.node.role(), Role::Candidate { .. });
+    let states: Vec<_> = world.servers().iter().map(|server| (server.node.id(), server.brief())).collect();
     // With rules off, a server may vote again.
-    if run.checker().leader_of(term).is_some() || world.rules() != Rules::ALL_ON {
-        return None;
-    }
-    let is_quorum = |candidate: &Server, counts: &dyn Fn(&Server) -> bool| {
-        let voters = servers.iter().filter(|voter| counts(voter)).map(|voter| voter.node.id());
-        quorum::is_quorum(candidate.node.configuration(), voters.collect())
-    };
-    let may_vote = |voter: &Server, id: ServerId| match voter.node.term().cmp(&term) {
-        Ordering::Less => voter.up,
-        Ordering::Equal => voter.node.voted_for().map_or(voter.up, |choice| choice == id),
-        // A crashed server in a later term no longer shows how it voted in this one.
-        Ordering::Greater => true,
-    };
-    // Without a running majority, the election fails for another reason.
-    let is_blocked = |candidate: &Server| {
-        is_quorum(candidate, &|voter| voter.up)
-            && !is_quorum(candidate, &|voter| may_vote(voter, candidate.node.id()))
-    };
-    let mut candidates = in_term().filter(stands).peekable();
-    (candidates.peek().is_some() && candidates.all(is_blocked)).then_some(term)
+    split_term(&states).filter(|_| world.rules() == Rules::ALL_ON)
 }
 
 /// Why a server leads; or what it is instead, and who leads.

@@ -6,8 +6,8 @@ use wavetank::explain::{
     Filter, Headline, Kind, Scene, Sentence, headline, is_headline, is_repeated_refusal, matters, sentence,
 };
 use wavetank::kv::Op;
-use wavetank::questions::is_harmless_deletion;
-use wavetank::raft::{Index, Rule, Rules, ServerId, Timer};
+use wavetank::questions::{is_harmless_deletion, split_vote};
+use wavetank::raft::{Index, Rule, Rules, ServerId, Term, Timer};
 use wavetank::sim::{Action, ClientId, Event, EventId, Options, Setup, What};
 use wavetank::timeline::Run;
 
@@ -228,6 +228,42 @@ fn a_refused_vote_matters_and_is_the_headline_until_the_election_is_won() {
     assert_eq!(arrival(1, 3), (false, false), "S3 votes");
     assert_eq!(arrival(3, 1), (true, true), "S1 wins");
     assert_eq!(arrival(2, 3), (true, false), "S3 refuses the rival");
+}
+
+#[test]
+fn the_story_names_a_split_vote_once_when_the_next_election_starts() {
+    let named = |run: &Run| -> Vec<String> {
+        told(run).0.into_iter().filter(|line| line.contains("split vote")).collect()
+    };
+    let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
+    run.act(Action::Crash { server: s(3) }).unwrap();
+    // S1 leaves term 2 while it can still win. Then S1 and S2 share the votes of term 3.
+    for server in [1, 1, 2, 2] {
+        super::stand(&mut run, server);
+    }
+    assert_eq!(named(&run), [""; 0]);
+    assert_eq!(split_vote(&run), Some(Term(3)));
+    super::stand(&mut run, 2);
+    super::stand(&mut run, 1);
+    let [line] = &named(&run)[..] else { panic!("{:#?}", told(&run).0) };
+    assert!(line.starts_with("S2's election timeout"), "{line}");
+    assert!(line.contains("This follows a split vote: no candidate has a majority in term 3"), "{line}");
+}
+
+#[test]
+fn a_split_vote_is_named_although_a_server_crashed_long_ago() {
+    let mut run = Run::new(&Setup::new(3, 7)).unwrap();
+    run.act(Action::Crash { server: s(3) }).unwrap();
+    run.run_until(60_000_000);
+    run.act(Action::StepDown { server: leader(&run).unwrap() }).unwrap();
+    let fire = |run: &mut Run, n| run.act(Action::Fire { server: s(n), timer: Timer::Election }).unwrap();
+    fire(&mut run, 1);
+    fire(&mut run, 2);
+    run.run_until(60_100_000);
+    let term = split_vote(&run).expect("each has voted for itself");
+    fire(&mut run, 1);
+    let last = told(&run).0.pop().unwrap();
+    assert!(last.contains(&format!("split vote: no candidate has a majority in term {}", term.0)), "{last}");
 }
 
 #[test]

@@ -61,7 +61,7 @@ event-election-timeout = { $manual ->
        *[other] { $server }'s election timeout expired
     }
 }
-# The next six follow an election timeout; "it" is the server.
+# The next seven follow an election timeout; "it" is the server.
 event-becomes-candidate = { $waits ->
     [yes] { $again ->
         [yes] It becomes a candidate again in term { $term } and requests votes once its term and vote are on disk
@@ -72,6 +72,7 @@ event-becomes-candidate = { $waits ->
        *[no] It becomes a candidate in term { $term }
     }
 }
+event-after-split-vote = This follows a split vote: no candidate has a majority in term { $term }
 event-leads-already = It is already leader, so nothing changes
 event-keeps-waiting = { $heard ->
     [yes] It does not start an election: it has recently heard from a leader, which may still hold a lease

@@ -58,6 +58,7 @@ event-becomes-candidate = { $waits ->
        *[no] 它成为任期 { $term } 的候选人
     }
 }
+event-after-split-vote = 此前发生了选票瓜分：任期 { $term } 中没有候选人获得多数票
 event-leads-already = 它已经是领导者，所以什么都没有改变
 event-keeps-waiting = { $heard ->
     [yes] 它不发起选举：它最近收到过领导者的消息，而该领导者可能仍持有租约

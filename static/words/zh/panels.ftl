@@ -891,7 +891,7 @@ panel-outcome-failed = ✕ 失败
 panel-outcome-unknown = ? 结果未知
 
 panel-caption = 说明
-panel-caption-split = 选票分散：在任期 { $term } 中，运行中的服务器已无法让任何候选人获得多数票。下一次选举超时后，会有服务器再次尝试。
+panel-caption-split = 选票瓜分：在任期 { $term } 中，运行中的服务器已无法让任何候选人获得多数票。下一次选举超时后，会有服务器再次尝试。
 panel-caption-deleted = Raft 允许这样做：只有已提交的条目才是永久的。
 panel-caption-begin = { $first ->
     [yes] 这些 Raft 服务器保存同一份数据的副本，并选出一个领导者来决定所有修改的顺序。
