@@ -361,6 +361,17 @@ for (const [width, height] of [...PHONES, [1024, 768]]) {
   });
 }
 
+test("a second leader leaves the words of the status and the buttons of the header in place", async (t) => {
+  const page = await open(t, { query: "?seed=7", size: { width: 1280, height: 720 } });
+  await elect(page);
+  const places = () => Promise.all([".top", ".fact-name", ".top nav"].map((it) => page.locator(it).first().boundingBox()));
+  const before = await places();
+  await STATES["two leaders"][1](page);
+  await page.locator(".leader + .leader").waitFor();
+  assert.deepEqual(await places(), before);
+  assert.deepEqual(await page.locator(".fact-name:visible").allInnerTexts(), ["leader", "committed"]);
+});
+
 test("a wide header opens Examples, Rules and Search, even in a folded rail, and stays one line", async (t) => {
   const page = await open(t, { query: "?seed=7&off=oneVotePerTerm", size: { width: 1280, height: 720 } });
   const button = (name) => page.getByRole("banner").getByRole("button", { name, exact: true });
