@@ -1,7 +1,7 @@
 //! Clients in words: requests, redirections, answers, and what is known in the end.
 
 use super::claim::{Claim, Fate};
-use super::draft::{Draft, draft};
+use super::draft::{Draft, bare, draft};
 use super::guards::{passed, refused};
 use super::kind::Kind;
 use super::roles::role_change;
@@ -242,10 +242,9 @@ pub(super) fn woke(event: &Event, client: ClientId, serial: u32, timed_out: bool
     if let Some(finished) = &event.finished {
         return draft(Kind::Client, &["§8"], known(finished));
     }
-    let text = match event.sent.first() {
-        Some(name) => say!("deed-woke-asks", timed_out, client, serial, server = name.to),
-        None => say!("deed-woke", timed_out, client, serial),
-    };
+    // A client that does not give up asks again.
+    let Some(name) = event.sent.first() else { return bare(Kind::Client, "§8") };
+    let text = say!("deed-woke-asks", timed_out, client, serial, server = name.to);
     draft(Kind::Client, &["§8"], text).claim(claim_of_request(event, true))
 }
 

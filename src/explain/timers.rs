@@ -29,7 +29,7 @@ pub(super) fn fired(event: &Event, timer: Timer, scene: Scene) -> Draft {
             draft(Kind::Client, &["D6.4.1"], say!("event-lease-expires", server = id))
         }
         Timer::Transfer => transfer(event, id),
-        Timer::CatchUp => draft(Kind::Replication, &["D4.2.1"], round(event, id)),
+        Timer::CatchUp => round(event, id),
     }
 }
 
@@ -39,18 +39,19 @@ fn is_manual(event: &Event) -> bool {
 }
 
 /// New servers have not caught up within a round.
-fn round(event: &Event, leader: ServerId) -> Said {
+fn round(event: &Event, leader: ServerId) -> Draft {
     let Some(guard) = of(event, Rule::LearnersCatchUpFirst) else {
-        return say!("event-round-needless", leader);
+        return bare(Kind::Replication, "D4.2.1");
     };
     // Of several learners some may be there to stay.
     let learners = change_of(event).1.configuration.learners;
     let single = learners.len() == 1;
-    if guard.refused() {
+    let text = if guard.refused() {
         say!("event-catch-up-fails", leader, single, learners)
     } else {
         say!("event-round-too-long", leader, single, learners)
-    }
+    };
+    draft(Kind::Replication, &["D4.2.1"], text)
 }
 
 fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
@@ -62,9 +63,6 @@ fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
     };
     let expired = say!("event-election-timeout", server, role, term = before.term, manual = is_manual(event));
     let draft = |sections| draft(Kind::Election, sections, expired);
-    if now.role == RoleName::Leader && before.role == RoleName::Leader {
-        return draft(&["§5.2"]).and(say!("event-leads-already")).claim([Claim::Unchanged { server }]);
-    }
     if refused(event, Rule::Stickiness).is_some() {
         return draft(&["D6.4.1"]).and(say!("event-keeps-waiting", heard = heard_leader(event, scene)));
     }
@@ -109,7 +107,8 @@ fn heartbeat(event: &Event, server: ServerId) -> Draft {
         RoleName::Candidate | RoleName::PreCandidate => {
             (Kind::Election, &["§5.1", "§5.5"], say!("event-repeats-vote-request", server, to, pre))
         }
-        RoleName::Follower => (Kind::Replication, &["§5.2"], say!("event-heartbeat-of-follower", server)),
+        // A follower has no heartbeat timer.
+        RoleName::Follower => return bare(Kind::Replication, "§5.2"),
     };
     draft(kind, sections, text).claim((!alone).then_some(Claim::Sends { server, to }))
 }

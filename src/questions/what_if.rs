@@ -99,7 +99,8 @@ pub fn arrival(run: &Run, message: PacketName) -> Result<(Arc<Event>, String), S
     copy.act(Action::Deliver { message }).map_err(|refusal| refusal.to_string())?;
     let arrives = |event: &&Arc<Event>| matches!(&event.what, What::Delivered { message: name, .. } if *name == message);
     let event = copy.events().iter().rev().find(arrives).cloned();
-    let event = event.ok_or_else(|| String::from(say!("answer-does-not-arrive")))?;
+    // A run may keep no events.
+    let event = event.ok_or_else(|| String::from(say!("event-bare")))?;
     let text = sentence(&event, Scene::of(&copy)).to_string();
     Ok((event, text))
 }

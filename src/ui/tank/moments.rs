@@ -241,15 +241,14 @@ impl Tank {
     }
 
     /// Deletes a branch. The one that is looked at is left for the one that it comes from, or another.
+    /// The only branch stays.
     pub fn delete_branch(&self, id: BranchId) {
         let other = self.look(|timeline| {
             let branch = timeline.find_branch(id)?;
             let other = timeline.branches().map(crate::timeline::Branch::id).find(|other| *other != id);
             timeline.parent(branch).or(other)
         });
-        let Some(other) = other else {
-            return self.notify(Tone::Note, say!("run-only-branch"));
-        };
+        let Some(other) = other else { return };
         self.0.keeper.go_on_in_copy();
         if self.look(|timeline| timeline.branch().id()) == id {
             self.switch(other);

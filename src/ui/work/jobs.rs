@@ -229,12 +229,12 @@ fn not_found(search: &Search, found: &explore::Found) -> String {
         (Ended::Found | Ended::Exhausted, false) => {
             say!("run-search-no-within", states, bounds = all(bounds))
         }
-        (Ended::Steps, _) => say!("run-search-steps", steps, states),
+        // The page cancels a search by ending its worker, so it never reads this for a cancelled one.
+        (Ended::Steps | Ended::Cancelled, _) => say!("run-search-steps", steps, states),
         (Ended::States | Ended::Memory, true) => say!("run-search-memory", steps, states),
         (Ended::States | Ended::Memory, false) => {
             say!("run-search-memory-or", steps, states, bounds = all(bounds))
         }
-        (Ended::Cancelled, _) => say!("run-search-cancelled"),
     }
     .into()
 }

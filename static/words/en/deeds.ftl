@@ -410,10 +410,6 @@ deed-outcome = { $outcome ->
     [failed] { $client }'s { $request } has failed. It was not executed and never will be
    *[unknown] { $client } gives up on its { $request } without knowing the outcome. It may have been executed, may still be executed, or may never be executed
 }
-deed-woke = { $timed_out ->
-    [yes] { $client }'s request { $serial } has timed out
-   *[no] { $client } has finished waiting after its last attempt at request { $serial }
-}
 deed-woke-asks = { $timed_out ->
     [yes] { $client }'s request { $serial } has timed out, so { $client } retries it with { $server }
    *[no] After a pause, { $client } retries request { $serial } with { $server }

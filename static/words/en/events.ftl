@@ -73,7 +73,6 @@ event-becomes-candidate = { $waits ->
     }
 }
 event-after-split-vote = This follows a split vote: no candidate has a majority in term { $term }
-event-leads-already = It is already leader, so nothing changes
 event-keeps-waiting = { $heard ->
     [yes] It does not start an election: it has recently heard from a leader, which may still hold a lease
    *[no] It does not start an election: it has only just started, and a leader may still hold a lease
@@ -186,7 +185,6 @@ event-no-heartbeats = { $waits ->
     [yes] { $server } sends AppendEntries to its followers once its disk write finishes
    *[no] { $server } has no followers to send heartbeats to
 }
-event-heartbeat-of-follower = { $server }'s heartbeat timer expired, but { $server } is not leader
 
 event-rejects-old-append = { $to } rejects { $from }'s AppendEntries: the request is from term { $sent }, and { $to } is already in term { $term }
 # Clauses about the follower.
@@ -314,7 +312,6 @@ event-round-too-long = { $single ->
     [yes] { $learners } did not catch up with { $leader } in time, so another round follows
    *[no] Not all new servers caught up with { $leader } in time, so another round follows
 }
-event-round-needless = { $leader } no longer needs to check whether new servers have caught up
 
 ## Leadership: transfers, quorum checks, leases, reads
 

@@ -824,7 +824,6 @@ panel-link-state = { $cut ->
 }
 panel-mode-probe = probe
 panel-mode-replicate = replicate
-panel-mode-snapshot = snapshot
 panel-mode-sending = snapshot, byte { $offset } of { $bytes }
 panel-store = State machine
 # The one value that has no key.

@@ -415,7 +415,6 @@ answer-terms-without-leader = { $one ->
 ## Messages
 
 answer-not-on-its-way = This message is not in flight now. Go to a moment when it is, and ask again.
-answer-does-not-arrive = the destination cannot receive it now
 answer-cannot-try = That is not possible: { $why }.
 # Names of the two runs that are compared.
 answer-run-usual = the original run

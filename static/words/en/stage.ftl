@@ -255,14 +255,6 @@ tape-not-replayed = not replayed yet
 tape-not-replayed-click = not replayed yet; click to go there
 tape-mark-leader = { $server } becomes leader in term { $term }
 tape-mark-commit = { $server } commits up to index { $index }
-tape-mark-action = { $refused ->
-    [yes] action (no effect)
-   *[no] action
-}
-tape-mark-action-on = { $refused ->
-    [yes] action on { $server } (no effect)
-   *[no] action on { $server }
-}
 tape-mark-fault = { $refused ->
     [yes] scheduled fault or repair (no effect)
    *[no] scheduled fault or repair
@@ -509,7 +501,6 @@ run-nothing-to-undo = Nothing to undo.
 
 run-branched = You are now on a new branch. The original is ‘{ $from }’ under Branches.
 run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores the replaced branch.
-run-only-branch = This is the only branch. Start a new run instead.
 # In a branch's name: when it began.
 run-at-start = at the start
 run-earlier = seed { $seed }, { $actions ->
@@ -599,7 +590,6 @@ run-search-memory-or = Not within { $steps } { $steps ->
     [one] state
    *[other] states
 }: allow more memory, or lower the limits for { $bounds }.
-run-search-cancelled = Cancelled.
 run-hunt-violated = { $property } is already violated here. Go back to a moment before the violation. If a rule is off, you can also turn it on and replay the run.
 run-search-bound = { $bound ->
     [terms] new terms

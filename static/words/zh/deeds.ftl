@@ -401,10 +401,6 @@ deed-outcome = { $outcome ->
     [failed] { $client } 得知请求失败：{ $request }。它没有执行，以后也不会执行
    *[unknown] { $client } 放弃{ $request }，不知道其结果。它可能已经执行，可能以后执行，也可能永远不会执行
 }
-deed-woke = { $timed_out ->
-    [yes] { $client } 的请求 { $serial } 超时
-   *[no] { $client } 在上次尝试请求 { $serial } 之后已等待足够久
-}
 deed-woke-asks = { $timed_out ->
     [yes] { $client } 的请求 { $serial } 超时，因此询问 { $server }
    *[no] 等待片刻后，{ $client } 再次发送请求 { $serial }，这次发给 { $server }

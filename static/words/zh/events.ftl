@@ -59,7 +59,6 @@ event-becomes-candidate = { $waits ->
     }
 }
 event-after-split-vote = 此前发生了选票瓜分：任期 { $term } 中没有候选人获得多数票
-event-leads-already = 它已经是领导者，所以什么都没有改变
 event-keeps-waiting = { $heard ->
     [yes] 它不发起选举：它最近收到过领导者的消息，而该领导者可能仍持有租约
    *[no] 它不发起选举：它刚刚启动，而某个领导者可能仍持有租约
@@ -155,7 +154,6 @@ event-no-heartbeats = { $waits ->
     [yes] 待磁盘写入完成后，{ $server } 会向跟随者发送 AppendEntries
    *[no] { $server } 没有可以发送心跳的跟随者
 }
-event-heartbeat-of-follower = { $server } 的心跳定时器到期，但它不是领导者
 
 event-rejects-old-append = { $to } 拒绝 { $from } 的 AppendEntries：它来自任期 { $sent }，而 { $to } 已处于任期 { $term }
 event-rejects-append = 拒绝 { $from } 的 AppendEntries：{ $why }
@@ -275,7 +273,6 @@ event-round-too-long = { $single ->
     [yes] { $learners } 未能及时追上 { $leader }，所以再进行一轮
    *[no] 并非所有新服务器都及时追上了 { $leader }，所以再进行一轮
 }
-event-round-needless = { $leader } 不再需要检查新服务器是否已追上
 
 ## 领导权：转移、多数派检查、租约、读取
 

@@ -719,7 +719,6 @@ panel-link-state = { $cut ->
 }
 panel-mode-probe = 探测
 panel-mode-replicate = 复制
-panel-mode-snapshot = 快照
 panel-mode-sending = 快照，第 { $offset } 字节，共 { $bytes } 字节
 panel-store = 状态机
 panel-store-register = （寄存器）

@@ -381,7 +381,6 @@ answer-terms-without-leader = 任期 { $terms } 中没有选出领导者。
 ## 消息
 
 answer-not-on-its-way = 这条消息现在不在传输中。请转到它在传输中的时刻再问。
-answer-does-not-arrive = 接收者现在无法接收它
 answer-cannot-try = 无法这样做：{ $why }。
 answer-run-usual = 原来的运行
 answer-run-other = { $fate ->

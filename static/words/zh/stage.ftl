@@ -233,14 +233,6 @@ tape-not-replayed = 尚未重放
 tape-not-replayed-click = 尚未重放；点击可前往
 tape-mark-leader = { $server } 成为任期 { $term } 的领导者
 tape-mark-commit = { $server } 提交到索引 { $index }
-tape-mark-action = { $refused ->
-    [yes] 未起作用的操作
-   *[no] 操作
-}
-tape-mark-action-on = { $refused ->
-    [yes] 对 { $server } 的操作，未起作用
-   *[no] 对 { $server } 的操作
-}
 tape-mark-fault = { $refused ->
     [yes] 未起作用的定时故障或修复
    *[no] 定时故障或修复
@@ -462,7 +454,6 @@ run-nothing-to-undo = 没有可撤销的操作。
 
 run-branched = 你现在位于一条新分支上。原来的运行在“分支”面板中，名为“{ $from }”。
 run-branches-full = 这次运行已有 { $most } 条分支，达到上限，因此每条新分支都会取代一条旧分支，未命名的优先。可用“分支”面板中的“撤销此处的上一次更改”恢复。
-run-only-branch = 这是唯一的分支。请改为开始新的运行。
 run-at-start = 开始时
 run-earlier = 种子 { $seed }，{ $actions } 次操作，{ $time }
 
@@ -520,7 +511,6 @@ run-search-no-within = 不会：在这些限制内永远不会发生（已搜索
 run-search-steps = { $steps } 步之内不会（已搜索 { $states } 个状态）。允许更多步数可以找到更长的运行。
 run-search-memory = { $steps } 步之内不会。搜索 { $states } 个状态后内存耗尽：请允许使用更多内存。
 run-search-memory-or = { $steps } 步之内不会。搜索 { $states } 个状态后内存耗尽：请允许使用更多内存，或降低以下限制：{ $bounds }。
-run-search-cancelled = 已取消。
 run-hunt-violated = 此处{ $property }已被违反。请回到违反之前的时刻。如果有规则被关闭，也可以启用它后重放本次运行。
 run-search-bound = { $bound ->
     [terms] 新任期

@@ -228,10 +228,7 @@ fn mode_text(server: &Server, peer: ServerId, mode: Mode) -> Said {
         Mode::Replicate => say!("panel-mode-replicate"),
         Mode::Snapshot { offset } => {
             let sending = server.node.leadership().and_then(|leading| leading.sending.get(&peer));
-            match sending {
-                Some(snapshot) => say!("panel-mode-sending", offset, bytes = snapshot.data.len()),
-                None => say!("panel-mode-snapshot"),
-            }
+            say!("panel-mode-sending", offset, bytes = sending.map_or(0, |snapshot| snapshot.data.len()))
         }
     }
 }

@@ -59,13 +59,12 @@ pub fn moment_text(tape: &Tape, us: f64, events: u64) -> String {
     in_a_row(Arg::Moment(us as u64).to_string(), text)
 }
 
-/// A mark in words.
-fn mark_text(mark: &Mark) -> Said {
-    match mark.what {
+/// A mark in words. The mark of an action does not know which action it was, so `action` says that.
+fn mark_text<T: Display>(mark: &Mark, action: impl FnOnce() -> Option<T>) -> Option<String> {
+    let text = match mark.what {
         MarkKind::Leader { server, term } => say!("tape-mark-leader", server, term),
         MarkKind::Commit { server, index } => say!("tape-mark-commit", server, index),
-        MarkKind::Action { server: Some(server), refused } => say!("tape-mark-action-on", server, refused),
-        MarkKind::Action { server: None, refused } => say!("tape-mark-action", refused),
+        MarkKind::Action { .. } => return action().map(|action| format!("▾ {action}")),
         MarkKind::Scheduled { server: Some(server), refused } => say!("tape-mark-fault-on", server, refused),
         MarkKind::Scheduled { server: None, refused } => say!("tape-mark-fault", refused),
         MarkKind::Violation { property, .. } => {
@@ -76,7 +75,8 @@ fn mark_text(mark: &Mark) -> Said {
         MarkKind::Unserved { client, serial, failed } => {
             say!("tape-mark-unserved", client, request = serial, failed)
         }
-    }
+    };
+    Some(text.into())
 }
 
 /// The lane of the server that leads the latest term at a place.
@@ -150,12 +150,7 @@ fn near<T: Display>(
     let nearest = candidates.filter(|n| (first..after).contains(n));
     let distance = |n: &usize| marks.get(*n).map_or(f64::MAX, |mark| (place(mark) - x).abs());
     let nearest = nearest.min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
-    let mark = marks.get(nearest)?;
-    let text = mark_text(mark).to_string();
-    let text = match class {
-        Class::Action => nth_action(nearest).map_or(text, |action| format!("▾ {action}")),
-        _ => text,
-    };
+    let text = mark_text(marks.get(nearest)?, || nth_action(nearest))?;
     Some(match after - first {
         1 => text,
         several => say!("tape-mark-more", text, count = several - 1).into(),
