@@ -103,6 +103,7 @@ pub fn Compare() -> Html {
             });
             let comparing = tank.look(|timeline| Comparing::branches(timeline, ids));
             *work.borrow_mut() = Work { comparing, names, ids: Some(ids), ..Work::default() };
+            update.force_update();
             let update = update.clone();
             go_on(&work, &Callback::from(move |()| update.force_update()));
         }

@@ -122,8 +122,9 @@ struct EventProps {
 fn EventDetails(props: &EventProps) -> Html {
     let id = props.id;
     let tank = use_tank();
-    let generation = use_view(|tank| tank.generation());
-    let told = use_memo((id, *generation), |(id, _)| {
+    // Acting in the past keeps the selection, but leads to a branch with other events.
+    let branch = use_view(|tank| (tank.generation(), tank.look(|timeline| timeline.branch().id())));
+    let told = use_memo((id, *branch), |(id, _)| {
         // The events before it, for its sentence's sake.
         let trace: VecDeque<_> = tank
             .look(|timeline| {
