@@ -134,4 +134,9 @@ mod tests {
         assert_eq!(short("é".repeat(50).as_str()), format!("{}…", "é".repeat(40)));
         assert_eq!(short("short"), "short");
     }
+
+    #[test]
+    fn the_end_of_a_log_is_a_term_and_an_index() {
+        assert_eq!(value(Value::End(crate::raft::Term(2), Index(5))).to_string(), "term 2 at index 5");
+    }
 }

@@ -1,11 +1,11 @@
 //! Whether a run leads to a state, for programs: what speaks against it, or the run, looked for within
 //! bounds that end in seconds.
 
-use crate::explore::{self, Bound, Bounds, Ended, Found, Grain, Search, advice};
+use crate::explore::{self, Bound, Bounds, Ended, Found, Gesture, Grain, Search, advice};
 use crate::raft::Rules;
 use crate::sim::notation;
 use crate::spelling::shortened;
-use crate::timeline::{Recording, Start};
+use crate::timeline::{Recording, Run, Start};
 use crate::words::{Said, say};
 use serde::{Deserialize, Serialize};
 
@@ -88,11 +88,21 @@ pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
             }
         }
     };
-    let run = explore::arrive(start, &states, Grain::Gesture, &gestures, |_, step| {
-        reached.steps.push(format!("{step}."));
-    });
+    let (recording, steps) = replayed(start, &states, &gestures)?;
+    Ok(Reached { recording: Some(recording), steps, sentence: sentence.into(), ..reached })
+}
+
+/// The run of the gestures that lead to a state, and its steps in words.
+fn replayed(
+    start: Run,
+    states: &[notation::Shorthand],
+    gestures: &[Gesture],
+) -> Result<(Recording, Vec<String>), String> {
+    let mut steps = Vec::new();
+    let run =
+        explore::arrive(start, states, Grain::Gesture, gestures, |_, step| steps.push(format!("{step}.")));
     let run = run.map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;
-    Ok(Reached { recording: Some(run.recording()), sentence: sentence.into(), ..reached })
+    Ok((run.recording(), steps))
 }
 
 impl Limits {
@@ -138,7 +148,7 @@ fn not_found(within: &Search, found: &Found) -> Said {
         Ended::Exhausted => say!("goal-no-run-within", states, advised, bounds),
         Ended::Steps => say!("goal-no-run-of-steps", depth, states),
         Ended::Memory => {
-            say!("goal-no-run-in-memory", depth, states, mib = BYTES_MAX >> 20, advised, bounds)
+            say!("goal-no-run-in-memory", depth, states, mib = within.bytes_max >> 20, advised, bounds)
         }
         _ => say!("goal-no-run-of-states", depth, states, advised, bounds),
     }
@@ -149,4 +159,26 @@ fn fields(within: &Search, found: &Found) -> Option<String> {
     let field = |(bound, value): (Bound, u64)| format!("{}: {value}", bound.name());
     let fields: Vec<String> = advice(within, found).into_iter().map(field).collect();
     (!fields.is_empty()).then(|| fields.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::ServerId;
+
+    #[test]
+    fn a_search_that_runs_out_of_memory_says_how_much_it_had() {
+        let states = notation::parse("S1:L4 1234 / S2:F4 1234 / S3:F4 1234").unwrap();
+        let search = Search { bytes_max: 1 << 20, ..within(&states, Limits::default()).unwrap() };
+        let why = not_found(&search, &explore::search(&search, |_| true)).to_string();
+        assert!(why.replace('\u{a0}', " ").contains("Then the search ran out of memory (1 MiB, "), "{why}");
+    }
+
+    #[test]
+    fn a_gesture_that_cannot_be_replayed_is_reported_as_a_bug() {
+        let start = explore::fresh(3, Rules::ALL_ON).unwrap();
+        // A follower has no heartbeat timer.
+        let why = replayed(start, &[], &[Gesture::Beat(ServerId::new(1).unwrap())]).unwrap_err();
+        assert!(why.starts_with("The run that was found cannot be replayed (S1"), "{why}");
+    }
 }

@@ -304,3 +304,13 @@ pub fn schedule_text(schedule: &Schedule) -> Said {
         None => say!("panel-schedule", fault, every),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_entry_that_is_no_command_is_unreadable() {
+        assert_eq!(payload_text(&Payload::Command([0xff].as_slice().into())), "(unreadable)");
+    }
+}

@@ -107,3 +107,12 @@ fn a_record_that_never_ends_is_refused() {
     let taken = (0..256).try_for_each(|_| intake.take(&mebibyte));
     check([(error(taken), "A single record is larger than 256 MB.")]);
 }
+
+#[test]
+fn a_value_in_a_history_is_a_string_or_null_in_any_format() {
+    use serde::Deserialize;
+    use serde::de::value::{Error, MapDeserializer};
+    // Unlike JSON, this format hands a number directly to the reader of an optional value.
+    let fields = MapDeserializer::<_, Error>::new([("value", 5_u32)].into_iter());
+    check([(error(wavetank::check::history::Operation::deserialize(fields)), "expected a string or null")]);
+}

@@ -9,9 +9,9 @@ use wavetank::formats::{Form, tell};
 use wavetank::learn::author::proposals;
 use wavetank::learn::lesson::Script;
 use wavetank::pictures::diagram::Diagram;
-use wavetank::questions::{self, AboutServer, Asked, Fate, Meant, Question, find};
+use wavetank::questions::{self, AboutServer, Asked, Fate, Meant, Question, arrival, find};
 use wavetank::raft::Index;
-use wavetank::sim::{Action, ClientId, EventId, Setup, World, notation};
+use wavetank::sim::{Action, ClientId, Event, EventId, Setup, World, notation};
 use wavetank::simulation::reach::reach;
 use wavetank::timeline::compare::Comparing;
 use wavetank::timeline::{Recording, Run};
@@ -177,4 +177,24 @@ fn shrinking_can_be_cancelled_before_it_finds_anything() {
 fn a_search_for_a_distant_state_names_its_depth() {
     let reached = reach("S1:F100", r#"{"restarts":100}"#).unwrap();
     check([(reached.sentence, "no run of up to 60 steps reaches this state (61 states explored).")]);
+}
+
+#[test]
+fn a_state_with_a_snapshot_is_no_goal() {
+    let mut run = state("S1:L1 11 c2");
+    run.act(Action::Snapshot { server: s(1) }).unwrap();
+    wait(&mut run, 100);
+    check([(error(goal_of(&notation::of_world(run.world()))), "part of S1's log is in a snapshot")]);
+}
+
+#[test]
+fn an_event_without_details_still_has_a_sentence() {
+    let mut run = cluster(3, 1);
+    play(&mut run, "manual; timeout S1");
+    let mut event = Event::clone(run.events().back().unwrap());
+    event.change = None;
+    let told = sentence(&event, Scene::of(&run)).to_string();
+    let message = on_way(&run, 1, 2)[0].0;
+    run.keep_events(0);
+    check([told, error(arrival(&run, message))].map(|text| (text, "no details are known")));
 }

@@ -349,3 +349,16 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
         evidence: vec![Some(evidence); 2],
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn without_a_majority_one_answer_is_that_no_server_can_win() {
+        let state = Start::State("S1:F1 11 / S2:F1 1 / S3:x1 1 / S4:x1 1 / S5:x1 1".into());
+        let run = Run::from_start(&Setup::new(SERVERS, 1), state).unwrap();
+        let choices = winners(&run, 0).unwrap().choices;
+        assert!(choices[0].starts_with("- None :: not canWin(S1) and not canWin(S2)"), "{choices:?}");
+    }
+}

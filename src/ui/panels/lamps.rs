@@ -9,7 +9,7 @@ use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
 use crate::ui::tank::Tank;
-use crate::words::{Arg, say};
+use crate::words::{Arg, Said, say};
 use yew::prelude::*;
 
 /// How many lamps there are.
@@ -69,6 +69,18 @@ pub fn violated(tank: &Tank) -> usize {
     LAMPS.iter().filter(|(_, properties)| properties.iter().any(violated)).count()
 }
 
+/// What a lamp says under the pointer.
+fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Said {
+    match (fallen, properties) {
+        (Some(property), _) => say!("panel-lamp-violated", property = property.name()),
+        (None, [property]) if unsure => say!("panel-lamp-undecided", property = property.name()),
+        (None, [property]) => {
+            say!("panel-lamp-holds", property = property.name(), what = property.sentence())
+        }
+        (None, _) => say!("panel-lamp-invariants"),
+    }
+}
+
 /// The lamps.
 #[component]
 pub fn Lamps() -> Html {
@@ -87,15 +99,7 @@ pub fn Lamps() -> Html {
             None if unsure => ("?", "undecided"),
             None => ("✓", "holds"),
         };
-        let title = match (fallen, properties) {
-            (Some(property), _) => say!("panel-lamp-violated", property = property.name()),
-            (None, [property]) if unsure => say!("panel-lamp-undecided", property = property.name()),
-            (None, [property]) => {
-                say!("panel-lamp-holds", property = property.name(), what = property.sentence())
-            }
-            (None, _) => say!("panel-lamp-invariants"),
-        }
-        .to_string();
+        let title = hint(properties, fallen, unsure).to_string();
         let onclick = {
             let page = page.clone();
             move |_: MouseEvent| page.dispatch(Change::Open(Open::Property(number)))
@@ -202,5 +206,19 @@ fn StopPreference() -> Html {
     };
     html! {
         <label class="check"><input type="checkbox" name="stop" checked={*stops} {onchange} />{ say!("panel-stop") }</label>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_undecided_property_is_not_said_to_hold() {
+        let property = Property::Linearizability;
+        assert_eq!(hint(&[property], None, true).to_string(), "Linearizability is undecided");
+        let section = format!("{:?}", promise(property, None, 2, "", &Callback::noop()));
+        assert!(section.contains("Undecided: 2 replies to clients allowed too many orders"), "{section}");
+        assert!(!section.contains(&say!("panel-holds").to_string()), "{section}");
     }
 }

@@ -335,3 +335,15 @@ fn Undo(props: &UndoProps) -> Html {
         </span>
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_size_has_the_unit_that_fits() {
+        let sizes =
+            [999_999, 1_000_000, 12_390_000].map(|bytes| size(bytes).to_string().replace('\u{a0}', " "));
+        assert_eq!(sizes, ["999 kB", "1.0 MB", "12.3 MB"]);
+    }
+}

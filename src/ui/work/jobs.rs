@@ -249,3 +249,58 @@ fn field_of(bound: Bound) -> Said {
     };
     say!("run-search-bound", bound)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::explore::BoundSet;
+
+    /// A search for something that never happens, with no memory to do it in.
+    fn without_memory() -> Wanted {
+        let from = explore::fresh(3, Rules::ALL_ON).unwrap().recording();
+        Wanted { memory_mb: 0, ..Wanted::by_gestures(from, "leaders = 3".into()) }
+    }
+
+    fn why_not(wanted: &Wanted) -> String {
+        match search(wanted, &drop) {
+            Ok(News::NotFound(why)) | Err(why) => why,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn a_search_that_runs_out_of_memory_names_the_limits_that_can_be_lowered() {
+        let least = Wanted { terms: 1, entries: 1, restarts: 0, held: 0, ..without_memory() };
+        let why = why_not(&least);
+        assert!(why.contains("Memory ran out after") && why.ends_with(": allow more memory."), "{why}");
+        let why = why_not(&Wanted { restarts: 1, ..least });
+        assert!(why.ends_with(&format!("or lower the limits for {}.", field_of(Bound::Restarts))), "{why}");
+    }
+
+    #[test]
+    fn a_search_that_no_limit_stopped_says_so() {
+        let search = Search::new(3, Grain::Gesture, "leaders = 3".parse().unwrap());
+        let progress = explore::Progress { states: 12, ..Default::default() };
+        let found = explore::Found { run: None, ended: Ended::Exhausted, progress, met: BoundSet::default() };
+        let why = not_found(&search, &found);
+        assert!(why.ends_with("(12 states), and no limit stopped the search."), "{why}");
+    }
+
+    #[test]
+    fn a_goal_that_cannot_be_read_is_refused() {
+        let why = why_not(&Wanted { goal: "leaders =".into(), ..without_memory() });
+        assert!(why.starts_with("The goal cannot be used (column 10"), "{why}");
+    }
+
+    #[test]
+    fn steps_that_do_not_fit_their_start_are_reported_as_a_bug() {
+        // The way to a state begins with servers that are up.
+        let mut run = explore::fresh(3, Rules::ALL_ON).unwrap();
+        for server in crate::raft::ServerId::first(3) {
+            run.act(crate::sim::Action::Crash { server }).unwrap();
+        }
+        let wanted = Wanted::state("S1:L1 / S2:F1 / S3:F1").unwrap();
+        let why = why_not(&Wanted { from: Some(run.recording()), ..wanted });
+        assert!(why.starts_with("A run was found, but it cannot be replayed: "), "{why}");
+    }
+}

@@ -17,9 +17,13 @@ const KEYS_EVERY: usize = 64;
 /// # Errors
 /// A sentence, when it can't be read.
 pub fn judge(text: &str, tell: &dyn Fn(News)) -> Result<News, String> {
+    judge_within(BYTES_MAX, text, tell)
+}
+
+fn judge_within(bytes: u64, text: &str, tell: &dyn Fn(News)) -> Result<News, String> {
     let account = read(text).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
     let mut told = Judging::default();
-    let judgement = search(&account.history, Bounds { bytes: BYTES_MAX, ..Bounds::default() }, |at| {
+    let judgement = search(&account.history, Bounds { bytes, ..Bounds::default() }, |at| {
         if at.steps >= told.steps + TELL_EVERY || at.judged >= told.judged + KEYS_EVERY || told.keys == 0 {
             told = Judging { judged: at.judged, keys: at.keys, steps: at.steps };
             tell(News::Judging(told));
@@ -29,7 +33,7 @@ pub fn judge(text: &str, tell: &dyn Fn(News)) -> Result<News, String> {
     let shown = picture(&account, &judgement);
     let (drawing, file) = (drawing(&shown), svg(&shown));
     let undecided = judgement.verdict == Verdict::Undecided;
-    let undecided = undecided.then(|| say!("history-undecided", megabytes = BYTES_MAX >> 20).into());
+    let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
     let mut notes = vec![String::from(say!("history-operations", count = account.history.0.len()))];
     let stuck_at = shown.stuck_at();
     notes.extend(shown.notes);
@@ -87,5 +91,23 @@ mod tests {
     fn what_is_no_history_is_refused_with_a_sentence() {
         let (_, result) = judged("{:process 0, :type :invoke, :f :enqueue, :value 1}");
         assert!(result.unwrap_err().ends_with("(with a value) and delete."));
+    }
+
+    #[test]
+    fn a_history_that_needs_too_much_memory_is_left_to_the_command_line() {
+        let line = |client: usize, op: &str, field: &str, length: usize, call: u32, ret: u32| {
+            let text = "x".repeat(length);
+            format!(
+                r#"{{"client":{client},"key":"k","op":"{op}","{field}":"{text}","ok":true,"call":{call},"ret":{ret}}}"#
+            )
+        };
+        // No subset of the even lengths adds up to the odd one, and the search has to try them all.
+        let mut lines = vec![line(31, "append", "value", 1, 0, 1), line(31, "put", "value", 0, 10, 99)];
+        lines.extend((1..=30).map(|n| line(n, "append", "value", 2 * n, 10, 99)));
+        lines.push(line(31, "get", "out", 465, 100, 101));
+        let result = judge_within(1 << 20, &lines.join("\n"), &drop);
+        let Ok(News::Judged(judged)) = result else { panic!("{result:?}") };
+        let reason = judged.reason.unwrap();
+        assert!(reason.contains("MB of memory was not enough for a verdict."), "{reason}");
     }
 }

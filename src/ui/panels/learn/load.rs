@@ -55,15 +55,20 @@ impl From<Lesson> for Found {
     }
 }
 
+/// A generated question, or a sentence if its seed gave none.
+fn drawn<T>(question: Option<T>) -> Result<T, String> {
+    question.ok_or_else(|| say!("quiz-none").into())
+}
+
 /// The lesson of that name, the experiment, or a new question.
 pub async fn find(name: &str) -> Result<Found, String> {
     if name == QUIZ {
         let quiz = question(fresh_seed().0, progress::look(|record| record.level));
-        let Quiz { lesson, evidence } = quiz.ok_or_else(|| say!("quiz-none").to_string())?;
+        let Quiz { lesson, evidence } = drawn(quiz)?;
         return Ok(Found { evidence, ..lesson.into() });
     }
     if name == SORT {
-        let sorting = sorting(fresh_seed().0).ok_or_else(|| say!("quiz-none").to_string())?;
+        let sorting = drawn(sorting(fresh_seed().0))?;
         return Ok(Found { sorting: Some(sorting.clone()), ..sorting.lesson.into() });
     }
     if let Some(recorded) = name.strip_prefix(PAIR) {
@@ -106,4 +111,14 @@ pub async fn find(name: &str) -> Result<Found, String> {
 async fn par(recorded: &str) -> Option<Par> {
     let pars = fetch::text("lessons/experiments.json").await.ok()?;
     serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_seed_without_a_question_asks_to_try_again() {
+        assert_eq!(drawn::<Quiz>(None).unwrap_err(), "No question was found. Try again.");
+    }
 }
