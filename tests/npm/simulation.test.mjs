@@ -320,6 +320,14 @@ test("what can't be done is an error with a code and a sentence, and changes not
   assert.equal(run.digest(), tried.digest());
 });
 
+test("a run ends at its limit of events", () => {
+  const run = new Simulation({ seed: 7n, servers: 1 });
+  run.act({ setOptions: { options: { heartbeatUs: 1000 } } });
+  const { code, message } = failure(() => run.runFor(5_100_000));
+  assert.deepEqual([code, message], ["REFUSED", "This run has exceeded the limit of 5,000,000 events."]);
+  run.free();
+});
+
 test("a simulation that was freed says so", () => {
   const run = new Simulation();
   run.free();

@@ -190,6 +190,44 @@ test("a lesson is recorded by playing it; the checker finds it good, and a learn
   await studio(page).waitFor();
 });
 
+test("an author is offered a shorter solution, and learns when there is none", async (t) => {
+  const page = await open(t, { query: "?servers=3&seed=3" });
+  await call(page, "pause");
+  await call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
+  await call(page, "act", { manual: { on: true } });
+  await learn(page);
+  await page.locator("[data-do=studio]").click();
+  await press(page, "studio-turn");
+  await call(page, "seek", "start");
+  await press(page, "studio-goal");
+  await page.getByText("This run does not continue from the point where the student begins.").first().waitFor();
+  await press(page, "studio-back");
+  // S3's timeout is not needed.
+  for (const server of ["S3", "S1"]) await call(page, "act", { fire: { server, timer: "election" } });
+  await deliver(page, "S1", "S2");
+  await deliver(page, "S2", "S1");
+  await press(page, "studio-goal");
+  await fill(page, "title", "A detour");
+  await fill(page, "task", "Make S1 the leader.");
+
+  const status = studio(page).locator(".challenge [role=status]");
+  // The worker loads only after the test has seen the search begin.
+  let see;
+  const seen = new Promise((done) => (see = done));
+  await page.route(/worker-\w+\.js/, (route) => seen.then(() => route.continue()));
+  await press(page, "studio-search");
+  await status.getByText("0 states searched").waitFor();
+  see();
+  await status.getByText("2 gestures are enough.").waitFor();
+  const take = status.getByRole("button", { name: "Use that solution" });
+  await take.click();
+  await take.click();
+  await page.getByText("In this lesson, that solution is not shorter or misses a goal.").first().waitFor();
+  await page.reload();
+  await press(page, "studio-search");
+  await status.getByText("No shorter solution was found.").waitFor();
+});
+
 for (const theme of THEMES) {
   test(`recording a lesson leaves the stage in sight, and everyone can do it (${theme})`, async (t) => {
     for (const size of [SIZES.wide, SIZES.phone]) {

@@ -347,6 +347,10 @@ test("text and PNG go to the clipboard; where it is refused, a sentence says wha
   await dialog(page).getByText("Copied.").waitFor();
   const kinds = () => page.evaluate(async () => (await navigator.clipboard.read()).flatMap(({ types }) => types));
   assert.deepEqual(await kinds(), ["image/png"]);
+  await page.evaluate(() => Object.defineProperty(Blob.prototype, "size", { configurable: true, value: 20e6 }));
+  await page.locator("[data-do=export-copy]").click();
+  await dialog(page).getByText("The export is 20 MB, but the limit for copying is 17 MB.").waitFor();
+  await page.evaluate(() => Object.defineProperty(Blob.prototype, "size", { value: 1 }));
   await page.evaluate(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));
   await page.locator("[data-do=export-copy]").click();
   await dialog(page).getByText("The browser did not allow access to the clipboard. Save the file instead.").waitFor();

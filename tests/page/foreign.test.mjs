@@ -158,6 +158,31 @@ test("a ShiViz log of any system is a diagram, whose events lead to their steps"
   assert.match(await shown.locator(".foreign-now").textContent(), /^shop: decides to commit.*line 4$/);
 });
 
+test("the pictures of large or ambiguous files say what they leave out and what is uncertain", async (t) => {
+  const page = await open(t);
+  const shown = dialog(page);
+  const lines = (name, all) => ({ name, mimeType: "text/plain", buffer: Buffer.from(`${all.join("\n")}\n`) });
+
+  // Ten servers, one of which receives one of two equal messages.
+  const event = (name, nid, msg) =>
+    JSON.stringify({ event: { name, nid, role: "StateFollower", state: { term: 3, vote: "0", commit: 0 }, log: 1, msg } });
+  const msg = { type: "MsgApp", term: 3, from: "1", to: "2", entries: 0, index: 1, reject: false };
+  const sent = event("SendAppendEntriesRequest", "1", msg);
+  const starts = Array.from({ length: 10 }, (_, n) => event("InitState", `${n + 1}`));
+  await give(page, lines("ten.ndjson", [...starts, sent, sent, event("ReceiveAppendEntriesRequest", "2", msg)]));
+  await shown.getByText("The logs of the first 9 of 10 servers:").waitFor();
+  await shown.getByText(/^Dashed arrows are uncertain/).waitFor();
+  await page.keyboard.press("Escape");
+
+  // A story keeps 1,000 lines at each end. Finding elements by their role would take seconds here.
+  const long = lines("long.log", Array.from({ length: 2003 }, (_, n) => `a {"a":${n + 1}} counts to ${n + 1}`));
+  await page.locator("#open-files").setInputFiles(long);
+  const after = page.locator(".foreign-story li:has(> p)");
+  assert.match(await after.textContent(), /^3 lines are left out here\..+counts to 1004$/);
+  await after.locator("button").dispatchEvent("click");
+  await page.locator(".foreign-note", { hasText: /^Dotted lines mark 3 events that are left out/ }).waitFor();
+});
+
 test("the diagram of an etcd trace is a window that follows the step, and tells each message", async (t) => {
   const page = await open(t, { size: SIZES.phone });
   await give(page, [file("made/trace.ndjson")]);

@@ -287,6 +287,11 @@ test("Figure 2 lights the rules that decided last, and tells their last decision
   await line.getByRole("button").first().click();
   await line.locator(".firings li").first().waitFor();
   assert.match(await line.locator(".rust mark").innerText(), /step\.guard\(Rule::OneVotePerTerm, /);
+  const unused = page.locator("[data-line=commitOnlyCurrentTerm]");
+  await unused.getByRole("button").first().click();
+  await unused.getByText("This rule has made no recent decisions.").waitFor();
+  await page.locator("[data-do=which-rule]").click();
+  await page.locator(".figure2 .reply").getByText(/S\d.+\. Which rule decided that\? Click it\.$/).waitFor();
   await line.getByRole("checkbox").click();
   await page.getByText("1 rule is off").first().waitFor();
 });

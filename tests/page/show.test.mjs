@@ -123,4 +123,5 @@ test("an example offers to be presented, and there Next ends with the last step"
   await next.click();
   await page.getByText("step 5 of 5").waitFor();
   assert.equal(await next.isEnabled(), false);
+  await assert.rejects(call(page, "do", "next-step"), /this is the last step/);
 });
