@@ -4,20 +4,18 @@
 
 use super::Finding;
 use super::look::{Known, Look};
-use crate::raft::{Leadership, Progress, ServerId, ServerSet};
+use crate::raft::{Index, Leadership, Progress, ServerId, ServerSet};
 use crate::sim::Server;
 use crate::words::say;
 
 /// A server's own indexes.
 pub(super) fn look(look: &Look) -> Option<Finding> {
     let Known { base, applied, commit, last, .. } = look.now;
-    (base > applied || applied > commit || commit > last).then(|| crossed(look))
+    (![base, applied, commit, last].is_sorted()).then(|| crossed(look.id, [base, applied, commit, last]))
 }
 
 #[cold]
-fn crossed(look: &Look) -> Finding {
-    let Known { base, applied, commit, last, .. } = look.now;
-    let id = look.id;
+fn crossed(id: ServerId, [base, applied, commit, last]: [Index; 4]) -> Finding {
     let (index, sentence) = if base > applied {
         (base, say!("property-snapshot-not-applied", server = id, base, applied))
     } else if applied > commit {
@@ -60,7 +58,6 @@ pub(super) fn judge(leader: ServerId, (peer, progress): (ServerId, Progress)) ->
 mod tests {
     use super::*;
     use crate::check::Property;
-    use crate::raft::Index;
     use crate::sim::EventId;
 
     // No rule that is off brings a leader to this, so there is no run in which it falls.
@@ -86,6 +83,22 @@ mod tests {
             "S1 knows that S3's log matches its own up to entry 5, but would send it entry 2 next."
         );
         assert_eq!((violation.index, violation.events), (Some(Index(5)), vec![EventId(4)]));
-        assert_eq!(violation.values.len(), 2);
+        let labels: Vec<String> = violation.values.iter().map(|fact| fact.label.to_string()).collect();
+        assert_eq!(labels, ["nextIndex for S3", "matchIndex for S3"]);
+    }
+
+    // Only the last of these happens with a rule off. The others guard against a mistake in the core.
+    #[test]
+    fn the_first_two_indexes_that_are_out_of_order_are_named() {
+        let cases = [
+            ([5, 4, 6, 7], "S1's snapshot covers the log up to 5, but S1 has applied entries only up to 4."),
+            ([1, 5, 4, 7], "S1 applied entries up to 5, but its commitIndex is only 4."),
+            ([1, 2, 5, 4], "S1's commitIndex is 5, but its log ends at 4."),
+        ];
+        for (indexes, words) in cases {
+            let finding = crossed(ServerId::new(1).unwrap(), indexes.map(Index));
+            let violation = finding.dated(Property::Order, EventId(4), 10);
+            assert_eq!((violation.index, violation.sentence.to_string().as_str()), (Some(Index(5)), words));
+        }
     }
 }
