@@ -83,6 +83,7 @@ pub enum Headline {
 pub fn matters(sentence: &Sentence) -> bool {
     sentence.acted
         || sentence.submitted
+        || sentence.commits
         || matches!(sentence.kind, Kind::Action | Kind::Fault)
         || sentence.claims.iter().any(is_news)
 }

@@ -34,6 +34,9 @@ pub struct Sentence {
     /// Whether the event is a step of a request that an action submitted: it arrives, is held up or lost, or ends.
     #[serde(skip)]
     pub submitted: bool,
+    /// Whether a leader commits entries in the event.
+    #[serde(skip)]
+    pub commits: bool,
 }
 
 /// What a sentence speaks of: where a click on it leads.
@@ -104,6 +107,7 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
         claims: draft.claims,
         acted: matches!(event.what, What::Acted { .. }),
         submitted: client::is_step_of_submitted(event, scene),
+        commits: event.change.is_some() && commit::commits(event),
         about: About {
             event: event.id,
             server: event.server.or_else(|| acted_on(event).iter().next()),

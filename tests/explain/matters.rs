@@ -7,8 +7,8 @@ use wavetank::explain::{
 };
 use wavetank::kv::Op;
 use wavetank::questions::{is_harmless_deletion, split_vote};
-use wavetank::raft::{Index, Rule, Rules, ServerId, Term, Timer};
-use wavetank::sim::{Action, ClientId, Event, EventId, Options, Setup, What};
+use wavetank::raft::{Index, Rule, Rules, ServerId, Term, Timer, TimerRange};
+use wavetank::sim::{Action, ClientId, Event, EventId, Link, Options, Setup, What};
 use wavetank::timeline::Run;
 
 /// The sentences of a run: those of its story, and the others.
@@ -185,6 +185,22 @@ fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are
         assert_steps(&run, "request k", &[]);
         assert!(told(&run).1.iter().any(|line| line.contains("appends C2's request k")));
     }
+}
+
+#[test]
+fn a_commit_is_news_even_if_its_entries_were_appended_long_before() {
+    let link = Link { latency: TimerRange { min_us: 450_000, max_us: 550_000 }, ..Link::default() };
+    let election = TimerRange { min_us: 3_000_000, max_us: 6_000_000 };
+    let options = Options { link, election, heartbeat_us: 40_000, ..Options::default() };
+    let mut run = Run::new(&Setup { options, ..Setup::new(9, 3) }).unwrap();
+    run.run_until(5_000_000);
+    let server = leader(&run).unwrap();
+    for n in 0..200 {
+        run.act(Action::Propose { server, op: Op::Submit { text: n.to_string() } }).unwrap();
+    }
+    run.run_until(10_000_000);
+    let Headline::Found(said) = headline(&run, EventId(0)) else { panic!("nothing is news") };
+    assert!(said.to_string().starts_with(&format!("{server} commits entries 193–200")), "{said}");
 }
 
 #[test]
