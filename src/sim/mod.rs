@@ -33,7 +33,8 @@ pub use content::{Answer, Content, DropReason};
 pub use disk::{Disk, Pending};
 pub use draw::{Purpose, Seed, Shape, draw, happens, within};
 pub use event::{
-    Brief, Change, Digest, Event, EventId, Finished, Guards, Outcome, Sent, Stepped, TookEffect, What, vote_refused,
+    Brief, Change, Digest, Event, EventId, Finished, Guards, Outcome, Sent, Stepped, TookEffect, What,
+    vote_refused,
 };
 pub use fault::Fault;
 pub use names::{ClientId, Endpoint, PacketName};

@@ -50,6 +50,13 @@ pub fn source(more: fn() -> Option<String>) {
     change(|known| known.source = Some(more));
 }
 
+/// Adds the messages that the [`source`] has by now.
+pub fn take_more() {
+    if let Some(more) = within(|known| known.source).and_then(|source| source()) {
+        add(&more);
+    }
+}
+
 /// The names of all messages that are known, in order.
 #[must_use]
 pub fn names() -> Vec<String> {
@@ -62,8 +69,7 @@ pub fn names() -> Vec<String> {
 /// A message as text. One that is not known shows its name: a hole in a catalogue is no reason to fail.
 pub(super) fn written(said: &Said) -> String {
     let pattern = pattern_of(said.name()).or_else(|| {
-        let more = within(|known| known.source).and_then(|source| source())?;
-        add(&more);
+        take_more();
         pattern_of(said.name())
     });
     match pattern {

@@ -19,7 +19,7 @@ mod numbers;
 mod said;
 mod written;
 
-pub use catalogue::{add, names, source, speak, spoken};
+pub use catalogue::{add, names, source, speak, spoken, take_more};
 #[cfg(all(feature = "page", not(feature = "beside")))]
 pub use chinese::CHINESE;
 pub use coverage::record_with;

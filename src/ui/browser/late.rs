@@ -2,6 +2,7 @@
 //! work that has time waits for it. A page that ships whole has everything from the beginning.
 
 use super::later::wait;
+use crate::words;
 use js_sys::{Promise, Reflect};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
@@ -23,10 +24,10 @@ pub async fn here() {
     }
 }
 
-/// When a part is drawn on a first visit. The stage is always there before it.
+/// When a part is drawn on a first visit. Parts with the same turn are drawn in the order of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Turn {
-    /// Ahead of all other parts.
+    /// Ahead of all other parts: the stage, and the buttons that stop its time.
     First,
     /// With the first half.
     Soon,
@@ -37,21 +38,24 @@ pub enum Turn {
 
 thread_local! {
     /// The parts that wait for their turn.
-    static TURNS: RefCell<Vec<UseStateSetter<bool>>> = RefCell::default();
+    static TURNS: RefCell<Vec<(Turn, UseStateSetter<bool>)>> = RefCell::default();
     static DRAWING: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Draws a part in a task of its own. Yew draws all that is due in one task, so the parts together would block input.
 /// The root element has `data-drawing` until all are drawn.
 async fn in_turn(part: UseStateSetter<bool>, turn: Turn) {
-    TURNS.with_borrow_mut(|turns| turns.insert(if turn == Turn::First { 0 } else { turns.len() }, part));
+    TURNS.with_borrow_mut(|turns| {
+        let ahead = turns.iter().take_while(|(other, _)| turn != Turn::First || *other == Turn::First);
+        turns.insert(ahead.count(), (turn, part));
+    });
     if DRAWING.replace(true) {
         return;
     }
     mark_drawing(true);
     while !TURNS.with_borrow(Vec::is_empty) {
         wait(0).await;
-        TURNS.with_borrow_mut(|turns| turns.remove(0)).set(true);
+        TURNS.with_borrow_mut(|turns| turns.remove(0)).1.set(true);
         // Yew may leave the part's effects for another task.
         wait(0).await;
     }
@@ -77,6 +81,9 @@ fn use_turn(turn: Turn) -> bool {
             spawn_local(async move {
                 if turn == Turn::Late {
                     here().await;
+                    // Indexing the second half's messages is a task of its own.
+                    wait(0).await;
+                    words::take_more();
                 }
                 in_turn(part, turn).await;
             });

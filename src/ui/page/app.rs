@@ -60,6 +60,8 @@ pub struct AppProps {
     pub tank: Tank,
     /// What the address asks for; nothing where a run goes on.
     pub wanted: Option<Wanted>,
+    /// The picture from `index.html`, which stands in for the stage until its turn.
+    pub picture: Html,
 }
 
 /// Does what the address asks for, once.
@@ -165,7 +167,9 @@ pub fn App(props: &AppProps) -> Html {
                 <main class="layout" id="main">
                     <div class="column-main">
                         <div class={classes!("scene", diagram_open.then_some("shared"))}>
-                            <Stage><Late><StageTools /><Invitation /><HandTools /></Late></Stage>
+                            <Late turn={Turn::First} meanwhile={props.picture.clone()}>
+                                <Stage><Late><StageTools /></Late><Late><Invitation /></Late><Late><HandTools /></Late></Stage>
+                            </Late>
                             <Diagram />
                         </div>
                         <Caption />

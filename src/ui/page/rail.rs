@@ -101,7 +101,8 @@ fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
         if told.0.iter().any(|topic| !before.0.contains(topic) || told.1 != before.1) {
             raise(&raised);
         }
-        if let Some(sheet) = sheet(&place) {
+        // Scrolling makes the browser lay out the page at once.
+        if let Some(sheet) = sheet(&place).filter(|_| before != *told) {
             sheet.set_scroll_top(0);
         }
     });

@@ -10,8 +10,10 @@ use crate::ui::browser::prefs::Theme;
 use crate::ui::picture::stage;
 use crate::ui::runs::kept::Kept;
 use crate::ui::runs::{address, begin as runs, failure, kept};
+use crate::ui::setup::url::Wanted;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::worker;
+use yew::Html;
 
 /// Starts the page: makes the tank and mounts the components into `#app`. Where there is no page, in a
 /// worker, waits for work instead.
@@ -31,36 +33,37 @@ async fn open(language: Option<&'static Language>, session: Option<String>) {
         Some(language) => language::speak(language).await.err(),
         None => None,
     };
-    // The first use of the browser's storage and the creation of the run take a task each.
+    // The first use of the browser's storage, reading the address and creating the run take a task each.
     wait(0).await;
-    let props = match session {
-        Some(id) => begin(Some(kept::resume(id).await)),
-        None => begin(None),
+    let resumed = match session {
+        Some(id) => Some(kept::resume(id).await),
+        None => None,
     };
-    if let (Some(why), Some(props)) = (silent, &props) {
-        props.tank.notify(Tone::Trouble, why);
+    let Some((tank, wanted)) = begin(resumed).await else { return };
+    if let Some(why) = silent {
+        tank.notify(Tone::Trouble, why);
     }
-    if let Some(props) = props {
-        mount(props).await;
-    }
+    mount(tank, wanted).await;
 }
 
 /// Begins the run that goes on, or else the one that the address asks for.
-fn begin(resumed: Option<Result<kept::Resumed, String>>) -> Option<AppProps> {
-    match resumed {
-        Some(Ok(resumed)) => kept::go_on(resumed).map(|tank| AppProps { tank, wanted: None }),
-        Some(Err(why)) => {
-            let props = new_run()?;
-            props.tank.notify(Tone::Trouble, why);
-            Some(props)
-        }
-        None => new_run(),
+async fn begin(resumed: Option<Result<kept::Resumed, String>>) -> Option<(Tank, Option<Wanted>)> {
+    let trouble = match resumed {
+        Some(Ok(resumed)) => return kept::go_on(resumed).map(|tank| (tank, None)),
+        Some(Err(why)) => Some(why),
+        None => None,
+    };
+    let wanted = runs::wanted();
+    wait(0).await;
+    let tank = new_run(&wanted)?;
+    if let Some(why) = trouble {
+        tank.notify(Tone::Trouble, why);
     }
+    Some((tank, Some(wanted)))
 }
 
 /// Begins the run that the address asks for: one that it has in it, or one of a setup.
-fn new_run() -> Option<AppProps> {
-    let wanted = runs::wanted();
+fn new_run(wanted: &Wanted) -> Option<Tank> {
     let tank = match Tank::new(&wanted.setup, wanted.start.clone(), &Kept) {
         Ok(tank) => tank,
         // What the address asks for was checked; if a run can't be made of it all the same, say why.
@@ -74,12 +77,11 @@ fn new_run() -> Option<AppProps> {
         tank.notify(Tone::Trouble, String::from(trouble.clone()));
     }
     address::open(&tank);
-    Some(AppProps { tank, wanted: Some(wanted) })
+    Some(tank)
 }
 
 /// Mounts the components into `#app`.
-async fn mount(props: AppProps) {
-    let tank = props.tank.clone();
+async fn mount(tank: Tank, wanted: Option<Wanted>) {
     // Creating the run and drawing the page would be one long task together.
     wait(0).await;
     tank.install();
@@ -94,6 +96,8 @@ async fn mount(props: AppProps) {
         return;
     };
     stage::measure_first();
+    let picture = root.query_selector(".stage-panel").ok().flatten();
+    let picture = picture.map(|panel| Html::VRef(panel.into())).unwrap_or_default();
     root.set_inner_html("");
-    yew::Renderer::<App>::with_root_and_props(root, props).render();
+    yew::Renderer::<App>::with_root_and_props(root, AppProps { tank, wanted, picture }).render();
 }

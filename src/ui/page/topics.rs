@@ -91,6 +91,7 @@ fn find(selector: &str) -> Option<Element> {
 fn show(topic: &Topic, back: &NodeRef) {
     let focused = find(".rail :focus-visible").and_then(|it| it.dyn_into::<HtmlElement>().ok());
     let Some(rail) = find(".rail") else { return };
+    let first = !rail.has_attribute("data-topic");
     // Neither call can fail with these arguments.
     let _ = rail.set_attribute("data-topic", topic.name());
     if let Some(back) = back.cast::<HtmlElement>()
@@ -98,7 +99,10 @@ fn show(topic: &Topic, back: &NodeRef) {
     {
         let _ = back.focus();
     }
-    rail.set_scroll_top(0);
+    // Scrolling makes the browser lay out the page at once.
+    if !first {
+        rail.set_scroll_top(0);
+    }
 }
 
 /// Chooses the rail's topic, and draws the button that leads to the previous one.
