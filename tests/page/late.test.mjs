@@ -92,6 +92,12 @@ test("a window of a size that the profile has not seen needs no second half", op
   assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
 });
 
+test("a first election that ends in a split vote needs no second half", options, async (t) => {
+  const { page } = await early(t, { query: "?seed=63" });
+  await page.locator(".caption-text", { hasText: "becomes leader in term 2" }).waitFor({ timeout: 30_000 });
+  assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+});
+
 test("what is done before the second half is there waits for it, and is done then in its order", options, async (t) => {
   const { page, half } = await early(t);
   await runs(page);

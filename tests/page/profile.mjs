@@ -29,6 +29,8 @@ const VISITS = [
   { query: "", size: [1280, 720], theme: "dark", stay: 300 },
   // Browsers that store nothing: a sentence says so.
   ...["refused", "failing"].map((storage) => ({ query: "", size: [1280, 720], theme: "light", stay: 2_000, storage })),
+  // The first election fails, as with 18 of the first 1,000 seeds.
+  ...[63, 64, 191].map((seed) => ({ query: `?seed=${seed}`, size: [1366, 768], theme: "light", stay: 15_000, once: true })),
   // Elections go otherwise with each seed. Time goes slowly at first: an election needs eight seconds.
   ...Array.from({ length: 24 }, (_, n) => ({ query: `?seed=${n + 20}`, size: [1366, 768], theme: n % 2 ? "dark" : "light", stay: 9_000, once: true })),
 ];
