@@ -4,6 +4,7 @@
 //! **Nothing that the page does for looking reaches the world**: speed, frame rate and selection are
 //! kept beside the run, never in it. No borrow is held while somebody is called back.
 
+mod facts;
 mod focus;
 mod frames;
 mod keeper;
