@@ -1,16 +1,14 @@
 //! What is selected, in full, and what can be done to it.
 
 mod client;
-mod disk;
 mod entry;
 mod message;
 mod send;
 mod server;
+mod source;
 
-use crate::explain::{Scene, sentence};
-use crate::questions::why;
 use crate::raft::ServerId;
-use crate::sim::{Endpoint, EventId};
+use crate::sim::EventId;
 use crate::ui::panels::members::Members;
 use crate::ui::panels::questions::{AnswerDetails, Questions};
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
@@ -23,13 +21,10 @@ use client::ClientDetails;
 use entry::EntryDetails;
 use message::MessageDetails;
 use server::{ServerDetails, way_buttons};
-use std::collections::VecDeque;
+use source::Way;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
-
-/// How many earlier events may contribute to an event's sentence.
-const SCENE_EVENTS: u64 = 500;
 
 /// The panel of what is selected.
 #[component]
@@ -78,10 +73,7 @@ pub fn Details() -> Html {
         Some(Selected::Entry(id, index)) => {
             (say!("panel-details-entry", server = id, index), html! { <EntryDetails {id} {index} /> })
         }
-        Some(Selected::Question(asked)) => {
-            let label = tank.with(|run| asked.label(run));
-            (label, html! { <AnswerDetails {asked} /> })
-        }
+        Some(Selected::Question(asked)) => (tank.wording(asked), html! { <AnswerDetails {asked} /> }),
         Some(Selected::Members) => (say!("panel-members"), html! { <Members /> }),
         Some(Selected::Event(id)) => {
             (say!("panel-details-event", number = id.0), html! { <EventDetails {id} /> })
@@ -123,26 +115,15 @@ fn EventDetails(props: &EventProps) -> Html {
     let id = props.id;
     let tank = use_tank();
     // Acting in the past keeps the selection, but leads to a branch with other events.
-    let branch = use_view(|tank| (tank.generation(), tank.look(|timeline| timeline.branch().id())));
-    let told = use_memo((id, *branch), |(id, _)| {
-        // The events before it, for its sentence's sake.
-        let trace: VecDeque<_> = tank
-            .look(|timeline| {
-                timeline.trace(id.0.saturating_sub(SCENE_EVENTS), id.0 + 1, SCENE_EVENTS as usize + 1)
-            })
-            .into();
-        let event = trace.back().filter(|event| event.id == *id).cloned()?;
-        let servers = tank.with(|run| run.world().servers().len() as u8);
-        let text = sentence(&event, Scene { servers, trace: &trace }).to_string();
-        Some((event, text))
-    });
+    let branch = use_view(source::branch);
+    let told = use_memo((id, *branch), |(id, _)| source::event(&tank, *id));
     let Some((event, text)) = &*told else {
         return html! { <p class="faint">{ say!("panel-event-unknown") }</p> };
     };
     html! {
         <>
             <p class="event-sentence">{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()) }</p>
-            <Questions asked={vec![tank.with(|run| why(run, id))]} />
+            <Questions asked={vec![tank.why(id)]} />
             { crate::ui::panels::feed::decisions(event) }
         </>
     }
@@ -168,27 +149,17 @@ struct LinkProps {
 fn LinkDetails(props: &LinkProps) -> Html {
     let &LinkProps { a, b } = props;
     let tank = use_tank();
-    let facts = use_view_of(tank, (a, b), |tank, &(a, b)| {
-        tank.with(|run| {
-            let network = run.world().network();
-            let of = |from, to| {
-                let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
-                let way = network.between(from, to).count();
-                (network.is_cut(from, to), network.link(from, to), way)
-            };
-            [(a, b, of(a, b)), (b, a, of(b, a))]
-        })
-    });
+    let ways = use_view_of(tank, (a, b), |tank, &(a, b)| source::ways(tank, a, b));
     html! {
         <>
-            { for facts.iter().map(|(from, to, (cut, link, way))| html! {
+            { for ways.iter().map(|Way { from, to, cut, link, in_flight }| html! {
                 <div key={from.number()} class="direction">
                     <h3>{ format!("{from} → {to}") }</h3>
                     { lines_html(&[
                         line(say!("panel-line-state"), say!("panel-link-state", cut = *cut)),
                         line(say!("panel-line-latency"), say!("panel-ms", ms = range_text(link.latency))),
                         line(say!("panel-line-loss"), say!("panel-percent", percent = percent_text(link.loss_ppm))),
-                        line(say!("panel-line-in-flight"), *way),
+                        line(say!("panel-line-in-flight"), *in_flight),
                     ]) }
                     { way_buttons(*from, *to) }
                 </div>

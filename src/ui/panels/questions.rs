@@ -1,21 +1,21 @@
 //! Questions about what is selected, and the answer to one: beside the stage, with what shows it and what to ask next.
 
-use crate::explain::{Scene, sentence};
-use crate::questions::{Answer, Asked, Question, about_server};
+mod source;
+
+pub use source::{Told, tell};
+
+use crate::questions::{Answer, Asked, Question};
 use crate::raft::ServerId;
-use crate::sim::EventId;
-use crate::timeline::{Run, Target};
+use crate::timeline::Target;
 use crate::ui::panels::examples;
 use crate::ui::panels::feed::decisions;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank, Tone};
 use crate::words::{Arg, say};
+use source::Given;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The most events offered under "Show me".
-const EVENTS_MAX: usize = 6;
 
 /// What a list of questions needs.
 #[derive(Clone, PartialEq, Properties)]
@@ -28,9 +28,8 @@ pub struct QuestionsProps {
 #[component]
 pub fn Questions(props: &QuestionsProps) -> Html {
     let tank = use_tank();
-    // What is asked depends on the moment: why an entry is committed, or why it is not.
     let labels = use_view_of(tank.clone(), props.asked.clone(), |tank, asked| {
-        tank.with(|run| asked.iter().map(|asked| asked.label(run).to_string()).collect::<Vec<_>>())
+        asked.iter().map(|asked| tank.wording(*asked).to_string()).collect::<Vec<_>>()
     });
     html! {
         <ul class="questions plain" aria-label={say!("ask-list").to_string()}>
@@ -60,13 +59,8 @@ pub struct ServerProps {
 #[component]
 pub fn ServerQuestions(props: &ServerProps) -> Html {
     let tank = use_tank();
-    let state = use_view_of(tank.clone(), props.id, |tank, id| {
-        let brief = tank.with(|run| run.world().server(*id).map(crate::sim::Server::brief));
-        (tank.generation(), brief.map(|it| (it.up, it.role, it.term, it.leader)))
-    });
-    let asked = use_memo((props.id, state), |(id, _)| {
-        tank.with(|run| about_server(run, *id)).into_iter().map(Asked::from).collect::<Vec<_>>()
-    });
+    let standing = use_view_of(tank.clone(), props.id, |tank, id| source::standing(tank, *id));
+    let asked = use_memo((props.id, standing), |(id, _)| source::about(&tank, *id));
     html! { <Questions asked={(*asked).clone()} /> }
 }
 
@@ -75,17 +69,6 @@ pub fn ServerQuestions(props: &ServerProps) -> Html {
 pub struct AnswerProps {
     /// The question.
     pub asked: Asked,
-}
-
-/// An event that is shown: when it happened, and its sentence.
-pub type Told = (EventId, u64, String);
-
-/// Events in words, those that are still known.
-#[must_use]
-pub fn tell(run: &Run, events: impl IntoIterator<Item = EventId>) -> Vec<Told> {
-    let scene = Scene::of(run);
-    let told = |id| run.event(id).map(|event| (id, event.at_us, sentence(event, scene).text.to_string()));
-    events.into_iter().filter_map(told).collect()
 }
 
 /// An answer in words, with the line of Figure 2 or the rule that decides.
@@ -103,40 +86,18 @@ pub fn answered(answer: &Answer) -> Html {
     }
 }
 
-/// An answer as it was given: time may go on while it is read.
-#[derive(Debug, PartialEq)]
-struct Given {
-    answer: Answer,
-    /// After how many events, and when.
-    events: u64,
-    at_us: u64,
-    /// The events that show it.
-    shown: Vec<Told>,
-}
-
-impl Given {
-    fn now(run: &Run, asked: Asked) -> Given {
-        let answer = asked.answer(run);
-        let shown = tell(run, answer.events.iter().copied().take(EVENTS_MAX));
-        let world = run.world();
-        Given { answer, events: world.events(), at_us: world.now_us(), shown }
-    }
-}
-
 /// The answer to a question.
 #[component]
 pub fn AnswerDetails(props: &AnswerProps) -> Html {
     let tank = use_tank();
     let asked = props.asked;
     let again = use_state(|| 0_u32);
-    let given = use_memo((asked, *again), |(asked, _)| tank.with(|run| Given::now(run, *asked)));
-    let passed = use_view_of(tank.clone(), given.events, |tank, events| {
-        tank.with(|run| run.world().events() != *events)
-    });
+    let given = use_memo((asked, *again), |(asked, _)| source::given(&tank, *asked));
+    let passed = use_view_of(tank.clone(), given.events, |tank, events| source::events(tank) != *events);
     let trail = use_mut_ref(Vec::<Asked>::new);
     let back = follow(&mut trail.borrow_mut(), asked);
     let answer = &given.answer;
-    let off = answer.rule.is_some_and(|rule| !tank.with(|run| run.world().rules().is_on(rule)));
+    let off = answer.rule.is_some_and(|rule| source::is_off(&tank, rule));
     let select = |asked: Asked| {
         let tank = tank.clone();
         move |_: MouseEvent| tank.select(Some(Selected::Question(asked)))
@@ -195,7 +156,7 @@ pub fn events(tank: &Tank, shown: &[Told]) -> Html {
 /// What was decided in the event that shows the answer best.
 fn decided(tank: &Tank, given: &Given) -> Option<Html> {
     let id = *given.answer.events.first()?;
-    let event = tank.with(|run| run.event(id).cloned()).filter(|event| !event.guards.is_empty())?;
+    let event = tank.event(id).filter(|event| !event.guards.is_empty())?;
     Some(html! { <><h3>{ say!("ask-decisions") }</h3>{ decisions(&event) }</> })
 }
 
@@ -204,7 +165,7 @@ fn run_button(tank: &Tank, asked: Asked, shown: &crate::questions::Shown) -> Htm
     let onclick = {
         let (tank, shown) = (tank.clone(), Rc::new(shown.clone()));
         move |_: MouseEvent| {
-            let title = tank.with(|run| asked.label(run).to_string());
+            let title = tank.wording(asked).to_string();
             let shown = (*shown).clone();
             if let Err(error) = tank.present(shown.recording, title, shown.marks, shown.from) {
                 tank.notify(Tone::Trouble, error.to_string());

@@ -1,9 +1,9 @@
 //! A message: why it was sent, what its receiver will make of it, and what came of it.
 
 use super::lines_html;
-use crate::explain::{Scene, sentence};
-use crate::questions::{about_message, arrival, reply_to, why};
-use crate::sim::{Content, EventId, PacketName, Server};
+use super::source::{self, Flight};
+use crate::questions::about_message;
+use crate::sim::{EventId, PacketName};
 use crate::ui::acts::{self, On, Place};
 use crate::ui::panels::feed::decisions;
 use crate::ui::panels::questions::list;
@@ -20,35 +20,14 @@ pub struct MessageProps {
     pub name: PacketName,
 }
 
-/// A message as it is on its way.
-#[derive(Clone, PartialEq)]
-struct Facts {
-    content: Content,
-    cause: EventId,
-    arrives_us: u64,
-    held: bool,
-    lost: bool,
-}
-
 /// A message in full.
 #[component]
 pub fn MessageDetails(props: &MessageProps) -> Html {
     let name = props.name;
     let tank = use_tank();
-    let facts = use_view_of(tank, name, |tank, name| {
-        tank.with(|run| {
-            let packet = run.world().network().packet(*name)?;
-            Some(Facts {
-                content: packet.content.clone(),
-                cause: packet.cause,
-                arrives_us: packet.arrives_us,
-                held: packet.held,
-                lost: packet.doomed.is_some(),
-            })
-        })
-    });
+    let facts = use_view_of(tank, name, |tank, name| source::flight(tank, *name));
     // A message that has arrived is remembered as it was.
-    let last = use_mut_ref(|| None::<(PacketName, Facts)>);
+    let last = use_mut_ref(|| None::<(PacketName, Flight)>);
     if let Some(facts) = &*facts {
         *last.borrow_mut() = Some((name, facts.clone()));
     }
@@ -105,7 +84,7 @@ fn Cause(props: &CauseProps) -> Html {
 
 /// The sentence of an event that is still known.
 fn told(tank: &Tank, event: EventId) -> Option<String> {
-    tank.with(|run| run.event(event).map(|event| sentence(event, Scene::of(run)).to_string()))
+    tank.event(event).map(|event| tank.sentence(&event).to_string())
 }
 
 /// What would happen if the message arrived now. It is tried anew when its receiver has changed, and not in each frame.
@@ -113,11 +92,8 @@ fn told(tank: &Tank, event: EventId) -> Option<String> {
 fn Arrival(props: &MessageProps) -> Html {
     let tank = use_tank();
     let name = props.name;
-    let receiver = use_view_of(tank.clone(), name, |tank, name| {
-        let server = name.to.server();
-        tank.with(|run| server.and_then(|id| run.world().server(id)).map(Server::brief))
-    });
-    let tried = use_memo((name, receiver), |_| tank.with(|run| arrival(run, name)));
+    let receiver = use_view_of(tank.clone(), name, |tank, name| source::receiver(tank, *name));
+    let tried = use_memo((name, receiver), |_| source::if_delivered(&tank, name));
     match &*tried {
         Ok((event, text)) => html! {
             <div class="arrival">
@@ -143,7 +119,7 @@ struct ArrivedProps {
 fn Arrived(props: &ArrivedProps) -> Html {
     let tank = use_tank();
     let &ArrivedProps { name, follows } = props;
-    let found = use_view_of(tank.clone(), name, |tank, name| tank.with(|run| reply_to(run, *name)));
+    let found = use_view_of(tank.clone(), name, |tank, name| source::delivery(tank, *name));
     let reply = found.and_then(|(_, reply)| reply);
     {
         let tank = tank.clone();
@@ -165,7 +141,7 @@ fn Arrived(props: &ArrivedProps) -> Html {
                 if let Some(reply) = reply {
                     <button type="button" class="button primary" data-do="reply" onclick={select(Selected::Message(reply))}>{ say!("panel-reply") }</button>
                 }
-                <button type="button" class="button" data-do="why" onclick={select(Selected::Question(tank.with(|run| why(run, event))))}>{ say!("panel-caption-why") }</button>
+                <button type="button" class="button" data-do="why" onclick={select(Selected::Question(tank.why(event)))}>{ say!("panel-caption-why") }</button>
             </div>
         </>
     }

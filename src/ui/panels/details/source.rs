@@ -1,0 +1,226 @@
+//! Reads from the run the details of an event, a link, a message, a client and an entry.
+
+use crate::explain::{Scene, sentence};
+use crate::questions::{Answer, Asked, Question, Slot, arrival, life, reply_to, story};
+use crate::raft::{Index, Payload, ServerId, ServerSet, Term};
+use crate::sim::{Brief, ClientId, Content, Endpoint, Event, EventId, Link, PacketName, Server};
+use crate::timeline::{BranchId, Run};
+use crate::ui::panels::questions::{Told, tell};
+use crate::ui::tank::Tank;
+use crate::ui::words::{Line, clip, line, outcome_text, payload_text};
+use crate::words::{Arg, say};
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// How many earlier events may contribute to an event's sentence.
+const SCENE_EVENTS: u64 = 500;
+
+/// Which run is shown, and which branch of it.
+pub fn branch(tank: &Tank) -> (u64, BranchId) {
+    (tank.generation(), tank.look(|timeline| timeline.branch().id()))
+}
+
+/// An event of the branch with its sentence; also one that lies after the moment.
+pub fn event(tank: &Tank, id: EventId) -> Option<(Arc<Event>, String)> {
+    // The events before it, for its sentence's sake.
+    let from = id.0.saturating_sub(SCENE_EVENTS);
+    let trace: VecDeque<_> =
+        tank.look(|timeline| timeline.trace(from, id.0 + 1, SCENE_EVENTS as usize + 1)).into();
+    let event = trace.back().filter(|event| event.id == id).cloned()?;
+    let servers = tank.with(|run| run.world().servers().len() as u8);
+    let text = sentence(&event, Scene { servers, trace: &trace }).to_string();
+    Some((event, text))
+}
+
+/// One direction of a link.
+#[derive(PartialEq)]
+pub struct Way {
+    pub from: ServerId,
+    pub to: ServerId,
+    pub cut: bool,
+    pub link: Link,
+    /// How many messages are on it.
+    pub in_flight: usize,
+}
+
+/// Both directions of the link between two servers.
+pub fn ways(tank: &Tank, a: ServerId, b: ServerId) -> [Way; 2] {
+    tank.with(|run| {
+        let network = run.world().network();
+        let way = |from, to| {
+            let (start, end) = (Endpoint::Server(from), Endpoint::Server(to));
+            let in_flight = network.between(start, end).count();
+            Way { from, to, cut: network.is_cut(start, end), link: network.link(start, end), in_flight }
+        };
+        [way(a, b), way(b, a)]
+    })
+}
+
+/// A message as it is on its way.
+#[derive(Clone, PartialEq)]
+pub struct Flight {
+    pub content: Content,
+    pub cause: EventId,
+    pub arrives_us: u64,
+    pub held: bool,
+    pub lost: bool,
+}
+
+/// A message, while it is in flight.
+pub fn flight(tank: &Tank, name: PacketName) -> Option<Flight> {
+    tank.with(|run| {
+        let packet = run.world().network().packet(name)?;
+        Some(Flight {
+            content: packet.content.clone(),
+            cause: packet.cause,
+            arrives_us: packet.arrives_us,
+            held: packet.held,
+            lost: packet.doomed.is_some(),
+        })
+    })
+}
+
+/// The state of a message's receiver, if that is a server.
+pub fn receiver(tank: &Tank, name: PacketName) -> Option<Brief> {
+    let id = name.to.server()?;
+    tank.with(|run| run.world().server(id).map(Server::brief))
+}
+
+/// The event that a message would cause if it arrived now, with its sentence; or why it can't arrive. This copies the run.
+pub fn if_delivered(tank: &Tank, name: PacketName) -> Result<(Arc<Event>, String), String> {
+    tank.with(|run| arrival(run, name))
+}
+
+/// The event in which a message arrived, and its reply while that is in flight.
+pub fn delivery(tank: &Tank, name: PacketName) -> Option<(EventId, Option<PacketName>)> {
+    tank.with(|run| reply_to(run, name))
+}
+
+/// What a client knows, and its requests.
+pub fn client_lines(tank: &Tank, id: ClientId) -> Option<Vec<Line>> {
+    tank.with(|run| {
+        let client = run.world().clients().iter().find(|client| client.id == id)?;
+        let mut lines: Vec<Line> = vec![
+            line(say!("panel-line-believed"), client.target),
+            line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),
+        ];
+        if let Some(call) = &client.call {
+            lines.push(line(say!("panel-line-operation"), clip(&call.op.to_string(), 60)));
+            lines.push(line(say!("panel-line-since"), Arg::Moment(call.called_us)));
+            lines.push(line(say!("panel-line-attempts"), call.attempts));
+        }
+        lines.push(line(say!("panel-line-queue"), client.queue.len()));
+        for done in client.finished.iter().rev() {
+            let text = format!("{}: {}", clip(&done.op.to_string(), 40), outcome_text(&done.outcome));
+            lines.push(line(say!("panel-line-request-number", number = done.serial), text));
+        }
+        Some(lines)
+    })
+}
+
+/// How far a client's last request has got. It is cheap to read; the life of the request is not.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Stage {
+    /// The request under way: its number, its attempts, and whether the client waits for an answer.
+    call: Option<(u32, u32, bool)>,
+    /// The number of the last request that has finished.
+    finished: Option<u32>,
+    target: ServerId,
+    committed: Index,
+}
+
+impl Stage {
+    /// The number of the last request, if there was one.
+    pub fn serial(self) -> Option<u32> {
+        self.call.map(|(serial, ..)| serial).or(self.finished)
+    }
+}
+
+/// How far a client's last request has got now.
+pub fn stage(tank: &Tank, id: ClientId) -> Option<Stage> {
+    tank.with(|run| {
+        let client = run.world().clients().iter().find(|client| client.id == id)?;
+        Some(Stage {
+            call: client.call.as_ref().map(|call| (call.serial, call.attempts, call.asked)),
+            finished: client.finished.back().map(|done| done.serial),
+            target: client.target,
+            committed: run.checker().committed(),
+        })
+    })
+}
+
+/// What a client knows of its last request, and the events in the life of that request.
+pub fn request(tank: &Tank, id: ClientId, serial: u32) -> (Answer, Vec<Told>) {
+    let (answer, events) =
+        tank.with(|run| (Asked::from(Question::Client(id)).answer(run), life(run, id, serial)));
+    (answer, tell(tank, &events))
+}
+
+/// Where an entry is, as one can see it in any frame.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Spread {
+    term: Term,
+    on: ServerSet,
+    durable: ServerSet,
+    /// The servers of which a leader knows that they have it.
+    acknowledged: ServerSet,
+    known: ServerSet,
+    applied: ServerSet,
+}
+
+/// Where an entry of this server's log is now, if the log still has it.
+pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
+    tank.with(|run| {
+        let servers = run.world().servers();
+        let entry = run.world().server(id)?.node.log().get(index)?;
+        let those = |has: &dyn Fn(&Server) -> bool| -> ServerSet {
+            let same = servers.iter().filter(|it| it.node.log().get(index) == Some(entry));
+            same.filter(|it| has(it)).map(|it| it.node.id()).collect()
+        };
+        let leaders = || servers.iter().filter(|it| it.up && it.node.is_leader());
+        let matches = |leader: &Server, id| leader.node.progress(id).is_some_and(|it| it.matched >= index);
+        Some(Spread {
+            term: entry.term,
+            on: those(&|_| true),
+            durable: those(&|it| it.node.durable_index() >= index),
+            acknowledged: those(&|it| leaders().any(|leader| matches(leader, it.node.id()))),
+            known: those(&|it| it.node.commit() >= index),
+            applied: those(&|it| it.node.applied() >= index),
+        })
+    })
+}
+
+/// Whether an entry is committed and why, and its story.
+pub fn entry(tank: &Tank, id: ServerId, index: Index, spread: Spread) -> (Answer, Vec<Line>) {
+    let committed = Asked::from(Question::Committed(Slot { index, log: Some(id) }));
+    tank.with(|run| (committed.answer(run), entry_lines(run, id, index, spread)))
+}
+
+/// Who appended it, and how far it has got.
+fn entry_lines(run: &Run, id: ServerId, index: Index, spread: Spread) -> Vec<Line> {
+    let Spread { term, on, durable, acknowledged, known, applied } = spread;
+    let payload = run.world().server(id).and_then(|it| it.node.log().get(index)).map(|entry| &entry.payload);
+    let configuration = matches!(payload, Some(Payload::Configuration(_)));
+    let text = payload.map(|payload| clip(&payload_text(payload), 200)).unwrap_or_default();
+    let story = story(run, index, term);
+    let some = |servers: ServerSet| {
+        if servers.is_empty() { say!("panel-nowhere").into() } else { Arg::from(servers) }
+    };
+    // How far it has got comes first.
+    let mut lines = vec![
+        line(say!("panel-line-payload", configuration), text),
+        line(say!("panel-line-copies"), some(on)),
+        line(say!("panel-line-on-disk"), some(durable)),
+        line(say!("panel-line-acknowledged"), some(acknowledged)),
+        line(say!("panel-line-committed"), some(known)),
+        line(say!("panel-line-applied"), some(applied)),
+        line(say!("panel-line-term"), term),
+    ];
+    if let Some((server, at_us, _)) = story.created {
+        lines.push(line(say!("panel-line-created"), say!("panel-created", server, at = Arg::Moment(at_us))));
+    }
+    if let Some((at_us, _)) = story.committed {
+        lines.push(line(say!("panel-line-committed-at"), Arg::Moment(at_us)));
+    }
+    lines
+}
