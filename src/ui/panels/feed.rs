@@ -1,11 +1,10 @@
 //! The feed: every event in one plain sentence, newest at the end. It stays at the end unless the
 //! reader has scrolled up; a click unfolds what was decided, and goes to what the sentence speaks of.
 
-mod view;
+mod source;
 mod warning;
 
 use crate::explain::{Filter, Kind, because, decides};
-use crate::questions::why;
 use crate::raft::{Guard, ServerId};
 use crate::sim::{Event, EventId};
 use crate::timeline::Target;
@@ -16,9 +15,9 @@ use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words;
 use crate::words::{Arg, say};
+use source::{Cache, Row, Shown};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use view::{Cache, Row, Shown};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -50,7 +49,7 @@ pub fn Feed() -> Html {
 
     let until = pages.last().copied();
     let shown = use_view_of(tank.clone(), (*filter, until), move |tank, (filter, until)| {
-        tank.with(|run| cache.borrow_mut().look(run, tank.generation(), *filter, *until))
+        cache.borrow_mut().look(tank, *filter, *until)
     });
     use_reset(&tank, &pages, &open);
     {
@@ -366,10 +365,7 @@ fn FeedRow(props: &RowProps) -> Html {
 fn ways_on(tank: &Tank, id: EventId) -> Html {
     let ask = {
         let tank = tank.clone();
-        move |_: MouseEvent| {
-            let asked = tank.with(|run| why(run, id));
-            tank.select(Some(Selected::Question(asked)));
-        }
+        move |_: MouseEvent| tank.select(Some(Selected::Question(tank.why(id))))
     };
     let tank = tank.clone();
     let show = move |_: MouseEvent| tank.seek(Target::Events(id.0 + 1));
@@ -383,8 +379,7 @@ fn ways_on(tank: &Tank, id: EventId) -> Html {
 
 /// What was decided in an event.
 fn guards(tank: &Tank, id: EventId) -> Html {
-    let event = tank.with(|run| run.event(id).cloned());
-    let Some(event) = event else {
+    let Some(event) = tank.event(id) else {
         return html! { <p class="feed-guards">{ say!("panel-feed-gone") }</p> };
     };
     decisions(&event)

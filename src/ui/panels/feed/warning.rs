@@ -1,5 +1,6 @@
 //! A warning above the story about options that can stall a cluster without any event to show for it.
 
+use super::source::can_stall;
 use crate::raft::Rule;
 use crate::ui::panels::examples;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -10,12 +11,7 @@ use yew::prelude::*;
 #[component]
 pub fn Warning() -> Html {
     let tank = use_tank();
-    let risky = use_view(|tank| {
-        tank.with(|run| {
-            let options = run.world().options();
-            (options.pre_vote || options.stickiness) && !options.check_quorum
-        })
-    });
+    let risky = use_view(can_stall);
     let onclick = move |_: MouseEvent| examples::show(&tank, Rule::CheckQuorum.name(), 0);
     html! {
         if *risky {

@@ -5,6 +5,7 @@ use crate::explain::{Filter, Scene, Sentence, is_repeated_refusal, is_routine, s
 use crate::raft::Body;
 use crate::sim::{Content, Event, EventId, What};
 use crate::timeline::Run;
+use crate::ui::tank::Tank;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -73,7 +74,11 @@ fn is_heartbeat(event: &Event) -> bool {
 
 impl Cache {
     /// The last rows up to and with the event `until`, or up to now.
-    pub fn look(&mut self, run: &Run, generation: u64, filter: Filter, until: Option<EventId>) -> Shown {
+    pub fn look(&mut self, tank: &Tank, filter: Filter, until: Option<EventId>) -> Shown {
+        tank.with(|run| self.follow(run, tank.generation(), filter, until))
+    }
+
+    fn follow(&mut self, run: &Run, generation: u64, filter: Filter, until: Option<EventId>) -> Shown {
         // A violation makes events part of the story that were routine before.
         let key = (generation, filter, until, run.violations().len());
         let known = run.events().front().map_or(0, |event| event.id.0);
@@ -132,4 +137,12 @@ impl Cache {
         }
         rows
     }
+}
+
+/// Whether PreVote or stickiness is on without CheckQuorum, which can stall a cluster (D6.2).
+pub fn can_stall(tank: &Tank) -> bool {
+    tank.with(|run| {
+        let options = run.world().options();
+        (options.pre_vote || options.stickiness) && !options.check_quorum
+    })
 }
