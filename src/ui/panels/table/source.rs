@@ -1,0 +1,127 @@
+//! Reads the view of the table from the run.
+
+use crate::raft::{Index, ServerId, Timer};
+use crate::sim::{Packet, PacketName, Server, World};
+use crate::ui::tank::Tank;
+use crate::ui::words::{clip, content_name, payload_text, state_words};
+use crate::words::{Arg, Said, say};
+
+/// The most messages, and entries of each log, in the table.
+const ROWS_MAX: usize = 60;
+
+/// How many lines the table has for each server.
+const LINES: usize = 13;
+
+/// Everything in the table.
+#[derive(PartialEq)]
+pub struct View {
+    pub rows: Vec<ServerRow>,
+    /// The newest leader, whose nextIndex and matchIndex are shown.
+    pub leader: Option<ServerId>,
+    /// A sentence for each server whose messages do not reach all others.
+    pub cuts: Vec<Said>,
+    /// The messages in flight: each with its kind and what becomes of it.
+    pub messages: Vec<(PacketName, &'static str, Said)>,
+    /// How many more messages there are.
+    pub more: usize,
+}
+
+/// What the table says of one server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ServerRow {
+    pub id: ServerId,
+    /// One for each line of the table.
+    pub cells: Vec<Arg>,
+    /// The last index of its log.
+    pub entries: u64,
+    /// The last entries, in words.
+    pub log: Vec<Said>,
+}
+
+/// What the table shows now.
+pub fn view(tank: &Tank) -> View {
+    tank.with(|run| {
+        let world = run.world();
+        let (messages, more) = messages(world);
+        let leader = leader(world.servers()).map(|it| it.node.id());
+        View { rows: rows(world.servers()), leader, cuts: cuts(world), messages, more }
+    })
+}
+
+fn rows(servers: &[Server]) -> Vec<ServerRow> {
+    let row = |server: &Server| {
+        let brief = server.brief();
+        let some = |id: Option<ServerId>| id.map_or_else(|| Arg::from("–"), Arg::from);
+        let timer = [Timer::Election, Timer::Heartbeat].into_iter().find_map(|timer| server.timer(timer));
+        let id = server.node.id();
+        let state = Arg::from(state_words(server));
+        if server.retired {
+            let gone = std::iter::repeat_n(Arg::from("–"), LINES - 1);
+            let cells = std::iter::once(state).chain(gone).collect();
+            return ServerRow { id, cells, entries: 0, log: Vec::new() };
+        }
+        let progress = leader(servers).and_then(|leader| leader.node.progress(id));
+        let known = |index: Option<Index>| index.map_or_else(|| Arg::from("–"), Arg::from);
+        let log = server.node.log();
+        let first = (log.last_index().0.saturating_sub(ROWS_MAX as u64) + 1).max(log.first_index().0);
+        let entries = (first..=log.last_index().0).filter_map(|index| {
+            let entry = log.get(Index(index))?;
+            let (what, committed) = (clip(&payload_text(&entry.payload), 40), index <= brief.commit.0);
+            Some(say!("panel-table-entry", index, what, term = entry.term, committed))
+        });
+        ServerRow {
+            id,
+            cells: vec![
+                state,
+                brief.term.into(),
+                some(brief.voted_for),
+                format!("{} / {}", brief.last_index, brief.last_term).into(),
+                brief.durable_index.into(),
+                match brief.first_index.0 {
+                    1 => "–".into(),
+                    first => say!("panel-table-snapshot", last = first - 1).into(),
+                },
+                brief.commit.into(),
+                brief.applied.into(),
+                some(brief.leader),
+                timer.map_or_else(|| "–".into(), |timer| Arg::Moment(timer.fires_us)),
+                brief.configuration.to_string().into(),
+                known(progress.map(|it| it.next)),
+                known(progress.map(|it| it.matched)),
+            ],
+            entries: brief.last_index.0,
+            log: entries.collect(),
+        }
+    };
+    servers.iter().map(row).collect()
+}
+
+/// The newest leader.
+fn leader(servers: &[Server]) -> Option<&Server> {
+    servers.iter().filter(|server| server.up && server.node.is_leader()).max_by_key(|it| it.node.term())
+}
+
+fn cuts(world: &World) -> Vec<Said> {
+    let cuts = world.network().cuts();
+    let cut = |from: ServerId| {
+        let unheard = cuts[from.slot()];
+        (!unheard.is_empty()).then(|| say!("panel-table-cut", from, to = unheard))
+    };
+    world.ids().filter_map(cut).collect()
+}
+
+/// The messages that arrive next, and how many more there are.
+fn messages(world: &World) -> (Vec<(PacketName, &'static str, Said)>, usize) {
+    let packets = world.network().packets();
+    let packets = crate::order::by_key(packets, |packet| (packet.arrives_us, packet.name));
+    let more = packets.len().saturating_sub(ROWS_MAX);
+    let row = |packet: &&Packet| {
+        let when = match (packet.held, packet.doomed) {
+            (true, _) => say!("panel-message-held"),
+            (_, Some(_)) => say!("panel-message-lost"),
+            _ => say!("panel-message-arrives", at = Arg::Moment(packet.arrives_us)),
+        };
+        (packet.name, content_name(&packet.content), when)
+    };
+    (packets.iter().take(ROWS_MAX).map(row).collect(), more)
+}
