@@ -1,9 +1,9 @@
 //! The lamps: which of Raft's properties hold. Always lit; a click explains the property and, where it is
 //! violated, shows how.
 
+mod source;
+
 use crate::check::{Property, Violation};
-use crate::explain::{Scene, sentence};
-use crate::sim::EventId;
 use crate::ui::panels::broken::Offers;
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::dialog::Dialog;
@@ -39,7 +39,7 @@ const LAMPS: [(&str, &[Property]); COUNT] = [
 ];
 
 /// Where a property stands: Figure 3 and the sections of the paper (§), or of the dissertation (D).
-fn source(property: Property) -> Arg {
+fn citation(property: Property) -> Arg {
     let figure = |figure: u32, sections: &str| say!("panel-source", figure, sections).into();
     match property {
         Property::ElectionSafety => figure(3, "§5.2"),
@@ -63,10 +63,8 @@ fn lamp_name(name: &str) -> String {
 
 /// How many lamps tell of a violation.
 pub fn violated(tank: &Tank) -> usize {
-    let violated = |property: &Property| {
-        tank.with(|run| run.violations().iter().any(|violation| violation.property == *property))
-    };
-    LAMPS.iter().filter(|(_, properties)| properties.iter().any(violated)).count()
+    let broken = source::broken(tank);
+    LAMPS.iter().filter(|(_, properties)| properties.iter().any(|property| broken.contains(property))).count()
 }
 
 /// What a lamp says under the pointer.
@@ -85,9 +83,8 @@ fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Sai
 #[component]
 pub fn Lamps() -> Html {
     let page = use_page();
-    let undecided = use_view(undecided);
-    let broken =
-        use_view(|tank| tank.with(|run| run.violations().iter().map(|v| v.property).collect::<Vec<_>>()));
+    let undecided = use_view(source::undecided);
+    let broken = use_view(source::broken);
     let lamp = |(number, (name, properties)): (usize, &(&'static str, &'static [Property]))| {
         let fallen = properties.iter().find(|property| broken.contains(property));
         // A lamp for several properties names the one that was violated.
@@ -116,21 +113,17 @@ pub fn Lamps() -> Html {
     html! { <ul class="lamps" aria-label={say!("panel-lamps").to_string()}>{ for LAMPS.iter().enumerate().map(lamp) }</ul> }
 }
 
-/// How many answers to clients linearizability was not decided for.
-fn undecided(tank: &Tank) -> u64 {
-    tank.with(|run| run.checker().undecided())
-}
-
 /// What a lamp stands for, and how it was broken.
 #[component]
 pub fn PromiseDialog() -> Html {
     let page = use_page();
-    let undecided = use_view(undecided);
+    let undecided = use_view(source::undecided);
     let tank = use_tank();
     let number = if let Some(Open::Property(number)) = page.open { Some(number) } else { None };
     let open = number.is_some();
     // Put into words only while somebody reads them.
-    let violations = use_view_of(tank, open, |tank, open| if *open { violations(tank) } else { Vec::new() });
+    let violations =
+        use_view_of(tank, open, |tank, open| if *open { source::violations(tank) } else { Vec::new() });
     let on_close = {
         let page = page.clone();
         Callback::from(move |()| {
@@ -165,7 +158,7 @@ fn promise(
     html! {
         <section key={property.word()} class="promise">
             if property.name().to_string() != title { <h3>{ property.name() }</h3> }
-            <p>{ property.sentence() }{ " " }<span class="option-section">{ source(property).to_string() }</span></p>
+            <p>{ property.sentence() }{ " " }<span class="option-section">{ citation(property).to_string() }</span></p>
             if let Some((violation, events)) = violation {
                 <p class="trouble">{ say!("panel-violated-at", at = Arg::Moment(violation.at_us), what = violation.sentence.clone()) }</p>
                 <dl class="lines">{ for violation.values.iter().enumerate().map(|(n, fact)| html! {
@@ -180,19 +173,6 @@ fn promise(
             }
         </section>
     }
-}
-
-/// What was broken, with the events that made it so in words, as far as they are kept.
-fn violations(tank: &Tank) -> Vec<(Violation, Vec<String>)> {
-    tank.with(|run| {
-        let words = |id: &EventId| {
-            let event = run.event(*id)?;
-            let what = sentence(event, Scene::of(run)).to_string();
-            Some(say!("panel-event", at = Arg::Moment(event.at_us), what).to_string())
-        };
-        let of = |violation: &Violation| violation.events.iter().filter_map(words).collect();
-        run.violations().iter().map(|violation| (violation.clone(), of(violation))).collect()
-    })
 }
 
 /// Whether the run stops when a property is violated.

@@ -1,0 +1,30 @@
+//! Reads from the run which properties are violated, and how.
+
+use crate::check::{Property, Violation};
+use crate::explain::{Scene, sentence};
+use crate::sim::EventId;
+use crate::ui::tank::Tank;
+use crate::words::{Arg, say};
+
+/// The properties that are violated.
+pub fn broken(tank: &Tank) -> Vec<Property> {
+    tank.with(|run| run.violations().iter().map(|violation| violation.property).collect())
+}
+
+/// How many answers to clients linearizability was not decided for.
+pub fn undecided(tank: &Tank) -> u64 {
+    tank.with(|run| run.checker().undecided())
+}
+
+/// What was broken, with the events that made it so in words, as far as they are kept.
+pub fn violations(tank: &Tank) -> Vec<(Violation, Vec<String>)> {
+    tank.with(|run| {
+        let words = |id: &EventId| {
+            let event = run.event(*id)?;
+            let what = sentence(event, Scene::of(run)).to_string();
+            Some(say!("panel-event", at = Arg::Moment(event.at_us), what).to_string())
+        };
+        let of = |violation: &Violation| violation.events.iter().filter_map(words).collect();
+        run.violations().iter().map(|violation| (violation.clone(), of(violation))).collect()
+    })
+}
