@@ -1,10 +1,11 @@
 //! The rules of the paper's Figure 2, live: a line lights up when it has decided something, and counts how often it did.
 
-use crate::explain::{Scene, because, decided_by, decides, sentence};
-use crate::learn::figure2::{Excerpt, PARTS, SOURCES, excerpts, part_of};
+mod source;
+
+use crate::explain::{because, decides};
+use crate::learn::figure2::{Excerpt, PARTS, SOURCES, excerpts};
 use crate::raft::{Rule, Rules};
-use crate::sim::{Action, Event, EventId};
-use crate::timeline::Run;
+use crate::sim::{Action, Event};
 use crate::ui::acts;
 use crate::ui::browser::fetch;
 use crate::ui::browser::sight::into_sight;
@@ -12,48 +13,18 @@ use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::{Change, Page, RULES};
 use crate::ui::tank::{Selected, Tank};
 use crate::words::say;
-use std::cell::{Cell, RefCell};
-use std::collections::VecDeque;
+use source::Line;
+use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlDetailsElement};
 use yew::prelude::*;
-
-/// The number of a line's last decisions that are shown.
-const SHOWN: usize = 3;
 
 /// Other rules from now on.
 pub fn set(tank: &Tank, off: Rules) {
     acts::act(tank, Action::SetRules { off });
 }
 
-/// What a rule has decided so far.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Line {
-    decided: u32,
-    /// How often the other way would have made a difference.
-    mattered: u32,
-    /// The last events in which it decided something.
-    last: VecDeque<EventId>,
-}
-
-/// What all of them have decided, up to a moment of a branch.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Decided {
-    /// Which run, and which branch of it.
-    of: (u64, String),
-    /// The number of events counted so far.
-    events: u64,
-    /// By the number of the rule.
-    lines: Vec<Line>,
-    /// The last event in which anything was decided.
-    last: Option<EventId>,
-    /// The last one that would have gone another way without one of the rules.
-    decisive: Option<EventId>,
-}
-
 thread_local! {
-    /// Only what is new is looked at, so that a long run costs nothing.
-    static DECIDED: RefCell<Decided> = RefCell::new(Decided::default());
     /// A line to be opened as soon as the figure is there.
     static WANTED: Cell<Option<Rule>> = const { Cell::new(None) };
 }
@@ -76,42 +47,6 @@ fn use_wanted(figure: &NodeRef, clicked: UseStateSetter<Clicked>) {
     });
 }
 
-fn decided(tank: &Tank) -> Decided {
-    let of = (tank.generation(), tank.look(|timeline| format!("{:?}", timeline.branch().id())));
-    DECIDED.with_borrow_mut(|known| {
-        tank.with(|run| known.follow(of, run));
-        known.clone()
-    })
-}
-
-impl Decided {
-    fn follow(&mut self, of: (u64, String), run: &Run) {
-        let events = run.world().events();
-        if self.of != of || events < self.events {
-            *self = Decided { of, lines: vec![Line::default(); Rule::ALL.len()], ..Decided::default() };
-        }
-        let from = run.events().partition_point(|event| event.id.0 < self.events);
-        run.events().range(from..).for_each(|event| self.add(event));
-        self.events = events;
-    }
-
-    fn add(&mut self, event: &Event) {
-        for guard in event.guards.iter() {
-            let line = &mut self.lines[guard.rule as usize];
-            line.decided += 1;
-            line.mattered += u32::from(!guard.held);
-            if line.last.back() != Some(&event.id) {
-                line.last.push_back(event.id);
-            }
-            if line.last.len() > SHOWN {
-                line.last.pop_front();
-            }
-            self.last = Some(event.id);
-        }
-        self.decisive = decided_by(event).and_then(part_of).map(|_| event.id).or(self.decisive);
-    }
-}
-
 /// What somebody has clicked.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Clicked {
@@ -127,9 +62,9 @@ pub fn Figure2() -> Html {
     let clicked = use_state(Clicked::default);
     let figure = use_node_ref();
     use_wanted(&figure, clicked.setter());
-    let view = use_view(|tank| (decided(tank), tank.with(|run| run.world().rules())));
+    let view = use_view(|tank| (source::decided(tank), source::rules(tank)));
     let (decided, rules) = &*view;
-    let about = decided.decisive.and_then(|id| tank.with(|run| run.event(id).cloned()));
+    let about = decided.decisive.and_then(|id| tank.event(id));
     let ask = {
         let (clicked, asks) = (clicked.setter(), !clicked.asks);
         let tank = tank.clone();
@@ -148,7 +83,7 @@ pub fn Figure2() -> Html {
         };
         let switch = {
             let tank = tank.clone();
-            move |_: yew::Event| set(&tank, tank.with(|run| run.world().rules()).set(rule, !on))
+            move |_: yew::Event| set(&tank, source::rules(&tank).set(rule, !on))
         };
         html! {
             <li key={rule.name()} class={classes!(lit.then_some("lit"), (!on).then_some("is-off"))} data-line={rule.name()}>
@@ -176,7 +111,7 @@ pub fn Figure2() -> Html {
 
 /// What happened last, and whether the line that was clicked is the one that decided it.
 fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
-    let what = tank.with(|run| sentence(event, Scene::of(run)).text);
+    let what = tank.sentence(event).text;
     let right = clicked.map(|rule| decides(event, rule));
     html! {
         <p class="reply" role="status">
@@ -188,7 +123,7 @@ fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
 
 /// The last decisions of a line, each with what it compared.
 fn firings(tank: &Tank, line: &Line, rule: Rule) -> Html {
-    let events = line.last.iter().rev().filter_map(|id| tank.with(|run| run.event(*id).cloned()));
+    let events = line.last.iter().rev().filter_map(|id| tank.event(*id));
     let shown = events.filter_map(|event| {
         let why = because(event.guards.iter().find(|guard| guard.rule == rule)?);
         let (tank, id) = (tank.clone(), event.id);
