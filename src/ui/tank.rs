@@ -12,6 +12,7 @@ mod moments;
 mod pace;
 pub mod place;
 mod playback;
+mod settings;
 
 pub use focus::{Notice, Selected, Tone};
 pub use frames::{Moment, Part};

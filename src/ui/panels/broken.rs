@@ -53,7 +53,7 @@ type Doing = Box<dyn Fn(&Tank) -> Result<(), RecordingError>>;
 #[component]
 pub fn Offers(props: &OffersProps) -> Html {
     let tank = use_tank();
-    let off = use_view(|tank| tank.with(|run| run.world().rules().off().collect::<Vec<_>>()));
+    let off = use_view(|tank| tank.rules().off().collect::<Vec<_>>());
     let doing = |does: Doing| {
         let (tank, on_done) = (tank.clone(), props.on_done.clone());
         move |_: MouseEvent| {

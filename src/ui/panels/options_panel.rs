@@ -10,7 +10,7 @@ use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::term::explained;
 use crate::ui::setup::options;
 use crate::ui::setup::options::{Field, GROUPS, PRESETS, Row, choice_label, short};
-use crate::ui::tank::Tone;
+use crate::ui::tank::{Tank, Tone};
 use crate::words::say;
 use yew::prelude::*;
 
@@ -79,7 +79,7 @@ fn option_row(row: &'static Row, value: String, change: &Callback<(&'static str,
 #[component]
 pub fn OptionsPanel() -> Html {
     let tank = use_tank();
-    let options = use_view(|tank| tank.with(|run| run.world().options().clone()));
+    let options = use_view(Tank::options);
     let put = {
         let tank = tank.clone();
         Callback::from(move |options: Options| {
@@ -89,7 +89,7 @@ pub fn OptionsPanel() -> Html {
     let change = {
         let put = put.clone();
         Callback::from(move |(name, value): (&'static str, String)| {
-            let mut options = tank.with(|run| run.world().options().clone());
+            let mut options = tank.options();
             let Some(row) = options::rows().find(|row| row.name == name) else { return };
             match row.set(&mut options, &value) {
                 Ok(()) => put.emit(options),

@@ -124,7 +124,7 @@ pub fn without(rule: Rule) -> String {
 #[component]
 pub fn RulesOff() -> Html {
     let tank = use_tank();
-    let off = use_view(|tank| tank.with(|run| run.world().rules().off().map(Rule::name).collect::<Vec<_>>()));
+    let off = use_view(|tank| tank.rules().off().map(Rule::name).collect::<Vec<_>>());
     if off.is_empty() {
         return html! {};
     }
@@ -142,7 +142,7 @@ pub fn RulesPanel() -> Html {
     let tank = use_tank();
     let (index, again) = use_index();
     let wanted = use_state(|| WANTED.with_borrow(String::clone));
-    let off = use_view(|tank| tank.with(|run| run.world().rules()));
+    let off = use_view(Tank::rules);
     let onsearch = {
         let wanted = wanted.setter();
         move |event: InputEvent| {
@@ -213,7 +213,7 @@ fn rule_row(tank: &Tank, rule: Rule, rules: Rules, rows: &Rc<Vec<Row>>) -> Html 
     let onchange = {
         let tank = tank.clone();
         // As the rules are at the click: another one may have been switched since this row was drawn.
-        move |_: Event| set(&tank, tank.with(|run| run.world().rules()).set(rule, !on))
+        move |_: Event| set(&tank, tank.rules().set(rule, !on))
     };
     html! {
         <div key={rule.name()} class={classes!("option", "flag", (!on).then_some("is-off"))} data-rule={rule.name()}>

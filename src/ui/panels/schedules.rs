@@ -5,7 +5,7 @@ use crate::ui::acts;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::setup::numbers::ms;
-use crate::ui::tank::Tone;
+use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::{fault_text, schedule_text};
 use crate::words::say;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ fn faults() -> impl Iterator<Item = Fault> {
 #[component]
 pub fn Schedules() -> Html {
     let tank = use_tank();
-    let running = use_view(|tank| tank.with(|run| run.world().schedules().running().to_vec()));
+    let running = use_view(Tank::schedules);
     let fault = use_state(|| Fault::Crash);
     let every = use_state(|| "5000".to_owned());
     let length = use_state(|| "1000".to_owned());

@@ -84,18 +84,14 @@ impl Form {
     /// What is to be looked for; else what is wrong.
     fn wanted(&self, tank: &Tank) -> Result<Wanted, String> {
         let goal: Goal = self.goal.parse().map_err(|error: GoalError| error.to_string())?;
-        let servers = if self.here {
-            tank.with(|run| run.world().servers().len() as u8)
-        } else {
-            self.number(0)? as u8
-        };
+        let servers = if self.here { tank.server_count() } else { self.number(0)? as u8 };
         goal.fits(servers)?;
         goal.fits_search()?;
         Ok(Wanted {
             goal: self.goal.clone(),
             from: self.here.then(|| tank.recording()),
             servers,
-            rules_off: tank.with(|run| run.world().rules()),
+            rules_off: tank.rules(),
             messages: self.messages,
             terms: self.number(1)?.into(),
             entries: self.number(2)?.into(),
@@ -136,9 +132,9 @@ pub fn SearchPanel() -> Html {
     let form = use_state(|| FORM.with_borrow(Form::clone));
     let trouble = use_state(String::new);
     let task = use_view(|_| desk::task());
-    let off = use_view(|tank| tank.with(|run| run.world().rules().off().map(Rule::name).collect::<Vec<_>>()));
+    let off = use_view(|tank| tank.rules().off().map(Rule::name).collect::<Vec<_>>());
     // What was found with other rules says nothing about these.
-    let rules = use_view(|tank| tank.with(|run| run.world().rules()));
+    let rules = use_view(Tank::rules);
     let holds = |task: &&Task| match &*task.job {
         Job::Search(wanted) => task.result.is_none() || wanted.rules_off == *rules,
         _ => false,

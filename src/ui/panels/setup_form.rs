@@ -82,8 +82,7 @@ fn SetupForm(props: &FormProps) -> Html {
     let fields = use_state(|| {
         let recording = tank.recording();
         // What was switched while the run went on is what one has in mind.
-        let options = tank.with(|run| run.world().options().clone());
-        Fields::of(&Setup { options, ..recording.setup }, &recording.start)
+        Fields::of(&Setup { options: tank.options(), ..recording.setup }, &recording.start)
     });
     let wanted = Rc::new(fields.read());
     let change = {

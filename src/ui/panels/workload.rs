@@ -9,7 +9,7 @@ use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::setup::numbers::{ms, ms_text, percent, percent_text, whole};
 use crate::ui::setup::options::choice_label;
-use crate::ui::tank::Tone;
+use crate::ui::tank::{Tank, Tone};
 use crate::words::say;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ fn set(workload: &mut Workload, name: &str, text: &str) -> Result<(), String> {
 #[component]
 pub fn Load() -> Html {
     let tank = use_tank();
-    let now = use_view(|tank| tank.with(|run| run.world().workload().copied()));
+    let now = use_view(Tank::workload);
     let wanted = use_state(|| Workload { clients: 3, reads_ppm: 500_000, ..Workload::default() });
     let change = {
         let (tank, wanted) = (tank.clone(), wanted.clone());

@@ -1,0 +1,37 @@
+//! The settings in force at the moment, as plain data.
+
+use super::Tank;
+use crate::raft::Rules;
+use crate::sim::{Options, Schedule, Workload};
+
+impl Tank {
+    /// The options in force.
+    #[must_use]
+    pub fn options(&self) -> Options {
+        self.with(|run| run.world().options().clone())
+    }
+
+    /// The rules in force.
+    #[must_use]
+    pub fn rules(&self) -> Rules {
+        self.with(|run| run.world().rules())
+    }
+
+    /// The faults that recur on a schedule.
+    #[must_use]
+    pub fn schedules(&self) -> Vec<Schedule> {
+        self.with(|run| run.world().schedules().running().to_vec())
+    }
+
+    /// The workload that an action has set, if any.
+    #[must_use]
+    pub fn workload(&self) -> Option<Workload> {
+        self.with(|run| run.world().workload().copied())
+    }
+
+    /// How many servers there are, members or not.
+    #[must_use]
+    pub fn server_count(&self) -> u8 {
+        self.with(|run| run.world().servers().len() as u8)
+    }
+}
