@@ -1,7 +1,9 @@
 //! The console: commands typed by hand, with history, completion and answers. What is typed is text and
 //! stays text.
 
-use crate::console::{Line, Shell, complete};
+mod source;
+
+use crate::console::{Line, Shell};
 use crate::ui::acts;
 use crate::ui::panels::{hunt_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
@@ -49,7 +51,7 @@ struct State {
 impl State {
     fn new(tank: &Tank) -> State {
         let mut shell = Shell::new();
-        tank.with(|run| shell.attach(run));
+        source::attach(tank, &mut shell);
         let mut state = State {
             wanted: None,
             shell,
@@ -101,11 +103,11 @@ impl State {
     fn listen(&mut self, tank: &Tank) -> bool {
         if self.generation != tank.generation() {
             self.generation = tank.generation();
-            tank.with(|run| self.shell.attach(run));
+            source::attach(tank, &mut self.shell);
             self.add(Spoken::Answer(Line::Text(say!("panel-console-new-run").into())));
             return true;
         }
-        let news = tank.with(|run| self.shell.poll(run));
+        let news = source::news(tank, &mut self.shell);
         let hunted = if self.hunts { self.hunted() } else { None };
         let any = !news.is_empty() || hunted.is_some();
         let news = news.into_iter().chain(hunted.map(Line::Text));
@@ -124,7 +126,7 @@ impl State {
 
     /// The line that Tab makes of this one, if it does anything.
     fn completed(&mut self, tank: &Tank, line: &str) -> Option<String> {
-        let mut offers = tank.with(|run| complete(line, run));
+        let mut offers = source::completions(tank, line);
         let common = match offers.as_slice() {
             [] => return None,
             [one] => format!("{one} "),

@@ -1,6 +1,8 @@
 //! Who the cluster is made of, as the page shows it: which configuration is in sight, what each server
 //! is in it, and the panel in which it is changed.
 
+mod source;
+
 use crate::raft::quorum::majority_of;
 use crate::raft::{Change, Configuration, MAX_SERVERS, ServerId, ServerSet};
 use crate::sim::Action;
@@ -8,9 +10,10 @@ use crate::ui::acts::{self, ActionButton, DoButton, On, Place};
 use crate::ui::panels::seas::SeaMenu;
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::fields::value_of;
-use crate::ui::tank::place::{in_sight, joint_sentence};
+use crate::ui::tank::place::joint_sentence;
 use crate::ui::words::{Line, line};
 use crate::words::{Said, say};
+use source::MembersView;
 use yew::prelude::*;
 
 /// The majorities that a configuration asks for: of which configuration, and of whom.
@@ -78,14 +81,8 @@ fn role_words(configuration: &Configuration, id: ServerId, retired: bool) -> Sai
 /// The members, and how they are changed.
 #[component]
 pub fn Members() -> Html {
-    let view = use_view(|tank| {
-        tank.with(|run| {
-            let world = run.world();
-            let retired = world.servers().iter().filter(|server| server.retired).map(|s| s.node.id());
-            (in_sight(world), world.ids().collect::<Vec<_>>(), retired.collect::<ServerSet>())
-        })
-    });
-    let (now, ids, retired) = &*view;
+    let view = use_view(source::members);
+    let MembersView { configuration: now, ids, retired } = &*view;
     // What was chosen; the rest stays as it is.
     let wanted = use_state(|| [None::<usize>; MAX_SERVERS as usize]);
     let manual = use_state(|| false);

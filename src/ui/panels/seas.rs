@@ -1,6 +1,8 @@
 //! The button on the stage that names the sea in force, and its menu of all four.
 
-use crate::ui::acts::{self, DoButton, On, Place, Scene, Sea};
+mod source;
+
+use crate::ui::acts::{self, DoButton, On, Place, Scene};
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::page_state::use_page;
@@ -16,7 +18,7 @@ pub fn SeaMenu() -> Html {
     let (tank, page) = (use_tank(), use_page());
     let sea = use_view_of(tank, page, |tank, page| {
         let offered = acts::at(Place::Seas).any(|act| act.look(&Scene { tank, page }, On::All).is_some());
-        offered.then(|| tank.with(|run| Sea::of(run.world()).map_or("custom", |sea| sea.name)))
+        offered.then(|| source::sea(tank))
     });
     let Some(sea) = *sea else { return html! {} };
     html! {

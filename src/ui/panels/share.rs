@@ -1,5 +1,7 @@
 //! The run as a link or a file, for somebody else.
 
+mod source;
+
 use crate::timeline::{Document, Opening};
 use crate::ui::browser::pack;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -8,8 +10,8 @@ use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
 use crate::ui::runs::address;
 use crate::ui::runs::begin;
-use crate::ui::tank::Tank;
 use crate::words::{Arg, Said, say};
+use source::{Shared, short_link};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -32,12 +34,6 @@ pub fn ShareDialog() -> Html {
             <ShareForm />
         </Dialog>
     }
-}
-
-/// The address of this step, if one of the page's own recordings is shown.
-fn short_link(tank: &Tank) -> Option<String> {
-    let view = tank.playback()?;
-    Some(address::with_query(&format!("?show={}&step={}", view.example?, view.done)))
 }
 
 /// On paper: the address of the example's step, or else of the page. The link to a run of one's own is too long to type.
@@ -68,26 +64,11 @@ pub enum Made {
     Trouble(AttrValue),
 }
 
-/// What there is to share: as it was when the dialog was opened.
-struct Shared {
-    document: Document,
-    /// The address of what is shown, if it is one of the page's own recordings.
-    step: Option<String>,
-    /// After how many events the page stands.
-    events: u64,
-    now_us: u64,
-}
-
 #[component]
 fn ShareForm() -> Html {
     let tank = use_tank();
     // Before time is stopped: a run that played goes on playing where it is opened.
-    let shared = use_memo((), |()| Shared {
-        document: tank.document(),
-        step: short_link(&tank),
-        events: tank.with(|run| run.world().events()),
-        now_us: tank.with(|run| run.world().now_us()),
-    });
+    let shared = use_memo((), |()| source::shared(&tank));
     use_still(&tank);
     let at = use_state(|| match (&shared.step, shared.document.open.events) {
         (Some(_), _) => At::Step,

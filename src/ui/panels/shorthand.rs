@@ -1,5 +1,7 @@
 //! A whole state in shorthand: to copy, to type, to paste; and whether a run leads to it.
 
+mod source;
+
 use crate::sim::notation;
 use crate::timeline::Start;
 use crate::timeline::link::is_link;
@@ -44,8 +46,8 @@ pub fn open(tank: &Tank, text: &str) -> Result<(), String> {
     let states = read(text).map_err(|why| say!("panel-state-unreadable", why).to_string())?;
     let mut setup = tank.recording().setup;
     setup.servers = states.len() as u8;
-    setup.options = tank.with(|run| run.world().options().clone());
-    setup.rules_off = tank.with(|run| run.world().rules());
+    setup.options = tank.options();
+    setup.rules_off = tank.rules();
     if begin::begin(tank, &setup, Start::State(text.to_owned())) {
         tank.pause();
     }
@@ -80,13 +82,6 @@ pub fn reasons(text: &str) -> Html {
     }
 }
 
-fn start_of(tank: &Tank) -> Option<String> {
-    tank.with(|run| match run.start() {
-        Start::State(text) => Some(text.clone()),
-        Start::Empty => None,
-    })
-}
-
 thread_local! {
     /// The state whose note the user has closed.
     static CLOSED: RefCell<Option<String>> = const { RefCell::new(None) };
@@ -95,7 +90,7 @@ thread_local! {
 /// The state that [`StartState`] describes, if any.
 #[must_use]
 pub fn state_note(tank: &Tank) -> Option<String> {
-    start_of(tank).filter(|text| CLOSED.with_borrow(|closed| closed.as_ref() != Some(text)))
+    source::starting_state(tank).filter(|text| CLOSED.with_borrow(|closed| closed.as_ref() != Some(text)))
 }
 
 /// What there is to say of the state that the run begins with, until it is closed.
@@ -106,7 +101,7 @@ pub fn StartState() -> Html {
     let Some(text) = (*note).clone() else { return html! {} };
     let objections = read(&text).map(|states| notation::objections(&states)).unwrap_or_default();
     let close = move |_: MouseEvent| {
-        CLOSED.set(start_of(&tank));
+        CLOSED.set(source::starting_state(&tank));
         tank.touch();
     };
     html! {
@@ -168,7 +163,7 @@ fn Way(props: &WayProps) -> Html {
 #[component]
 pub fn Shorthand() -> Html {
     let tank = use_tank();
-    let now = use_view(|tank| tank.with(crate::timeline::Run::shorthand));
+    let now = use_view(source::current_state);
     let typed = use_state(String::new);
     let said = use_state(String::new);
     let field = use_node_ref();

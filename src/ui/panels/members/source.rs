@@ -1,0 +1,25 @@
+//! Reads the members of the cluster from the run.
+
+use crate::raft::{Configuration, ServerId, ServerSet};
+use crate::ui::tank::Tank;
+use crate::ui::tank::place::in_sight;
+
+/// The servers, and the configuration that gives each its role.
+#[derive(PartialEq)]
+pub struct MembersView {
+    /// The configuration that the page shows.
+    pub configuration: Configuration,
+    /// All servers, members or not.
+    pub ids: Vec<ServerId>,
+    /// The servers that have retired.
+    pub retired: ServerSet,
+}
+
+/// The members at the moment.
+pub fn members(tank: &Tank) -> MembersView {
+    tank.with(|run| {
+        let world = run.world();
+        let retired = world.servers().iter().filter(|server| server.retired).map(|server| server.node.id());
+        MembersView { configuration: in_sight(world), ids: world.ids().collect(), retired: retired.collect() }
+    })
+}

@@ -1,0 +1,17 @@
+//! Reads the run's states in shorthand.
+
+use crate::timeline::{Run, Start};
+use crate::ui::tank::Tank;
+
+/// The state in which the run began, unless its servers began empty.
+pub fn starting_state(tank: &Tank) -> Option<String> {
+    tank.with(|run| match run.start() {
+        Start::State(text) => Some(text.clone()),
+        Start::Empty => None,
+    })
+}
+
+/// The state at the moment.
+pub fn current_state(tank: &Tank) -> String {
+    tank.with(Run::shorthand)
+}
