@@ -1,12 +1,14 @@
 //! The branches of the run: a small tree with names and pictures, to go from one to another.
 
-use crate::explain::standing;
+mod source;
+
 use crate::pictures::tape::{Measure, Window};
-use crate::timeline::{BranchId, NAME_MAX, Recording, Timeline};
+use crate::timeline::{BranchId, NAME_MAX};
 use crate::ui::picture::tape::thumbnail;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::tank::Tank;
 use crate::words::{Arg, say};
+use source::Row;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -16,67 +18,12 @@ const THUMB_WIDTH: f64 = 300.0;
 /// How high a server's lane is in it.
 const THUMB_LANE: f64 = 4.0;
 
-/// What stands in a row of the tree.
-#[derive(Clone, PartialEq)]
-struct Row {
-    id: BranchId,
-    name: String,
-    depth: usize,
-    current: bool,
-    /// Where it leaves which branch, in microseconds.
-    leaves: Option<(String, u64)>,
-    actions: usize,
-    /// Whether time passes at its end.
-    grows: bool,
-    end_us: u64,
-    /// How it runs here, if not as where it was made.
-    differs: Option<String>,
-}
-
-/// The time of the first action that a branch does not share with the one that it left, in microseconds.
-fn leaves_at(own: &Recording, parent: &Recording) -> u64 {
-    let shared = own.actions.iter().zip(&parent.actions).take_while(|(a, b)| a == b).count();
-    own.actions.get(shared).map_or(own.end.at_us, |stamped| stamped.when.at_us)
-}
-
-/// The tree, row by row: each branch after the one that it left.
-fn rows(tank: &Tank) -> Vec<Row> {
-    let mut rows = Vec::new();
-    tank.look(|timeline| add_below(timeline, None, 0, &mut rows));
-    let grows = tank.is_playing() && tank.look(Timeline::is_at_end);
-    if let Some(row) = rows.iter_mut().find(|row| row.current && grows) {
-        row.grows = true;
-        // Its picture grows by tenths of a second, not in every frame.
-        row.end_us -= row.end_us % 100_000;
-    }
-    rows
-}
-
-fn add_below(timeline: &Timeline, parent: Option<BranchId>, depth: usize, rows: &mut Vec<Row>) {
-    for branch in timeline.branches().filter(|branch| timeline.parent(branch) == parent) {
-        let from = parent.and_then(|id| timeline.find_branch(id));
-        rows.push(Row {
-            id: branch.id(),
-            name: branch.name().to_owned(),
-            depth,
-            current: branch.id() == timeline.branch().id(),
-            leaves: from
-                .map(|from| (from.name().to_owned(), leaves_at(branch.recording(), from.recording()))),
-            actions: branch.recording().actions.len(),
-            grows: false,
-            end_us: branch.recording().end.at_us,
-            differs: standing(branch.standing(), branch.made_by()),
-        });
-        add_below(timeline, Some(branch.id()), depth + 1, rows);
-    }
-}
-
 /// The branches.
 #[component]
 pub fn Branches() -> Html {
     let tank = use_tank();
-    let rows = use_view(rows);
-    let undo = use_view(|tank| tank.look(Timeline::can_undo));
+    let rows = use_view(source::rows);
+    let undo = use_view(source::can_undo);
     let take_back = move |_: MouseEvent| tank.undo_branches();
     let span_us = rows.iter().map(|row| row.end_us).max().unwrap_or_default().max(1_000_000);
     html! {
@@ -210,11 +157,7 @@ struct ThumbProps {
 fn Thumb(props: &ThumbProps) -> Html {
     let tank = use_tank();
     let window = Window::whole(Measure::Time, props.span_us as f64, THUMB_WIDTH);
-    tank.look(|timeline| {
-        let branch = timeline.find_branch(props.id)?;
-        let known = branch.known_us();
-        let label = say!("panel-branch-thumb", branch = props.name.clone(), known = known > 0).into();
-        Some(thumbnail(branch.tape(), &window, known as f64, THUMB_LANE, label))
-    })
-    .unwrap_or_default()
+    let Some((picture, known)) = source::picture(&tank, props.id, &window) else { return Html::default() };
+    let label = say!("panel-branch-thumb", branch = props.name.clone(), known).into();
+    thumbnail(&picture, window.width, THUMB_LANE, label)
 }

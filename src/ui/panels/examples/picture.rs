@@ -1,11 +1,6 @@
 //! A small picture of each example: who led when, drawn from such a run.
 
-use super::{ELECTED_US, GROUPS, Opens, SEED, at_sea, figure};
-use crate::pictures::tape::{Measure, Window};
-use crate::raft::Rule;
-use crate::sim::{Action, Seed, Setup, notation};
-use crate::timeline::{Actor, Document, EVENTS_MAX, Start, Target, Timeline};
-use crate::ui::panels::rules_panel;
+use super::{library, source};
 use crate::ui::picture::tape::thumbnail;
 use js_sys::Promise;
 use std::cell::{Cell, RefCell};
@@ -14,8 +9,6 @@ use std::rc::Rc;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// How long an example without an end is drawn, in microseconds of its time.
-const SHOWN_US: u64 = 3_000_000;
 /// The width of a picture and the height of a lane, in pixels.
 const WIDTH: f64 = 300.0;
 const LANE: f64 = 4.0;
@@ -38,7 +31,7 @@ pub fn use_pictures() {
         let wanted = Rc::new(Cell::new(true));
         let still = Rc::clone(&wanted);
         spawn_local(async move {
-            for (name, opens) in GROUPS.iter().flat_map(|(_, examples)| examples.iter()) {
+            for (name, opens) in library::all() {
                 if !still.get() {
                     return;
                 }
@@ -46,8 +39,10 @@ pub fn use_pictures() {
                     continue;
                 }
                 // Without its recording an example has no picture; opening it says why.
-                if let Some(timeline) = run(name, opens).await {
-                    DRAWN.with_borrow_mut(|drawn| drawn.insert(name, draw(&timeline)));
+                if let Some(picture) = source::picture(name, opens, WIDTH).await {
+                    // The example's name and sentence stand above it.
+                    let html = thumbnail(&picture, WIDTH, LANE, String::new());
+                    DRAWN.with_borrow_mut(|drawn| drawn.insert(name, html));
                     drawn.force_update();
                 }
                 next_frame().await;
@@ -55,51 +50,6 @@ pub fn use_pictures() {
         });
         move || wanted.set(false)
     });
-}
-
-fn draw(timeline: &Timeline) -> Html {
-    let end = timeline.events_known() as f64;
-    // By events, since time stands still in some of them.
-    let window = Window::whole(Measure::Events, end, WIDTH);
-    // The example's name and sentence stand above it.
-    thumbnail(timeline.tape(), &window, end, LANE, String::new())
-}
-
-/// The whole run of an example.
-async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
-    let without = async |recording: &str| rules_panel::recording(&format!("{recording}.json")).await.ok();
-    let document = match opens {
-        Opens::Figure | Opens::Retold(_) => figure(name).await.ok()?,
-        Opens::Without(rule) => Document::of(without(Rule::name(*rule)).await?),
-        Opens::Reported(_, _, recording) => Document::of(without(recording).await?),
-        Opens::State(text) => {
-            let servers = notation::parse(text).ok()?.len() as u8;
-            let mut timeline =
-                Timeline::new(&Setup::new(servers, SEED), Start::State((*text).into())).ok()?;
-            timeline.run_until(ELECTED_US);
-            return Some(timeline);
-        }
-        Opens::Sea(sea, every_ms) => {
-            let setup = Setup { seed: Seed(SEED), ..at_sea(sea, *every_ms) };
-            return live(&setup, sea.schedules());
-        }
-        Opens::Links(preset) => {
-            return live(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter());
-        }
-    };
-    let mut timeline = Timeline::open(&document).ok()?;
-    timeline.seek(Target::End, EVENTS_MAX).then_some(timeline)
-}
-
-/// A cluster to which something happens once it has a leader.
-fn live(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
-    let mut timeline = Timeline::new(setup, Start::Empty).ok()?;
-    timeline.run_until(ELECTED_US);
-    for action in actions {
-        timeline.act(action).ok()?;
-    }
-    timeline.run_until(SHOWN_US);
-    Some(timeline)
 }
 
 /// Lets the page draw in between.

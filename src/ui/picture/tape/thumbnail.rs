@@ -1,20 +1,18 @@
 //! A tape as a small picture: for branches, runs, and tapes side by side.
 
 use super::frame::{GAP, share};
-use crate::pictures::tape::{Picture, Stretch, Window};
-use crate::timeline::Tape;
+use crate::pictures::tape::{Picture, Stretch};
 use crate::timeline::tape::{Class, Life, Standing};
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
-/// The lanes of a tape in a window, as an SVG of that window's width: painted by role and term like the
-/// tape itself, without words. `end` is the place up to where the run is known, `lane` the height of a lane
-/// in pixels. Its meaning is to be written beside it, in `label`.
-pub fn thumbnail(tape: &Tape, window: &Window, end: f64, lane: f64, label: String) -> Html {
-    let picture = Picture::of(tape, window, end);
+/// The lanes of a tape as an SVG: painted by role and term like the tape itself, without words. `width` is
+/// that of the picture's window and `lane` the height of a lane, both in pixels. Its meaning is to be written
+/// beside it, in `label`.
+pub fn thumbnail(picture: &Picture, width: f64, lane: f64, label: String) -> Html {
     let lanes = picture.lanes.len();
     let step = lane + if lane < 6.0 { 1.0 } else { GAP };
-    let (width, height) = (window.width, step * lanes as f64);
+    let height = step * lanes as f64;
     let bars = picture.lanes.iter().enumerate().flat_map(|(n, stretches)| {
         stretches.iter().enumerate().filter_map(move |(m, stretch)| {
             let (class, top, high) = bar(stretch, lane)?;

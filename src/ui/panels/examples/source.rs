@@ -1,0 +1,80 @@
+//! Runs an example off the stage, and reads its picture from that run.
+
+use super::library::{ELECTED_US, Opens, SEED, at_sea, figure};
+use crate::pictures::tape::{Measure, Picture, Window};
+use crate::raft::Rule;
+use crate::sim::{Action, Seed, Setup, notation};
+use crate::timeline::{Actor, Document, EVENTS_MAX, Start, Target, Timeline};
+use crate::ui::panels::rules_panel;
+
+/// How long an example without an end is drawn, in microseconds of its time.
+const SHOWN_US: u64 = 3_000_000;
+
+/// The picture of an example's tape, `width` pixels wide; nothing if its recording can't be fetched or replayed.
+pub async fn picture(name: &'static str, opens: &Opens, width: f64) -> Option<Picture> {
+    let timeline = run(name, opens).await?;
+    let end = timeline.events_known() as f64;
+    // By events, since time stands still in some of them.
+    let window = Window::whole(Measure::Events, end, width);
+    Some(Picture::of(timeline.tape(), &window, end))
+}
+
+/// The whole run of an example.
+async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
+    let without = async |recording: &str| rules_panel::recording(&format!("{recording}.json")).await.ok();
+    let document = match opens {
+        Opens::Figure | Opens::Retold(_) => figure(name).await.ok()?,
+        Opens::Without(rule) => Document::of(without(Rule::name(*rule)).await?),
+        Opens::Reported(_, _, recording) => Document::of(without(recording).await?),
+        Opens::State(text) => {
+            let servers = notation::parse(text).ok()?.len() as u8;
+            let mut timeline =
+                Timeline::new(&Setup::new(servers, SEED), Start::State((*text).into())).ok()?;
+            timeline.run_until(ELECTED_US);
+            return Some(timeline);
+        }
+        Opens::Sea(sea, every_ms) => {
+            let setup = Setup { seed: Seed(SEED), ..at_sea(sea, *every_ms) };
+            return live(&setup, sea.schedules());
+        }
+        Opens::Links(preset) => {
+            return live(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter());
+        }
+    };
+    let mut timeline = Timeline::open(&document).ok()?;
+    timeline.seek(Target::End, EVENTS_MAX).then_some(timeline)
+}
+
+/// A cluster to which something happens once it has a leader.
+fn live(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
+    let mut timeline = Timeline::new(setup, Start::Empty).ok()?;
+    timeline.run_until(ELECTED_US);
+    for action in actions {
+        timeline.act(action).ok()?;
+    }
+    timeline.run_until(SHOWN_US);
+    Some(timeline)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::library::all;
+    use super::*;
+    use crate::timeline::Run;
+
+    #[test]
+    fn raft_keeps_its_promises_in_every_sea_and_goes_on() {
+        for (name, opens) in all() {
+            let Opens::Sea(sea, every_ms) = opens else { continue };
+            assert_eq!(sea.name, *name);
+            let mut run = Run::new(&at_sea(sea, *every_ms)).unwrap();
+            run.run_until(ELECTED_US);
+            for action in sea.schedules() {
+                assert_eq!(run.act(action).err(), None, "{name}");
+            }
+            run.run_until(30_000_000);
+            assert!(run.violations().is_empty(), "{name}");
+            assert!(run.checker().committed().0 >= 10, "{name}: {}", run.checker().committed());
+        }
+    }
+}
