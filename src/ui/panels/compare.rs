@@ -1,17 +1,20 @@
 //! Two branches side by side: where they part, and what differs at the end.
 
-use crate::explain::{Scene, difference, sentence};
-use crate::pictures::tape::{Measure, Picture, Stretch, Window};
+mod source;
+
+use crate::explain::difference;
+use crate::pictures::tape::{Picture, Stretch};
 use crate::raft::RoleName;
-use crate::timeline::compare::{COMPARED_MAX, Comparing, Comparison, Pair, Parting};
+use crate::timeline::compare::{COMPARED_MAX, Pair};
 use crate::timeline::tape::{Life, Standing};
-use crate::timeline::{BranchId, Target, Timeline};
+use crate::timeline::{BranchId, Target};
 use crate::ui::browser::later::{Later, later};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::tank::Tank;
 use crate::ui::words::term_class;
 use crate::words::{Arg, Said, say};
+use source::{Compared, Comparer, Parted};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
@@ -27,12 +30,11 @@ const LEFT: f64 = 24.0;
 /// A comparison under way, or done.
 #[derive(Default)]
 struct Work {
-    comparing: Option<Comparing>,
+    comparer: Comparer,
     /// Dropped with the panel: then nobody goes on.
     next: Option<Later>,
     names: Pair<String>,
     ids: Option<Pair<BranchId>>,
-    result: Option<Comparison>,
 }
 
 type WorkRef = Rc<RefCell<Work>>;
@@ -40,37 +42,28 @@ type WorkRef = Rc<RefCell<Work>>;
 /// Goes on for a slice, and says when it is done.
 fn go_on(work: &WorkRef, done: &Callback<()>) {
     let mut here = work.borrow_mut();
-    let Some(comparing) = &mut here.comparing else { return };
-    match comparing.go_on(SLICE) {
-        Some(result) => {
-            here.result = Some(result);
-            here.comparing = None;
-        }
-        None => {
-            let (weak, done): (Weak<_>, _) = (Rc::downgrade(work), done.clone());
-            here.next = Some(later(0, move || {
-                if let Some(work) = weak.upgrade() {
-                    go_on(&work, &done);
-                }
-            }));
-            return;
-        }
+    if !here.comparer.is_busy() {
+        return;
+    }
+    here.comparer.go_on(SLICE);
+    if here.comparer.is_busy() {
+        let (weak, done): (Weak<_>, _) = (Rc::downgrade(work), done.clone());
+        here.next = Some(later(0, move || {
+            if let Some(work) = weak.upgrade() {
+                go_on(&work, &done);
+            }
+        }));
+        return;
     }
     drop(here);
     done.emit(());
-}
-
-/// The branches that can be chosen, and which one is looked at.
-fn branches(timeline: &Timeline) -> (Vec<(BranchId, String)>, BranchId) {
-    let all = timeline.branches().map(|branch| (branch.id(), branch.name().to_owned()));
-    (all.collect(), timeline.branch().id())
 }
 
 /// Two branches side by side.
 #[component]
 pub fn Compare() -> Html {
     let tank = use_tank();
-    let known = use_view(|tank| tank.look(branches));
+    let known = use_view(source::branches);
     let chosen = use_state(|| [None::<BranchId>; 2]);
     let work: WorkRef = use_mut_ref(Work::default);
     let update = use_force_update();
@@ -80,10 +73,8 @@ pub fn Compare() -> Html {
     }
     let is_there = |id: &BranchId| all.iter().any(|(other, _)| other == id);
     let first = chosen[0].filter(is_there).unwrap_or(*current);
-    let other = tank.look(|timeline| {
-        let parent = timeline.find_branch(first).and_then(|branch| timeline.parent(branch));
-        parent.or_else(|| all.iter().map(|(id, _)| *id).find(|id| *id != first)).unwrap_or(first)
-    });
+    let another = || all.iter().map(|(id, _)| *id).find(|id| *id != first);
+    let other = source::parent(&tank, first).or_else(another).unwrap_or(first);
     let ids = [first, chosen[1].filter(is_there).unwrap_or(other)];
     let choose = |at: usize| {
         let (chosen, all) = (chosen.clone(), all.clone());
@@ -101,8 +92,8 @@ pub fn Compare() -> Html {
                 let name = all.iter().find(|(other, _)| *other == id).map(|(_, name)| name.clone());
                 say!("quoted", text = name.unwrap_or_default()).into()
             });
-            let comparing = tank.look(|timeline| Comparing::branches(timeline, ids));
-            *work.borrow_mut() = Work { comparing, names, ids: Some(ids), ..Work::default() };
+            let comparer = Comparer::of(&tank, ids);
+            *work.borrow_mut() = Work { comparer, next: None, names, ids: Some(ids) };
             update.force_update();
             let update = update.clone();
             go_on(&work, &Callback::from(move |()| update.force_update()));
@@ -128,21 +119,21 @@ pub fn Compare() -> Html {
                 <button type="button" class="button" data-do="compare" onclick={compare} disabled={same} title={say!("panel-compare-hint", same).to_string()}>{ say!("panel-compare-start") }</button>
             </div>
             <div role="status">
-                if work.comparing.is_some() { <p>{ say!("panel-compare-busy") }</p> }
-                { for work.result.as_ref().zip(work.ids).map(|(result, ids)| shown(&tank, result, ids, &work.names)) }
+                if work.comparer.is_busy() { <p>{ say!("panel-compare-busy") }</p> }
+                { for work.comparer.result(WIDTH - LEFT).zip(work.ids).map(|(result, ids)| shown(&tank, &result, ids, &work.names)) }
             </div>
         </section>
     }
 }
 
-fn shown(tank: &Tank, result: &Comparison, ids: Pair<BranchId>, names: &Pair<String>) -> Html {
+fn shown(tank: &Tank, result: &Compared, ids: Pair<BranchId>, names: &Pair<String>) -> Html {
     let [a, b] = names.each_ref().map(String::as_str);
-    let parted = result.parting.as_ref();
+    let parted = result.parted.as_ref();
     html! {
-        <div class="compare-result" data-parted={parted.map(|parting| parting.same.to_string())}>
+        <div class="compare-result" data-parted={parted.map(|parted| parted.same.to_string())}>
             { match parted {
                 None => html! { <p>{ say!("panel-compare-equal", one = a, other = b) }</p> },
-                Some(parting) => parting_html(tank, parting, ids, names),
+                Some(parted) => parting_html(tank, parted, ids, names),
             } }
             if result.cut_short {
                 <p>{ say!("panel-compare-cut", events = COMPARED_MAX) }</p>
@@ -157,21 +148,20 @@ fn shown(tank: &Tank, result: &Comparison, ids: Pair<BranchId>, names: &Pair<Str
     }
 }
 
-fn parting_html(tank: &Tank, parting: &Parting, ids: Pair<BranchId>, names: &Pair<String>) -> Html {
-    let Parting { same, same_until_us, first, runs } = parting;
+fn parting_html(tank: &Tank, parted: &Parted, ids: Pair<BranchId>, names: &Pair<String>) -> Html {
+    let Parted { same, same_until_us, next } = parted;
     let row = |at: usize| {
-        let (tank, id, same, there) = (tank.clone(), ids[at], *same, first[at].is_some());
+        let (tank, id, same, there) = (tank.clone(), ids[at], *same, next[at].is_some());
         let go = move |_: MouseEvent| {
             tank.switch(id);
-            if tank.look(|timeline| timeline.branch().id() == id) {
+            if source::is_shown(&tank, id) {
                 tank.seek(Target::Events(same + u64::from(there)));
             }
         };
         let branch = names[at].clone();
-        let words = match &first[at] {
-            Some(event) => {
-                let what = sentence(event, Scene::of(&runs[at])).to_string();
-                say!("panel-compare-next", branch, at = Arg::Moment(event.at_us), what)
+        let words = match &next[at] {
+            Some((at_us, what)) => {
+                say!("panel-compare-next", branch, at = Arg::Moment(*at_us), what = what.clone())
             }
             None => say!("panel-compare-over", branch),
         };
@@ -188,15 +178,13 @@ fn parting_html(tank: &Tank, parting: &Parting, ids: Pair<BranchId>, names: &Pai
 }
 
 /// Both tapes on one axis of time, with the place where they part.
-fn tapes(result: &Comparison, names: &Pair<String>) -> Html {
-    let end = result.end_us[0].max(result.end_us[1]).max(1) as f64;
-    let window = Window::whole(Measure::Time, end, WIDTH - LEFT);
-    let pictures = [0, 1].map(|at| Picture::of(&result.tapes[at], &window, result.end_us[at] as f64));
-    let parted = result.parting.as_ref().map(|parting| window.x(parting.same_until_us as f64));
+fn tapes(result: &Compared, names: &Pair<String>) -> Html {
+    let Compared { pictures, window, end_us, .. } = result;
+    let parted = result.parted.as_ref().map(|parted| window.x(parted.same_until_us as f64));
     html! {
         <>
             { for pictures.iter().enumerate().map(|(at, picture)| tape(at, picture, &names[at], parted)) }
-            <p class="faint compare-axis"><span>{ "0" }</span><span>{ Arg::Moment(end as u64).to_string() }</span></p>
+            <p class="faint compare-axis"><span>{ "0" }</span><span>{ Arg::Moment(*end_us).to_string() }</span></p>
             <p class="faint">{ say!("panel-compare-key") }</p>
         </>
     }
