@@ -2,10 +2,10 @@
 
 use super::open::Open;
 use super::progress::{self, Answer, Work};
+use super::source::{self, Clip, Handover, Outcome, Played};
 use super::{distance, load};
-use crate::learn::lesson::{Evidence, Flaw, Watch, all_of};
+use crate::learn::lesson::{Evidence, Flaw, all_of};
 use crate::raft::Rules;
-use crate::timeline::Run;
 use crate::ui::acts::{Offer, offer};
 use crate::ui::browser::language::Language;
 use crate::ui::tank::{Earlier, Tank, Tone};
@@ -65,10 +65,11 @@ pub fn resume(tank: &Tank) {
     }
     if let Some(name) = progress::look(|record| record.open.clone()) {
         fetch_lesson(tank, name, |tank| {
+            let Some(open) = self::open() else { return };
             // The gestures of a challenge count from its beginning, also across a reload.
-            let counted = self::open().filter(|open| open.is_challenge() && !open.progress.looked);
-            let begun = counted.and_then(|open| beginning(&open).ok());
-            settle(tank, &begun.unwrap_or_else(|| tank.with(Run::clone)));
+            let counted = open.is_challenge() && !open.progress.looked;
+            let begun = counted.then(|| source::beginning(&open).ok()).flatten();
+            settle(tank, begun.map_or_else(|| source::handover(tank, open.step()), |(_, handover)| handover));
         });
     }
 }
@@ -142,12 +143,11 @@ pub fn next(tank: &Tank) {
     let own = open.is_done()
         && !open.shown
         && is_fair()
-        && open.watch.is_some_and(|watch| tank.with(|run| watch.is_of(run)));
+        && open.watch.is_some_and(|watch| source::is_watched(tank, &watch));
     // An experiment ends with the run in which the property was violated, whoever did that.
     if (own || open.experiment.is_some()) && step.opening.is_none() {
         tank.end_playback();
-        let run = tank.with(Run::clone);
-        settle(tank, &run);
+        settle(tank, source::handover(tank, step));
     } else {
         again(tank);
     }
@@ -159,15 +159,6 @@ pub fn go(tank: &Tank, step: usize) {
     again(tank);
 }
 
-/// The run at the beginning of the step. A prediction that was answered has happened already.
-fn beginning(open: &Open) -> Result<Run, Flaw> {
-    let mut run = open.lesson.opening(open.progress.step)?;
-    if open.answer().is_some() {
-        open.step().happen(&mut run)?;
-    }
-    Ok(run)
-}
-
 /// Begins the step again. In a challenge this is a new attempt, which has to reach every goal again.
 pub fn again(tank: &Tank) {
     let Some(open) = open() else { return };
@@ -175,27 +166,25 @@ pub fn again(tank: &Tank) {
         let own = open.progress.step;
         change(tank, |open| open.progress.reached.retain(|(step, _)| *step != own));
     }
-    match beginning(&open) {
-        Ok(run) => {
-            if let Err(error) = tank.load(&run.recording()) {
+    match source::beginning(&open) {
+        Ok((recording, handover)) => {
+            if let Err(error) = tank.load(&recording) {
                 tank.notify(Tone::Trouble, error.to_string());
             }
-            settle(tank, &run);
+            settle(tank, handover);
         }
         Err(flaw) => broken(tank, &flaw),
     }
 }
 
 /// From here on it is the learner who acts.
-fn settle(tank: &Tank, run: &Run) {
+fn settle(tank: &Tank, Handover { watch, actions, events }: Handover) {
     change(tank, |open| {
-        let step = open.step();
-        let parts = step.goals.iter().chain(&step.wrong);
-        offer(step.tools.clone().map(|acts| Offer { acts, task: open.task() }));
-        open.watch = Some(Watch::new(run, parts.map(|part| part.goal.clone()).collect()));
-        (open.shown, open.wrong, open.before) = (false, None, run.actions().len());
+        offer(open.step().tools.clone().map(|acts| Offer { acts, task: open.task() }));
+        open.watch = Some(watch);
+        (open.shown, open.wrong, open.before) = (false, None, actions);
         (open.acts, open.gestures, open.seen) = (0, 0, 0);
-        (open.from, open.foul) = (run.world().events(), false);
+        (open.from, open.foul) = (events, false);
     });
 }
 
@@ -208,16 +197,11 @@ fn broken(tank: &Tank, flaw: &Flaw) {
 pub fn answer(tank: &Tank, chosen: usize) {
     let Some(open) = open() else { return };
     let Some(question) = open.asks() else { return };
-    // From the run as the learner has left it, if it still can happen there.
-    let own = if open.is_quiz() { beginning(&open) } else { Ok(tank.with(Run::clone)) };
-    let happened = own
-        .and_then(|own| happen(own, &open))
-        .or_else(|_| happen(open.lesson.opening(open.progress.step)?, &open));
-    let (run, before) = match happened {
-        Ok(happened) => happened,
+    let Outcome { right, clip, handover } = match source::outcome(tank, &open, question) {
+        Ok(outcome) => outcome,
         Err(flaw) => return broken(tank, &flaw),
     };
-    let Some(right) = question.right(&run) else {
+    let Some(right) = right else {
         return tank.notify(Tone::Trouble, say!("learn-undecided"));
     };
     if open.is_quiz() && open.missed.is_empty() {
@@ -228,10 +212,10 @@ pub fn answer(tank: &Tank, chosen: usize) {
         return;
     }
     if question.then.is_some() {
-        show(tank, &run, before, &say!("learn-happens"));
+        show(tank, clip, &say!("learn-happens"));
     }
     change(tank, |open| open.progress.answers.push((open.progress.step, Answer { chosen, right })));
-    settle(tank, &run);
+    settle(tank, handover);
 }
 
 /// Reveals the answer of a generated question.
@@ -258,22 +242,12 @@ pub fn sorted(tank: &Tank, right: bool) {
 }
 
 /// Shows the run that an order of events has come to.
-pub fn watch(tank: &Tank, run: &Run) {
+pub fn watch(tank: &Tank, played: &Played) {
     let Some(open) = open() else { return };
-    match open.lesson.opening(0) {
-        Ok(start) => show(tank, run, moment(&start), &say!("learn-happens")),
+    match source::replay(&open, played) {
+        Ok(clip) => show(tank, clip, &say!("learn-happens")),
         Err(flaw) => broken(tank, &flaw),
     }
-}
-
-/// What was to be predicted happens in a run. The moment at which that began.
-fn happen(mut run: Run, open: &Open) -> Result<(Run, Began), Flaw> {
-    let before = moment(&run);
-    open.step().happen(&mut run)?;
-    let question = open.step().question.as_ref();
-    let decided = question.is_none_or(|question| question.right(&run).is_some());
-    let nothing = || Flaw { line: open.step().line, what: say!("learn-undecided") };
-    decided.then_some((run, before)).ok_or_else(nothing)
 }
 
 /// Shows the first solution, from the beginning of the step.
@@ -287,15 +261,9 @@ pub fn demonstrate(tank: &Tank) {
         };
     }
     let Some(solution) = open.step().solutions.first() else { return };
-    let shown = open.lesson.opening(open.progress.step).and_then(|mut run| {
-        open.step().happen(&mut run)?;
-        let before = moment(&run);
-        solution.perform(&mut run)?;
-        Ok((run, before))
-    });
-    match shown {
-        Ok((run, before)) => {
-            show(tank, &run, before, &say!("learn-solution"));
+    match source::solution(&open, solution) {
+        Ok(clip) => {
+            show(tank, clip, &say!("learn-solution"));
             note_shown(tank);
         }
         Err(flaw) => broken(tank, &flaw),
@@ -309,20 +277,13 @@ fn note_shown(tank: &Tank) {
     });
 }
 
-/// After how many events something began, and when, in microseconds.
-type Began = (u64, u64);
-
-fn moment(run: &Run) -> Began {
-    (run.world().events(), run.world().now_us())
-}
-
-/// Plays a run from that moment on.
-fn show(tank: &Tank, run: &Run, (events, began_us): Began, title: &Said) {
-    let lasts_s = (run.world().now_us() - began_us) as f64 / 1e6;
+/// Plays a clip on the stage.
+fn show(tank: &Tank, Clip { recording, from, lasts_us }: Clip, title: &Said) {
+    let lasts_s = lasts_us as f64 / 1e6;
     if lasts_s / tank.speed() > SHOWN_S {
         tank.set_speed(lasts_s / SHOWN_S);
     }
-    match tank.present_from(run.recording(), title.to_string(), events) {
+    match tank.present_from(recording, title.to_string(), from) {
         Ok(()) => tank.play(),
         Err(error) => tank.notify(Tone::Trouble, error.to_string()),
     }
@@ -356,7 +317,7 @@ pub fn follow(tank: &Tank) {
     }) else {
         return;
     };
-    let (caught_up, acts) = tank.with(|run| (watch.follow(run, STEPS_MAX), run.actions().len()));
+    let (caught_up, acts) = source::follow(tank, &mut watch, STEPS_MAX);
     let news = OPEN.with_borrow(|open| {
         let open = open.as_ref()?;
         let goals = open.step().goals.len();
@@ -399,7 +360,7 @@ pub fn follow(tank: &Tank) {
             }
             open.gestures = gestures;
             if open.is_challenge() && open.is_done() && !open.progress.looked {
-                let score = open.task().and_then(|task| tank.with(|run| task.score(run)));
+                let score = open.task().and_then(|task| source::score(tank, &task));
                 open.progress.best = open.progress.best.into_iter().chain(score).min();
             }
         });

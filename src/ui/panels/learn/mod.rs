@@ -14,6 +14,7 @@ mod reason;
 mod sheet;
 mod shelf;
 mod sorter;
+mod source;
 mod studio;
 mod study;
 mod texts;

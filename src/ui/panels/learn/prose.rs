@@ -1,8 +1,7 @@
 //! The text of a lesson, with the words that point at something. Nothing in it becomes markup.
 
+use super::source;
 use crate::learn::lesson::{Span, Text, Thing};
-use crate::raft::Term;
-use crate::timeline::Run;
 use crate::ui::panels::figure2;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::use_page;
@@ -22,15 +21,6 @@ pub fn words(text: &Text) -> Html {
     html! { <>{ for text.iter().map(span) }</> }
 }
 
-/// The term in whose colour a thing is drawn.
-fn term_of(run: &Run, thing: Thing) -> Option<Term> {
-    match thing {
-        Thing::Server(id) => Some(run.world().server(id)?.node.term()),
-        Thing::Entry(id, index) => run.world().server(id)?.node.log().term_at(index),
-        Thing::Link(..) | Thing::Rule(_) => None,
-    }
-}
-
 #[derive(Clone, PartialEq, Properties)]
 struct PointerProps {
     words: String,
@@ -41,7 +31,7 @@ struct PointerProps {
 #[component]
 fn Pointer(props: &PointerProps) -> Html {
     let (tank, page, thing) = (use_tank(), use_page(), props.thing);
-    let term = use_view_of(tank.clone(), thing, |tank, thing| tank.with(|run| term_of(run, *thing)));
+    let term = use_view_of(tank.clone(), thing, |tank, thing| source::term_of(tank, *thing));
     let (server, title) = match thing {
         Thing::Server(id) | Thing::Entry(id, _) => (Some(id.to_string()), say!("learn-select")),
         Thing::Link(..) => (None, say!("learn-select")),

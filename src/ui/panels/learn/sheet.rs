@@ -7,8 +7,8 @@ use super::progress::{self, Answer};
 use super::prose::words;
 use super::reason::Reason;
 use super::sorter::Sorter;
+use super::source::is_happening;
 use crate::learn::lesson::{Question, Span, Text};
-use crate::timeline::Timeline;
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::tank::Tank;
@@ -126,11 +126,6 @@ fn prediction(tank: &Tank, open: &Open, question: &Question, happening: bool) ->
 fn evidence(tank: &Tank, open: &Open) -> Option<Html> {
     let label = say!("learn-evidence");
     open.evidence().map(|_| button(tank, "lesson-evidence", label.clone(), label, desk::prove))
-}
-
-/// Whether what was predicted is being shown. The result waits for it, or for the violation that stops it.
-fn is_happening(tank: &Tank) -> bool {
-    tank.playback().is_some() && !tank.look(Timeline::is_at_end) && tank.unheeded().is_empty()
 }
 
 /// Whether the run on the stage is what was predicted.

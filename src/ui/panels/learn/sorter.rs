@@ -1,8 +1,8 @@
 //! Events that are put in order. Buttons move them, so a keyboard or a finger is enough, and a screen reader hears each place.
 
 use super::desk;
+use super::source::{self, Played};
 use crate::learn::lesson::{Sorting, Verdict};
-use crate::timeline::Run;
 use crate::ui::pieces::context::use_tank;
 use crate::words::{Said, say};
 use std::rc::Rc;
@@ -23,7 +23,7 @@ struct Order {
     out: Vec<usize>,
     /// The event that was moved last, and the button that did it.
     moved: Option<(usize, &'static str)>,
-    judged: Option<(Verdict, Said, Rc<Run>)>,
+    judged: Option<(Verdict, Said, Rc<Played>)>,
     /// Whether an order was judged before: only the first one counts.
     counted: bool,
 }
@@ -66,7 +66,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
     {
         // What the engine says stands below the list, which may be longer than the sheet.
         let place = place.clone();
-        use_effect_with(order.judged.as_ref().map(|(_, _, run)| Rc::as_ptr(run)), move |judged| {
+        use_effect_with(order.judged.as_ref().map(|(_, _, played)| Rc::as_ptr(played)), move |judged| {
             let verdict =
                 judged.and_then(|_| place.cast::<web_sys::Element>()?.query_selector("[data-right]").ok()?);
             if let Some(verdict) = verdict {
@@ -119,13 +119,13 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
     let check = {
         let (order, sorting, tank) = (order.clone(), Rc::clone(sorting), tank.clone());
         move |_: MouseEvent| {
-            let (verdict, run) = sorting.judge(&order.lines);
+            let (verdict, played) = source::judge(&sorting, &order.lines);
             let said = sorting.said(&verdict, &order.lines);
             if !order.counted {
                 desk::sorted(&tank, verdict == Verdict::Right);
             }
             order.set(Order {
-                judged: Some((verdict, said, Rc::new(run))),
+                judged: Some((verdict, said, Rc::new(played))),
                 counted: true,
                 ..(*order).clone()
             });
@@ -141,9 +141,9 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
             }));
         }
     };
-    let verdict = |(verdict, said, run): &(Verdict, Said, Rc<Run>)| {
-        let (tank, run, right) = (tank.clone(), Rc::clone(run), *verdict == Verdict::Right);
-        let watch = move |_: MouseEvent| desk::watch(&tank, &run);
+    let verdict = |(verdict, said, played): &(Verdict, Said, Rc<Played>)| {
+        let (tank, played, right) = (tank.clone(), Rc::clone(played), *verdict == Verdict::Right);
+        let watch = move |_: MouseEvent| desk::watch(&tank, &played);
         html! {
             <div data-right={right.to_string()}>
                 <p class={if right { "is-right" } else { "is-wrong" }}>{ said.clone() }</p>
