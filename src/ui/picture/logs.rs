@@ -102,7 +102,9 @@ pub fn Logs(props: &LogsProps) -> Html {
     let first = ((left / CELL) as u64 + 1).saturating_sub(SPARE).max(1);
     let last = ((left + width) / CELL) as u64 + 1 + SPARE;
     let rows = use_view_of(tank.clone(), (first, last), source::rows);
-    let ghosts = source::use_ghosts();
+    let deletions = use_view(source::deletions);
+    // What the deleted entries were is looked for once.
+    let ghosts = use_memo((tank.generation(), deletions), |(_, deletions)| source::ghosts(&tank, deletions));
     let columns = extent.last + 2;
     let total = (columns as f64 * CELL).max(CELL * 4.0);
     // On a low or narrow screen other things have to stand below them.

@@ -5,12 +5,10 @@ use crate::questions::had;
 use crate::raft::{Configuration, Index, Payload, RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
 use crate::timeline::tape::{Class, MarkKind};
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::payload_text;
 use crate::words::say;
 use std::rc::Rc;
-use yew::prelude::*;
 
 /// How long a ghost stays, in virtual microseconds.
 const STAYS_US: u64 = 2_000_000;
@@ -122,7 +120,7 @@ fn change_text(old: &Configuration, new: &Configuration) -> String {
 }
 
 /// Who has lost entries lately, from which index on, and in which event.
-fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
+pub fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
     tank.look(|timeline| {
         let (world, marks) = (timeline.run().world(), timeline.tape().marks(Class::Deleted));
         let old = marks.count_while(|mark| mark.at_us + STAYS_US < world.now_us());
@@ -140,25 +138,20 @@ fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
     })
 }
 
-/// The ghosts of all logs. What they were is looked for once.
-#[hook]
-pub fn use_ghosts() -> Rc<Vec<Ghost>> {
-    let tank = use_tank();
-    let deletions = use_view(deletions);
-    use_memo((tank.generation(), deletions), |(_, deletions)| {
-        let of = |&(server, from, event): &(ServerId, Index, EventId)| {
-            tank.with(|run| {
-                let last = run.event(event).and_then(|event| Some(event.change.as_ref()?.before.last_index));
-                let indices = from.0..=last.unwrap_or(from).0.min(from.0 + MOST);
-                let ghost = |index| {
-                    let (term, text) = had(run, server, index, event)?;
-                    Some(Ghost { server, index, term, text })
-                };
-                indices.map(Index).filter_map(ghost).collect::<Vec<_>>()
-            })
-        };
-        deletions.iter().flat_map(of).collect()
-    })
+/// The entries that these deletions have removed. Finding them is costly.
+pub fn ghosts(tank: &Tank, deletions: &[(ServerId, Index, EventId)]) -> Vec<Ghost> {
+    let of = |&(server, from, event): &(ServerId, Index, EventId)| {
+        tank.with(|run| {
+            let last = run.event(event).and_then(|event| Some(event.change.as_ref()?.before.last_index));
+            let indices = from.0..=last.unwrap_or(from).0.min(from.0 + MOST);
+            let ghost = |index| {
+                let (term, text) = had(run, server, index, event)?;
+                Some(Ghost { server, index, term, text })
+            };
+            indices.map(Index).filter_map(ghost).collect::<Vec<_>>()
+        })
+    };
+    deletions.iter().flat_map(of).collect()
 }
 
 #[cfg(test)]
