@@ -1,4 +1,4 @@
-//! Pictures are drawn from views: in `ui/picture`, only the files called `source.rs` look at the run.
+//! Pictures and panels are drawn from views: only the files called `source.rs` look at the run, and they draw nothing.
 
 use crate::project;
 use crate::run::Outcome;
@@ -7,45 +7,61 @@ use crate::tokens::{Kind, Token, tokens};
 /// The types that hold a run.
 const HOLDERS: [&str; 3] = ["Run", "Timeline", "World"];
 
-/// Reads every source of the pictures and says where one looks at the run.
+/// The folders that draw.
+const FOLDERS: [&str; 2] = ["src/ui/picture", "src/ui/panels"];
+
+/// Reads every file of the pictures and panels, and says where one looks at the run, or where a source draws.
 pub fn check() -> Outcome {
     let root = project::root();
     let mut count = 0;
-    for path in project::files(&root.join("src/ui/picture"), ".rs") {
-        if path.ends_with("source.rs") {
-            continue;
-        }
+    for path in FOLDERS.iter().flat_map(|folder| project::files(&root.join(folder), ".rs")) {
         let file = path.strip_prefix(&root).unwrap_or(&path);
-        for line in looks(&project::read(&path)?) {
-            eprintln!("{}:{line}: looks at the run.", file.display());
+        let text = project::read(&path)?;
+        let (found, what) = if path.ends_with("source.rs") {
+            (lines(&text, is_drawing), "draws: return plain data, and leave the drawing to the component")
+        } else {
+            (lines(&text, is_look), "looks at the run: move that to a source.rs")
+        };
+        for line in found {
+            eprintln!("{}:{line}: {what}.", file.display());
             count += 1;
         }
     }
     match count {
         0 => Ok(()),
-        n => Err(format!("{n} lines that draw look at the run: move that to the picture's source.rs.")),
+        n => Err(format!("{n} lines mix drawing with looking at the run.")),
     }
 }
 
-/// The lines that name a run, or get at one. A closure gets the run without naming its type, so the ways to it count too.
-fn looks(source: &str) -> Vec<u32> {
+/// The lines on which something begins that `is_it` recognises.
+fn lines(source: &str, is_it: fn(&[Token]) -> bool) -> Vec<u32> {
     let all = tokens(source);
-    let mut lines: Vec<u32> =
-        (0..all.len()).filter(|at| is_look(&all[*at..])).map(|at| all[at].line).collect();
+    let mut lines: Vec<u32> = (0..all.len()).filter(|at| is_it(&all[*at..])).map(|at| all[at].line).collect();
     lines.dedup();
     lines
 }
 
-/// Whether these tokens begin with a look at the run.
+/// Whether these tokens begin with a look at the run. A closure gets the run without naming its type, so the ways to it count too.
 fn is_look(from: &[Token]) -> bool {
-    let name = |at: usize| match from.get(at).map(|token| &token.kind) {
+    let start = start(from);
+    HOLDERS.contains(&start[0])
+        || matches!(start, ["tank", ".", "with" | "look"] | [".", "run" | "world", "("])
+}
+
+/// Whether these tokens begin with markup, or name Yew.
+fn is_drawing(from: &[Token]) -> bool {
+    matches!(start(from), ["yew", ..] | ["html", "!", _])
+}
+
+/// The first three tokens, as far as the rules tell them apart.
+fn start(from: &[Token]) -> [&str; 3] {
+    [0, 1, 2].map(|at| match from.get(at).map(|token| &token.kind) {
         Some(Kind::Name(name)) => name.as_str(),
         Some(Kind::Mark('.')) => ".",
         Some(Kind::Mark('(')) => "(",
+        Some(Kind::Mark('!')) => "!",
         _ => "",
-    };
-    HOLDERS.contains(&name(0))
-        || matches!((name(0), name(1), name(2)), ("tank", ".", "with" | "look") | (".", "run" | "world", "("))
+    })
 }
 
 #[cfg(test)]
@@ -66,7 +82,22 @@ mod tests {
             ("tank.select(None); // Not the Run.", false),
         ];
         for (source, found) in cases {
-            assert_eq!(looks(source).contains(&1), found, "{source}");
+            assert_eq!(lines(source, is_look).contains(&1), found, "{source}");
+        }
+    }
+
+    #[test]
+    fn drawing_is_found_by_its_markup_and_by_the_name_of_yew() {
+        let cases = [
+            ("use yew::prelude::*;", true),
+            ("use {std::rc::Rc, yew::Html};", true),
+            ("fn name() -> yew::AttrValue {}", true),
+            ("html! { <p>{ term }</p> }", true),
+            ("let html = text.len();", false),
+            ("say!(\"yew\") // No html! here.", false),
+        ];
+        for (source, found) in cases {
+            assert_eq!(lines(source, is_drawing).contains(&1), found, "{source}");
         }
     }
 }
