@@ -1,6 +1,8 @@
 //! The invitation at the foot of the stage: one thing to try after another, for a first visit. Once
 //! dismissed, it never comes back.
 
+mod source;
+
 use crate::sim::Action;
 use crate::ui::acts::{self, On, Scene};
 use crate::ui::browser::prefs;
@@ -10,6 +12,7 @@ use crate::ui::pieces::page_state::{Change, EXAMPLES, use_page};
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::sentence;
 use crate::words::say;
+use source::did;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -23,24 +26,16 @@ struct Offer {
 
 /// All of them, in order. Each builds on what the one before has left.
 const OFFERS: [Offer; 6] = [
-    Offer { name: "write", tried: |tank| tank.with(|run| run.checker().committed().0 > 0) },
+    Offer { name: "write", tried: source::has_committed },
     Offer { name: "crash", tried: |tank| did(tank, |action| matches!(action, Action::Crash { .. })) },
     Offer {
         name: "partition",
         tried: |tank| did(tank, |action| matches!(action, Action::Partition { .. } | Action::Cut { .. })),
     },
-    Offer { name: "leaders", tried: |tank| tank.with(|run| run.world().leaders().len() > 1) },
-    Offer {
-        name: "back",
-        tried: |tank| tank.look(|timeline| !timeline.is_at_end() || timeline.branches().count() > 1),
-    },
+    Offer { name: "leaders", tried: source::has_several_leaders },
+    Offer { name: "back", tried: source::went_back },
     Offer { name: "why", tried: |tank| matches!(tank.selected(), Some(Selected::Question(_))) },
 ];
-
-/// Whether something of this kind was done in the branch that is shown.
-fn did(tank: &Tank, kind: fn(&Action) -> bool) -> bool {
-    tank.look(|timeline| timeline.recording().actions.iter().any(|stamped| kind(&stamped.action)))
-}
 
 /// Where the number of things that were tried is kept; more than there are once the invitation was dismissed.
 const KEY: &str = "invitation";
@@ -67,9 +62,7 @@ pub fn Invitation() -> Html {
     let counted = Rc::clone(&count);
     let at = use_view(move |tank| {
         // A lesson or a recording has its own next step, and while time stands still the stage says what to do.
-        let busy = learn::open_step().is_some()
-            || tank.playback().is_some()
-            || tank.with(|run| run.world().is_manual());
+        let busy = learn::open_step().is_some() || tank.playback().is_some() || source::is_manual(tank);
         (go_on(tank, &mut counted.borrow_mut()), busy)
     });
     let (at, told) = *at;

@@ -1,0 +1,29 @@
+//! Reads from the run what the visitor has tried.
+
+use crate::sim::Action;
+use crate::ui::tank::Tank;
+
+/// Whether any entry is committed.
+pub fn has_committed(tank: &Tank) -> bool {
+    tank.with(|run| run.checker().committed().0 > 0)
+}
+
+/// Whether something of this kind was done in the branch that is shown.
+pub fn did(tank: &Tank, kind: fn(&Action) -> bool) -> bool {
+    tank.look(|timeline| timeline.recording().actions.iter().any(|stamped| kind(&stamped.action)))
+}
+
+/// Whether more than one server acts as leader.
+pub fn has_several_leaders(tank: &Tank) -> bool {
+    tank.with(|run| run.world().leaders().len() > 1)
+}
+
+/// Whether the moment lies in the past, or the run has a second branch.
+pub fn went_back(tank: &Tank) -> bool {
+    tank.look(|timeline| !timeline.is_at_end() || timeline.branches().count() > 1)
+}
+
+/// Whether the run is in manual mode, where time stands still.
+pub fn is_manual(tank: &Tank) -> bool {
+    tank.with(|run| run.world().is_manual())
+}
