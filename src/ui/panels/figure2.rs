@@ -62,7 +62,7 @@ pub fn Figure2() -> Html {
     let clicked = use_state(Clicked::default);
     let figure = use_node_ref();
     use_wanted(&figure, clicked.setter());
-    let view = use_view(|tank| (source::decided(tank), source::rules(tank)));
+    let view = use_view(|tank| (source::decided(tank), tank.rules()));
     let (decided, rules) = &*view;
     let about = decided.decisive.and_then(|id| tank.event(id));
     let ask = {
@@ -83,7 +83,7 @@ pub fn Figure2() -> Html {
         };
         let switch = {
             let tank = tank.clone();
-            move |_: yew::Event| set(&tank, source::rules(&tank).set(rule, !on))
+            move |_: yew::Event| set(&tank, tank.rules().set(rule, !on))
         };
         html! {
             <li key={rule.name()} class={classes!(lit.then_some("lit"), (!on).then_some("is-off"))} data-line={rule.name()}>

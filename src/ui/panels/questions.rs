@@ -97,7 +97,7 @@ pub fn AnswerDetails(props: &AnswerProps) -> Html {
     let trail = use_mut_ref(Vec::<Asked>::new);
     let back = follow(&mut trail.borrow_mut(), asked);
     let answer = &given.answer;
-    let off = answer.rule.is_some_and(|rule| source::is_off(&tank, rule));
+    let off = answer.rule.is_some_and(|rule| !tank.rules().is_on(rule));
     let select = |asked: Asked| {
         let tank = tank.clone();
         move |_: MouseEvent| tank.select(Some(Selected::Question(asked)))

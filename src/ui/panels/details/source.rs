@@ -27,7 +27,7 @@ pub fn event(tank: &Tank, id: EventId) -> Option<(Arc<Event>, String)> {
     let trace: VecDeque<_> =
         tank.look(|timeline| timeline.trace(from, id.0 + 1, SCENE_EVENTS as usize + 1)).into();
     let event = trace.back().filter(|event| event.id == id).cloned()?;
-    let servers = tank.with(|run| run.world().servers().len() as u8);
+    let servers = tank.server_count();
     let text = sentence(&event, Scene { servers, trace: &trace }).to_string();
     Some((event, text))
 }

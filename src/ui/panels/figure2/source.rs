@@ -2,7 +2,7 @@
 
 use crate::explain::decided_by;
 use crate::learn::figure2::part_of;
-use crate::raft::{Rule, Rules};
+use crate::raft::Rule;
 use crate::sim::{Event, EventId};
 use crate::timeline::Run;
 use crate::ui::tank::Tank;
@@ -40,11 +40,6 @@ pub struct Decided {
 thread_local! {
     /// Only what is new is looked at, so that a long run costs nothing.
     static DECIDED: RefCell<Decided> = RefCell::new(Decided::default());
-}
-
-/// The rules in force.
-pub fn rules(tank: &Tank) -> Rules {
-    tank.with(|run| run.world().rules())
 }
 
 /// What the rules have decided up to the moment.

@@ -1,7 +1,7 @@
 //! Reads from the run what can be asked, and the answers.
 
 use crate::questions::{Answer, Asked, about_server};
-use crate::raft::{RoleName, Rule, ServerId, Term};
+use crate::raft::{RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
 use crate::ui::tank::Tank;
 
@@ -58,9 +58,4 @@ pub fn given(tank: &Tank, asked: Asked) -> Given {
 /// How many events have happened.
 pub fn events(tank: &Tank) -> u64 {
     tank.with(|run| run.world().events())
-}
-
-/// Whether a rule is off now.
-pub fn is_off(tank: &Tank, rule: Rule) -> bool {
-    !tank.with(|run| run.world().rules().is_on(rule))
 }
