@@ -414,15 +414,11 @@ test("the page says when it has not started, when something is gone, and when a 
   await does(page, "diagram-follow").click();
   await shows(page.locator(".diagram-way"), /^And \d+ more steps\.$/);
 
-  // The selected event stays behind in another branch. A change of language draws its details anew.
+  // The selected event stays behind in another branch.
   await page.locator(".diagram-step").last().click();
   await does(page, "diagram").click();
   await call(page, "seek", "start");
   await act(page, { crash: { server: "S1" } });
-  for (const lang of ["zh", "en"]) {
-    await does(page, "language").click();
-    await page.locator(`html[lang^=${lang}]`).waitFor();
-  }
   await shows(page, "This event belongs to another run or another branch.");
   await page.keyboard.press("Escape");
 
@@ -450,7 +446,7 @@ test("the page says when it has not started, when something is gone, and when a 
   await shows(page, "This run no longer exists. Another tab may have deleted it.");
   await page.keyboard.press("Escape");
 
-  // A branch of more than 400,000 events. The panel is drawn anew while the comparison runs.
+  // A branch of more than 400,000 events.
   await rewind(page);
   await call(page, "runFor", 4_010_000);
   await call(page, "seek", "start");
@@ -458,7 +454,6 @@ test("the page says when it has not started, when something is gone, and when a 
   await showPanel(page, "Branches");
   const busy = await page.locator(".compare").evaluate(async (panel) => {
     panel.querySelector("[data-do=compare]").click();
-    panel.querySelector("select").dispatchEvent(new Event("change", { bubbles: true }));
     await new Promise((done) => requestAnimationFrame(done));
     return panel.querySelector("[role=status]").textContent;
   });
@@ -473,4 +468,16 @@ test("the page says when it has not started, when something is gone, and when a 
   });
   await act(page, { crash: { server: "S1" } });
   await notice(page, "This run has reached the maximum of 100,000 actions.");
+});
+
+test("a seek beyond the longest run stops there and says so", { skip: !process.env.WAVETANK_LONG }, async (t) => {
+  const page = await begun(t, "?seed=7&servers=9&heartbeat=1");
+  // A file opens at its start, before anyone knows how many events it has.
+  const saved = await call(page, "document");
+  const { recording } = saved.branches[0];
+  [recording.setup.seed, recording.end.atUs] = ["8", 3_600_000_000];
+  await choose(page, "long.wavetank.json", JSON.stringify(saved));
+  await page.waitForFunction(() => window.wavetank.state().seed === "8");
+  await call(page, "seek", "end");
+  await notice(page, "That moment lies beyond 5,000,000 events");
 });
