@@ -317,7 +317,7 @@ fn an_election_and_a_write_tell_their_story() {
         ),
         format!("{leader} commits entry 1: it counts copies on S"),
         ", 2 of 3 servers (§5.3, §5.4.2).".to_string(),
-        format!("{leader} answers C1's request x←1 with ‘OK’ (§8)."),
+        format!("C1 receives {leader}'s reply ‘OK’ to its request x←1 (§8)."),
         " and advances its commitIndex from 0 to 1 (§5.3).".to_string(),
     ] {
         assert!(all.iter().any(|text| text.contains(&expected)), "missing: {expected}\n{}", all.join("\n"));

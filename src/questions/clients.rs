@@ -92,7 +92,8 @@ fn place_of(view: View, client: ClientId, serial: u32) -> Option<Place> {
     best
 }
 
-/// The life of a client's request, oldest event first: where it arrived, how its reply came, and when the client gave up waiting.
+/// The life of a client's request, oldest event first: when it and its reply were sent, where they arrived or were lost, and when the
+/// client gave up waiting.
 #[must_use]
 pub fn life(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
     let concerns = |event: &&std::sync::Arc<Event>| match &event.what {
@@ -108,7 +109,15 @@ pub fn life(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
         What::Woke { client: who, serial: of, .. } => (*who, *of) == (client, serial),
         _ => false,
     };
-    run.events().iter().filter(concerns).map(|event| event.id).collect()
+    let mut events: Vec<EventId> = Vec::new();
+    for event in run.events().iter().filter(concerns) {
+        // The first cause of a message's arrival is the event that sent it.
+        events.extend(event.causes[0].filter(|sent| run.event(*sent).is_some()));
+        events.push(event.id);
+    }
+    crate::order::sort(&mut events);
+    events.dedup();
+    events
 }
 
 /// The number of a client's last request, if it has asked for anything.

@@ -181,7 +181,7 @@ fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are
             "{found:?}"
         );
         run.run_until(2_000_000);
-        assert_steps(&run, "request x←1", &[" sends ", " redirects ", " appends ", " answers "]);
+        assert_steps(&run, "request x←1", &[" sends ", " redirects ", " appends ", " receives "]);
         assert_steps(&run, "request k", &[]);
         assert!(told(&run).1.iter().any(|line| line.contains("appends C2's request k")));
     }

@@ -234,8 +234,7 @@ test("a client's request is told from its call to its outcome", async (t) => {
   await page.locator("[data-client=C1]").click();
   assert.match((await answered(page)).answer, /^After .* ms, C1 learned that x←1 was carried out\./);
   const life = await panel(page).locator("[data-event]").allInnerTexts();
-  assert.match(life.at(-1), /C1/);
-  assert.ok(life.length >= 2, life.join("\n"));
+  assert.match(life.join("\n"), / sends [^]* appends [^]* commits [^]*C1 receives /);
 });
 
 test("one input finds commands, examples, terms and searches, also while one types elsewhere", async (t) => {

@@ -396,7 +396,7 @@ deed-read = { $how ->
     [noLease] { $server } has no valid lease. It records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
    *[round] { $server } records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
 }
-deed-answered = { $server } answers { $client }'s { $request } with ‘{ $output }’
+deed-answered = { $client } receives { $server }'s reply ‘{ $output }’ to its { $request }
 deed-answered-ended = { $server } tells { $client } that its session has expired
 deed-answered-last = { $server } replies to { $client }, which does not try again
 deed-answered-late = { $server }'s reply reaches { $client }, which is no longer waiting for it

@@ -387,7 +387,7 @@ deed-read = { $how ->
     [noLease] { $server } 没有有效的租约。它记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
    *[round] { $server } 记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
 }
-deed-answered = { $server } 用“{ $output }”答复 { $client } 的{ $request }
+deed-answered = { $client } 收到 { $server } 的答复“{ $output }”，对应它的{ $request }
 deed-answered-ended = { $server } 告诉 { $client } 它的会话已过期
 deed-answered-last = { $server } 答复 { $client }，后者不再重试
 deed-answered-late = { $server } 的答复到达 { $client }，但后者已不再等待它
