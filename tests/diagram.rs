@@ -409,7 +409,7 @@ fn what_a_server_was_is_told_span_by_span() {
     let labels: Vec<String> =
         diagram.spans().iter().filter(|span| span.row == row).map(Span::label).collect();
     let term = run.world().servers().iter().map(|s| s.node.term()).max().unwrap();
-    assert_eq!(labels[..4], ["F0", "C1", "L1", "✕1"], "{labels:?}");
+    assert_eq!(labels[..4], ["F·0", "C·1", "L·1", "✕·1"], "{labels:?}");
     assert_eq!(labels.last(), Some(&format!("F{term}")));
     for (one, other) in diagram.spans().iter().zip(diagram.spans().iter().skip(1)) {
         assert!(one.row != other.row || one.to_us == other.from_us);

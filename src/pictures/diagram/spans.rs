@@ -32,7 +32,7 @@ impl Span {
         Span { row, from_us, to_us, up, paused, role, term, since }
     }
 
-    /// Its role in a letter, with its term: L4; crashed and paused servers have signs.
+    /// Its role in a letter, with its term: L·4. The dot tells a candidate from client C1. Crashed and paused servers have signs.
     #[must_use]
     pub fn label(&self) -> String {
         let role = match (self.up, self.paused, self.role) {
@@ -43,7 +43,7 @@ impl Span {
             (true, false, RoleName::PreCandidate) => "P",
             (true, false, RoleName::Leader) => "L",
         };
-        format!("{role}{}", self.term)
+        format!("{role}·{}", self.term)
     }
 }
 

@@ -95,8 +95,8 @@ stage-legend-of-signs = { $sign ->
     [client] Message between a client and a server
     [disk] Disk write. Messages that depend on it wait at the edge, in a dashed ring
     [cut] Cut link. With an arrow, only that direction is cut
-    [committed] Entry that this server knows to be committed. The green line marks commitIndex
-    [open] Entry not known to be committed
+    [committed] Solid outline: this server knows that the entry is committed. The green line marks commitIndex
+    [open] Dashed outline: not known to be committed. The coloured number in an entry is its term
     [volatile] Entry that is not on disk yet
     [configuration] Configuration entry: + new voter, ~ new learner, − removed server
     [compacted] Entries replaced by a snapshot

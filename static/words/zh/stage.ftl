@@ -85,8 +85,8 @@ stage-legend-of-signs = { $sign ->
     [client] 客户端与服务器之间的消息
     [disk] 写盘。依赖这次写入的消息在边缘的虚线圈中等待
     [cut] 被切断的链路。带箭头时只切断该方向
-    [committed] 这台服务器已知提交的条目。绿线标出 commitIndex
-    [open] 尚不知是否已提交的条目
+    [committed] 实线框：这台服务器已知该条目已提交。绿线标出 commitIndex
+    [open] 虚线框：尚不知是否已提交。条目中带颜色的数字是它的任期
     [volatile] 尚未落盘的条目
     [configuration] 配置条目：+ 新投票成员，~ 新学习者，− 被移除的服务器
     [compacted] 已被快照替换的条目

@@ -158,7 +158,7 @@ fn key() -> Html {
         ("✓", "commit"),
         ("✕", "lost"),
         ("‖", "held"),
-        ("L4", "role"),
+        ("L·4", "role"),
     ];
     let points = points.map(|(sign, what)| (sign, say!("diagram-sign", what)));
     let letter = |kind: MessageKind| (kind.letter(), kind.name());

@@ -178,7 +178,7 @@ fn letter(server: &ServerView, colour: &'static str) -> Html {
             <text class={classes!("body-letter", small.then_some("small"), colour)} {y}>{ name }</text>
             if let Some(term) = server.term.filter(|_| server.member != Place::Retired) {
                 <g class="term-badge" transform="translate(0 43)">
-                    <rect x="-21" y="-0.7em" width="42" height="1.4em" rx="0.7em" />
+                    <rect x="-21" y="-0.62em" width="42" height="1.24em" rx="0.62em" />
                     <text y="0.36em">{ say!("stage-term", term) }</text>
                 </g>
             }

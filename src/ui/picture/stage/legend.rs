@@ -46,7 +46,7 @@ fn of_logs() -> Signs {
     vec![
         (
             icon(
-                r#"<g class="legend-cell committed"><rect x="-42" y="-26" width="84" height="52" rx="8"/><path class="cell-check" d="M-18 0l12 14 24-28"/></g>"#,
+                r#"<g class="legend-cell committed"><rect x="-42" y="-26" width="84" height="52" rx="8"/></g>"#,
             ),
             "committed",
         ),
