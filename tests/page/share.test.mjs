@@ -72,11 +72,12 @@ test("a note goes along with a link, behind its #", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   const { events } = await busy(page);
   const plain = await shared(page);
-  await page.getByLabel("Note for the recipient").fill("Look at <b>S2</b> & 日志 #1");
+  await page.getByLabel("Note for the recipient").fill("Look at <b>S2</b> & 日志 #1.");
   const link = await page.inputValue(".share-link input");
   assert.ok(link.startsWith(`${plain}&note=Look+at`), link.slice(-80));
+  assert.ok(link.endsWith("1%2E"), link.slice(-80));
   const other = await open(t, { query: link.slice((await server()).url.length) });
-  await notices(other).getByText("The sender wrote: ‘Look at <b>S2</b> & 日志 #1’").waitFor();
+  await notices(other).getByText("The sender wrote: ‘Look at <b>S2</b> & 日志 #1.’").waitFor();
   await arrived(other, events);
   const [plainLook, noteLook] = await other.locator(".notice").evaluateAll((all) => all.map((it) => getComputedStyle(it).backgroundColor));
   assert.notEqual(noteLook, plainLook, "it stands out");

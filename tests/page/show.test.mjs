@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness } from "./lib.mjs";
+import { call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -124,4 +124,13 @@ test("an example offers to be presented, and there Next ends with the last step"
   await page.getByText("step 5 of 5").waitFor();
   assert.equal(await next.isEnabled(), false);
   await assert.rejects(call(page, "do", "next-step"), /this is the last step/);
+});
+
+test("an example says how to begin and whose actions it tells, and a click on a step goes there", async (t) => {
+  const page = await open(t, { query: "?show=figure-8" });
+  await page.locator(".caption", { hasText: "Go to the next step to begin." }).waitFor();
+  await page.locator(".playback li").nth(3).click();
+  await page.locator(".caption", { hasText: "(d) S1 crashes." }).waitFor();
+  await showPanel(page, "Story");
+  await page.getByText("‘you’ means the person who made it").waitFor();
 });

@@ -183,6 +183,14 @@ pub fn PlaybackPanel() -> Html {
         let tank = tank.clone();
         move |_: MouseEvent| what(&tank)
     };
+    // A short cut for pointers. The buttons reach every step by keyboard.
+    let go_to = |step: usize| {
+        let tank = tank.clone();
+        move |_: MouseEvent| {
+            tank.pause();
+            tank.show_step(step);
+        }
+    };
     let at_start = (view.done == 0).to_string();
     let steps = view.marks.len();
     html! {
@@ -203,7 +211,7 @@ pub fn PlaybackPanel() -> Html {
             if steps > 0 {
                 <ol ref={place} tabindex="0" aria-label={say!("panel-steps").to_string()}>
                     { for view.marks.iter().enumerate().map(|(n, mark)| html! {
-                        <li key={n} class={classes!((n < view.done).then_some("done"))} aria-current={(n + 1 == view.done).then_some("step")}>{ &mark.text }</li>
+                        <li key={n} class={classes!((n < view.done).then_some("done"))} aria-current={(n + 1 == view.done).then_some("step")} onclick={go_to(n + 1)}>{ &mark.text }</li>
                     }) }
                 </ol>
             }

@@ -38,7 +38,11 @@ pub fn Caption() -> Html {
     // A run that is told has words of its own.
     let step = use_view(|tank| {
         let view = tank.playback()?;
-        Some(view.marks.get(view.done.checked_sub(1)?)?.text.clone())
+        match view.done.checked_sub(1) {
+            Some(last) => Some(view.marks.get(last)?.text.clone()),
+            // A walkthrough of a violation begins in the middle of its run, where the last event says more.
+            None => view.example.is_some().then(|| say!("panel-caption-steps").into()),
+        }
     });
     let why = (*told).as_ref().map(|told| {
         let (tank, id) = (tank.clone(), told.event);

@@ -83,6 +83,7 @@ pub fn Feed() -> Html {
         <div class="feed">
             <FeedFilter filter={*filter} servers={shown.servers} on_change={set_filter(&filter, &pages)} />
             <warning::Warning />
+            <warning::Recorded />
             <div class="feed-scroll" ref={list.clone()} {onscroll} onkeydown={walking(&reading)}
                 onwheel={wheeled(&reading)} ontouchmove={touched(&reading)} onpointerdown={touched(&reading)} tabindex="0"
                 role="region" aria-label={say!("panel-feed").to_string()}>

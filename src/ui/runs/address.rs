@@ -66,7 +66,15 @@ pub fn of_link(link: &str) -> String {
 pub fn with_note(address: &str, note: &str) -> String {
     match note.trim() {
         "" => address.to_owned(),
-        note => format!("{address}{NOTE}{}", url::encode(note)),
+        note => {
+            let mut link = format!("{address}{NOTE}{}", url::encode(note));
+            // Chat programs take punctuation at the end for part of the sentence around a link.
+            if let Some(last) = link.pop() {
+                let bare = last.is_ascii_alphanumeric();
+                link += &if bare { last.to_string() } else { format!("%{:02X}", u32::from(last)) };
+            }
+            link
+        }
     }
 }
 

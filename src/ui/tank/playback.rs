@@ -301,7 +301,8 @@ impl Tank {
         Ok(())
     }
 
-    fn show_step(&self, steps: usize) {
+    /// Shows the moment after that many steps, or after the last one.
+    pub fn show_step(&self, steps: usize) {
         let count = self.playback().map_or(0, |view| view.marks.len());
         self.go_to_step(steps.min(count));
         self.changed();

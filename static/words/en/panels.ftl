@@ -552,6 +552,7 @@ panel-feed-later = Later events
 panel-feed-show = Show this moment
 panel-feed-newest = Latest events ↓
 # The story begins with it; index.html shows the same while the page loads.
+panel-feed-recorded = This run is a recording, so ‘you’ means the person who made it.
 panel-feed-begin = A Raft cluster keeps one log on several servers. It elects a leader, which appends every command to its log, replicates it, and commits it once a majority has stored it.
 panel-feed-filtered = No recent event matches the filter.
 panel-feed-routine = Since then, only routine events such as heartbeats.
@@ -1015,6 +1016,7 @@ panel-caption-begin = { $first ->
     [yes] These Raft servers replicate the same data. They elect a leader to put all writes in order.
    *[no] This run starts from a given state. Press Play, or do something to the cluster.
 }
+panel-caption-steps = This run is told in steps. Go to the next step to begin.
 panel-caption-disk = { $server }'s disk is slow enough to make elections time out.
 panel-feed-warning = If CheckQuorum is off, PreVote or stickiness lets a leader that receives nothing block all elections.
 panel-feed-warning-example = Show me
@@ -1123,12 +1125,12 @@ panel-figure-part = { $part ->
     [figure-8-a] (a) S1 leads term 2 and has replicated its entry to S2 only.
     [figure-8-b] (b) S1 has crashed. S3 and S4 elect S5 for term 3, and S5 appends a different entry at index 2.
     [figure-8-c] (c) S5 has crashed. S1 is elected for term 4 and copies its old entry to S3. Now the entry from term 2 is on a majority, but it is not committed.
-    [figure-8-d] (d) S1 crashes, S2, S3 and S4 elect S5, and S1 returns. S5 overwrites the entry everywhere with its own from term 3.
+    [figure-8-d] (d) S1 crashes. S2, S3 and S4 elect S5, and S1 returns. S5 overwrites the entry everywhere with its own from term 3.
     [split-vote-a] (a) S5 is down. S1 and S2 time out at the same moment, and each votes for itself in term 1.
     [split-vote-b] (b) S3 votes for S1, and S4 for S2. Neither has 3 of 5 votes, so term 1 has no leader.
     [split-vote-c] (c) Both time out together again, and term 2 has no leader.
     [split-vote-d] (d) The same happens in term 3. Nothing is broken, but the cluster can't commit anything in the meantime.
-    [split-vote-e] (e) Now S1 times out first. In term 4 it wins the votes of S3 and S4.
+    [split-vote-e] (e) Timeouts are random, so now S1 times out first. In term 4 it wins the votes of S3 and S4.
     [two-leaders-a] (a) S1 leads term 1, but only S2 still hears it. S1's new entry is on two of five servers.
     [two-leaders-b] (b) The others elect S3 for term 2. Now two servers lead, each in its own term.
     [two-leaders-c] (c) S3 commits an entry with S4 and S5. S1 cannot commit anything.

@@ -465,6 +465,7 @@ panel-feed-earlier = 更早的事件
 panel-feed-later = 更晚的事件
 panel-feed-show = 显示这一时刻
 panel-feed-newest = 最新事件 ↓
+panel-feed-recorded = 这次运行是一段记录，其中的“你”指录制它的人。
 panel-feed-begin = Raft 集群在多台服务器上保存同一份日志。它选出一个领导者，由领导者把每条命令追加到日志、复制给其他服务器，并在多数服务器存下后提交。
 panel-feed-filtered = 最近没有符合筛选条件的事件。
 panel-feed-routine = 此后只有心跳等例行事件。
@@ -896,6 +897,7 @@ panel-caption-begin = { $first ->
     [yes] 这些 Raft 服务器保存同一份数据的副本，并选出一个领导者来决定所有修改的顺序。
    *[no] 这次运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
+panel-caption-steps = 这次运行分步讲解。请进入下一步开始。
 panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时。
 panel-feed-warning = 没有 CheckQuorum 时，预投票或领导者粘性会让一个收不到消息的领导者阻止所有选举。
 panel-feed-warning-example = 演示
@@ -1004,7 +1006,7 @@ panel-figure-part = { $part ->
     [split-vote-b] (b) S3 投票给 S1，S4 投票给 S2。没有人获得 5 票中的 3 票，因此任期 1 没有领导者。
     [split-vote-c] (c) 两者再次同时超时，任期 2 也没有领导者。
     [split-vote-d] (d) 任期 3 也是如此。没有出错，但集群在此期间无法提交任何条目。
-    [split-vote-e] (e) 现在 S1 先超时。在任期 4 中，它赢得 S3 和 S4 的选票。
+    [split-vote-e] (e) 超时时间是随机的，这一次 S1 先超时。在任期 4 中，它赢得 S3 和 S4 的选票。
     [two-leaders-a] (a) S1 领导任期 1，但只有 S2 还能听到它。它的新条目只存在于五台服务器中的两台上。
     [two-leaders-b] (b) 其他服务器选举 S3 为任期 2 的领导者。现在有两个领导者，各在自己的任期中。
     [two-leaders-c] (c) S3 与 S4、S5 一起提交了一个条目。S1 什么也无法提交。

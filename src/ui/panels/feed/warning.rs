@@ -1,4 +1,4 @@
-//! A warning above the story about options that can stall a cluster without any event to show for it.
+//! Remarks above the story: options that can stall a cluster without any event to show for it, and whose actions an example tells.
 
 use super::source::can_stall;
 use crate::raft::Rule;
@@ -21,4 +21,11 @@ pub fn Warning() -> Html {
             </p>
         }
     }
+}
+
+/// The story calls every action yours, so this says otherwise while an example is told.
+#[component]
+pub fn Recorded() -> Html {
+    let told = use_view(|tank| tank.playback().is_some_and(|view| view.example.is_some()));
+    html! { if *told { <p class="feed-begin">{ say!("panel-feed-recorded") }</p> } }
 }
