@@ -29,8 +29,6 @@ const VISITS = [
   { query: "", size: [1280, 720], theme: "dark", stay: 300 },
   // Browsers that store nothing: a sentence says so.
   ...["refused", "failing"].map((storage) => ({ query: "", size: [1280, 720], theme: "light", stay: 2_000, storage })),
-  // The first election fails, as with 18 of the first 1,000 seeds.
-  ...[63, 64, 191].map((seed) => ({ query: `?seed=${seed}`, size: [1366, 768], theme: "light", stay: 15_000, once: true })),
   // Elections go otherwise with each seed. Time goes slowly at first: an election needs eight seconds.
   ...Array.from({ length: 24 }, (_, n) => ({ query: `?seed=${n + 20}`, size: [1366, 768], theme: n % 2 ? "dark" : "light", stay: 9_000, once: true })),
 ];
@@ -38,6 +36,8 @@ const VISITS = [
 const ALONE = [
   { query: "?seed=7", size: [1440, 900], theme: "dark", stay: 9_000, once: true },
   { query: "?seed=7", size: [412, 823], theme: "light", stay: 5_000, once: true, touch: true },
+  // The first election fails, as with 18 of the first 1,000 seeds. Time speeds up after five seconds, which slow frames take longer to reach.
+  ...[63, 64].map((seed) => ({ query: `?seed=${seed}`, size: [1440, 900], theme: "dark", stay: 12_000, once: true })),
 ];
 /** How many visits run at a time. */
 const TOGETHER = 6;
