@@ -410,7 +410,7 @@ fn what_a_server_was_is_told_span_by_span() {
         diagram.spans().iter().filter(|span| span.row == row).map(Span::label).collect();
     let term = run.world().servers().iter().map(|s| s.node.term()).max().unwrap();
     assert_eq!(labels[..4], ["F·0", "C·1", "L·1", "✕·1"], "{labels:?}");
-    assert_eq!(labels.last(), Some(&format!("F{term}")));
+    assert_eq!(labels.last(), Some(&format!("F·{term}")));
     for (one, other) in diagram.spans().iter().zip(diagram.spans().iter().skip(1)) {
         assert!(one.row != other.row || one.to_us == other.from_us);
     }
@@ -514,7 +514,7 @@ fn the_svg_is_whole_has_its_own_colours_and_no_outside() {
     for foreign in ["var(", "class=", "style", "href", "NaN", "inf"] {
         assert!(!text.contains(foreign), "{foreign}");
     }
-    assert!(text.contains("<title>Events ") && text.contains(">S1</text>") && text.contains(">L1</text>"));
+    assert!(text.contains("<title>Events ") && text.contains(">S1</text>") && text.contains(">L·1</text>"));
     assert!(text.contains(">C1</text>"), "the client's row");
     let mut open: Vec<String> = Vec::new();
     for tag in text.split('<').skip(1) {
