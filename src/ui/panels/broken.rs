@@ -183,7 +183,7 @@ pub fn PlaybackPanel() -> Html {
         let tank = tank.clone();
         move |_: MouseEvent| what(&tank)
     };
-    // A short cut for pointers. The buttons reach every step by keyboard.
+    // A shortcut for pointers. The buttons reach every step by keyboard.
     let go_to = |step: usize| {
         let tank = tank.clone();
         move |_: MouseEvent| {

@@ -68,7 +68,7 @@ pub fn with_note(address: &str, note: &str) -> String {
         "" => address.to_owned(),
         note => {
             let mut link = format!("{address}{NOTE}{}", url::encode(note));
-            // Chat programs take punctuation at the end for part of the sentence around a link.
+            // Chat programs may treat punctuation at the end of a link as part of the sentence around it.
             if let Some(last) = link.pop() {
                 let bare = last.is_ascii_alphanumeric();
                 link += &if bare { last.to_string() } else { format!("%{:02X}", u32::from(last)) };

@@ -18,9 +18,9 @@ pub enum Opens {
     Figure,
     /// The recording of what happens while that rule is off.
     Without(Rule),
-    /// A bug that somebody has reported: where, the rule that was not kept, and the recording of what happens without it.
+    /// A reported bug: its source, the rule that it violated, and the recording of a run without that rule.
     Reported(&'static str, Rule, &'static str),
-    /// Where a report is. A figure shows its situation with all rules on.
+    /// The source of a report. A figure shows its situation with all rules on.
     Retold(&'static str),
     /// A state in shorthand.
     State(&'static str),

@@ -11,12 +11,12 @@ pub fn broken(tank: &Tank) -> Vec<Property> {
     tank.with(|run| run.violations().iter().map(|violation| violation.property).collect())
 }
 
-/// How many answers to clients linearizability was not decided for.
+/// The number of replies to clients for which linearizability is undecided.
 pub fn undecided(tank: &Tank) -> u64 {
     tank.with(|run| run.checker().undecided())
 }
 
-/// What was broken, with the events that made it so in words, as far as they are kept.
+/// The violations, each with the sentences of its events that the trace still has.
 pub fn violations(tank: &Tank) -> Vec<(Violation, Vec<String>)> {
     tank.with(|run| {
         let words = |id: &EventId| {

@@ -136,7 +136,7 @@ pub fn outcome(tank: &Tank, open: &Open, question: &Question) -> Result<Outcome,
     })
 }
 
-/// What was to be predicted happens in a run. The moment at which that began.
+/// Lets the predicted event happen in a run. Returns the run, and the moment before the event.
 fn happen(mut run: Run, open: &Open) -> Result<(Run, Began), Flaw> {
     let before = moment(&run);
     open.step().happen(&mut run)?;
