@@ -1,0 +1,30 @@
+// The command line and the package serve the users of earlier releases. The clients and their data are frozen: see
+// tests/released/README.md.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+import { PACKAGE, ROOT, load, read } from "./lib.mjs";
+
+const { Simulation } = await load("node.js");
+
+test("the frozen client of release 53864b0 passes with the command line and the package", () => {
+  const program = process.env.WAVETANK_PROGRAM;
+  assert.ok(program, "set WAVETANK_PROGRAM to the built command line, as `cargo xtask test` does");
+  const env = { ...process.env, WAVETANK: program, WAVETANK_NPM: PACKAGE };
+  const client = join(ROOT, "tests/released/53864b0/check");
+  const { status, stdout, stderr } = spawnSync(process.execPath, [client], { env, encoding: "utf8" });
+  assert.match(stdout, /^151\/151$/m, stdout + stderr);
+  assert.equal(status, 0, stderr);
+});
+
+test("a run of release 5460f26 with a membership change opens with all its actions", () => {
+  const text = read("tests/released/5460f26/old-run-with-members.json");
+  const run = Simulation.from(text);
+  run.seek("end");
+  const { actions, end } = run.recording();
+  const stored = JSON.parse(text);
+  assert.deepEqual(actions, stored.actions);
+  assert.equal(end.atUs, stored.end.atUs);
+});

@@ -1,0 +1,69 @@
+// The page opens what earlier releases left in a browser. The data is frozen: see tests/released/README.md.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { plant } from "../released/53864b0/plant.mjs";
+import { call, file, harness } from "./lib.mjs";
+
+const { open, server } = harness();
+
+const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
+
+test("the storage and the links of release 53864b0 open whole", async (t) => {
+  const script = path("../released/53864b0/plant.mjs");
+  const { url } = await server();
+  const env = { ...process.env, PLAYWRIGHT: path("."), CHROME: process.env.CHROME ?? "/usr/bin/chromium" };
+  // Not spawnSync: this process serves the page.
+  const { error, output } = await new Promise((done) => {
+    const exited = (error, stdout, stderr) => done({ error, output: stdout + stderr });
+    execFile(process.execPath, [script, url], { env, signal: t.signal }, exited);
+  });
+  assert.match(output, /^6\/6$/m);
+  assert.ifError(error);
+});
+
+const storage = JSON.parse(readFileSync(path("../released/5460f26/storage.json"), "utf8"));
+const storedRuns = storage.indexedDB.stores.texts;
+const [tabRun, tabQuery] = storage.sessionStorage["wavetank.tab"].split(" ");
+
+/** Opens the page in the tab that release 5460f26 left behind. */
+async function openOldTab(t, options) {
+  const { url } = await server();
+  return open(t, { ...options, query: tabQuery, prepare: (page) => plant(page, url, storage) });
+}
+
+/** What a user would miss of a stored run. Later releases may add fields. */
+function contents(text) {
+  const { name, branches } = JSON.parse(text);
+  const branch = ({ name, parent, fork, recording: { setup, actions } }) => ({ name, parent, fork, seed: setup.seed, actions });
+  return JSON.stringify({ name, branches: branches.map(branch) });
+}
+
+test("a tab of release 5460f26 resumes its run where it was", async (t) => {
+  const page = await openOldTab(t);
+  const stored = JSON.parse(storedRuns[tabRun]).branches[0].recording;
+  const resumed = await call(page, "recording");
+  assert.deepEqual(resumed.actions, stored.actions);
+  assert.deepEqual(resumed.end, stored.end);
+});
+
+test("every run that release 5460f26 stored has its name, branches and actions", async (t) => {
+  const page = await openOldTab(t);
+  await file(page, "Runs");
+  await page.locator(".run-row").nth(Object.keys(storedRuns).length - 1).waitFor();
+  const saveAll = page.getByRole("button", { name: "Save all", exact: true });
+  const [download] = await Promise.all([page.waitForEvent("download"), saveAll.click()]);
+  const saved = readFileSync(await download.path(), "utf8").trim().split("\n");
+  assert.deepEqual(saved.map(contents).sort(), Object.values(storedRuns).map(contents).sort());
+});
+
+test("the preferences of release 5460f26 are kept", async (t) => {
+  // The system asks for the other theme, so only the stored preference makes the page dark.
+  const page = await openOldTab(t, { theme: "light" });
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  await page.locator("[data-do=keys]").first().click();
+  assert.equal(await page.getByRole("checkbox", { name: "Single-key shortcuts" }).isChecked(), false);
+});
