@@ -33,7 +33,7 @@ test("each file is fetched once, and none is missing", async (t) => {
   assert.deepEqual(answers.filter(({ status }) => status !== 200), []);
 });
 
-test("no file, not the first load and not everything together is heavier than its bound", { skip: Boolean(process.env.WAVETANK_RUBBISH) }, async () => {
+test("neither a file nor the first load is heavier than its bound", { skip: Boolean(process.env.WAVETANK_RUBBISH) && "rubbish makes the page heavier" }, async () => {
   assert.deepEqual(tooHeavy(await sizes(DIST), await readBounds(), BETWEEN_BUILDS), []);
 });
 

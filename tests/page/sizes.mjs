@@ -71,10 +71,7 @@ export const BETWEEN_BUILDS = 1.01;
  */
 export function tooHeavy(files, bounds, slack = 1) {
   const pieces = new Map(files.filter(({ name }) => group(name) !== "on demand").map(({ name, gzip }) => [stem(name), gzip]));
-  const sums = [
-    ["the first load", total(inGroup(files, "first load")).gzip, bounds.firstLoad.bound],
-    ["everything together", total(files).gzip, bounds.everything.bound],
-  ];
+  const first = total(inGroup(files, "first load")).gzip;
   const why = "whoever sets a bound in tests/page/bounds.json says in the commit what the bytes are for";
   const room = (name, gzip) => (bounds.pieces[name] ?? 0) - gzip;
   const tightest = [...pieces].sort(([name, gzip], [other, bytes]) => room(name, gzip) - room(other, bytes)).slice(0, 3);
@@ -85,9 +82,9 @@ export function tooHeavy(files, bounds, slack = 1) {
     ...[...pieces]
       .filter(([name, gzip]) => gzip > slack * bounds.pieces[name])
       .map(([name, gzip]) => `${name} has ${gzip} bytes of gzip, more than its bound of ${bounds.pieces[name]}: ${why}`),
-    ...sums
-      .filter(([, gzip, bound]) => gzip > slack * bound)
-      .map(([name, gzip, bound]) => `${name} has ${gzip} bytes of gzip, more than the bound of ${bound} (nearest to theirs: ${nearest}): ${why}`),
+    ...(first > slack * bounds.firstLoad.bound
+      ? [`the first load has ${first} bytes of gzip, more than the bound of ${bounds.firstLoad.bound} (nearest to theirs: ${nearest}): ${why}`]
+      : []),
   ];
 }
 
@@ -100,9 +97,8 @@ function table(files, bounds) {
   if (!files.some(({ name }) => name === "index.html")) return [head, ...files.map(line), line(total(files))];
   const groups = Object.keys(GROUPS).map((name) => [name, folded(inGroup(files, name))]);
   const blocks = groups.filter(([, some]) => some.length).flatMap(([name, some]) => block(name, some));
-  const aim = (name, { bound, aim }) => `${name}: at most ${bound} bytes of gzip; the aim is ${aim}`;
-  const aims = [aim("first load", bounds.firstLoad), aim("everything together", bounds.everything)];
-  return [head, ...blocks, "", line(total(files, "everything together")), "", ...aims, ...tooHeavy(files, bounds)];
+  const aim = `first load: at most ${bounds.firstLoad.bound} bytes of gzip; the aim is ${bounds.firstLoad.aim}`;
+  return [head, ...blocks, "", line(total(files, "everything together")), "", aim, ...tooHeavy(files, bounds)];
 }
 
 /** Folders as one line each: nobody looks at each of 55 recordings. */

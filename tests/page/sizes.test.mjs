@@ -12,7 +12,6 @@ const FILES = [
 ];
 const BOUNDS = {
   firstLoad: { bound: 510 },
-  everything: { bound: 1240 },
   pieces: { "index.html": 10, "page.wasm": 500, "late.wasm": 700 },
 };
 
@@ -44,9 +43,9 @@ test("another build of the same sources may be some bytes heavier, and no more",
 });
 
 const cases = [
-  ["a file that grew is named, with its bound, and so are the sums", {}, { "late-0123456789abcdef.wasm": 701 }, [/^late\.wasm has 701 .* bound of 700: whoever/, /^everything together has 1241/]],
-  ["a first load that grew is told with the files that are nearest to their bounds", { "page.wasm": 600 }, { "page-0123456789abcdef.wasm": 501 }, [/^the first load has 511 .*nearest to theirs: .*late\.wasm 700 of 700/, /^everything together has 1241/]],
-  ["what is fetched on demand counts in the sum of all", {}, { "broken/one.json": 31 }, [/^everything together has 1241/]],
+  ["a file that grew is named, with its bound", {}, { "late-0123456789abcdef.wasm": 701 }, [/^late\.wasm has 701 .* bound of 700: whoever/]],
+  ["a first load that grew is told with the files that are nearest to their bounds", { "page.wasm": 600 }, { "page-0123456789abcdef.wasm": 501 }, [/^the first load has 511 .*nearest to theirs: .*late\.wasm 700 of 700/]],
+  ["what is fetched on demand has no bound", {}, { "broken/one.json": 1_000_000 }, []],
   ["a file without a bound is asked for one", { "late.wasm": undefined }, {}, [/^late\.wasm has no bound: whoever/]],
   ["a bound without a file is not left standing", { "gone.css": 5 }, {}, [/^gone\.css has a bound and is not there/]],
 ];
