@@ -57,7 +57,7 @@ test("every run that release 5460f26 stored has its name, branches and actions",
   const saveAll = page.getByRole("button", { name: "Save all", exact: true });
   const [download] = await Promise.all([page.waitForEvent("download"), saveAll.click()]);
   const saved = readFileSync(await download.path(), "utf8").trim().split("\n");
-  assert.deepEqual(saved.map(contents).sort(), Object.values(storedRuns).map(contents).sort());
+  assert.deepEqual(saved.map(contents).toSorted(), Object.values(storedRuns).map(contents).toSorted());
 });
 
 test("the preferences of release 5460f26 are kept", async (t) => {
