@@ -15,34 +15,38 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - name: Rust
-        run: rustup toolchain install stable --component rustfmt,clippy --target wasm32-unknown-unknown && rustup default stable
-      - uses: actions/cache@v4
-        with:
-          path: |
-            ~/.cargo/registry
-            target
-          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'Trunk.toml') }}
-      - name: Check and test
-        run: .ci/run
-      # The tests have just driven this very folder, from the root and from a sub-path; all its
-      # paths are relative.
-      - name: Keep the page
-        if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
-        uses: actions/upload-pages-artifact@v3
-        with:
-          path: dist
+  check:
+    uses: ./.github/workflows/xtask.yml
+    with:
+      name: check
+      arguments: check
+
+  native:
+    uses: ./.github/workflows/xtask.yml
+    with:
+      name: native
+      arguments: test --full --only native
+
+  wasm:
+    uses: ./.github/workflows/xtask.yml
+    with:
+      name: wasm-package-journeys
+      arguments: test --full --only wasm,package,journeys
+
+  page:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2]
+    uses: ./.github/workflows/xtask.yml
+    with:
+      name: page-${{ matrix.shard }}
+      arguments: test --full --only page --shard ${{ matrix.shard }}/2
+      all-browsers: true
+      keep-page: ${{ matrix.shard == 1 && github.ref == 'refs/heads/main' && github.event_name != 'pull_request' }}
 
   publish:
-    needs: test
+    needs: [check, native, wasm, page]
     if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     runs-on: ubuntu-latest
     permissions:

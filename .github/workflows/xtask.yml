@@ -1,0 +1,86 @@
+# One `cargo xtask` command on a fresh runner. The other workflows call this, so that all their jobs are set up alike.
+name: xtask
+
+on:
+  workflow_call:
+    inputs:
+      name:
+        description: Names the job and its cache; no commas
+        type: string
+        required: true
+      arguments:
+        description: What follows `cargo xtask`
+        type: string
+        required: true
+      all-browsers:
+        description: Test in Firefox and WebKit too, and fail if one is missing
+        type: boolean
+        default: false
+      packages:
+        description: Ubuntu packages to install
+        type: string
+        default: ""
+      micromamba:
+        description: Put micromamba on PATH
+        type: boolean
+        default: false
+      keep-page:
+        description: Upload dist/ for GitHub Pages
+        type: boolean
+        default: false
+      minutes:
+        description: Time limit
+        type: number
+        default: 90
+
+permissions:
+  contents: read
+
+env:
+  CI: "true"
+  RUSTUP_TOOLCHAIN: 1.95.0 # as in nightly.yml
+
+jobs:
+  xtask:
+    name: ${{ inputs.name }}
+    # Pinned, because the names of packages and the installed browsers depend on the image.
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.minutes }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - name: Install Rust
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cargo/registry
+            target/tools
+          key: ${{ inputs.name }}-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'xtask/src/**') }}
+      # xtask installs system packages only as root. Chrome, chromedriver and Firefox come with the image.
+      - name: Install WebKit
+        if: inputs.all-browsers
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb fonts-dejavu-core
+          # WebKit's sandbox needs user namespaces, which Ubuntu restricts.
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          echo WAVETANK_BROWSERS=all >> "$GITHUB_ENV"
+      - name: Install packages
+        if: inputs.packages != ''
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends ${{ inputs.packages }}
+      - if: inputs.micromamba
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: cargo xtask ${{ inputs.arguments }}
+      # The tests have just driven this very folder. All its paths are relative, so it works under any sub-path.
+      - name: Keep the page
+        if: inputs.keep-page
+        uses: actions/upload-pages-artifact@v3
+        with:
+          path: dist
