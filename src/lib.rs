@@ -1,27 +1,90 @@
-//! Wavetank: a Raft simulator. See `ARCHITECTURE.md` for the floors of the house; each floor imports
-//! only from floors below it.
+//! Wavetank simulates Raft clusters: servers, their disks and clients, on a network that you control. Time is virtual, and the
+//! same seed and actions give the same run on every machine.
+//!
+//! ```
+//! use wavetank::{kv::Op, sim::Action, sim::Setup, timeline::Run};
+//!
+//! let mut run = Run::new(&Setup::new(5, 7)).expect("five servers, seed 7");
+//! run.act(Action::submit(Op::put("x", "1"))).expect("the client is free");
+//! run.run_until(2_000_000); // microseconds
+//! let first = run.world().leader().expect("a leader is elected").node.id();
+//! run.act(Action::crash(first)).expect("it is up");
+//! run.run_until(4_000_000);
+//! let next = run.world().leader().expect("another server takes over");
+//! assert_eq!(next.store.get("x"), Some("1"));
+//! assert!(next.node.id() != first && run.violations().is_empty());
+//! ```
+//!
+//! Start with [`timeline::Run`]. It steps a [`sim::World`] of [`raft::Node`]s, has a [`check::Checker`] look at every event, and
+//! keeps the [`timeline::Recording`] from which it replays.
+//!
+//! | to | use |
+//! |---|---|
+//! | inject faults, or turn a rule of Raft off | [`sim::Action`], [`raft::Rule`] |
+//! | say what happened, and why | [`explain`], [`questions`] |
+//! | search, fuzz and shrink | [`explore`] |
+//! | read the logs of real systems, or write files for other tools | [`import`], [`export`] |
+//! | run typed commands and lessons | [`console`], [`learn`] |
+//!
+//! This crate re-exports the engine's crates (`wavetank-*`). Depend on it alone: only its paths stay the same between releases.
+//!
+//! | feature | adds |
+//! |---|---|
+//! | `cli` | the program `wavetank` |
+//! | `js`, `npm` | bindings for JavaScript, and the class of the npm package |
+//! | `page` | the page |
+//! | `external-catalog` | the page without built-in messages; it fetches them |
 
 #![forbid(unsafe_code)]
 #![warn(missing_docs)]
 
-pub mod check;
-pub mod console;
-pub mod explain;
-pub mod explore;
-pub mod foreign;
-pub mod formats;
-mod json;
-pub mod kv;
-pub mod learn;
-pub mod order;
-pub mod pictures;
-pub mod questions;
-pub mod raft;
-pub mod recognise;
-pub mod sim;
-pub mod simulation;
-mod spelling;
-pub mod timeline;
+#[doc(inline)]
+pub use {
+    wavetank_base::{collections, file_type, i18n},
+    wavetank_explain::{layout, questions},
+    wavetank_explore as explore,
+    wavetank_formats::{export, import},
+    wavetank_js as js,
+    wavetank_learn::{console, learn},
+    wavetank_raft as raft,
+    wavetank_sim::{check, kv, sim},
+};
+
 #[cfg(feature = "page")]
 pub mod ui;
-pub mod words;
+
+/// Events and decisions in words: what happened, why, why not, and what if.
+pub mod explain {
+    #[doc(inline)]
+    pub use wavetank_explain::explain::*;
+
+    // Paths of version 0.1.
+    #[doc(hidden)]
+    pub use crate::export::{Telling, in_words};
+}
+
+/// A run as data: its world and checker, its trace, its recording and its branches. [`Run`](timeline::Run) is the way in.
+pub mod timeline {
+    #[doc(inline)]
+    pub use wavetank_sim::timeline::*;
+
+    // Paths of version 0.1.
+    #[doc(hidden)]
+    pub use crate::{export, layout::diagram};
+
+    /// Roles, terms and landmarks of a whole run, by time.
+    pub mod tape {
+        #[doc(inline)]
+        pub use wavetank_sim::timeline::tape::*;
+
+        #[doc(hidden)]
+        pub use crate::layout::tape::*;
+    }
+}
+
+// Names of version 0.1.
+#[doc(hidden)]
+pub use {
+    collections as order, export as formats, file_type as recognise, i18n as words, import as foreign,
+    js as simulation, layout as pictures,
+};

@@ -8,7 +8,7 @@ use std::time::Instant;
 use wavetank::check::Checker;
 use wavetank::check::goal::Goal;
 use wavetank::explore::{Grain, Search, search, threads};
-use wavetank::foreign::{Intake, View, together};
+use wavetank::import::{Intake, View, together};
 use wavetank::raft::{
     Body, Configuration, Durable, Effect, Entries, Guard, Index, Input, Message, Node, Observer, Round,
     Rules, ServerId, Term, Unobserved,

@@ -21,6 +21,7 @@ pub use moments::Earlier;
 
 use frames::Callbacks;
 
+use crate::i18n::say;
 use crate::sim::{Action, EventId, Refusal, Setup};
 use crate::timeline::{
     ACTIONS_MAX, Actor, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, Run, Stamp, Start, Target,
@@ -28,7 +29,6 @@ use crate::timeline::{
 };
 use crate::ui::browser::frame::FrameLoop;
 use crate::ui::browser::prefs;
-use crate::words::say;
 use pace::Pace;
 use playback::Telling;
 use std::cell::{Cell, RefCell};

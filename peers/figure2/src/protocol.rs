@@ -260,7 +260,7 @@ impl Cluster {
         // The last new entry of a heartbeat is that at prevLogIndex. One that skips the check has none.
         let limited = self.on(Rule::CommitUpToLastNew) && !skips;
         let new = if limited { leader_commit.min(up_to) } else { leader_commit };
-        // A commitIndex never goes back (RAFT.md §4), nor past the log.
+        // A commitIndex never goes back (Figure 2, volatile state), nor past the log.
         if new > server.commit {
             self.commit(id, new.min(server.log.last()));
         }

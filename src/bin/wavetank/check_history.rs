@@ -8,8 +8,8 @@ use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
 use wavetank::check::linearizability::{Bound, Bounds, Failure, Judgement, Verdict, judge};
-use wavetank::foreign::history::{Account, read};
-use wavetank::pictures::history::{picture, svg};
+use wavetank::import::history::{Account, read};
+use wavetank::layout::history::{picture, svg};
 
 #[derive(Args)]
 pub struct Arguments {

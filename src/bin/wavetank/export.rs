@@ -7,10 +7,10 @@ use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use std::io;
 use std::path::PathBuf;
-use wavetank::formats::{Form, Listener, Moment, TellError, tell};
+use wavetank::export::{Form, Listener, Moment, TellError, tell};
+use wavetank::i18n::Arg;
 use wavetank::sim::World;
 use wavetank::timeline::Recording;
-use wavetank::words::Arg;
 
 #[derive(Args)]
 pub struct Arguments {

@@ -19,10 +19,10 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 use wavetank::check::{Property, Violation};
 use wavetank::explore::{Counts, ENDING_US, Hunt, Plan as Trouble, Report, hunt};
+use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Options;
 use wavetank::timeline::{RUN_US_MAX, SEMANTICS};
-use wavetank::words::all;
 
 #[derive(Args)]
 #[command(after_help = AFTER)]

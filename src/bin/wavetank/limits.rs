@@ -5,8 +5,8 @@ use crate::interrupt;
 use crate::output::{End, Progress, threads};
 use clap::{Args, ValueEnum};
 use wavetank::explore::{Bound, Bounds, Ended, Found, Grain as Step, Search, advice, search};
+use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
-use wavetank::words::all;
 
 #[derive(Args)]
 pub struct Limits {

@@ -10,13 +10,13 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use wavetank::check::goal::Goal;
-use wavetank::foreign::account::{Account, Leader};
-use wavetank::foreign::view::{self, title};
-use wavetank::foreign::{
+use wavetank::i18n::all;
+use wavetank::import::account::{Account, Leader};
+use wavetank::import::view::{self, title};
+use wavetank::import::{
     Intake, Judgement, Line, Reading, Sought, Standing, Verdict, judge, notes, seek, standings, story_ends,
     together,
 };
-use wavetank::words::all;
 
 #[derive(Args)]
 pub struct Arguments {

@@ -11,12 +11,12 @@ use std::io;
 use std::path::PathBuf;
 use wavetank::check::Violation;
 use wavetank::explain::{Scene, sentence};
-use wavetank::formats::trace::Trace;
-use wavetank::formats::{Listener, Moment, TellError, Told, tell};
+use wavetank::export::trace::Trace;
+use wavetank::export::{Listener, Moment, TellError, Told, tell};
+use wavetank::i18n::{Arg, all};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Event, World};
 use wavetank::timeline::Recording;
-use wavetank::words::{Arg, all};
 
 #[derive(Args)]
 pub struct Arguments {

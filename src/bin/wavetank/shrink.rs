@@ -10,8 +10,8 @@ use std::path::PathBuf;
 use wavetank::check::Property;
 use wavetank::check::goal::Goal;
 use wavetank::explore::{NotShrunk, Target, shrink};
+use wavetank::i18n::Arg;
 use wavetank::timeline::Recording;
-use wavetank::words::Arg;
 
 #[derive(Args)]
 pub struct Arguments {

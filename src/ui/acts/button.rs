@@ -1,11 +1,11 @@
 //! Buttons for acts: disabled, with the reason, when the act would do nothing.
 
 use super::{Do, Does, Look, On, Place, Scene, at};
+use crate::i18n::Said;
 use crate::sim::Action;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::use_page;
 use crate::ui::words::sentence;
-use crate::words::Said;
 use yew::prelude::*;
 
 /// What the button of an act needs.

@@ -1,11 +1,11 @@
 //! The whole cluster: its network, manual mode, what clients ask.
 
 use super::{Do, Does, Place, ROW, Scene, Text};
+use crate::i18n::{all, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, World};
 use crate::ui::pieces::page_state::Change;
 use crate::ui::words::schedule_text;
-use crate::words::{all, say};
 
 /// The two sides of the partition that is put together, if both have a server.
 fn sides(scene: &Scene) -> Option<Vec<ServerSet>> {

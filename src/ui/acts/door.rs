@@ -3,9 +3,9 @@
 
 use super::offered::allow;
 use crate::console::{Line, Shell};
+use crate::i18n::say;
 use crate::sim::{Action, EventId, Refusal};
 use crate::ui::tank::{Tank, Tone};
-use crate::words::say;
 
 /// Why an action would do nothing now; nothing if it would do something.
 #[must_use]

@@ -1,12 +1,12 @@
 //! Who the cluster is made of: servers that are added, removed, made to lead.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
+use crate::i18n::{Arg, Said, say};
 use crate::raft::{Change, ServerId};
 use crate::sim::{Action, Refusal, World};
 use crate::ui::tank::place::in_sight;
 use crate::ui::tank::{Selected, Tone};
 use crate::ui::words::sentence;
-use crate::words::{Arg, Said, say};
 
 const MEMBERSHIP: Do = Do { on: Kind::Server, place: Place::Membership, class: "small", ..ROW };
 const ADD: Do = Do {

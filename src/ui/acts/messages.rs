@@ -1,10 +1,10 @@
 //! Messages on their way, and the links that they take.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
+use crate::i18n::{Arg, say};
 use crate::raft::ServerId;
 use crate::sim::{Action, Endpoint, PacketName, World};
 use crate::ui::tank::{Selected, Tone};
-use crate::words::{Arg, say};
 
 const MESSAGE: Do = Do { on: Kind::Message, place: Place::Message, ..ROW };
 const WAY: Do = Do { on: Kind::Way, place: Place::Way, class: "small", ..ROW };
@@ -145,7 +145,7 @@ pub const ROWS: &[Do] = &[
 fn select_next(scene: &Scene, by: isize) {
     let names = scene.world(|world| {
         let names = world.network().packets().map(|packet| (packet.arrives_us, packet.name));
-        crate::order::by_key(names, |name| *name)
+        crate::collections::by_key(names, |name| *name)
     });
     let here = match scene.tank.selected() {
         Some(Selected::Message(name)) => names.iter().position(|(_, other)| *other == name),

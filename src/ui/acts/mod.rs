@@ -4,7 +4,7 @@
 //! An act has a name, words, a key, a place where it is offered, something that it acts on, a reason when it would do nothing, and
 //! what it does. **A new act is a new row**, in the file of its group.
 //!
-//! **Every action reaches the run through `door.rs`**, which asks the open lesson first (`tests/architecture.rs`). A control whose
+//! **Every action reaches the run through `door.rs`**, which asks the open lesson first (`tests/it/project/architecture.rs`). A control whose
 //! action has values of its own, such as a form, needs no row: it calls [`act`].
 
 mod button;
@@ -26,13 +26,13 @@ pub use page::FILES_ID;
 pub use requests::{ask, next as next_request};
 pub use seas::{SEAS, Sea};
 
+use crate::i18n::{Said, all as list, say};
 use crate::learn::lesson::TOOLS;
 use crate::raft::ServerId;
 use crate::sim::{Action, PacketName, World};
 use crate::ui::pieces::page_state::Page;
 use crate::ui::tank::{Selected, Tank, Tone};
 use crate::ui::words::{clip, sentence};
-use crate::words::{Said, all as list, say};
 use offered::is_offered;
 
 /// What an act acts on.
@@ -363,7 +363,7 @@ mod tests {
     #[test]
     fn every_act_has_a_name_of_its_own() {
         let names: Vec<&str> = all().map(|act| act.name).collect();
-        let different = crate::order::Set::from_iter(names.iter().copied());
+        let different = crate::collections::Set::from_iter(names.iter().copied());
         assert_eq!(names.len(), different.len());
         assert!(names.iter().all(|name| !name.is_empty() && !name.contains([' ', ':'])), "{names:?}");
     }

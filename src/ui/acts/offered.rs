@@ -1,8 +1,8 @@
 //! What can be done to the cluster: everything, or what the open step of a lesson needs.
 
+use crate::i18n::say;
 use crate::learn::lesson::Task;
 use crate::sim::{Action, Refusal};
-use crate::words::say;
 use std::cell::RefCell;
 use std::rc::Rc;
 

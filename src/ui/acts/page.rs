@@ -1,6 +1,7 @@
 //! The page: what is open, where runs come from and go to.
 
 use super::{Do, Does, On, Place, ROW, Scene, Text};
+use crate::i18n::say;
 use crate::questions::latest;
 use crate::sim::Setup;
 use crate::timeline::Start;
@@ -8,7 +9,6 @@ use crate::ui::browser::{files, language};
 use crate::ui::pieces::page_state::{Change, EXAMPLES, Layout, Open, RULES, SEARCH};
 use crate::ui::runs::begin;
 use crate::ui::tank::{Selected, Tone};
-use crate::words::say;
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: Do = Do { place: Place::Header, ..ROW };

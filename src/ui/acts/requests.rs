@@ -3,11 +3,11 @@
 use super::offered::is_restricted;
 use crate::console::{other_meaning, request};
 use crate::explain::{Scene, sentence};
+use crate::i18n::say;
 use crate::raft::{ReadMode, ServerId};
 use crate::sim::Action;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words;
-use crate::words::say;
 
 /// What is asked when nothing was typed: x, y and z in turn, with a number that grows.
 #[must_use]

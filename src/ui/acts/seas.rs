@@ -3,9 +3,9 @@
 //! A sea is no state of its own. Choosing one applies ordinary actions, and it is in force while choosing it would change nothing.
 
 use super::{Do, Does, Place, ROW, Text};
+use crate::i18n::say;
 use crate::raft::TimerRange;
 use crate::sim::{Action, Fault, Link, Options, World};
-use crate::words::say;
 
 /// How rough a run is.
 pub struct Sea {

@@ -1,13 +1,13 @@
 //! Servers: what can be done to one, to its links, to its disk and to its clock.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
+use crate::collections;
+use crate::i18n::{Arg, Said, say};
 use crate::kv::Op;
-use crate::order;
-use crate::pictures::tape::sides;
+use crate::layout::tape::sides;
 use crate::raft::{ServerId, ServerSet, Timer, TimerRange};
 use crate::sim::{Action, Server, World};
 use crate::ui::tank::Selected;
-use crate::words::{Arg, Said, say};
 
 /// How long a write takes on a slow disk.
 const SLOW: TimerRange = TimerRange { min_us: 100_000, max_us: 200_000 };
@@ -77,7 +77,7 @@ fn next_timeouts(world: &World, count: usize) -> Vec<Action> {
         let timer = server.timer(Timer::Election).filter(|_| server.is_active())?;
         Some((timer.fires_us, server.node.id()))
     };
-    let next = order::by_key(world.servers().iter().filter_map(waits), |waits| *waits);
+    let next = collections::by_key(world.servers().iter().filter_map(waits), |waits| *waits);
     next.into_iter().take(count).map(|(_, server)| Action::Fire { server, timer: Timer::Election }).collect()
 }
 

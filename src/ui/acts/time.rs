@@ -1,10 +1,10 @@
 //! Time: let it go by, stop it, go back.
 
 use super::{Do, Does, Place, ROW, Text};
+use crate::i18n::say;
 use crate::sim::World;
 use crate::timeline::{Landmark, Timeline};
 use crate::ui::pieces::page_state::Layout;
-use crate::words::say;
 
 /// By how much a key changes the speed.
 const FASTER: f64 = 1.3;

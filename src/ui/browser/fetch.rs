@@ -1,7 +1,7 @@
 //! Files that lie beside the page, fetched when somebody wants them.
 
+use crate::i18n::say;
 use crate::ui::browser::late;
-use crate::words::say;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;

@@ -1,11 +1,11 @@
 //! The page's language. `static/boot.js` chooses it before the page starts: by the address, by what the person chose before,
 //! by the browser's languages.
 //!
-//! The published page has no words in its module (`src/words`). The loader fetches the English ones with the two halves and puts them
+//! The published page has no words in its module (`crates/base/src/i18n`). The loader fetches the English ones with the two halves and puts them
 //! into `wavetankWords`, a list that this empties; the catalogue of another language is one file, fetched when it is chosen.
 
 use super::prefs;
-use crate::words::{self, say};
+use crate::i18n::{self, say};
 use std::cell::Cell;
 use web_sys::Document;
 
@@ -50,9 +50,9 @@ impl Language {
 /// Has messages that are not known looked for among what the loader has fetched.
 pub fn begin() {
     // `tests/page/lib.mjs` collects these lines.
-    words::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
-    #[cfg(feature = "beside")]
-    words::source(fetched);
+    i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
+    #[cfg(feature = "external-catalog")]
+    i18n::source(fetched);
 }
 
 /// The language that the page is to start in, if its words have to be fetched first.
@@ -69,7 +69,7 @@ pub fn wanted() -> Option<&'static Language> {
 pub async fn speak(language: &'static Language) -> Result<(), String> {
     let catalogue = if *language == LANGUAGES[0] { Ok(String::new()) } else { catalogue(language).await };
     let arrived = catalogue.map(|catalogue| {
-        words::speak(&catalogue);
+        i18n::speak(&catalogue);
         SPOKEN.set(language);
     });
     if let Some(document) = document() {
@@ -92,7 +92,7 @@ fn document() -> Option<Document> {
 }
 
 /// The words of a language: a file whose name the page's head knows.
-#[cfg(feature = "beside")]
+#[cfg(feature = "external-catalog")]
 async fn catalogue(language: &Language) -> Result<String, String> {
     let meta = format!("meta[name=\"words-{}\"]", language.code);
     let element = document().and_then(|document| document.query_selector(&meta).ok().flatten());
@@ -101,13 +101,13 @@ async fn catalogue(language: &Language) -> Result<String, String> {
 }
 
 /// While somebody works on the page, its module has all languages.
-#[cfg(not(feature = "beside"))]
+#[cfg(not(feature = "external-catalog"))]
 async fn catalogue(_: &Language) -> Result<String, String> {
-    Ok(words::CHINESE.join("\n"))
+    Ok(i18n::CHINESE.join("\n"))
 }
 
 /// What has come since the last time.
-#[cfg(feature = "beside")]
+#[cfg(feature = "external-catalog")]
 fn fetched() -> Option<String> {
     use wasm_bindgen::JsCast;
     let list = js_sys::Reflect::get(&js_sys::global(), &"wavetankWords".into()).ok()?;

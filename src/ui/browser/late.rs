@@ -2,7 +2,7 @@
 //! work that has time waits for it. A page that ships whole has everything from the beginning.
 
 use super::later::wait;
-use crate::words;
+use crate::i18n;
 use js_sys::{Promise, Reflect};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
@@ -83,7 +83,7 @@ fn use_turn(turn: Turn) -> bool {
                     here().await;
                     // Indexing the second half's messages is a task of its own.
                     wait(0).await;
-                    words::take_more();
+                    i18n::take_more();
                 }
                 in_turn(part, turn).await;
             });

@@ -2,9 +2,9 @@
 //! what reads links has to be ours.
 
 use super::files;
+use crate::i18n::say;
 use crate::timeline::Document;
 use crate::timeline::link::{link_of, link_of_lesson};
-use crate::words::say;
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

@@ -1,10 +1,10 @@
 //! What is exported, and how: plain values. Nothing here knows a browser.
 
-use crate::formats::Form as Text;
-use crate::formats::sequence::LINES_MAX;
-use crate::formats::tla;
+use crate::export::Form as Text;
+use crate::export::sequence::LINES_MAX;
+use crate::export::tla;
+use crate::i18n::{Said, say};
 use crate::sim::Seed;
-use crate::words::{Said, say};
 
 /// What can be exported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

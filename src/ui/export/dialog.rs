@@ -7,6 +7,7 @@ use super::logs::LogsPicture;
 use super::picture::Picture;
 use super::writing::{self, Desk};
 use super::{file, made, on_page, picture, recording};
+use crate::i18n::{self, say};
 use crate::ui::browser::files;
 use crate::ui::browser::later::later;
 use crate::ui::picture::logs;
@@ -14,8 +15,8 @@ use crate::ui::picture::stage::Stage;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::page_state::{Change, Open, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
-use crate::words::say;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -52,11 +53,11 @@ pub fn ExportDialog() -> Html {
 #[component]
 fn Forms() -> Html {
     let on_paper = use_state(|| false);
-    let way = |paper: bool, label| {
+    let way = |paper: bool, label: i18n::Said| {
         let on_paper = on_paper.clone();
         let name = if paper { "handout" } else { "export-file" };
         let pressed = (*on_paper == paper).to_string();
-        html! { <button type="button" class="button small" data-do={name} aria-pressed={pressed} onclick={move |_: MouseEvent| on_paper.set(paper)}>{ label }</button> }
+        html! { <button type="button" class="button small" data-do={name} aria-pressed={pressed} onclick={move |_: MouseEvent| on_paper.set(paper)}>{ label.into_html() }</button> }
     };
     html! {
         <>
@@ -126,7 +127,7 @@ fn ExportForm() -> Html {
             <div class="export-end">
                 <p role="status" class="export-said">
                     { match &*said {
-                        Said::Nothing => html! { <span class="faint">{ say!("export-paused") }</span> },
+                        Said::Nothing => html! { <span class="faint">{ say!("export-paused").into_html() }</span> },
                         Said::Busy(_) => html! { say!("export-writing") },
                         Said::Done(text) => html! { text },
                         Said::Trouble(text) => html! { <span class="trouble">{ text }</span> },
@@ -136,9 +137,9 @@ fn ExportForm() -> Html {
                     <progress max={end_us.to_string()} value={at_us.to_string()} aria-label={say!("export-progress").to_string()}></progress>
                 }
                 <div class="group">
-                    <button type="button" class="button primary" data-do="export-save" disabled={busy} onclick={export(false)}>{ say!("export-save") }</button>
-                    <button type="button" class="button" data-do="export-copy" disabled={busy} onclick={export(true)}>{ say!("export-copy") }</button>
-                    if busy { <button type="button" class="button" data-do="export-cancel" onclick={cancel}>{ say!("export-cancel") }</button> }
+                    <button type="button" class="button primary" data-do="export-save" disabled={busy} onclick={export(false)}>{ say!("export-save").into_html() }</button>
+                    <button type="button" class="button" data-do="export-copy" disabled={busy} onclick={export(true)}>{ say!("export-copy").into_html() }</button>
+                    if busy { <button type="button" class="button" data-do="export-cancel" onclick={cancel}>{ say!("export-cancel").into_html() }</button> }
                 </div>
             </div>
         </div>

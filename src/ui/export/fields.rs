@@ -2,9 +2,10 @@
 
 use super::choice::{Choice, Colours, Form, What};
 use super::plain::pixels;
-use crate::formats::Form as Text;
+use crate::export::Form as Text;
+use crate::i18n::{Said, say};
 use crate::ui::pieces::fields::value_of;
-use crate::words::{Said, say};
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -31,11 +32,11 @@ pub fn Fields(props: &FieldsProps) -> Html {
             { kinds(props, say!("export-pictures"), &What::PICTURES) }
             { kinds(props, say!("export-texts"), &texts) }
             { kinds(props, say!("export-tools"), &tools) }
-            <p class="export-about">{ choice.what.about() }</p>
+            <p class="export-about">{ choice.what.about().into_html() }</p>
             if choice.what.is_picture() {
                 { of_picture(props) }
             } else {
-                <a class="export-reference" href="formats.md" download="wavetank-formats.md">{ say!("export-reference") }</a>
+                <a class="export-reference" href="formats.md" download="wavetank-formats.md">{ say!("export-reference").into_html() }</a>
             }
             if !choice.what.is_picture() && props.follows {
                 { check(props, say!("export-whole"), choice.whole, |choice, on| choice.whole = on) }
@@ -62,7 +63,7 @@ fn kinds(props: &FieldsProps, legend: Said, kinds: &[What]) -> Html {
     };
     html! {
         <fieldset class="export-kinds">
-            <legend>{ legend }</legend>
+            <legend>{ legend.into_html() }</legend>
             { for kinds.iter().map(kind) }
         </fieldset>
     }
@@ -142,7 +143,7 @@ fn forms(props: &FieldsProps) -> Html {
             <label>{ say!("export-format") }
                 <select class="field" data-field="form" {onchange}>
                     { for FORMS.into_iter().map(|(form, name)| html! {
-                        <option key={name} value={name} selected={form == props.choice.form}>{ label(form) }</option>
+                        <option key={name} value={name} selected={form == props.choice.form}>{ label(form).into_html() }</option>
                     }) }
                 </select>
             </label>
@@ -165,7 +166,7 @@ fn colours(props: &FieldsProps) -> Html {
         <label>{ say!("export-colours") }
             <select class="field" data-field="colours" {onchange}>
                 { for COLOURS.into_iter().map(|(colours, name)| html! {
-                    <option key={name} value={name} selected={colours == props.choice.colours}>{ say!("export-colour", colours = name) }</option>
+                    <option key={name} value={name} selected={colours == props.choice.colours}>{ say!("export-colour", colours = name).into_html() }</option>
                 }) }
             </select>
         </label>

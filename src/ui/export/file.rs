@@ -2,8 +2,8 @@
 
 use super::picture::Picture;
 use super::plain::pixels;
+use crate::i18n::say;
 use crate::ui::browser::files;
-use crate::words::say;
 use js_sys::{Array, Object, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

@@ -1,7 +1,8 @@
 //! A handout for a class, to be printed: what happened as the space-time diagram, the logs before it, blank logs to fill in, and the key
 //! on a page of its own.
 
-use crate::pictures::diagram::{Diagram, Sheet, svg, svg_size};
+use crate::i18n::{Arg, Said, say};
+use crate::layout::diagram::{Diagram, Sheet, svg, svg_size};
 use crate::sim::Server;
 use crate::timeline::{Run, Stamp};
 use crate::ui::browser::files;
@@ -9,9 +10,9 @@ use crate::ui::picture::role_key;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::use_still;
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
 use crate::ui::words::payload_text;
-use crate::words::{Arg, Said, say};
 use std::rc::Rc;
 use web_sys::Url;
 use yew::prelude::*;
@@ -140,7 +141,7 @@ pub fn Handout() -> Html {
     let body = web_sys::window().and_then(|window| window.document()?.body());
     html! {
         <div class="handout">
-            <p class="export-about">{ say!("handout-about") }</p>
+            <p class="export-about">{ say!("handout-about").into_html() }</p>
             <div class="setup-grid">
                 <label>{ say!("handout-from") }
                     <input class="field" type="number" name="handout-from" min="0" max={(paper.to_us / 1000).to_string()} value={(paper.from_us / 1000).to_string()} onchange={on_from} />
@@ -150,7 +151,7 @@ pub fn Handout() -> Html {
                 </label>
             </div>
             <div class="handout-preview" tabindex="0" role="group" aria-label={say!("handout-preview").to_string()}>{ pages.clone() }</div>
-            <div class="export-end"><button type="button" class="button primary" data-do="handout-print" onclick={print}>{ say!("handout-print") }</button></div>
+            <div class="export-end"><button type="button" class="button primary" data-do="handout-print" onclick={print}>{ say!("handout-print").into_html() }</button></div>
             // Only paper shows it. In the dialog it would be cut off after its first page.
             if let Some(body) = body { { create_portal(html! { <div class="paper" aria-hidden="true">{ pages }</div> }, body.into()) } }
         </div>
@@ -183,19 +184,19 @@ fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
         <>
             <section class="paper-page">
                 <h1>{ &title }</h1>
-                <p class="paper-name">{ say!("handout-name") }</p>
-                <h2>{ say!("handout-before", time = from) }</h2>
+                <p class="paper-name">{ say!("handout-name").into_html() }</p>
+                <h2>{ say!("handout-before", time = from).into_html() }</h2>
                 { table(&paper.before, paper.columns, true) }
-                <h2>{ say!("handout-happens") }</h2>
+                <h2>{ say!("handout-happens").into_html() }</h2>
                 <img src={picture.clone()} alt={say!("handout-happens").to_string()} width={width.to_string()} height={height.to_string()} />
-                <h2>{ say!("handout-after", time = to.clone()) }</h2>
+                <h2>{ say!("handout-after", time = to.clone()).into_html() }</h2>
                 { table(&paper.after, paper.columns, false) }
             </section>
             <section class="paper-page paper-key">
-                <h1>{ say!("handout-key", title) }</h1>
-                <h2>{ say!("handout-solution", time = to) }</h2>
+                <h1>{ say!("handout-key", title).into_html() }</h1>
+                <h2>{ say!("handout-solution", time = to).into_html() }</h2>
                 { table(&paper.after, paper.columns, true) }
-                <p>{ say!("handout-committed") }</p>
+                <p>{ say!("handout-committed").into_html() }</p>
             </section>
         </>
     }
@@ -218,10 +219,10 @@ fn table(rows: &[Row], (first, last): (u64, u64), filled: bool) -> Html {
     html! {
         <table data-filled={filled.to_string()}>
             <thead><tr>
-                <th scope="col">{ say!("handout-column", column = "server") }</th>
-                <th scope="col">{ say!("handout-column", column = "role") }</th>
-                <th scope="col">{ say!("handout-column", column = "term") }</th>
-                <th scope="col">{ say!("handout-column", column = "commit") }</th>
+                <th scope="col">{ say!("handout-column", column = "server").into_html() }</th>
+                <th scope="col">{ say!("handout-column", column = "role").into_html() }</th>
+                <th scope="col">{ say!("handout-column", column = "term").into_html() }</th>
+                <th scope="col">{ say!("handout-column", column = "commit").into_html() }</th>
                 { for (first..=last).map(|index| html! { <th key={index} scope="col">{ index }</th> }) }
             </tr></thead>
             <tbody>

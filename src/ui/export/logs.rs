@@ -1,13 +1,14 @@
 //! The logs as a picture by themselves: the rows of the page, with names beside them, and any columns of
 //! them, whatever is in sight on the page.
 
+use crate::i18n::say;
 use crate::raft::Index;
 use crate::ui::picture::logs;
 use crate::ui::picture::logs::view::Row;
 use crate::ui::picture::logs::{CELL, DENSE_FROM, HEAD, LogRow, ROW, ROW_DENSE};
 use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::words::term_class;
-use crate::words::say;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -42,7 +43,7 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
     html! {
         <svg class="log-grid" viewBox={format!("0 0 {width} {height}")}>
             <g class="log-head">
-                <text class="picture-name" x="0" y="14">{ say!("log-index") }</text>
+                <text class="picture-name" x="0" y="14">{ say!("log-index").into_html() }</text>
                 { for logs::indexes(first..=last, NAMES) }
             </g>
             { for rows.iter().enumerate().map(|(n, (row, note))| {
@@ -58,7 +59,7 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
                 }
             }) }
             if rows.iter().all(|(row, _)| row.cells.is_empty() && row.compacted.is_none()) {
-                <text class="log-empty" x={(NAMES + 8.0).to_string()} y={(HEAD + high * 0.65).to_string()}>{ say!("export-no-entries") }</text>
+                <text class="log-empty" x={(NAMES + 8.0).to_string()} y={(HEAD + high * 0.65).to_string()}>{ say!("export-no-entries").into_html() }</text>
             }
         </svg>
     }

@@ -17,12 +17,12 @@ mod writing;
 
 pub use dialog::ExportDialog;
 
-use crate::formats;
+use crate::export;
+use crate::i18n::{Arg, all, say};
 use crate::timeline::Recording;
 use crate::ui::browser::files;
 use crate::ui::tank::Tank;
 use crate::ui::work::write::Order;
-use crate::words::{Arg, all, say};
 use choice::{Choice, Colours, Form, What};
 use picture::{Look, Picture};
 use web_sys::{Blob, Element};
@@ -102,8 +102,8 @@ async fn made(
                 Form::Png(scale) => file::png(picture, scale).await,
             };
         }
-        What::Told(formats::Form::Words(_)) if choice.filtered => {
-            formats::Form::Words(crate::ui::panels::feed::filter())
+        What::Told(export::Form::Words(_)) if choice.filtered => {
+            export::Form::Words(crate::ui::panels::feed::filter())
         }
         What::Told(form) => form,
     };

@@ -1,6 +1,6 @@
 //! What a picture that stands by itself is written with: text, numbers and sizes that every program reads. Nothing here knows a browser.
 
-use crate::words::say;
+use crate::i18n::say;
 use std::fmt::Write as _;
 
 /// A text as it may stand in XML, between tags and in an attribute. What XML has no place for becomes �.

@@ -2,12 +2,12 @@
 //! be ended at any time.
 
 use super::file::no_room;
+use crate::i18n::say;
 use crate::ui::browser::files::blob;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::worker::Work;
 use crate::ui::work::write::Order;
-use crate::words::say;
 use js_sys::{Array, Function, Promise};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -2,6 +2,7 @@
 
 use super::drop::use_drop;
 use super::js;
+use crate::i18n::say;
 use crate::ui::acts::{self, Scene};
 use crate::ui::browser::late::{Late, Turn};
 use crate::ui::export::ExportDialog;
@@ -43,12 +44,12 @@ use crate::ui::picture::stage::tools::HandTools;
 use crate::ui::picture::tape::TermTape;
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page_state::{Layout, Open, Page, PageState};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::tabs::Tabs;
 use crate::ui::runs::address;
 use crate::ui::setup::url::Wanted;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::clip;
-use crate::words::say;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -147,7 +148,7 @@ pub fn App(props: &AppProps) -> Html {
         };
     }
     let panels = vec![
-        html! { <Late meanwhile={html! { <p class="feed-begin is-early">{ say!("panel-feed-begin") }</p> }}><Feed /></Late> },
+        html! { <Late meanwhile={html! { <p class="feed-begin is-early">{ say!("panel-feed-begin").into_html() }</p> }}><Feed /></Late> },
         html! { <Lessons /> },
         html! { <Examples /> },
         html! { <Legend /> },
@@ -177,7 +178,7 @@ pub fn App(props: &AppProps) -> Html {
                     </div>
                     <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                         <Late><Explains /></Late>
-                        <Late turn={Turn::Soon} meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin") }</p> }}><Tabs {panels} /></Late>
+                        <Late turn={Turn::Soon} meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin").into_html() }</p> }}><Tabs {panels} /></Late>
                         <Late><Notices /></Late>
                     </aside>
                     <Late><RailDivider /></Late>
@@ -189,7 +190,7 @@ pub fn App(props: &AppProps) -> Html {
                 // Always one node: in a list that grows, what stands before would be made anew.
                 { dialog }
                 <Late><HistoryDialog /><Pointed /><Toolbars /><PrintedLink /></Late>
-                if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop") }</div> }
+                if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop").into_html() }</div> }
             </ContextProvider<Page>>
         </ContextProvider<Tank>>
     }

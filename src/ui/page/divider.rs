@@ -2,13 +2,14 @@
 //! positions are remembered. At the edge, the first one folds the rail to icons, until there is something new to show in it.
 
 use super::topics;
+use crate::i18n::say;
 use crate::ui::browser::late::Late;
 use crate::ui::browser::prefs::{self, use_media};
 use crate::ui::browser::resized::Resized;
 use crate::ui::picture::logs::{self, Logs};
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::page_state::{Change, LEGEND, PLACES, TABS, use_page};
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
@@ -180,7 +181,7 @@ struct LogsDividerProps {
 fn LegendButton() -> Html {
     let page = use_page();
     let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(LEGEND));
-    html! { <button type="button" class="logs-legend" {onclick}>{ say!("page-tab", name = TABS[LEGEND]) }</button> }
+    html! { <button type="button" class="logs-legend" {onclick}>{ say!("page-tab", name = TABS[LEGEND]).into_html() }</button> }
 }
 
 /// The line between stage and logs, and the button in their corner. The line stands right before the logs.

@@ -1,5 +1,6 @@
 //! The top of the page: its name, the status, and what concerns the whole run.
 
+use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, FILES_ID, On, Place};
 use crate::ui::browser::files;
 use crate::ui::browser::late::Late;
@@ -9,7 +10,7 @@ use crate::ui::panels::foreign;
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::page_state::use_page;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -25,7 +26,7 @@ const FILE_MENU: &str = "file-menu";
 fn file_menu() -> Html {
     html! {
         <>
-        <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files") }</button>
+        <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files").into_html() }</button>
         <Menu id={FILE_MENU} label={say!("page-files").to_string()}><Late>{ buttons(Place::File) }<EarlierRun /></Late></Menu>
         </>
     }
@@ -46,7 +47,7 @@ fn skip_to(selector: &str) {
 }
 
 fn tagline() -> Html {
-    html! { <p class="tagline" data-short={say!("page-tagline-short").to_string()}>{ say!("page-tagline") }</p> }
+    html! { <p class="tagline" data-short={say!("page-tagline-short").to_string()}>{ say!("page-tagline").into_html() }</p> }
 }
 
 /// The top of the page as index.html has it, without status and buttons.
@@ -79,7 +80,7 @@ pub fn Header() -> Html {
     html! {
         <header class="top">
             { for SKIPS.into_iter().map(|(to, selector)| html! {
-                <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| skip_to(selector)}>{ say!("page-skip", to) }</button>
+                <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| skip_to(selector)}>{ say!("page-skip", to).into_html() }</button>
             }) }
             <h1 class="brand">
                 <svg viewBox="0 0 32 32" width="26" height="26" aria-hidden="true">

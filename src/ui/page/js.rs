@@ -4,7 +4,7 @@
 //! | call | what it does |
 //! |---|---|
 //! | `state()` | the run at this moment, as plain data ([`State`]) |
-//! | `act(action)` | does an [`Action`](crate::sim::Action), as in a recording or in short ([`asked`]); returns the number of the event |
+//! | `act(action)` | does an [`Action`](crate::sim::Action), as in a recording or in short ([`args`]); returns the number of the event |
 //! | `do(text)` | what a button or key does, by the name of its act: `"play"`, `"crash S1"` |
 //! | `acts()` | everything that can be done: name, what it acts on, key, command of the console, why it would do nothing now |
 //! | `runFor(ms)` | lets so much virtual time go by at once, at most until a promise is broken; returns the time then, in ms |
@@ -21,16 +21,16 @@
 //! Errors are JavaScript errors with a `message`, which says what was wrong and what to do, and a
 //! `code`: [`bridge::CODES`].
 //!
-//! [`asked`]: crate::simulation::asked
+//! [`args`]: crate::js::args
 
+use crate::i18n::{Arg, say};
+use crate::js::bridge::{self, Answer, EVENTS_MAX, error, number, plain};
 use crate::raft::Unobserved;
 use crate::sim::{Anyone, Options, Setup, World};
-use crate::simulation::bridge::{self, Answer, EVENTS_MAX, error, number, plain};
 use crate::timeline::{RUN_US_MAX, Run, State};
 use crate::ui::acts::{self, Scene};
 use crate::ui::pieces::page_state::Page;
 use crate::ui::tank::Tank;
-use crate::words::{Arg, say};
 use js_sys::{Function, Object, Reflect};
 use serde::Serialize;
 use std::cell::RefCell;

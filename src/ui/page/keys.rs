@@ -1,12 +1,13 @@
 //! The keyboard: every control has a key, `?` lists them, and single keys can be switched off.
 
+use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::ui::acts::{self, Scene};
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::page_state::{Change, Layout, Open, Page, TABS, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank, Tone};
-use crate::words::say;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -179,8 +180,8 @@ pub fn KeysDialog() -> Html {
     let rows = if open { listed(&Scene { tank: &tank, page: &page }) } else { Vec::new() };
     html! {
         <Dialog {open} title={say!("page-keys").to_string()} on_close={close}>
-            <p>{ say!("page-help") }</p>
-            <p class="faint">{ say!("page-help-sources") }</p>
+            <p>{ say!("page-help").into_html() }</p>
+            <p class="faint">{ say!("page-help-sources").into_html() }</p>
             <div class="actions">
                 { for [("lessons", say!("page-help-learn")), ("legend", say!("page-help-legend"))].into_iter().map(|(name, label)| {
                     let page = page.clone();
@@ -189,19 +190,19 @@ pub fn KeysDialog() -> Html {
                         page.dispatch(Change::Close(Open::Keys));
                         page.dispatch(Change::Tab(tab));
                     };
-                    html! { <button key={name} type="button" class="button" {onclick}>{ label }</button> }
+                    html! { <button key={name} type="button" class="button" {onclick}>{ label.into_html() }</button> }
                 }) }
                 { for acts::named("glossary").map(|act| html! { <acts::DoButton {act} on={acts::On::All} /> }) }
             </div>
-            <h3>{ say!("page-keys-list") }</h3>
+            <h3>{ say!("page-keys-list").into_html() }</h3>
             <label class="check"><input type="checkbox" checked={page.shortcuts} onchange={toggle} />{ say!("page-keys-single") }</label>
             <dl class="keys">
                 { for rows.into_iter().map(|(key, what)| html! {
                     <div key={key}><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></div>
                 }) }
             </dl>
-            <p class="faint">{ say!("page-keys-about") }</p>
-            <p class="faint">{ say!("page-keys-raftscope") }</p>
+            <p class="faint">{ say!("page-keys-about").into_html() }</p>
+            <p class="faint">{ say!("page-keys-raftscope").into_html() }</p>
         </Dialog>
     }
 }

@@ -2,13 +2,14 @@
 //! heights: only the names of the panels, half of the page, or all of it.
 
 use super::topics::{self, Back};
+use crate::i18n::say;
 use crate::ui::panels::broken::{Broken, PlaybackPanel, ShrinkPanel};
 use crate::ui::panels::details::Details;
 use crate::ui::panels::learn::{self, Flaws, Sheet, Studio};
 use crate::ui::panels::shorthand::StartState;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::use_page;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, PointerEvent};
@@ -198,7 +199,7 @@ fn Handle() -> Html {
             <button ref={place} type="button" class="rail-handle" aria-expanded={(*stop != Stop::Low).to_string()} aria-label={say!("page-rail-handle").to_string()}
                 {onpointerdown} {onpointermove} {onpointerup} {onclick}></button>
             if *stop != Stop::Low {
-                <button type="button" class="rail-lower" onclick={lower}>{ say!("page-rail-lower") }</button>
+                <button type="button" class="rail-lower" onclick={lower}>{ say!("page-rail-lower").into_html() }</button>
             }
         </>
     }

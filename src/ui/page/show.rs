@@ -1,5 +1,6 @@
 //! The page for a room, or inside another page: stage, logs, one sentence, and the way through the steps.
 
+use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, On};
 use crate::ui::browser::prefs::use_media;
 use crate::ui::panels::caption::Caption;
@@ -8,8 +9,8 @@ use crate::ui::picture::stage::Stage;
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page_state::{Layout, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
-use crate::words::say;
 use yew::prelude::*;
 
 /// Stage, sentence, logs and steps.
@@ -28,7 +29,7 @@ pub fn Show() -> Html {
                     <section class="caption" aria-label={say!("panel-recording").to_string()}>
                         <b class="show-title">{ &*view.title }</b>
                         <p class="caption-text" role="status">{ view.done.checked_sub(1).and_then(|last| view.marks.get(last)).map(|mark| mark.text.clone()) }</p>
-                        <span class="faint">{ say!("panel-recording-step", step = view.done, steps = view.marks.len()) }</span>
+                        <span class="faint">{ say!("panel-recording-step", step = view.done, steps = view.marks.len()).into_html() }</span>
                     </section>
                 } else {
                     <Caption />
@@ -41,7 +42,7 @@ pub fn Show() -> Html {
                     <span class="show-end">
                         if page.layout == Layout::Present { { for button("present") } }
                         if page.layout == Layout::Embed {
-                            <a class="button" target="_blank" rel="noopener" href={address::unframed()}>{ say!("page-open-outside") }</a>
+                            <a class="button" target="_blank" rel="noopener" href={address::unframed()}>{ say!("page-open-outside").into_html() }</a>
                         }
                     </span>
                 </nav>

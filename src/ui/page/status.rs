@@ -1,6 +1,7 @@
 //! The strip at the top: who leads, what is committed, which promises hold; and what a screen reader is
 //! told of it.
 
+use crate::i18n::{all, say};
 use crate::raft::{ServerId, Term};
 use crate::ui::browser::late::Late;
 use crate::ui::browser::later::later;
@@ -9,9 +10,9 @@ use crate::ui::panels::lamps::{self, Lamps};
 use crate::ui::panels::learn;
 use crate::ui::panels::rules_panel::RulesOff;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::term_class;
-use crate::words::{all, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -38,18 +39,18 @@ pub fn Status() -> Html {
     html! {
         <div class="status" aria-label={say!("page-status").to_string()} role="group">
             <div class="fact">
-                <span class="fact-name">{ say!("page-leader") }</span>
-                if leaders.is_empty() { <span class="fact-value none">{ say!("page-no-leader") }</span> }
+                <span class="fact-name">{ say!("page-leader").into_html() }</span>
+                if leaders.is_empty() { <span class="fact-value none">{ say!("page-no-leader").into_html() }</span> }
                 { for leaders.iter().take(2).map(|(id, term)| html! {
                     <button key={id.number()} type="button" class="fact-value leader" onclick={choose(*id)}>
                         <span class={classes!("dot", term_class(*term))}></span>
                         { say!("page-leader-term", server = *id, term = *term) }
                     </button>
                 }) }
-                if leaders.len() > 2 { <span>{ say!("page-more-leaders", count = leaders.len() - 2) }</span> }
+                if leaders.len() > 2 { <span>{ say!("page-more-leaders", count = leaders.len() - 2).into_html() }</span> }
             </div>
             <div class="fact">
-                <span class="fact-name">{ say!("page-committed") }</span>
+                <span class="fact-name">{ say!("page-committed").into_html() }</span>
                 <span class="fact-value" data-fact="committed">{ *committed }</span>
             </div>
             // A lesson says itself which rule is off, and why.
@@ -72,7 +73,7 @@ fn Guarantees() -> Html {
         <div class={classes!("guarantees", class)}>
             <button type="button" class="lamp" popovertarget={GUARANTEES}>
                 <span class="lamp-mark" aria-hidden="true">{ if *violated > 0 { "✕" } else { "✓" } }</span>
-                <span>{ say!("page-guarantees", violated = *violated, count = lamps::COUNT) }</span>
+                <span>{ say!("page-guarantees", violated = *violated, count = lamps::COUNT).into_html() }</span>
             </button>
             <div id={GUARANTEES} class="menu" popover="auto"><Late><Lamps /></Late></div>
         </div>

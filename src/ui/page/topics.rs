@@ -2,11 +2,12 @@
 //!
 //! All open panels stay mounted, so they keep their state. `static/rail.css` hides them according to the rail's `data-topic`.
 
+use crate::i18n::say;
 use crate::ui::panels::{broken, learn, shorthand};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::{TABS, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
-use crate::words::say;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -135,6 +136,6 @@ pub fn Back() -> Html {
         redraw.force_update();
     };
     html! {
-        <button ref={button} type="button" class="rail-back" aria-label={say!("page-topic-back", topic = name.clone()).to_string()} {onclick}>{ name }</button>
+        <button ref={button} type="button" class="rail-back" aria-label={say!("page-topic-back", topic = name.clone()).to_string()} {onclick}>{ name.into_html() }</button>
     }
 }

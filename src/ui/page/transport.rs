@@ -1,14 +1,15 @@
 //! What lets time go by, and what can be done to the cluster.
 
+use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, DoButton, On, Place};
 use crate::ui::browser::math;
 use crate::ui::panels::link_presets::LinkPresets;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::use_still;
 use crate::ui::pieces::page_state::{Change, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Part, SPEED_MAX, SPEED_MIN};
 use crate::ui::words::speed_text;
-use crate::words::{Arg, say};
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -94,7 +95,7 @@ fn Clock() -> Html {
             move || drop(subscription)
         });
     }
-    html! { <div class="clock" title={say!("page-time-about").to_string()}><span class="clock-label">{ say!("page-time") }</span><output ref={place} aria-live="off"></output></div> }
+    html! { <div class="clock" title={say!("page-time-about").to_string()}><span class="clock-label">{ say!("page-time").into_html() }</span><output ref={place} aria-live="off"></output></div> }
 }
 
 #[component]
@@ -114,7 +115,7 @@ fn Speed() -> Html {
     let text = speed_text(*speed);
     html! {
         <label class="speed">
-            <span>{ say!("page-speed") }</span>
+            <span>{ say!("page-speed").into_html() }</span>
             <input type="range" min={low.to_string()} max={high.to_string()} step="0.01" value={format!("{:.2}", math::log10(*speed))}
                 aria-valuetext={say!("page-speed-value", speed = text.as_str()).to_string()} {oninput} />
             <output class="speed-text" aria-live="off">{ format!("{text} ×") }</output>
@@ -152,7 +153,7 @@ fn Ask() -> Html {
             <input ref={field} class="field" type="text" aria-label={say!("page-request").to_string()} maxlength="4000"
                 placeholder={next.clone()} autocomplete="off" spellcheck="false" />
             <button type="submit" class="button" data-do="ask" title={say!("page-send-about", leader = target.as_str()).to_string()}>
-                { say!("page-send") }
+                { say!("page-send").into_html() }
             </button>
         </form>
     }

@@ -2,12 +2,13 @@
 
 mod source;
 
-use crate::pictures::tape::{Measure, Window};
+use crate::i18n::{Arg, say};
+use crate::layout::tape::{Measure, Window};
 use crate::timeline::{BranchId, NAME_MAX};
 use crate::ui::picture::tape::thumbnail;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
-use crate::words::{Arg, say};
 use source::Row;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -28,12 +29,12 @@ pub fn Branches() -> Html {
     let span_us = rows.iter().map(|row| row.end_us).max().unwrap_or_default().max(1_000_000);
     html! {
         <div class="branches">
-            <p class="faint">{ say!("panel-branches-note") }</p>
+            <p class="faint">{ say!("panel-branches-note").into_html() }</p>
             <ul aria-label={say!("panel-branches").to_string()}>
                 { for rows.iter().map(|row| html! { <BranchRow key={row.id.0} row={row.clone()} only={rows.len() == 1} {span_us} /> }) }
             </ul>
             if *undo {
-                <button type="button" class="button" onclick={take_back} data-do="undo-branch" title={say!("panel-branches-undo-hint").to_string()}>{ say!("panel-branches-undo") }</button>
+                <button type="button" class="button" onclick={take_back} data-do="undo-branch" title={say!("panel-branches-undo-hint").to_string()}>{ say!("panel-branches-undo").into_html() }</button>
             }
         </div>
     }
@@ -85,14 +86,14 @@ fn BranchRow(props: &RowProps) -> Html {
                 </button>
             }
             <Thumb {id} name={name.clone()} {end_us} span_us={props.span_us} />
-            <p class="faint">{ facts }</p>
+            <p class="faint">{ facts.into_html() }</p>
             if let Some(differs) = differs {
                 <p class="branch-differs">{ differs }</p>
             }
             <div class="actions">
-                <button type="button" class="button small" onclick={let naming = naming.clone(); move |_: MouseEvent| naming.set(true)} aria-label={say!("panel-branch-rename-it", branch = name.clone()).to_string()}>{ say!("panel-branch-rename") }</button>
+                <button type="button" class="button small" onclick={let naming = naming.clone(); move |_: MouseEvent| naming.set(true)} aria-label={say!("panel-branch-rename-it", branch = name.clone()).to_string()}>{ say!("panel-branch-rename").into_html() }</button>
                 if !props.only {
-                    <button type="button" class="button small" onclick={does(Tank::delete_branch)} aria-label={say!("panel-branch-delete-it", branch = name.clone()).to_string()}>{ say!("panel-branch-delete") }</button>
+                    <button type="button" class="button small" onclick={does(Tank::delete_branch)} aria-label={say!("panel-branch-delete-it", branch = name.clone()).to_string()}>{ say!("panel-branch-delete").into_html() }</button>
                 }
             </div>
         </li>

@@ -1,17 +1,18 @@
 //! A property is violated: what can be done about it; and the recording that is done again.
 
 use crate::check::Violation;
+use crate::i18n::{Arg, all, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::Action;
 use crate::timeline::{Recording, RecordingError};
 use crate::ui::acts::{self, DoButton, On};
 use crate::ui::browser::sight::into_sight;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::desk;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
-use crate::words::{Arg, all, say};
 use yew::prelude::*;
 
 /// The property that was violated, as long as the person has not let it pass.
@@ -23,13 +24,13 @@ pub fn Broken() -> Html {
     let go_on = move |_: MouseEvent| tank.play();
     html! {
         <section class="panel broken-panel" role="alert" aria-label={say!("panel-violated-alert").to_string()}>
-            <h2>{ say!("panel-violated", property = violation.property.name()) }</h2>
+            <h2>{ say!("panel-violated", property = violation.property.name()).into_html() }</h2>
             <p data-broken={violation.property.name().to_string()}>
                 { say!("panel-violated-at", at = Arg::Moment(violation.at_us), what = violation.sentence.clone()) }
                 if !others.is_empty() { { " " }{ say!("panel-violated-too", properties = all(others.iter().map(|other| other.property.name()))) } }
             </p>
             <Offers violation={violation.clone()} on_done={Callback::noop()}>
-                <button type="button" class="button" onclick={go_on} title={say!("panel-continue-hint").to_string()}>{ say!("panel-continue") }</button>
+                <button type="button" class="button" onclick={go_on} title={say!("panel-continue-hint").to_string()}>{ say!("panel-continue").into_html() }</button>
             </Offers>
         </section>
     }
@@ -78,11 +79,11 @@ pub fn Offers(props: &OffersProps) -> Html {
     let all = (off.len() != 1).then(|| (say!("panel-repair-all"), Rule::ALL.to_vec()));
     html! {
         <div class="actions" role="group" aria-label={say!("panel-offers").to_string()}>
-            <button type="button" class="button" onclick={replay} title={say!("panel-replay-hint").to_string()}>{ say!("panel-replay") }</button>
-            <button type="button" class="button" onclick={shrink} title={say!("panel-shrink-hint").to_string()}>{ say!("panel-shrink") }</button>
+            <button type="button" class="button" onclick={replay} title={say!("panel-replay-hint").to_string()}>{ say!("panel-replay").into_html() }</button>
+            <button type="button" class="button" onclick={shrink} title={say!("panel-shrink-hint").to_string()}>{ say!("panel-shrink").into_html() }</button>
             <>{ for single.chain(all).map(|(label, rules)| {
                 let onclick = doing(Box::new(move |tank| repair(tank, &rules)));
-                html! { <button key={label.to_string()} type="button" class="button" {onclick} title={say!("panel-repair-hint").to_string()}>{ label }</button> }
+                html! { <button key={label.to_string()} type="button" class="button" {onclick} title={say!("panel-repair-hint").to_string()}>{ label.into_html() }</button> }
             }) }</>
             { props.children.clone() }
         </div>
@@ -154,8 +155,8 @@ pub fn ShrinkPanel() -> Html {
             // While it goes on it changes too often to be read out.
             <p role={found.is_some().then_some("status")}>{ sentence }</p>
             <div class="actions">
-                if let Some(recording) = found { <button type="button" class="button primary" onclick={move |_: MouseEvent| show(&recording)}>{ say!("panel-shrunk-show") }</button> }
-                <button type="button" class="button" onclick={leave}>{ if task.result.is_some() { say!("panel-shrunk-leave") } else { say!("panel-cancel") } }</button>
+                if let Some(recording) = found { <button type="button" class="button primary" onclick={move |_: MouseEvent| show(&recording)}>{ say!("panel-shrunk-show").into_html() }</button> }
+                <button type="button" class="button" onclick={leave}>{ (if task.result.is_some() { say!("panel-shrunk-leave") } else { say!("panel-cancel") }).into_html() }</button>
             </div>
         </section>
     }
@@ -197,13 +198,13 @@ pub fn PlaybackPanel() -> Html {
         <section class="panel playback" aria-label={say!("panel-recording").to_string()}>
             <header>
                 <h2>{ &*view.title }</h2>
-                <span role="status">{ if view.over { say!("panel-recording-over") } else { say!("panel-recording-step", step = view.done, steps) } }</span>
+                <span role="status">{ (if view.over { say!("panel-recording-over") } else { say!("panel-recording-step", step = view.done, steps) }).into_html() }</span>
                 <button type="button" class="button icon" onclick={does(Tank::end_playback)} aria-label={say!("panel-recording-close").to_string()} title={say!("panel-recording-close").to_string()}>{ "✕" }</button>
             </header>
             <div class="actions" role="group" aria-label={say!("panel-recording-buttons").to_string()}>
                 if steps > 0 {
-                    <button type="button" class="button" aria-disabled={at_start} onclick={does(Tank::previous_mark)}>{ say!("panel-recording-back") }</button>
-                    <button type="button" class="button primary" aria-disabled={(view.done == steps).to_string()} onclick={does(Tank::next_mark)}>{ say!("panel-recording-next") }</button>
+                    <button type="button" class="button" aria-disabled={at_start} onclick={does(Tank::previous_mark)}>{ say!("panel-recording-back").into_html() }</button>
+                    <button type="button" class="button primary" aria-disabled={(view.done == steps).to_string()} onclick={does(Tank::next_mark)}>{ say!("panel-recording-next").into_html() }</button>
                     if let Some(act) = acts::named("present") { <DoButton {act} on={On::All} /> }
                 }
                 <EarlierRun />
@@ -228,6 +229,6 @@ pub fn EarlierRun() -> Html {
     let branch = *branch;
     let onclick = move |_: MouseEvent| tank.go_back();
     html! {
-        <button type="button" class="button" {onclick} data-do="earlier" title={say!("panel-earlier-hint", branch, name = name.as_str()).to_string()}>{ say!("panel-earlier", branch) }</button>
+        <button type="button" class="button" {onclick} data-do="earlier" title={say!("panel-earlier-hint", branch, name = name.as_str()).to_string()}>{ say!("panel-earlier", branch).into_html() }</button>
     }
 }

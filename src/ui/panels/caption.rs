@@ -4,11 +4,12 @@ mod source;
 
 pub use source::Latest;
 
+use crate::i18n::say;
 use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::Selected;
-use crate::words::say;
 use source::Remarks;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -78,7 +79,7 @@ pub fn Caption() -> Html {
                     <span class="caption-allowed">{ " " }{ say!("panel-caption-leaders", older = deposed, count = deposed.len()) }</span>
                 }
             </p>
-            if let Some(onclick) = why { <button type="button" class="button small" data-do="why" {onclick} title={say!("panel-caption-why-hint").to_string()}>{ say!("panel-caption-why") }</button> }
+            if let Some(onclick) = why { <button type="button" class="button small" data-do="why" {onclick} title={say!("panel-caption-why-hint").to_string()}>{ say!("panel-caption-why").into_html() }</button> }
         </section>
     }
 }

@@ -3,7 +3,8 @@
 mod source;
 
 use crate::explain::difference;
-use crate::pictures::tape::{Picture, Stretch};
+use crate::i18n::{Arg, Said, say};
+use crate::layout::tape::{Picture, Stretch};
 use crate::raft::RoleName;
 use crate::timeline::compare::{COMPARED_MAX, Pair};
 use crate::timeline::tape::{Life, Standing};
@@ -11,9 +12,9 @@ use crate::timeline::{BranchId, Target};
 use crate::ui::browser::later::{Later, later};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
 use crate::ui::words::term_class;
-use crate::words::{Arg, Said, say};
 use source::{Compared, Comparer, Parted};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -112,14 +113,14 @@ pub fn Compare() -> Html {
     let work = work.borrow();
     html! {
         <section class="compare" aria-label={say!("panel-compare").to_string()}>
-            <h3>{ say!("panel-compare") }</h3>
+            <h3>{ say!("panel-compare").into_html() }</h3>
             <div class="group">
                 { select(0, say!("panel-compare-first")) }
                 { select(1, say!("panel-compare-second")) }
-                <button type="button" class="button" data-do="compare" onclick={compare} disabled={same} title={say!("panel-compare-hint", same).to_string()}>{ say!("panel-compare-start") }</button>
+                <button type="button" class="button" data-do="compare" onclick={compare} disabled={same} title={say!("panel-compare-hint", same).to_string()}>{ say!("panel-compare-start").into_html() }</button>
             </div>
             <div role="status">
-                if work.comparer.is_busy() { <p>{ say!("panel-compare-busy") }</p> }
+                if work.comparer.is_busy() { <p>{ say!("panel-compare-busy").into_html() }</p> }
                 { for work.comparer.result(WIDTH - LEFT).zip(work.ids).map(|(result, ids)| shown(&tank, &result, ids, &work.names)) }
             </div>
         </section>
@@ -132,16 +133,16 @@ fn shown(tank: &Tank, result: &Compared, ids: Pair<BranchId>, names: &Pair<Strin
     html! {
         <div class="compare-result" data-parted={parted.map(|parted| parted.same.to_string())}>
             { match parted {
-                None => html! { <p>{ say!("panel-compare-equal", one = a, other = b) }</p> },
+                None => html! { <p>{ say!("panel-compare-equal", one = a, other = b).into_html() }</p> },
                 Some(parted) => parting_html(tank, parted, ids, names),
             } }
             if result.cut_short {
-                <p>{ say!("panel-compare-cut", events = COMPARED_MAX) }</p>
+                <p>{ say!("panel-compare-cut", events = COMPARED_MAX).into_html() }</p>
             }
             { tapes(result, names) }
             if parted.is_some() {
-                <h4>{ say!("panel-compare-end") }</h4>
-                if result.differences.is_empty() { <p>{ say!("panel-compare-same-end") }</p> }
+                <h4>{ say!("panel-compare-end").into_html() }</h4>
+                if result.differences.is_empty() { <p>{ say!("panel-compare-same-end").into_html() }</p> }
                 <ul>{ for result.differences.iter().enumerate().map(|(n, it)| html! { <li key={n}>{ difference(it, [a, b]) }</li> }) }</ul>
             }
         </div>
@@ -167,14 +168,14 @@ fn parting_html(tank: &Tank, parted: &Parted, ids: Pair<BranchId>, names: &Pair<
         };
         html! {
             <li key={at}>
-                <span>{ words }</span>
+                <span>{ words.into_html() }</span>
                 { " " }
-                <button type="button" class="button small" data-go={at.to_string()} onclick={go} title={say!("panel-compare-go-hint").to_string()}>{ say!("panel-compare-go") }</button>
+                <button type="button" class="button small" data-go={at.to_string()} onclick={go} title={say!("panel-compare-go-hint").to_string()}>{ say!("panel-compare-go").into_html() }</button>
             </li>
         }
     };
     let until = say!("panel-compare-until", events = *same, at = Arg::Moment(*same_until_us));
-    html! { <><p>{ until }</p><ul>{ row(0) }{ row(1) }</ul></> }
+    html! { <><p>{ until.into_html() }</p><ul>{ row(0) }{ row(1) }</ul></> }
 }
 
 /// Both tapes on one axis of time, with the place where they part.
@@ -185,7 +186,7 @@ fn tapes(result: &Compared, names: &Pair<String>) -> Html {
         <>
             { for pictures.iter().enumerate().map(|(at, picture)| tape(at, picture, &names[at], parted)) }
             <p class="faint compare-axis"><span>{ "0" }</span><span>{ Arg::Moment(*end_us).to_string() }</span></p>
-            <p class="faint">{ say!("panel-compare-key") }</p>
+            <p class="faint">{ say!("panel-compare-key").into_html() }</p>
         </>
     }
 }

@@ -4,12 +4,13 @@
 mod source;
 
 use crate::console::{Line, Shell};
+use crate::i18n::say;
 use crate::ui::acts;
 use crate::ui::panels::{hunt_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::page_state::use_page;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
-use crate::words::say;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -223,14 +224,14 @@ pub fn Console() -> Html {
             </div>
             <p class="console-offers" role="status">{ offered(&state.offers) }</p>
             <form class="console-form" {onsubmit}>
-                <label class="console-prompt" for={INPUT_ID}>{ say!("panel-console-command") }</label>
+                <label class="console-prompt" for={INPUT_ID}>{ say!("panel-console-command").into_html() }</label>
                 <input ref={input} id={INPUT_ID} class="console-input" type="text" autocomplete="off"
                     autocapitalize="off" spellcheck="false" enterkeyhint="go" placeholder="put x 1"
                     aria-describedby="console-keys" {onkeydown} />
-                <button type="submit" class="console-go">{ say!("panel-console-run") }</button>
+                <button type="submit" class="console-go">{ say!("panel-console-run").into_html() }</button>
             </form>
             <p class="console-keys" id="console-keys">
-                { say!("panel-console-keys") }
+                { say!("panel-console-keys").into_html() }
             </p>
         </div>
     }

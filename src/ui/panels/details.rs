@@ -7,16 +7,17 @@ mod send;
 mod server;
 mod source;
 
+use crate::i18n::{Arg, say};
 use crate::raft::ServerId;
 use crate::sim::EventId;
+use crate::sim::options::numbers::{percent_text, range_text};
 use crate::ui::panels::members::Members;
 use crate::ui::panels::questions::{AnswerDetails, Questions};
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::explained;
-use crate::ui::setup::numbers::{percent_text, range_text};
 use crate::ui::tank::Selected;
 use crate::ui::words::{Line, line};
-use crate::words::{Arg, say};
 use client::ClientDetails;
 use entry::EntryDetails;
 use message::MessageDetails;
@@ -82,7 +83,7 @@ pub fn Details() -> Html {
     html! {
         <section ref={place} class="panel details" tabindex="-1" aria-label={say!("panel-details").to_string()} id="details">
             <header class="panel-head">
-                <h2>{ title }</h2>
+                <h2>{ title.into_html() }</h2>
                 <button type="button" class="button icon" onclick={close} aria-label={say!("panel-details-close").to_string()} title={say!("panel-details-close-hint").to_string()}>{ "✕" }</button>
             </header>
             { inner }
@@ -118,11 +119,11 @@ fn EventDetails(props: &EventProps) -> Html {
     let branch = use_view(source::branch);
     let told = use_memo((id, *branch), |(id, _)| source::event(&tank, *id));
     let Some((event, text)) = &*told else {
-        return html! { <p class="faint">{ say!("panel-event-unknown") }</p> };
+        return html! { <p class="faint">{ say!("panel-event-unknown").into_html() }</p> };
     };
     html! {
         <>
-            <p class="event-sentence">{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()) }</p>
+            <p class="event-sentence">{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()).into_html() }</p>
             <Questions asked={vec![tank.why(id)]} />
             { crate::ui::panels::feed::decisions(event) }
         </>

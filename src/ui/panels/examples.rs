@@ -4,16 +4,17 @@ mod library;
 mod picture;
 mod source;
 
+use crate::i18n::{all as all_of, say};
 use crate::raft::Rule;
 use crate::sim::{Action, Setup};
 use crate::timeline::Start;
 use crate::ui::acts;
 use crate::ui::panels::{rules_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::begin;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::clip;
-use crate::words::{all as all_of, say};
 use library::{ELECTED_US, Example, GROUPS, Opens, SEED, at_sea, figure};
 use picture::{picture, use_pictures};
 use wasm_bindgen_futures::spawn_local;
@@ -109,8 +110,8 @@ pub fn Examples() -> Html {
         html! {
             <li key={*name}>
                 <button type="button" class="example" data-example={*name} {onclick}>
-                    <b>{ say!("panel-example", name = *name) }</b>
-                    <span>{ say!("panel-example-about", name = *name) }</span>
+                    <b>{ say!("panel-example", name = *name).into_html() }</b>
+                    <span>{ say!("panel-example-about", name = *name).into_html() }</span>
                     <span class="example-picture" aria-hidden="true">{ picture(name) }</span>
                 </button>
                 if let Some((report, note)) = source {
@@ -123,7 +124,7 @@ pub fn Examples() -> Html {
         <div class="examples">
             { for GROUPS.iter().map(|(group, examples)| html! {
                 <section key={*group}>
-                    <h3>{ say!("panel-example-group", group = *group) }</h3>
+                    <h3>{ say!("panel-example-group", group = *group).into_html() }</h3>
                     <ul class="plain">{ for examples.iter().map(card) }</ul>
                 </section>
             }) }

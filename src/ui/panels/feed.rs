@@ -5,16 +5,17 @@ mod source;
 mod warning;
 
 use crate::explain::{Filter, Kind, because, decides};
+use crate::i18n::{Arg, say};
 use crate::raft::{Guard, ServerId};
 use crate::sim::{Event, EventId};
 use crate::timeline::Target;
 use crate::ui::browser::sight::into_sight;
 use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::explained;
 use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words;
-use crate::words::{Arg, say};
 use source::{Cache, Row, Shown};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -88,7 +89,7 @@ pub fn Feed() -> Html {
                 onwheel={wheeled(&reading)} ontouchmove={touched(&reading)} onpointerdown={touched(&reading)} tabindex="0"
                 role="region" aria-label={say!("panel-feed").to_string()}>
                 <div class="feed-window">
-                    if !shown.more_before { <p class="feed-begin">{ say!("panel-feed-begin") }</p> }
+                    if !shown.more_before { <p class="feed-begin">{ say!("panel-feed-begin").into_html() }</p> }
                     { earlier(&pages, &shown) }
                     <ol class="feed-rows">
                         { for shown.rows.iter().map(|row| html! {
@@ -193,7 +194,7 @@ fn earlier(pages: &UseStateHandle<Vec<EventId>>, shown: &Rc<Shown>) -> Html {
         back.push(middle);
         pages.set(back);
     });
-    html! { <button type="button" class="feed-more" {onclick}>{ say!("panel-feed-earlier") }</button> }
+    html! { <button type="button" class="feed-more" {onclick}>{ say!("panel-feed-earlier").into_html() }</button> }
 }
 
 fn newest(pages: &UseStateHandle<Vec<EventId>>, reading: &Touched) -> Html {
@@ -214,9 +215,9 @@ fn newest(pages: &UseStateHandle<Vec<EventId>>, reading: &Touched) -> Html {
     html! {
         <div class="feed-newest">
             if pages.len() > 1 {
-                <button type="button" onclick={back}>{ say!("panel-feed-later") }</button>
+                <button type="button" onclick={back}>{ say!("panel-feed-later").into_html() }</button>
             }
-            <button type="button" onclick={now}>{ say!("panel-feed-newest") }</button>
+            <button type="button" onclick={now}>{ say!("panel-feed-newest").into_html() }</button>
         </div>
     }
 }
@@ -235,7 +236,7 @@ fn routine(holds: bool, list: &NodeRef, set_filter: Callback<Filter>) -> Html {
     html! {
         <p class={classes!("feed-routine", holds.then_some("holds"))}>
             { say!("panel-feed-routine") }{ " " }
-            <button type="button" {onclick}>{ say!("panel-feed-every") }</button>
+            <button type="button" {onclick}>{ say!("panel-feed-every").into_html() }</button>
         </p>
     }
 }
@@ -244,7 +245,7 @@ fn empty(shown: &Shown) -> Html {
     if !shown.rows.is_empty() || !shown.any {
         return Html::default();
     }
-    html! { <p class="feed-empty">{ say!("panel-feed-filtered") }</p> }
+    html! { <p class="feed-empty">{ say!("panel-feed-filtered").into_html() }</p> }
 }
 
 /// Up and down go from row to row.
@@ -289,10 +290,10 @@ fn FeedFilter(props: &FilterProps) -> Html {
     };
     html! {
         <div class="feed-filter" role="group" aria-label={say!("panel-feed-filter").to_string()}>
-            <button type="button" class="feed-kind" data-do="story" aria-pressed={filter.story.to_string()} onclick={story} title={say!("panel-feed-story-hint").to_string()}>{ say!("panel-feed-story") }</button>
-            <label for="feed-server">{ say!("panel-feed-server") }</label>
+            <button type="button" class="feed-kind" data-do="story" aria-pressed={filter.story.to_string()} onclick={story} title={say!("panel-feed-story-hint").to_string()}>{ say!("panel-feed-story").into_html() }</button>
+            <label for="feed-server">{ say!("panel-feed-server").into_html() }</label>
             <select id="feed-server" {onchange}>
-                    <option value="" selected={filter.server.is_none()}>{ say!("panel-feed-all") }</option>
+                    <option value="" selected={filter.server.is_none()}>{ say!("panel-feed-all").into_html() }</option>
                     { for ServerId::first(servers).map(|id| html! {
                         <option key={id.number()} value={id.to_string()} selected={filter.server == Some(id)}>
                             { id.to_string() }
@@ -305,7 +306,7 @@ fn FeedFilter(props: &FilterProps) -> Html {
                 html! {
                     <button key={kind.name()} type="button" class={classes!("feed-kind", kind.name())}
                         aria-pressed={filter.shows(kind).to_string()} {onclick}>
-                        { say!("panel-feed-kind", kind = kind.name()) }
+                        { say!("panel-feed-kind", kind = kind.name()).into_html() }
                     </button>
                 }
             }) }
@@ -372,8 +373,8 @@ fn ways_on(tank: &Tank, id: EventId) -> Html {
     let show = move |_: MouseEvent| tank.seek(Target::Events(id.0 + 1));
     html! {
         <p class="feed-why">
-            <button type="button" class="button small" data-do="why" onclick={ask}>{ say!("panel-caption-why") }</button>
-            <button type="button" class="button small" data-do="show-moment" onclick={show}>{ say!("panel-feed-show") }</button>
+            <button type="button" class="button small" data-do="why" onclick={ask}>{ say!("panel-caption-why").into_html() }</button>
+            <button type="button" class="button small" data-do="show-moment" onclick={show}>{ say!("panel-feed-show").into_html() }</button>
         </p>
     }
 }
@@ -381,7 +382,7 @@ fn ways_on(tank: &Tank, id: EventId) -> Html {
 /// What was decided in an event.
 fn guards(tank: &Tank, id: EventId) -> Html {
     let Some(event) = tank.event(id) else {
-        return html! { <p class="feed-guards">{ say!("panel-feed-gone") }</p> };
+        return html! { <p class="feed-guards">{ say!("panel-feed-gone").into_html() }</p> };
     };
     decisions(&event)
 }
@@ -389,7 +390,7 @@ fn guards(tank: &Tank, id: EventId) -> Html {
 /// What was decided in an event, decision by decision.
 pub fn decisions(event: &Event) -> Html {
     if event.guards.is_empty() {
-        return html! { <p class="feed-guards">{ say!("panel-no-decision") }</p> };
+        return html! { <p class="feed-guards">{ say!("panel-no-decision").into_html() }</p> };
     }
     html! {
         <ul class="feed-guards">

@@ -3,6 +3,7 @@
 mod source;
 
 use crate::explain::{because, decides};
+use crate::i18n::say;
 use crate::learn::figure2::{Excerpt, PARTS, SOURCES, excerpts};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Action, Event};
@@ -11,8 +12,8 @@ use crate::ui::browser::fetch;
 use crate::ui::browser::sight::into_sight;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::{Change, Page, RULES};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
-use crate::words::say;
 use source::Line;
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
@@ -88,20 +89,20 @@ pub fn Figure2() -> Html {
         html! {
             <li key={rule.name()} class={classes!(lit.then_some("lit"), (!on).then_some("is-off"))} data-line={rule.name()}>
                 <input type="checkbox" checked={on} onchange={switch} aria-label={say!("figure2-switch", rule = rule.title()).to_string()} />
-                <button type="button" onclick={click} aria-expanded={open.to_string()}>{ rule.title() }</button>
-                <span class="count">{ say!("figure2-count", decided = line.decided, mattered = line.mattered) }</span>
+                <button type="button" onclick={click} aria-expanded={open.to_string()}>{ rule.title().into_html() }</button>
+                <span class="count">{ say!("figure2-count", decided = line.decided, mattered = line.mattered).into_html() }</span>
                 if open && !clicked.asks { { firings(&tank, line, rule) }<Rust {rule} /> }
             </li>
         }
     };
     html! {
         <details class="figure2" ref={figure}>
-            <summary>{ say!("figure2-title") }</summary>
-            <p>{ say!("figure2-note") }{ " " }<button type="button" class="button small" data-do="which-rule" aria-pressed={clicked.asks.to_string()} aria-disabled={about.is_none().to_string()} onclick={ask}>{ say!("figure2-ask") }</button></p>
+            <summary>{ say!("figure2-title").into_html() }</summary>
+            <p>{ say!("figure2-note") }{ " " }<button type="button" class="button small" data-do="which-rule" aria-pressed={clicked.asks.to_string()} aria-disabled={about.is_none().to_string()} onclick={ask}>{ say!("figure2-ask").into_html() }</button></p>
             if let Some(event) = about.filter(|_| clicked.asks) { { question(&tank, &event, clicked.rule) } }
             { for PARTS.iter().map(|(part, rules)| html! {
                 <section key={*part}>
-                    <h3>{ say!("figure2-part", part = *part) }</h3>
+                    <h3>{ say!("figure2-part", part = *part).into_html() }</h3>
                     <ul class="plain">{ for rules.iter().copied().map(row) }</ul>
                 </section>
             }) }
@@ -116,7 +117,7 @@ fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
     html! {
         <p class="reply" role="status">
             { say!("figure2-question", what) }
-            if let Some(right) = right { { " " }<b data-right={right.to_string()}>{ say!("figure2-verdict", right) }</b> }
+            if let Some(right) = right { { " " }<b data-right={right.to_string()}>{ say!("figure2-verdict", right).into_html() }</b> }
         </p>
     }
 }
@@ -128,11 +129,11 @@ fn firings(tank: &Tank, line: &Line, rule: Rule) -> Html {
         let why = because(event.guards.iter().find(|guard| guard.rule == rule)?);
         let (tank, id) = (tank.clone(), event.id);
         let onclick = move |_: MouseEvent| tank.select(Some(Selected::Event(id)));
-        Some(html! { <li key={id.0}><button type="button" {onclick}>{ say!("figure2-firing", server = event.server.map_or_else(String::new, |id| id.to_string()), why) }</button></li> })
+        Some(html! { <li key={id.0}><button type="button" {onclick}>{ say!("figure2-firing", server = event.server.map_or_else(String::new, |id| id.to_string()), why).into_html() }</button></li> })
     });
     let shown: Vec<Html> = shown.collect();
     html! {
-        if shown.is_empty() { <p>{ say!("figure2-never") }</p> } else { <ol class="plain firings">{ for shown }</ol> }
+        if shown.is_empty() { <p>{ say!("figure2-never").into_html() }</p> } else { <ol class="plain firings">{ for shown }</ol> }
     }
 }
 
@@ -163,7 +164,7 @@ fn Rust(props: &RustProps) -> Html {
     });
     let line = |(text, decides): &(String, bool)| html! { <>if *decides { <mark>{ text }</mark> } else { { text } }{ "\n" }</> };
     let function = |(file, excerpt): &(&str, Excerpt)| {
-        html! { <><code>{ format!("src/raft/{file}:{}", excerpt.line) }</code><pre lang="en">{ for excerpt.lines.iter().map(line) }</pre></> }
+        html! { <><code>{ format!("crates/raft/src/{file}:{}", excerpt.line) }</code><pre lang="en">{ for excerpt.lines.iter().map(line) }</pre></> }
     };
     match &*found {
         Ok(functions) => html! { <div class="rust" ref={place}>{ for functions.iter().map(function) }</div> },

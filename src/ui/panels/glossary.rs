@@ -1,10 +1,11 @@
 //! The glossary: every term with its meaning.
 
+use crate::i18n::say;
 use crate::questions::TERMS;
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::{meaning, name};
-use crate::words::say;
 use yew::prelude::*;
 
 /// The list of all terms.
@@ -15,10 +16,10 @@ pub fn GlossaryDialog() -> Html {
     let close = Callback::from(move |()| page.dispatch(Change::Close(Open::Glossary)));
     html! {
         <Dialog {open} title={say!("term-glossary").to_string()} on_close={close}>
-            <p class="faint">{ say!("term-glossary-about") }</p>
+            <p class="faint">{ say!("term-glossary-about").into_html() }</p>
             <dl class="glossary">
                 { for TERMS.iter().map(|term| html! {
-                    <div key={*term}><dt>{ name(term) }</dt><dd>{ meaning(term) }</dd></div>
+                    <div key={*term}><dt>{ name(term).into_html() }</dt><dd>{ meaning(term) }</dd></div>
                 }) }
             </dl>
         </Dialog>

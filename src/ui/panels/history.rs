@@ -1,14 +1,15 @@
 //! A history of clients' operations from a file: judged in the worker, and drawn.
 
+use crate::i18n::say;
 use crate::ui::browser::files;
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::Dialog;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::kept::shelf::{Given, tell_of_histories};
 use crate::ui::tank::Tone;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::{Judged, Judging, News};
 use crate::ui::work::worker::Work;
-use crate::words::say;
 use js_sys::Array;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -60,9 +61,9 @@ fn Judgement(props: &JudgementProps) -> Html {
                 if let News::Judging(at) = news { *at } else { Judging::default() };
             html! {
                 <div class="judging">
-                    <p role="status">{ if keys == 0 { say!("history-reading") } else { say!("history-judging", judged, keys, steps) } }</p>
+                    <p role="status">{ (if keys == 0 { say!("history-reading") } else { say!("history-judging", judged, keys, steps) }).into_html() }</p>
                     <progress max={keys.max(1).to_string()} value={judged.to_string()} aria-label={say!("history-progress").to_string()}></progress>
-                    <button type="button" class="button" data-do="history-cancel" onclick={cancel}>{ say!("export-cancel") }</button>
+                    <button type="button" class="button" data-do="history-cancel" onclick={cancel}>{ say!("export-cancel").into_html() }</button>
                 </div>
             }
         }
@@ -154,8 +155,8 @@ fn Verdict(props: &VerdictProps) -> Html {
             <div ref={room} class="judged-picture" role="group" tabindex="0" aria-label={say!("history-picture").to_string()}>
                 <img ref={image} alt={title.clone()} {onload} />
             </div>
-            <p class="faint">{ say!("history-picture-signs") }</p>
-            <button type="button" class="button" data-do="history-save" onclick={save}>{ say!("history-save") }</button>
+            <p class="faint">{ say!("history-picture-signs").into_html() }</p>
+            <button type="button" class="button" data-do="history-save" onclick={save}>{ say!("history-save").into_html() }</button>
         </>
     }
 }

@@ -1,15 +1,16 @@
 //! Random faults from here on, in many runs: a hunt for violations in the worker, while the page goes on.
 
 use crate::explore::Plan;
+use crate::i18n::say;
 use crate::timeline::Caption;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::{number, value_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::desk::{self, Task};
 use crate::ui::work::hunting::Storms;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::{Caught, News};
-use crate::words::say;
 use std::cell::RefCell;
 use yew::prelude::*;
 
@@ -114,13 +115,13 @@ pub fn HuntPanel() -> Html {
     let busy = task.as_ref().as_ref().is_some_and(|task| task.result.is_none());
     html! {
         <section class="options-panel search" aria-label={say!("panel-hunt").to_string()}>
-            <h3>{ say!("panel-hunt") }</h3>
-            <p class="faint">{ say!("panel-hunt-about") }</p>
+            <h3>{ say!("panel-hunt").into_html() }</h3>
+            <p class="faint">{ say!("panel-hunt-about").into_html() }</p>
             <form {onsubmit} novalidate=true>
                 <label>{ say!("panel-hunt-plan") }
                     <select class="field" name="plan" {onchange}>
-                        <option value="" selected={form.plan == Plan::Figure2}>{ say!("panel-hunt-plan-figure2") }</option>
-                        <option value="all" selected={form.plan == Plan::All}>{ say!("panel-hunt-plan-all") }</option>
+                        <option value="" selected={form.plan == Plan::Figure2}>{ say!("panel-hunt-plan-figure2").into_html() }</option>
+                        <option value="all" selected={form.plan == Plan::All}>{ say!("panel-hunt-plan-all").into_html() }</option>
                     </select>
                 </label>
                 <div class="setup-grid">
@@ -135,8 +136,8 @@ pub fn HuntPanel() -> Html {
                     }) }
                 </div>
                 <div class="group">
-                    <button type="submit" class="button primary" data-do="hunt">{ say!("panel-hunt-start") }</button>
-                    if busy { <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel") }</button> }
+                    <button type="submit" class="button primary" data-do="hunt">{ say!("panel-hunt-start").into_html() }</button>
+                    if busy { <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel").into_html() }</button> }
                 </div>
             </form>
             <p class="trouble" role="alert">{ (*trouble).clone() }</p>
@@ -151,7 +152,7 @@ fn shown(tank: &Tank, task: &Task) -> Html {
         let Job::Hunt(Storms { runs: all, .. }) = &*task.job else { return html! {} };
         let (runs, minutes) = (task.hunted.runs, task.hunted.seconds / 60);
         return html! {
-            <p class="search-progress" data-hunted={runs.to_string()}>{ say!("panel-hunt-progress", runs, all = *all, minutes) }</p>
+            <p class="search-progress" data-hunted={runs.to_string()}>{ say!("panel-hunt-progress", runs, all = *all, minutes).into_html() }</p>
         };
     };
     let caught = match task.result.as_deref() {
@@ -172,7 +173,7 @@ fn shown(tank: &Tank, task: &Task) -> Html {
     html! {
         <div class="search-result">
             <p role="status">{ outcome }</p>
-            if let Some(caught) = caught { <button type="button" class="button primary" onclick={move |_: MouseEvent| open(&caught)}>{ say!("panel-hunt-show") }</button> }
+            if let Some(caught) = caught { <button type="button" class="button primary" onclick={move |_: MouseEvent| open(&caught)}>{ say!("panel-hunt-show").into_html() }</button> }
         </div>
     }
 }

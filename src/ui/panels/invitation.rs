@@ -3,15 +3,16 @@
 
 mod source;
 
+use crate::i18n::say;
 use crate::sim::Action;
 use crate::ui::acts::{self, On, Scene};
 use crate::ui::browser::prefs;
 use crate::ui::panels::learn;
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::page_state::{Change, EXAMPLES, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::sentence;
-use crate::words::say;
 use source::did;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -84,12 +85,12 @@ pub fn Invitation() -> Html {
                 <div class="invitation-offers" role="toolbar">
                     <Invited act="ask" label={say!("panel-invitation-write").to_string()} />
                     <Invited act="crash-leader" label={say!("panel-invitation-crash").to_string()} />
-                    <button type="button" class="button small" onclick={examples}>{ say!("panel-invitation-choose") }</button>
+                    <button type="button" class="button small" onclick={examples}>{ say!("panel-invitation-choose").into_html() }</button>
                 </div>
-                <p>{ say!("panel-invitation-text", offer = name) }</p>
+                <p>{ say!("panel-invitation-text", offer = name).into_html() }</p>
             } else {
-                <p>{ say!("panel-invitation-text", offer = name) }</p>
-                <button type="button" class="button small" data-do="examples" onclick={examples}>{ say!("panel-invitation-examples") }</button>
+                <p>{ say!("panel-invitation-text", offer = name).into_html() }</p>
+                <button type="button" class="button small" data-do="examples" onclick={examples}>{ say!("panel-invitation-examples").into_html() }</button>
             }
             <button type="button" class="button small icon" data-do="dismiss-invitation" aria-label={say!("panel-invitation-dismiss").to_string()} title={say!("panel-invitation-dismiss").to_string()} onclick={dismiss}>{ "✕" }</button>
         </div>

@@ -4,12 +4,13 @@
 mod source;
 
 use crate::check::{Property, Violation};
+use crate::i18n::{Arg, Said, say};
 use crate::ui::panels::broken::Offers;
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
-use crate::words::{Arg, Said, say};
 use yew::prelude::*;
 
 /// How many lamps there are.
@@ -157,19 +158,19 @@ fn promise(
 ) -> Html {
     html! {
         <section key={property.word()} class="promise">
-            if property.name().to_string() != title { <h3>{ property.name() }</h3> }
+            if property.name().to_string() != title { <h3>{ property.name().into_html() }</h3> }
             <p>{ property.sentence() }{ " " }<span class="option-section">{ citation(property).to_string() }</span></p>
             if let Some((violation, events)) = violation {
-                <p class="trouble">{ say!("panel-violated-at", at = Arg::Moment(violation.at_us), what = violation.sentence.clone()) }</p>
+                <p class="trouble">{ say!("panel-violated-at", at = Arg::Moment(violation.at_us), what = violation.sentence.clone()).into_html() }</p>
                 <dl class="lines">{ for violation.values.iter().enumerate().map(|(n, fact)| html! {
                     <div key={n}><dt>{ fact.label.to_string() }</dt><dd>{ fact.text.to_string() }</dd></div>
                 }) }</dl>
                 <ul class="plain" aria-label={say!("panel-violated-by").to_string()}>{ for events.iter().enumerate().map(|(n, text)| html! { <li key={n}>{ text }</li> }) }</ul>
                 <Offers violation={violation.clone()} on_done={on_done.clone()} />
             } else if undecided > 0 {
-                <p class="warning">{ say!("panel-undecided", replies = undecided) }</p>
+                <p class="warning">{ say!("panel-undecided", replies = undecided).into_html() }</p>
             } else {
-                <p class="holds">{ say!("panel-holds") }</p>
+                <p class="holds">{ say!("panel-holds").into_html() }</p>
             }
         </section>
     }

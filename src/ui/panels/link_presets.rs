@@ -1,9 +1,10 @@
 //! The ways in which links fail that have a name, to be chosen from a list.
 
+use crate::i18n::say;
 use crate::sim::{Action, LinkPreset};
 use crate::ui::acts::ActionButton;
 use crate::ui::pieces::fields::value_of;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// What the list needs.
@@ -29,14 +30,14 @@ pub fn LinkPresets(props: &LinkPresetsProps) -> Html {
     };
     html! {
         <div class="group link-presets" role="group" aria-label={say!("panel-links").to_string()}>
-            <span class="links-instead">{ say!("panel-links-instead") }</span>
+            <span class="links-instead">{ say!("panel-links-instead").into_html() }</span>
             <select class="field" aria-label={say!("panel-links-pattern").to_string()} aria-description={preset.sentence().to_string()} {onchange}>
                 { for LinkPreset::ALL.into_iter().map(|one| html! {
                     <option key={one.name()} value={one.name()} selected={one == *preset}>{ one.title().to_string() }</option>
                 }) }
             </select>
             <ActionButton {action} name="link-preset" label={say!("panel-links-apply").to_string()} hint={preset.sentence().to_string()} done={props.done.clone()} />
-            <p class="links-about" aria-live="polite">{ preset.sentence() }</p>
+            <p class="links-about" aria-live="polite">{ preset.sentence().into_html() }</p>
         </div>
     }
 }

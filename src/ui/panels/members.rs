@@ -3,6 +3,7 @@
 
 mod source;
 
+use crate::i18n::{Said, say};
 use crate::raft::quorum::majority_of;
 use crate::raft::{Change, Configuration, MAX_SERVERS, ServerId, ServerSet};
 use crate::sim::Action;
@@ -10,9 +11,9 @@ use crate::ui::acts::{self, ActionButton, DoButton, On, Place};
 use crate::ui::panels::seas::SeaMenu;
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::place::joint_sentence;
 use crate::ui::words::{Line, line};
-use crate::words::{Said, say};
 use source::MembersView;
 use yew::prelude::*;
 
@@ -114,16 +115,16 @@ pub fn Members() -> Html {
                 { for learners_sentences(now).into_iter().map(|sentence| format!(" {sentence}")) }
             </p>
             { acts::group(say!("panel-members-add"), Place::Members, On::All) }
-            <h3>{ say!("panel-members-change", joint = now.is_joint()) }</h3>
+            <h3>{ say!("panel-members-change", joint = now.is_joint()).into_html() }</h3>
             <table class="peers members">
-                <thead><tr><th scope="col">{ say!("panel-server") }</th><th scope="col">{ say!("panel-members-now") }</th>if !now.is_joint() { <th scope="col">{ say!("panel-members-next") }</th> }</tr></thead>
+                <thead><tr><th scope="col">{ say!("panel-server").into_html() }</th><th scope="col">{ say!("panel-members-now").into_html() }</th>if !now.is_joint() { <th scope="col">{ say!("panel-members-next").into_html() }</th> }</tr></thead>
                 <tbody>{ for ids.iter().map(|id| html! {
                     <tr key={id.number()}>
                         <th scope="row">{ id.to_string() }</th>
-                        <td>{ role_words(now, *id, retired.contains(*id)) }</td>
+                        <td>{ role_words(now, *id, retired.contains(*id)).into_html() }</td>
                         if !now.is_joint() {
                             <td><select class="field" aria-label={say!("panel-member-next", server = *id).to_string()} onchange={choose(*id)}>
-                                { for ROLES.iter().enumerate().map(|(n, name)| html! { <option key={*name} value={*name} selected={n == to_be(*id)}>{ say!("panel-member", is = *name, retired = false) }</option> }) }
+                                { for ROLES.iter().enumerate().map(|(n, name)| html! { <option key={*name} value={*name} selected={n == to_be(*id)}>{ say!("panel-member", is = *name, retired = false).into_html() }</option> }) }
                             </select></td>
                         }
                     </tr>
@@ -134,7 +135,7 @@ pub fn Members() -> Html {
                 if differs {
                     <ActionButton action={Action::Change { change: joint, at: None }} label={say!("panel-members-ask").to_string()} hint={say!("panel-members-ask-hint").to_string()} class="primary" />
                 } else {
-                    <p class="faint">{ say!("panel-members-choose") }</p>
+                    <p class="faint">{ say!("panel-members-choose").into_html() }</p>
                 }
             }
         </>

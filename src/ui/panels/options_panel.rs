@@ -1,17 +1,18 @@
 //! The options, as fields with a sentence each: in the setup for the next run, and in a panel for the
 //! one that runs.
 
+use crate::i18n::say;
 use crate::sim::{Action, Options};
 use crate::ui::acts;
 use crate::ui::panels::schedules::Schedules;
 use crate::ui::panels::workload::Load;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::explained;
 use crate::ui::setup::options;
 use crate::ui::setup::options::{Field, GROUPS, PRESETS, Row, choice_label, short};
 use crate::ui::tank::{Tank, Tone};
-use crate::words::say;
 use yew::prelude::*;
 
 /// Buttons for the presets.
@@ -20,7 +21,7 @@ pub fn presets(now: &Options, choose: &Callback<Options>) -> Html {
         { for PRESETS.into_iter().filter_map(|name| {
             let options = options::preset(name, now)?;
             let onclick = choose.reform(move |_: MouseEvent| options.clone());
-            Some(html! { <button key={name} type="button" class="button" title={say!("panel-preset-hint", name).to_string()} data-preset={name} {onclick}>{ say!("panel-preset", name) }</button> })
+            Some(html! { <button key={name} type="button" class="button" title={say!("panel-preset-hint", name).to_string()} data-preset={name} {onclick}>{ say!("panel-preset", name).into_html() }</button> })
         }) }
     }
 }
@@ -34,11 +35,11 @@ pub fn warnings(options: &Options) -> Html {
 pub fn option_rows(get: &dyn Fn(&Row) -> String, change: &Callback<(&'static str, String)>) -> Html {
     html! {
         <>
-            <p class="options-key">{ say!("panel-options-key") }</p>
+            <p class="options-key">{ say!("panel-options-key").into_html() }</p>
             <div class="options-grid">
                 { for GROUPS.into_iter().map(|(group, rows)| html! {
                     <fieldset key={group} class="options">
-                        <legend>{ options::group(group) }</legend>
+                        <legend>{ options::group(group).into_html() }</legend>
                         { for rows.iter().map(|row| option_row(row, get(row), change)) }
                     </fieldset>
                 }) }
@@ -59,7 +60,7 @@ fn option_row(row: &'static Row, value: String, change: &Callback<(&'static str,
     } else {
         html! {
             <select class="field" name={row.name} {onchange} aria-description={sentence.clone()}>
-                { for choices.iter().map(|name| html! { <option key={*name} value={short(name)} selected={value == short(name)}>{ choice_label(name) }</option> }) }
+                { for choices.iter().map(|name| html! { <option key={*name} value={short(name)} selected={value == short(name)}>{ choice_label(name).into_html() }</option> }) }
             </select>
         }
     };
@@ -67,7 +68,7 @@ fn option_row(row: &'static Row, value: String, change: &Callback<(&'static str,
         <div key={row.name} class={classes!("option", flag.then_some("flag"))}>
             <label>
                 if flag { { field.clone() } }
-                <span>{ row.label() }</span>
+                <span>{ row.label().into_html() }</span>
                 if !flag { { field } }
             </label>
             <p>{ explained(sentence, true) }{ " " }<span class="option-section">{ row.section }</span></p>
@@ -99,7 +100,7 @@ pub fn OptionsPanel() -> Html {
     };
     html! {
         <div class="options-panel">
-            <p class="faint">{ say!("panel-options-note") }</p>
+            <p class="faint">{ say!("panel-options-note").into_html() }</p>
             <div class="group" role="group" aria-label={say!("panel-presets").to_string()}>{ presets(&options, &put) }</div>
             <div aria-live="polite">{ warnings(&options) }</div>
             <Schedules />

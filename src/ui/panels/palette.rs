@@ -2,14 +2,15 @@
 
 mod source;
 
+use crate::i18n::say;
 use crate::ui::acts::Scene;
 use crate::ui::panels::{examples, search_panel};
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page_state::{Change, Open, Page, SEARCH, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
-use crate::words::say;
 use source::{Find, Goal, finds};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -99,7 +100,7 @@ fn Finder() -> Html {
             <ul ref={list} id="palette-list" class="plain" role="listbox" aria-label={say!("palette-found").to_string()}>
                 { for found.iter().enumerate().map(|(at, find)| option(at, find, *chosen == at, &go)) }
             </ul>
-            <p class="faint" role="status">{ say!("palette-count", count = found.len()) }</p>
+            <p class="faint" role="status">{ say!("palette-count", count = found.len()).into_html() }</p>
         </div>
     }
 }
@@ -126,10 +127,10 @@ fn option(at: usize, find: &Find, chosen: bool, go: &Rc<impl Fn(usize) + 'static
             aria-disabled={find.why_not.is_some().then_some("true")} {onclick}>
             <span class="palette-label">
                 { &find.label }
-                if let Some(why) = &find.why_not { <span class="faint">{ say!("palette-why-not", why = why.as_str()) }</span> }
+                if let Some(why) = &find.why_not { <span class="faint">{ say!("palette-why-not", why = why.as_str()).into_html() }</span> }
             </span>
             if !find.key.is_empty() { <kbd>{ find.key }</kbd> }
-            <span class="faint">{ find.kind() }</span>
+            <span class="faint">{ find.kind().into_html() }</span>
         </li>
     }
 }

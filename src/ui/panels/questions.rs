@@ -4,15 +4,16 @@ mod source;
 
 pub use source::{Told, tell};
 
+use crate::i18n::{Arg, say};
 use crate::questions::{Answer, Asked, Question};
 use crate::raft::ServerId;
 use crate::timeline::Target;
 use crate::ui::panels::examples;
 use crate::ui::panels::feed::decisions;
 use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank, Tone};
-use crate::words::{Arg, say};
 use source::Given;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -80,7 +81,7 @@ pub fn answered(answer: &Answer) -> Html {
             if let Some(line) = answer.line {
                 <p class="answer-line" data-line={line.name()}>{ line.said() }{ say!("full-stop") }</p>
             } else if let Some(rule) = answer.rule {
-                <p class="answer-line" title={say!("page-help-sources").to_string()}>{ say!("ask-rule", rule = rule.title(), section = rule.section()) }</p>
+                <p class="answer-line" title={say!("page-help-sources").to_string()}>{ say!("ask-rule", rule = rule.title(), section = rule.section()).into_html() }</p>
             }
         </div>
     }
@@ -109,19 +110,19 @@ pub fn AnswerDetails(props: &AnswerProps) -> Html {
     html! {
         <>
             <div role="status">{ answered(answer) }</div>
-            if off { <p class="warning">{ say!("ask-rule-off") }</p> }
+            if off { <p class="warning">{ say!("ask-rule-off").into_html() }</p> }
             { for answer.run.as_ref().map(|shown| run_button(&tank, asked, shown)) }
             { for answer.example.map(|name| example_button(&tank, name)) }
-            if !given.shown.is_empty() { <h3>{ say!("ask-show") }</h3>{ events(&tank, &given.shown) } }
+            if !given.shown.is_empty() { <h3>{ say!("ask-show").into_html() }</h3>{ events(&tank, &given.shown) } }
             if !answer.then.is_empty() {
-                <h3>{ say!("ask-then") }</h3>
+                <h3>{ say!("ask-then").into_html() }</h3>
                 <Questions asked={answer.then.clone()} />
             }
             { for decided(&tank, &given) }
             <p class="answer-foot">
-                if let Some(back) = back { <button type="button" class="button small" data-do="question-back" onclick={select(back)}>{ say!("ask-back") }</button> }
-                <span>{ say!("ask-as-of", at = Arg::Moment(given.at_us)) }</span>
-                if *passed { <button type="button" class="button small" data-do="ask-again" onclick={renew}>{ say!("ask-again") }</button> }
+                if let Some(back) = back { <button type="button" class="button small" data-do="question-back" onclick={select(back)}>{ say!("ask-back").into_html() }</button> }
+                <span>{ say!("ask-as-of", at = Arg::Moment(given.at_us)).into_html() }</span>
+                if *passed { <button type="button" class="button small" data-do="ask-again" onclick={renew}>{ say!("ask-again").into_html() }</button> }
             </p>
         </>
     }
@@ -157,7 +158,7 @@ pub fn events(tank: &Tank, shown: &[Told]) -> Html {
 fn decided(tank: &Tank, given: &Given) -> Option<Html> {
     let id = *given.answer.events.first()?;
     let event = tank.event(id).filter(|event| !event.guards.is_empty())?;
-    Some(html! { <><h3>{ say!("ask-decisions") }</h3>{ decisions(&event) }</> })
+    Some(html! { <><h3>{ say!("ask-decisions").into_html() }</h3>{ decisions(&event) }</> })
 }
 
 /// Shows a run that has not happened, as a branch of its own.
@@ -172,7 +173,7 @@ fn run_button(tank: &Tank, asked: Asked, shown: &crate::questions::Shown) -> Htm
             }
         }
     };
-    html! { <p><button type="button" class="button primary" data-do="show-run" {onclick} title={say!("ask-run-hint").to_string()}>{ say!("ask-run") }</button></p> }
+    html! { <p><button type="button" class="button primary" data-do="show-run" {onclick} title={say!("ask-run-hint").to_string()}>{ say!("ask-run").into_html() }</button></p> }
 }
 
 /// Opens an example.
@@ -180,5 +181,5 @@ fn example_button(tank: &Tank, name: &'static str) -> Html {
     let tank = tank.clone();
     let onclick = move |_: MouseEvent| examples::show(&tank, name, 0);
     let title = say!("panel-example", name);
-    html! { <p><button type="button" class="question" data-do="show-example" {onclick}>{ say!("ask-example", title) }</button></p> }
+    html! { <p><button type="button" class="question" data-do="show-example" {onclick}>{ say!("ask-example", title).into_html() }</button></p> }
 }

@@ -1,15 +1,16 @@
 //! The rules of Raft, each of which can be turned off: which property is violated then, and a recording that shows it.
 
 use crate::check::Property;
+use crate::i18n::{Said, all, say};
 use crate::raft::{Rule, Rules};
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
 use crate::ui::panels::figure2::{Figure2, set};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::explained;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::{Said, all, say};
 use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -131,7 +132,7 @@ pub fn RulesOff() -> Html {
     let onclick = move |_: MouseEvent| set(&tank, Rules::ALL_ON);
     html! {
         <button type="button" class="button small rules-off" {onclick} title={say!("panel-rules-off-hint", rules = all(off.iter().copied())).to_string()}>
-            { say!("panel-rules-off", count = off.len()) }
+            { say!("panel-rules-off", count = off.len()).into_html() }
         </button>
     }
 }
@@ -169,17 +170,17 @@ pub fn RulesPanel() -> Html {
     let reload = move |_: MouseEvent| again.emit(());
     html! {
         <div class="options-panel rules">
-            <p class="warning">{ say!("panel-rules-note") }</p>
+            <p class="warning">{ say!("panel-rules-note").into_html() }</p>
             <RulesOff />
             <Figure2 />
             if let Index::Missing(sentence) = &index {
-                <p class="trouble" role="alert">{ sentence }{ " " }<button type="button" class="button small" onclick={reload}>{ say!("panel-try-again") }</button></p>
+                <p class="trouble" role="alert">{ sentence }{ " " }<button type="button" class="button small" onclick={reload}>{ say!("panel-try-again").into_html() }</button></p>
             }
             <label class="rules-search">{ say!("panel-search") }
                 <input class="field" type="search" name="rule" value={(*wanted).clone()} oninput={onsearch} placeholder={say!("panel-rules-example").to_string()} autocomplete="off" />
             </label>
-            <p class="unseen" role="status">{ say!("panel-rules-count", count) }</p>
-            if count == 0 { <p>{ say!("panel-rules-none") }</p> }
+            <p class="unseen" role="status">{ say!("panel-rules-count", count).into_html() }</p>
+            if count == 0 { <p>{ say!("panel-rules-none").into_html() }</p> }
             <div>{ for shown.into_iter().map(|(group, rules)| html! {
                 <fieldset key={group.clone()} class="options">
                     <legend>{ group }</legend>
@@ -217,18 +218,18 @@ fn rule_row(tank: &Tank, rule: Rule, rules: Rules, rows: &Rc<Vec<Row>>) -> Html 
     };
     html! {
         <div key={rule.name()} class={classes!("option", "flag", (!on).then_some("is-off"))} data-rule={rule.name()}>
-            <label><input type="checkbox" name={rule.name()} checked={on} {onchange} /><span class="rule-title">{ rule.title() }</span></label>
+            <label><input type="checkbox" name={rule.name()} checked={on} {onchange} /><span class="rule-title">{ rule.title().into_html() }</span></label>
             <p><code>{ rule.name() }</code>{ " " }<span class="option-section">{ rule.section() }</span>{ " " }{ explained(say!("panel-rule-off", what = rule.off()), true) }</p>
             if !on && rows.iter().any(|row| row.rule == rule && row.recording.is_some()) {
-                <p class="warning">{ say!("panel-rule-needs-faults") }</p>
+                <p class="warning">{ say!("panel-rule-needs-faults").into_html() }</p>
             }
             <div>{ for rows.iter().filter(|row| row.rule == rule).map(|row| {
-                let Some(file) = row.recording.clone() else { return html! { <p>{ row.story() }</p> } };
+                let Some(file) = row.recording.clone() else { return html! { <p>{ row.story().into_html() }</p> } };
                 let (tank, key) = (tank.clone(), file.clone());
                 let name = file.trim_end_matches(".json").to_owned();
                 let onclick = move |_: MouseEvent| show(&tank, &name, without(rule), 0);
                 html! {
-                    <p key={key} class="rule-story"><button type="button" class="button small" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me") }</button>{ " " }{ row.story() }</p>
+                    <p key={key} class="rule-story"><button type="button" class="button small" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>{ " " }{ row.story() }</p>
                 }
             }) }</div>
         </div>

@@ -1,5 +1,6 @@
 //! The list of kept runs, in a dialog.
 
+use crate::i18n::{self, Arg, say};
 use crate::timeline::shelf::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
 use crate::timeline::{NAME_MAX, shelf::Record};
 use crate::ui::browser::files;
@@ -7,11 +8,11 @@ use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::kept;
 use crate::ui::runs::kept::shelf::{self, Entry, Place, Said};
 use crate::ui::runs::kept::store::{self, Trouble};
 use crate::ui::words::sentence;
-use crate::words::{self, Arg, say};
 use js_sys::{Date, Object, Reflect};
 use std::future::Future;
 use std::rc::Rc;
@@ -88,9 +89,9 @@ fn Runs() -> Html {
     };
     html! {
         <div class="runs">
-            <p class="faint">{ say!("panel-runs-note", unnamed = UNNAMED_MAX, untouched = UNTOUCHED_MAX, megabytes = BYTES_MAX >> 20) }</p>
+            <p class="faint">{ say!("panel-runs-note", unnamed = UNNAMED_MAX, untouched = UNTOUCHED_MAX, megabytes = BYTES_MAX >> 20).into_html() }</p>
             <div class="group">
-                <button type="button" class="button" data-do="add-runs" onclick={pick} title={say!("panel-runs-add-hint").to_string()}>{ say!("panel-runs-add") }</button>
+                <button type="button" class="button" data-do="add-runs" onclick={pick} title={say!("panel-runs-add-hint").to_string()}>{ say!("panel-runs-add").into_html() }</button>
                 <Undo list={list.clone()} />
                 <input ref={picker} type="file" multiple=true class="unseen" accept={files::KINDS} tabindex="-1" aria-hidden="true" {onchange} />
             </div>
@@ -98,7 +99,7 @@ fn Runs() -> Html {
                 { for said.iter().enumerate().map(|(n, (good, text))| html! { <p key={n} class={classes!((!good).then_some("trouble"))}>{ text }</p> }) }
             </div>
             { match &*entries {
-                None => html! { <p>{ say!("panel-runs-loading") }</p> },
+                None => html! { <p>{ say!("panel-runs-loading").into_html() }</p> },
                 Some(Err(trouble)) => html! { <p class="trouble">{ trouble.sentence() }</p> },
                 Some(Ok(all)) => rows(all, &list),
             } }
@@ -154,15 +155,15 @@ fn rows(all: &Rc<Vec<Entry>>, list: &List) -> Html {
             }) }
         </ul>
         <div class="group">
-            <p class="faint">{ say!("panel-runs-total", count = all.len(), size = size(bytes)) }</p>
-            <button type="button" class="button small" data-do="save-runs" onclick={save_all} title={say!("panel-runs-save-all-hint").to_string()}>{ say!("panel-runs-save-all") }</button>
+            <p class="faint">{ say!("panel-runs-total", count = all.len(), size = size(bytes)).into_html() }</p>
+            <button type="button" class="button small" data-do="save-runs" onclick={save_all} title={say!("panel-runs-save-all-hint").to_string()}>{ say!("panel-runs-save-all").into_html() }</button>
             { does(say!("panel-runs-delete-all"), say!("panel-runs-delete-all-hint"), none, delete_all) }
         </div>
         </>
     }
 }
 
-fn size(bytes: u64) -> words::Said {
+fn size(bytes: u64) -> i18n::Said {
     match bytes {
         0..1000 => say!("panel-bytes", bytes),
         1000..1_000_000 => say!("panel-kilobytes", kilobytes = bytes / 1000),
@@ -265,8 +266,8 @@ fn Row(props: &RowProps) -> Html {
             <div class="group">
                 <input class="field run-name" type="text" value={record.name.clone()} placeholder={title.clone()} maxlength={NAME_MAX.to_string()}
                     aria-label={say!("panel-run-name", title = title.clone()).to_string()} readonly={is_elsewhere || unreadable.is_some()} onchange={rename} autocomplete="off" />
-                if is_here { <span class="run-place">{ say!("panel-run-is-here") }</span> }
-                if is_elsewhere { <span class="run-place">{ say!("panel-run-is-elsewhere") }</span> }
+                if is_here { <span class="run-place">{ say!("panel-run-is-here").into_html() }</span> }
+                if is_elsewhere { <span class="run-place">{ say!("panel-run-is-elsewhere").into_html() }</span> }
             </div>
             <p class="run-facts">{ match &broken {
                 Some(why) => format!("{} · {why}", when(record.stored_ms)),
@@ -283,18 +284,13 @@ fn Row(props: &RowProps) -> Html {
 }
 
 /// A button that says why it would do nothing, if so.
-fn does(
-    label: words::Said,
-    hint: words::Said,
-    why: Option<words::Said>,
-    onclick: Callback<MouseEvent>,
-) -> Html {
+fn does(label: i18n::Said, hint: i18n::Said, why: Option<i18n::Said>, onclick: Callback<MouseEvent>) -> Html {
     let idle = why.is_some();
     let sentence = why.map_or_else(|| hint.into(), sentence);
     let onclick = if idle { Callback::noop() } else { onclick };
     html! {
         <button type="button" class="button small" aria-disabled={idle.to_string()} title={sentence.clone()}
-            aria-description={sentence} {onclick}>{ label }</button>
+            aria-description={sentence} {onclick}>{ label.into_html() }</button>
     }
 }
 
@@ -330,8 +326,8 @@ fn Undo(props: &UndoProps) -> Html {
     };
     html! {
         <span class="group run-undo">
-            <span role="status">{ text }</span>
-            <button ref={place} type="button" class="button" data-do="undo-delete" {onclick}>{ say!("panel-undo") }</button>
+            <span role="status">{ text.into_html() }</span>
+            <button ref={place} type="button" class="button" data-do="undo-delete" {onclick}>{ say!("panel-undo").into_html() }</button>
         </span>
     }
 }

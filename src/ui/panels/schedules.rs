@@ -1,13 +1,14 @@
 //! Faults on a schedule: to be set, seen and ended.
 
+use crate::i18n::say;
+use crate::sim::options::numbers::ms;
 use crate::sim::{Action, Fault, LinkPreset};
 use crate::ui::acts;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
-use crate::ui::setup::numbers::ms;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::{fault_text, schedule_text};
-use crate::words::say;
 use yew::prelude::*;
 
 /// The faults to choose from.
@@ -52,29 +53,29 @@ pub fn Schedules() -> Html {
     let sentence = fault_text(*fault).1.to_string();
     html! {
         <fieldset class="options">
-            <legend>{ say!("panel-schedules") }</legend>
+            <legend>{ say!("panel-schedules").into_html() }</legend>
             <form {onsubmit}>
                 <div class="option">
-                    <label><span>{ say!("panel-schedule-fault") }</span>
+                    <label><span>{ say!("panel-schedule-fault").into_html() }</span>
                         <select class="field" name="fault" onchange={choose} aria-description={sentence.clone()}>
                             { for faults().map(|one| html! {
-                                <option key={one.to_string()} value={one.to_string()} selected={one == *fault}>{ fault_text(one).0 }</option>
+                                <option key={one.to_string()} value={one.to_string()} selected={one == *fault}>{ fault_text(one).0.into_html() }</option>
                             }) }
                         </select>
                     </label>
                     <p>{ sentence }</p>
                 </div>
                 <div class="option">
-                    <label><span>{ say!("panel-schedule-every") }</span>
+                    <label><span>{ say!("panel-schedule-every").into_html() }</span>
                         <input class="field" type="text" name="every" value={(*every).clone()} onchange={typed(&every)} autocomplete="off" />
                     </label>
                     if fault.ends() {
-                        <label><span>{ say!("panel-schedule-length", optional = *fault != Fault::StallDisk) }</span>
+                        <label><span>{ say!("panel-schedule-length", optional = *fault != Fault::StallDisk).into_html() }</span>
                             <input class="field" type="text" name="for" value={(*length).clone()} onchange={typed(&length)} autocomplete="off" />
                         </label>
                     }
                 </div>
-                <button type="submit" class="button" data-do="schedule">{ say!("panel-start") }</button>
+                <button type="submit" class="button" data-do="schedule">{ say!("panel-start").into_html() }</button>
             </form>
             <ul class="schedules" aria-live="polite">
                 { for running.iter().map(|schedule| {
@@ -82,8 +83,8 @@ pub fn Schedules() -> Html {
                     let stop = move |_: MouseEvent| acts::act(&tank, Action::Schedule { fault, every_us: 0, for_us: None });
                     html! {
                         <li key={fault.to_string()}>
-                            <span>{ schedule_text(schedule) }</span>
-                            <button type="button" class="button small" onclick={stop} aria-label={say!("panel-schedule-stop", schedule = schedule_text(schedule)).to_string()}>{ say!("panel-stop-it") }</button>
+                            <span>{ schedule_text(schedule).into_html() }</span>
+                            <button type="button" class="button small" onclick={stop} aria-label={say!("panel-schedule-stop", schedule = schedule_text(schedule)).to_string()}>{ say!("panel-stop-it").into_html() }</button>
                         </li>
                     }
                 }) }
@@ -98,7 +99,7 @@ mod tests {
 
     #[test]
     fn every_fault_has_a_name_of_its_own_and_a_sentence() {
-        let names = crate::order::Set::from_iter(faults().map(|fault| fault_text(fault).0.to_string()));
+        let names = crate::collections::Set::from_iter(faults().map(|fault| fault_text(fault).0.to_string()));
         assert_eq!(names.len(), faults().count());
         assert!(faults().all(|fault| fault_text(fault).1.to_string().ends_with('.')));
     }

@@ -1,16 +1,17 @@
 //! Can that ever happen? A goal is typed or picked, and looked for in the worker, while the page goes on.
 
 use crate::check::goal::{Goal, GoalError};
+use crate::i18n::{self, say};
 use crate::raft::Rule;
 use crate::ui::panels::hunt_panel::HuntPanel;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::{number, value_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::desk;
 use crate::ui::work::desk::Task;
 use crate::ui::work::jobs::{Job, Wanted};
 use crate::ui::work::news::{Found, News};
-use crate::words::{self, say};
 use std::cell::RefCell;
 use yew::prelude::*;
 
@@ -196,8 +197,8 @@ pub fn SearchPanel() -> Html {
             <form {onsubmit} novalidate=true>
                 <label>{ say!("panel-search-question") }
                     <select class="field" name="pick" onchange={pick}>
-                        <option value="" selected={picked.is_none()}>{ say!("panel-search-typed") }</option>
-                        { for GOALS.iter().enumerate().map(|(at, (name, _))| html! { <option key={at} value={at.to_string()} selected={picked == Some(at)}>{ say!("panel-search-goal", name = *name) }</option> }) }
+                        <option value="" selected={picked.is_none()}>{ say!("panel-search-typed").into_html() }</option>
+                        { for GOALS.iter().enumerate().map(|(at, (name, _))| html! { <option key={at} value={at.to_string()} selected={picked == Some(at)}>{ say!("panel-search-goal", name = *name).into_html() }</option> }) }
                     </select>
                 </label>
                 <label>{ say!("panel-search-field") }
@@ -210,11 +211,11 @@ pub fn SearchPanel() -> Html {
                     <label class="check"><input type="radio" name="from" value="here" checked={form.here} oninput={field(|form, _| form.here = true)} />{ say!("panel-search-here") }</label>
                 </div>
                 <details>
-                    <summary>{ say!("panel-search-limits") }</summary>
+                    <summary>{ say!("panel-search-limits").into_html() }</summary>
                     <label>{ say!("panel-search-grain") }
                         <select class="field" name="grain" onchange={grain}>
-                            <option value="" selected={!form.messages}>{ say!("panel-search-grain-call") }</option>
-                            <option value="message" selected={form.messages}>{ say!("panel-search-grain-message") }</option>
+                            <option value="" selected={!form.messages}>{ say!("panel-search-grain-call").into_html() }</option>
+                            <option value="message" selected={form.messages}>{ say!("panel-search-grain-message").into_html() }</option>
                         </select>
                     </label>
                     <div class="setup-grid">
@@ -230,10 +231,10 @@ pub fn SearchPanel() -> Html {
                         }) }
                     </div>
                 </details>
-                <p class="faint">{ if off.is_empty() { say!("panel-search-rules-on") } else { say!("panel-search-rules-off", rules = words::all(off.iter().copied())) } }</p>
+                <p class="faint">{ (if off.is_empty() { say!("panel-search-rules-on") } else { say!("panel-search-rules-off", rules = i18n::all(off.iter().copied())) }).into_html() }</p>
                 <div class="group">
-                    <button type="submit" class="button primary" data-do="search">{ say!("panel-search") }</button>
-                    if busy { <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel") }</button> }
+                    <button type="submit" class="button primary" data-do="search">{ say!("panel-search").into_html() }</button>
+                    if busy { <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel").into_html() }</button> }
                 </div>
             </form>
             <p class="trouble" role="alert">{ (*trouble).clone() }</p>
@@ -266,7 +267,7 @@ pub(super) fn shown(tank: &Tank, task: &Task) -> Html {
     let rate = if known { (states as f64 / (task.since_ms / 1000.0)) as u64 } else { 0 };
     match task.result.as_deref() {
         None => html! {
-            <p class="search-progress" data-progress={states.to_string()}>{ say!("panel-search-progress", states, depth, rate) }</p>
+            <p class="search-progress" data-progress={states.to_string()}>{ say!("panel-search-progress", states, depth, rate).into_html() }</p>
         },
         Some(News::Found(found)) => found_html(tank, wanted, found, rate),
         Some(News::NotFound(sentence)) => html! { <p role="status" class="search-result">{ sentence }</p> },
@@ -291,12 +292,12 @@ fn found_html(tank: &Tank, wanted: &Wanted, found: &Found, rate: u64) -> Html {
     };
     html! {
         <div class="search-result">
-            <p role="status">{ match found.states {
+            <p role="status">{ (match found.states {
                 Some(states) => say!("panel-search-shortest", steps, states, rate),
                 None => say!("panel-search-found", steps),
-            } }</p>
+            }).into_html() }</p>
             <ol aria-label={say!("panel-search-path").to_string()}>{ for found.marks.iter().enumerate().map(|(n, mark)| html! { <li key={n}>{ &mark.text }</li> }) }</ol>
-            <button type="button" class="button primary" {onclick}>{ say!("panel-search-show") }</button>
+            <button type="button" class="button primary" {onclick}>{ say!("panel-search-show").into_html() }</button>
         </div>
     }
 }

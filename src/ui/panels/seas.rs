@@ -2,11 +2,12 @@
 
 mod source;
 
+use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, On, Place, Scene};
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::page_state::use_page;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// The name of the menu, by which the browser opens it.
@@ -23,7 +24,7 @@ pub fn SeaMenu() -> Html {
     let Some(sea) = *sea else { return html! {} };
     html! {
         <>
-            <button type="button" class="button small sea" popovertarget={MENU} title={say!("panel-seas-hint").to_string()}>{ say!("act-sea", sea) }</button>
+            <button type="button" class="button small sea" popovertarget={MENU} title={say!("panel-seas-hint").to_string()}>{ say!("act-sea", sea).into_html() }</button>
             <Menu id={MENU} label={say!("panel-seas").to_string()}>
                 { for acts::at(Place::Seas).map(|act| html! { <DoButton key={act.name} {act} on={On::All} /> }) }
             </Menu>

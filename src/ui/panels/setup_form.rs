@@ -1,5 +1,6 @@
 //! The setup form: what can stand in the address, as fields.
 
+use crate::i18n::say;
 use crate::sim::{Options, Setup};
 use crate::timeline::Start;
 use crate::ui::panels::options_panel::{option_rows, presets};
@@ -7,10 +8,10 @@ use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::begin;
 use crate::ui::setup::options;
 use crate::ui::setup::url;
-use crate::words::say;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -114,7 +115,7 @@ fn SetupForm(props: &FormProps) -> Html {
         <form class="setup" {onsubmit}>
             <div class="group presets" role="group" aria-label={say!("panel-presets").to_string()}>
                 { presets(&wanted.setup.options, &preset) }
-                <button type="button" class="button" onclick={dice}>{ say!("panel-setup-dice") }</button>
+                <button type="button" class="button" onclick={dice}>{ say!("panel-setup-dice").into_html() }</button>
             </div>
             <div class="setup-grid">
                 <label>{ say!("panel-setup-servers") }
@@ -140,13 +141,13 @@ fn SetupForm(props: &FormProps) -> Html {
             <div aria-live="polite">
                 { for wanted.troubles.iter().map(|url::Trouble { name, value, why }| {
                     let (name, value, why) = (name.clone(), value.clone(), why.clone());
-                    html! { <p key={name.clone()} class="trouble">{ say!("panel-setup-trouble", name, value, why) }</p> }
+                    html! { <p key={name.clone()} class="trouble">{ say!("panel-setup-trouble", name, value, why).into_html() }</p> }
                 }) }
                 { crate::ui::panels::options_panel::warnings(&wanted.setup.options) }
                 if let Start::State(state) = &wanted.start { { crate::ui::panels::shorthand::reasons(state) } }
             </div>
             <button type="submit" class="button primary" aria-disabled={bad.to_string()}
-                title={say!("panel-setup-start-hint", bad).to_string()}>{ say!("panel-setup-start") }</button>
+                title={say!("panel-setup-start-hint", bad).to_string()}>{ say!("panel-setup-start").into_html() }</button>
             </div>
         </form>
     }

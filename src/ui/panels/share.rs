@@ -2,15 +2,16 @@
 
 mod source;
 
+use crate::i18n::{Arg, Said, say};
 use crate::timeline::{Document, Opening};
 use crate::ui::browser::pack;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use crate::ui::runs::begin;
-use crate::words::{Arg, Said, say};
 use source::{Shared, short_link};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -103,7 +104,7 @@ fn ShareForm() -> Html {
         <div class="share">
             <div class="share-choices">
                 <fieldset>
-                    <legend>{ say!("panel-share-at") }</legend>
+                    <legend>{ say!("panel-share-at").into_html() }</legend>
                     { for ats.into_iter().flatten().map(|(one, text)| choice("share-at", text, one == *at, {
                         let at = at.clone();
                         move || at.set(one)
@@ -111,7 +112,7 @@ fn ShareForm() -> Html {
                 </fieldset>
                 // The address of a step says nothing about playing.
                 <fieldset disabled={*at == At::Step}>
-                    <legend>{ say!("panel-share-run") }</legend>
+                    <legend>{ say!("panel-share-run").into_html() }</legend>
                     { for [false, true].map(|one| choice("share-playing", say!("panel-share-playing", playing = one), one == *playing, {
                         let playing = playing.clone();
                         move || playing.set(one)
@@ -127,7 +128,7 @@ fn ShareForm() -> Html {
                     { say!("panel-share-note") }{ " " }{ say!("panel-share-file", branches) }
                 </p>
                 <button type="button" class={classes!("button", matches!(*made, Made::Trouble(_)).then_some("primary"))} data-do="share-save" onclick={save}>
-                    { say!("panel-share-save", instead = matches!(*made, Made::Trouble(_))) }
+                    { say!("panel-share-save", instead = matches!(*made, Made::Trouble(_))).into_html() }
                 </button>
             </div>
         </div>
@@ -198,7 +199,7 @@ pub fn LinkField(props: &LinkProps) -> Html {
     let Made::Link(link) = &props.made else {
         return match &props.made {
             Made::Trouble(why) => html! { <p class="trouble" role="alert">{ why }</p> },
-            _ => html! { <p class="faint" role="status">{ say!("panel-share-packing") }</p> },
+            _ => html! { <p class="faint" role="status">{ say!("panel-share-packing").into_html() }</p> },
         };
     };
     let copy = {
@@ -226,8 +227,8 @@ pub fn LinkField(props: &LinkProps) -> Html {
         <>
             <div class="share-link">
                 <input ref={field} class="field mono" type="text" readonly={true} value={link.clone()} aria-label={say!("panel-link").to_string()} spellcheck="false" onfocus={select} />
-                <button type="button" class="button primary" data-do="share-copy" onclick={copy}>{ say!("panel-link-copy") }</button>
-                <a class="button" target="_blank" rel="noopener" href={link.clone()}>{ say!("panel-link-try") }</a>
+                <button type="button" class="button primary" data-do="share-copy" onclick={copy}>{ say!("panel-link-copy").into_html() }</button>
+                <a class="button" target="_blank" rel="noopener" href={link.clone()}>{ say!("panel-link-try").into_html() }</a>
             </div>
             <p class="share-said">
                 <span>{ say!("panel-link-length", count) }{ " " }</span>

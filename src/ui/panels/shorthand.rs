@@ -2,12 +2,14 @@
 
 mod source;
 
+use crate::i18n::say;
 use crate::sim::notation;
 use crate::timeline::Start;
 use crate::timeline::link::is_link;
 use crate::ui::panels::search_panel;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use crate::ui::runs::begin;
 use crate::ui::runs::kept;
@@ -15,7 +17,6 @@ use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::sentence;
 use crate::ui::work::desk;
 use crate::ui::work::jobs::{Job, Wanted};
-use crate::words::say;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -75,9 +76,9 @@ pub fn reasons(text: &str) -> Html {
     let more = objections.len().saturating_sub(REASONS_MAX);
     html! {
         <div class="state-reasons">
-            <p>{ say!("panel-state-reasons") }</p>
+            <p>{ say!("panel-state-reasons").into_html() }</p>
             <ul>{ for objections.iter().take(REASONS_MAX).map(|objection| html! { <li key={objection.to_string()}>{ objection.to_string() }</li> }) }</ul>
-            if more > 0 { <p>{ say!("panel-state-more", count = more) }</p> }
+            if more > 0 { <p>{ say!("panel-state-more", count = more).into_html() }</p> }
         </div>
     }
 }
@@ -107,13 +108,13 @@ pub fn StartState() -> Html {
     html! {
         <section class={classes!("panel", "start-state", (!objections.is_empty()).then_some("impossible"))} aria-label={say!("panel-start-state").to_string()} data-possible={objections.is_empty().to_string()}>
             if objections.is_empty() {
-                <p>{ say!("panel-start-state-possible") }</p>
+                <p>{ say!("panel-start-state-possible").into_html() }</p>
                 <Way state={text} />
             } else {
                 { reasons(&text) }
-                <p class="faint">{ say!("panel-start-state-anyway") }</p>
+                <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p>
             }
-            <button type="button" class="button small" onclick={close}>{ say!("panel-close-note") }</button>
+            <button type="button" class="button small" onclick={close}>{ say!("panel-close-note").into_html() }</button>
         </section>
     }
 }
@@ -148,9 +149,9 @@ fn Way(props: &WayProps) -> Html {
         <div class="state-way">
             <div class="group">
                 if !busy {
-                    <button type="button" class="button" data-do="find-way" {onclick} title={say!("panel-state-find-hint").to_string()}>{ say!("panel-state-find") }</button>
+                    <button type="button" class="button" data-do="find-way" {onclick} title={say!("panel-state-find-hint").to_string()}>{ say!("panel-state-find").into_html() }</button>
                 } else {
-                    <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel") }</button>
+                    <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel").into_html() }</button>
                 }
             </div>
             <p class="trouble" role="alert">{ (*trouble).clone() }</p>
@@ -206,15 +207,15 @@ pub fn Shorthand() -> Html {
     let wrong = (!typed.trim().is_empty()).then(|| read(&typed).err()).flatten();
     html! {
         <div class="shorthand">
-            <h3 id="shorthand-now">{ say!("panel-state") }</h3>
+            <h3 id="shorthand-now">{ say!("panel-state").into_html() }</h3>
             <div class="group">
                 <input ref={field} class="field mono" type="text" readonly=true value={(*now).clone()} aria-labelledby="shorthand-now" spellcheck="false" />
-                <button type="button" class="button" data-do="copy-state" onclick={copy} title={say!("panel-state-copy-hint").to_string()}>{ say!("panel-copy") }</button>
+                <button type="button" class="button" data-do="copy-state" onclick={copy} title={say!("panel-state-copy-hint").to_string()}>{ say!("panel-copy").into_html() }</button>
             </div>
             <form class="group" {onsubmit}>
                 <input class="field mono" type="text" name="open-state" value={(*typed).clone()} {oninput} maxlength={STATE_MAX.to_string()} aria-label={say!("panel-state-field").to_string()}
                     placeholder="S1:L4 1122224 c2 / S2:F4 1122 / S3:x1 1" autocomplete="off" autocapitalize="off" spellcheck="false" aria-invalid={wrong.is_some().to_string()} />
-                <button type="submit" class="button" title={say!("panel-state-open-hint").to_string()}>{ say!("panel-state-open") }</button>
+                <button type="submit" class="button" title={say!("panel-state-open-hint").to_string()}>{ say!("panel-state-open").into_html() }</button>
             </form>
             <div role="status">
                 { for wrong.map(|why| html! { <p class="trouble">{ sentence(why) }</p> }) }
@@ -222,8 +223,8 @@ pub fn Shorthand() -> Html {
                 if !said.is_empty() { <p>{ (*said).clone() }</p> }
             </div>
             <details class="faint">
-                <summary>{ say!("panel-state-notation") }</summary>
-                <p>{ say!("panel-state-notation-text") }</p>
+                <summary>{ say!("panel-state-notation").into_html() }</summary>
+                <p>{ say!("panel-state-notation-text").into_html() }</p>
             </details>
         </div>
     }

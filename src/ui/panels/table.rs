@@ -2,12 +2,13 @@
 
 mod source;
 
+use crate::i18n::{Arg, Said, say};
 use crate::raft::ServerId;
 use crate::ui::panels::shorthand::Shorthand;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Selected;
 use crate::ui::words::kind_words;
-use crate::words::{Arg, Said, say};
 use source::{ServerRow, View};
 use yew::prelude::*;
 
@@ -72,7 +73,7 @@ pub fn StateTable() -> Html {
     let columns = rows.len() + 1;
     html! {
         <div class="table-wrap">
-            <h3>{ say!("panel-table-servers") }</h3>
+            <h3>{ say!("panel-table-servers").into_html() }</h3>
             <div class="scroll-x" tabindex="0" role="group" aria-label={say!("panel-table-servers").to_string()}>
                 <table class="state-table">
                     <thead><tr><td></td>{ for rows.iter().map(|row| html! {
@@ -80,19 +81,19 @@ pub fn StateTable() -> Html {
                     }) }</tr></thead>
                     { for parts(*leader).into_iter().enumerate().map(|(n, (part, heads))| html! {
                         <tbody key={n}>
-                            if let Some(part) = part { <tr><th class="part" scope="rowgroup" colspan={columns.to_string()}>{ part }</th></tr> }
+                            if let Some(part) = part { <tr><th class="part" scope="rowgroup" colspan={columns.to_string()}>{ part.into_html() }</th></tr> }
                             { for heads.into_iter().zip(&mut lines).map(|(head, line)| html! {
-                                <tr key={line}><th scope="row">{ head }</th>{ cells(rows, line) }</tr>
+                                <tr key={line}><th scope="row">{ head.into_html() }</th>{ cells(rows, line) }</tr>
                             }) }
                         </tbody>
                     }) }
                 </table>
             </div>
             <Shorthand />
-            <h3>{ say!("panel-table-network") }</h3>
-            if cuts.is_empty() { <p>{ say!("panel-table-no-cut") }</p> }
+            <h3>{ say!("panel-table-network").into_html() }</h3>
+            if cuts.is_empty() { <p>{ say!("panel-table-no-cut").into_html() }</p> }
             <ul class="plain">{ for cuts.iter().map(|cut| html! { <li key={cut.to_string()}>{ cut.to_string() }</li> }) }</ul>
-            <h3>{ say!("panel-table-messages", count = messages.len() + more) }</h3>
+            <h3>{ say!("panel-table-messages", count = messages.len() + more).into_html() }</h3>
             <ul class="plain messages">
                 { for messages.iter().map(|(name, what, when)| html! {
                     <li key={name.to_string()}>
@@ -101,11 +102,11 @@ pub fn StateTable() -> Html {
                     </li>
                 }) }
             </ul>
-            if *more > 0 { <p>{ say!("panel-table-more", count = *more) }</p> }
-            <h3>{ say!("panel-table-logs") }</h3>
+            if *more > 0 { <p>{ say!("panel-table-more", count = *more).into_html() }</p> }
+            <h3>{ say!("panel-table-logs").into_html() }</h3>
             { for rows.iter().map(|row| html! {
                 <details key={row.id.number()}>
-                    <summary>{ say!("panel-table-log", server = row.id, entries = row.entries) }</summary>
+                    <summary>{ say!("panel-table-log", server = row.id, entries = row.entries).into_html() }</summary>
                     <ol class="plain">{ for row.log.iter().map(|entry| html! { <li key={entry.to_string()}>{ entry.to_string() }</li> }) }</ol>
                 </details>
             }) }

@@ -1,16 +1,17 @@
 //! Load: background clients, to be set to work, seen and stopped.
 
 use crate::explain;
+use crate::i18n::say;
 use crate::raft::ReadMode;
 use crate::sim::options::Named;
+use crate::sim::options::numbers::{ms, ms_text, percent, percent_text, whole};
 use crate::sim::{Action, BACKGROUND_MAX, Workload};
 use crate::ui::acts;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
-use crate::ui::setup::numbers::{ms, ms_text, percent, percent_text, whole};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::setup::options::choice_label;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::say;
 use yew::prelude::*;
 
 /// The fields, by name.
@@ -78,31 +79,31 @@ pub fn Load() -> Html {
     let stop = move |_: MouseEvent| acts::act(&tank, Action::Workload(Workload::none()));
     html! {
         <fieldset class="options">
-            <legend>{ say!("panel-load") }</legend>
-            <p>{ say!("panel-load-note", most = u32::from(BACKGROUND_MAX)) }</p>
+            <legend>{ say!("panel-load").into_html() }</legend>
+            <p>{ say!("panel-load-note", most = u32::from(BACKGROUND_MAX)).into_html() }</p>
             <form {onsubmit}>
                 { for FIELDS.into_iter().map(|name| {
                     let onchange = change.reform(move |event: Event| (name, value_of(&event)));
                     html! {
-                        <div key={name} class="option"><label><span>{ say!("panel-load-field", name) }</span>
+                        <div key={name} class="option"><label><span>{ say!("panel-load-field", name).into_html() }</span>
                             <input class="field" type="text" name={format!("load-{name}")} value={written(&wanted, name)} {onchange} autocomplete="off" />
                         </label></div>
                     }
                 }) }
-                <div class="option"><label><span>{ say!("panel-load-reads") }</span>
+                <div class="option"><label><span>{ say!("panel-load-reads").into_html() }</span>
                     <select class="field" name="load-mode" onchange={choose}>
-                        <option value="" selected={wanted.mode.is_none()}>{ say!("panel-default") }</option>
+                        <option value="" selected={wanted.mode.is_none()}>{ say!("panel-default").into_html() }</option>
                         { for ReadMode::ALL.iter().map(|(name, mode)| html! {
-                            <option key={*name} value={*name} selected={wanted.mode == Some(*mode)}>{ choice_label(name) }</option>
+                            <option key={*name} value={*name} selected={wanted.mode == Some(*mode)}>{ choice_label(name).into_html() }</option>
                         }) }
                     </select>
                 </label></div>
-                <button type="submit" class="button" data-do="workload">{ say!("panel-start") }</button>
+                <button type="submit" class="button" data-do="workload">{ say!("panel-start").into_html() }</button>
             </form>
             <ul class="schedules" aria-live="polite">
                 if let Some(workload) = &*now {
                     <li><span>{ explain::load(workload) }{ say!("full-stop") }</span>
-                        <button type="button" class="button small" data-do="workload-stop" onclick={stop}>{ say!("panel-stop-it") }</button></li>
+                        <button type="button" class="button small" data-do="workload-stop" onclick={stop}>{ say!("panel-stop-it").into_html() }</button></li>
                 }
             </ul>
         </fieldset>

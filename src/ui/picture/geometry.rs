@@ -223,7 +223,7 @@ impl Geometry {
         // From left to right as in the ring. Of two groups with the same middle, the larger one is nearer to the clients.
         let rank = |group: ServerSet| middle(group, homes).x.round() as i64 - i64::from(group.len());
         let mut left = center.x - aside;
-        for (group, width) in crate::order::by_key(widths, |(group, _)| rank(*group)) {
+        for (group, width) in crate::collections::by_key(widths, |(group, _)| rank(*group)) {
             group.iter().for_each(|id| places[id.slot()].x += left);
             left += width + between;
         }

@@ -2,11 +2,12 @@
 
 mod source;
 
+use crate::i18n::{Arg, say};
 use crate::sim::ClientId;
 use crate::ui::picture::in_a_row;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Selected;
-use crate::words::{Arg, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -65,7 +66,7 @@ pub fn Lanes() -> Html {
     let view = use_view(source::view);
     html! {
         <div class="lanes">
-            <p class="faint">{ say!("stage-lanes-about") }</p>
+            <p class="faint">{ say!("stage-lanes-about").into_html() }</p>
             { for view.lanes.iter().map(|lane| {
                 let id = lane.id;
                 let tank = tank.clone();
@@ -104,7 +105,7 @@ fn LaneBars(props: &LaneProps) -> Html {
     // By its number: bars come and go.
     let chosen = use_state(|| None::<u32>);
     if lane.bars.is_empty() {
-        return html! { <p class="faint">{ say!("stage-client-idle") }</p> };
+        return html! { <p class="faint">{ say!("stage-client-idle").into_html() }</p> };
     }
     let now = chosen.and_then(|serial| lane.bars.iter().position(|bar| bar.serial == serial));
     let now = now.unwrap_or(lane.bars.len() - 1);
@@ -148,7 +149,7 @@ fn LaneBars(props: &LaneProps) -> Html {
                     }
                 }) }
             </svg>
-            <p class="lane-text" aria-live={if chosen.is_some() { "polite" } else { "off" }}>{ text }</p>
+            <p class="lane-text" aria-live={if chosen.is_some() { "polite" } else { "off" }}>{ text.into_html() }</p>
         </>
     }
 }

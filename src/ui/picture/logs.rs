@@ -3,14 +3,15 @@
 pub mod source;
 pub mod view;
 
+use crate::i18n::{Said, say};
 use crate::questions::{Question, Slot};
 use crate::raft::{Mode, Progress, ServerId};
 use crate::ui::browser::prefs::use_media;
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::page_state::{Layout, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Selected;
 use crate::ui::words::term_class;
-use crate::words::{Said, say};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use view::{Cell, Ghost, Row};
@@ -131,7 +132,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     html! {
         <section ref={place} class="panel logs" aria-label={say!("log-title").to_string()}>
             <div class="log-names" aria-hidden="true">
-                <div class="log-corner">{ say!("log-index") }</div>
+                <div class="log-corner">{ say!("log-index").into_html() }</div>
                 { for rows.iter().map(|row| name(row, dense, &choose)) }
             </div>
             <div class="log-scroller" ref={scroller} {onscroll} tabindex="0" role="group"
@@ -144,7 +145,7 @@ pub fn Logs(props: &LogsProps) -> Html {
                         <LogRow key={row.id.number()} row={Rc::clone(row)} y={HEAD + n as f64 * row_height} {dense} choose={choose.clone()} ghosts={row.haunted_by(&ghosts)} />
                     }) }
                     if extent.last == 0 {
-                        <text class="log-empty" x="14" y={(HEAD + row_height / 2.0 + 5.0).to_string()}>{ say!("log-all-empty") }</text>
+                        <text class="log-empty" x="14" y={(HEAD + row_height / 2.0 + 5.0).to_string()}>{ say!("log-all-empty").into_html() }</text>
                     }
                 </svg>
             </div>
@@ -181,7 +182,7 @@ fn name(row: &Row, dense: bool, choose: &Callback<Selected>) -> Html {
         <div key={id.number()} class={classes!("log-name", dense.then_some("dense"), row.chosen.then_some("selected"), (!row.up).then_some("is-down"))}
             data-server={id.to_string()} {onclick}>
             <b>{ id.to_string() }</b><span class={classes!("dot", term_class(row.term))}></span><span class="log-role">{ role }</span>
-            if let Some(mode) = mode_word(row) { <span class="log-mode" title={say!("log-mode-about").to_string()}>{ mode }</span> }
+            if let Some(mode) = mode_word(row) { <span class="log-mode" title={say!("log-mode-about").to_string()}>{ mode.into_html() }</span> }
         </div>
     }
 }
@@ -213,7 +214,7 @@ pub fn LogRow(props: &LogRowProps) -> Html {
         <g class={classes!("log-row", dense.then_some("dense"), row.leads.then_some("commits"), row.chosen.then_some("selected"), (!row.up).then_some("is-down"))}
             transform={format!("translate(0 {y})")} data-log={id.to_string()} data-server={id.to_string()}>
             if lined { <line class="log-line" x1="0" x2="100%" y1="0.5" y2="0.5" /> }
-            if row.retired { <text class="log-empty" x="14" y={(bottom / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost") }</text> }
+            if row.retired { <text class="log-empty" x="14" y={(bottom / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost").into_html() }</text> }
             { compacted(row, dense, choose) }
             { for row.cells.iter().map(|cell| cell_html(row, cell, first, dense, choose)) }
             // A list of their own, where keys count: a ghost that is made anew would get its emphasis again.
@@ -248,7 +249,7 @@ fn compacted(row: &Row, dense: bool, choose: &Callback<Selected>) -> Html {
         if right - left < 100.0 { format!("…{base}") } else { say!("log-snapshot", index = base).into() };
     html! {
         <g key="compacted" class="compacted" {onclick}>
-            <title>{ say!("log-snapshot-about", server = id, index = base) }</title>
+            <title>{ say!("log-snapshot-about", server = id, index = base).into_html() }</title>
             <rect x={left.to_string()} y="3" width={(right - left).to_string()} height={if dense { "18" } else { "31" }} rx="2" />
             <text x={(right - 8.0).to_string()} y={if dense { "16" } else { "23" }}>{ text }</text>
         </g>
@@ -278,7 +279,7 @@ fn cell_html(row: &Row, cell: &Cell, first: u64, dense: bool, choose: &Callback<
     };
     html! {
         <g key={index.0} {class} data-index={index.to_string()} {onclick}>
-            <title>{ say!("log-entry", server = row.server(), index, entry = cell.text.as_str(), term = cell.term, state) }</title>
+            <title>{ say!("log-entry", server = row.server(), index, entry = cell.text.as_str(), term = cell.term, state).into_html() }</title>
             <rect class="cell-box" x={x(3.0)} y="3" width={(CELL - 6.0).to_string()} height={if dense { "18" } else { "31" }} rx={if cell.configuration { "13" } else { "4" }} />
             <rect class="cell-band" x={x(5.0)} y="5" width="20" height="13" rx="3" />
             <text class="cell-term" x={x(15.0)} y="15.5">{ cell.term.to_string() }</text>
@@ -310,7 +311,7 @@ fn ghost_html(
     let height = if dense { 18 } else { 31 };
     html! {
         <g key={format!("ghost-{index}-{term}")} class={classes!("ghost", term_class(term), replaced.then_some("replaced"))} transform={format!("translate({} 0)", (index.0 - 1) as f64 * CELL)} {onclick}>
-            <title>{ say!("log-ghost", server, index, entry = text.as_str(), term) }</title>
+            <title>{ say!("log-ghost", server, index, entry = text.as_str(), term).into_html() }</title>
             <rect x="3" y="3" width={(CELL - 6.0).to_string()} height={height.to_string()} rx="4" />
             if replaced {
                 <path class="ghost-corner" d="M55 1h12v12z" />
@@ -332,13 +333,13 @@ fn progress(row: &Row, bottom: f64, dense: bool) -> Html {
     html! {
         <g key="progress" class="progress">
             <g transform={format!("translate({at:.1} {:.1})", bottom - 1.0)}>
-                <title>{ say!("log-next", index = next) }</title>
+                <title>{ say!("log-next", index = next).into_html() }</title>
                 // Dense rows have no room for it but their lower edge, where no text stands.
                 <path class="next-arrow" d={if dense { "M0-4 4 1h-8z" } else { "M0-7 5 0h-10z" }} />
             </g>
             if matched.0 > 0 {
                 <g transform={format!("translate({:.1} {:.1})", matched.0 as f64 * CELL - CELL / 2.0 + 14.0, bottom - if dense { 2.0 } else { 4.5 })}>
-                    <title>{ say!("log-match", index = matched) }</title>
+                    <title>{ say!("log-match", index = matched).into_html() }</title>
                     <circle class="match-dot" r={if dense { "2.5" } else { "3.5" }} />
                 </g>
             }

@@ -7,8 +7,8 @@ pub mod logs;
 pub mod stage;
 pub mod tape;
 
+use crate::i18n::{Said, say};
 use crate::raft::RoleName;
-use crate::words::{Said, say};
 
 /// The name of a role, by which messages select.
 pub fn role_key(role: RoleName) -> &'static str {

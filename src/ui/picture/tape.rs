@@ -13,14 +13,15 @@ mod words;
 
 pub use thumbnail::thumbnail;
 
-use crate::pictures::tape::Measure;
+use crate::i18n::say;
+use crate::layout::tape::Measure;
 use crate::timeline::{Landmark, Target};
 use crate::ui::browser::prefs;
 use crate::ui::browser::prefs::use_media;
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Part, Tank};
-use crate::words::say;
 use colours::swatches;
 use jumps::Jumps;
 use scope::{Elements, Pointer, Scope};
@@ -57,7 +58,7 @@ pub fn TermTape() -> Html {
             if *open { <OpenTape /> }
             <button type="button" class="button small tape-toggle" data-do="tape" aria-expanded={open.to_string()} onclick={toggle}
                 title={say!("tape-toggle-about", open = *open).to_string()}>
-                { say!("tape-toggle", open = *open) }
+                { say!("tape-toggle", open = *open).into_html() }
             </button>
         </section>
     }
@@ -122,21 +123,21 @@ fn OpenTape() -> Html {
     html! {
         <>
             <div class="tape-bar">
-                <h2 class="unseen">{ say!("tape-title") }</h2>
+                <h2 class="unseen">{ say!("tape-title").into_html() }</h2>
                 <Jumps />
                 <div class="group" role="toolbar" aria-label={say!("tape-view").to_string()}>
                     if laptop {
-                        <button type="button" class="button small" data-do="lanes" onclick={fold} title={say!("tape-fold-about", folded).to_string()}>{ say!("tape-fold", folded) }</button>
+                        <button type="button" class="button small" data-do="lanes" onclick={fold} title={say!("tape-fold-about", folded).to_string()}>{ say!("tape-fold", folded).into_html() }</button>
                     }
                     <button type="button" class="button small" data-do="zoom-in" onclick={act(|scope, tank| scope.zoom(1.0 / ZOOM, None, tank))} title={say!("tape-zoom-in-key").to_string()} aria-label={say!("tape-zoom-in").to_string()}>{ "+" }</button>
                     <button type="button" class="button small" data-do="zoom-out" onclick={act(|scope, tank| scope.zoom(ZOOM, None, tank))} title={say!("tape-zoom-out-key").to_string()} aria-label={say!("tape-zoom-out").to_string()}>{ "−" }</button>
-                    <button type="button" class="button small" data-do="zoom-whole" onclick={act(|scope, tank| scope.whole(tank))} title={say!("tape-whole-about").to_string()}>{ say!("tape-whole") }</button>
+                    <button type="button" class="button small" data-do="zoom-whole" onclick={act(|scope, tank| scope.whole(tank))} title={say!("tape-whole-about").to_string()}>{ say!("tape-whole").into_html() }</button>
                     <button type="button" class="button small" data-do="measure" onclick={set_measure}
                         title={say!("tape-scale-about").to_string()}>
-                        { say!("tape-scale", by = if measure == Measure::Time { "time" } else { "events" }) }
+                        { say!("tape-scale", by = if measure == Measure::Time { "time" } else { "events" }).into_html() }
                     </button>
                     <button type="button" class={classes!("button", "small", (*follows).then_some("unneeded"))} data-do="follow" aria-pressed={follows.to_string()}
-                        onclick={act(Scope::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow") }</button>
+                        onclick={act(Scope::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow").into_html() }</button>
                 </div>
             </div>
             <Slider {root} {scope} {follows} />

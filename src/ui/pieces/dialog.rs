@@ -1,7 +1,7 @@
 //! A dialog: the browser's own, so that focus and Escape behave.
 
+use crate::i18n::say;
 use crate::ui::tank::Tank;
-use crate::words::say;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 

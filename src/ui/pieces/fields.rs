@@ -1,6 +1,6 @@
 //! Fields of forms.
 
-use crate::words::Said;
+use crate::i18n::Said;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::{Html, InputEvent, html};

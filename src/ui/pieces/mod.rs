@@ -7,7 +7,7 @@ pub mod fields;
 pub mod menu;
 pub mod notices;
 pub mod page_state;
-mod said;
+pub mod said;
 pub mod tabs;
 pub mod term;
 pub mod times;

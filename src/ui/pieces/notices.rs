@@ -1,9 +1,9 @@
 //! Sentences for the person. A refusal and a sender's note stay until they are dismissed; other notes go by themselves.
 
+use crate::i18n::say;
 use crate::ui::browser::later::{Later, later};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::tank::Tone;
-use crate::words::say;
 use yew::prelude::*;
 
 /// How long a note stays, in real milliseconds: twice as long as its reading takes.

@@ -1,11 +1,15 @@
-//! A message of the catalogue stands among elements as a text does.
+//! A message of the catalogue as the text of an element.
 
-use crate::words::Said;
-use yew::html::IntoPropValue;
-use yew::virtual_dom::VNode;
+use crate::i18n::Said;
+use yew::Html;
 
-impl IntoPropValue<VNode> for Said {
-    fn into_prop_value(self) -> VNode {
-        self.to_string().into_prop_value()
+/// Yew converts an element's only child by its own trait, which this crate cannot implement for [`Said`].
+pub trait IntoHtml {
+    fn into_html(self) -> Html;
+}
+
+impl IntoHtml for Said {
+    fn into_html(self) -> Html {
+        self.to_string().into()
     }
 }

@@ -1,7 +1,8 @@
 //! Panels behind tabs: a few places, and the panels of the one that is open. Only the panel in sight exists.
 
 use super::page_state::{Change, PLACES, TABS, place_of, use_page};
-use crate::words::{Said, say};
+use super::said::IntoHtml;
+use crate::i18n::{Said, say};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
@@ -73,7 +74,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
                     let page = page.clone();
                     html! {
                         <button key={name} type="button" class="tab" role="tab" id={format!("tab-{name}")} aria-selected={(n == chosen).to_string()}
-                            aria-controls="tab-panel" tabindex={if n == chosen { "0" } else { "-1" }} onclick={move |_: MouseEvent| page.dispatch(Change::Tab(tab))}>{ text }</button>
+                            aria-controls="tab-panel" tabindex={if n == chosen { "0" } else { "-1" }} onclick={move |_: MouseEvent| page.dispatch(Change::Tab(tab))}>{ text.into_html() }</button>
                     }
                 }) }
             </div>
@@ -81,7 +82,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
     };
     html! {
         <section class="panel tabs" aria-label={say!("page-more").to_string()}>
-            <h2 class="unseen">{ say!("page-place", name = PLACES[place].0) }</h2>
+            <h2 class="unseen">{ say!("page-place", name = PLACES[place].0).into_html() }</h2>
             { for rows.map(show) }
             // A panel of its own for each tab, so that each begins at its top.
             <div key={TABS[current]} class="tab-panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{named}")} tabindex="0">

@@ -1,9 +1,10 @@
 //! Terms that explain themselves: pointed at, tapped or focused, a term says what it means and where the paper's Figure 2 has it.
 //! [`explained`] finds the terms in a text, in the page's language.
 
+use super::said::IntoHtml;
+use crate::i18n::{Said, say};
 use crate::questions::TERMS;
 use crate::ui::pieces::closing::Closing;
-use crate::words::{Said, say};
 use std::cell::Cell;
 use std::fmt::Display;
 use wasm_bindgen::JsCast;
@@ -20,7 +21,7 @@ pub fn meaning(term: &'static str) -> Html {
     html! {
         <>
             { say!("term-sentence", term) }
-            <span class="term-source">{ say!("term-source", term) }</span>
+            <span class="term-source">{ say!("term-source", term).into_html() }</span>
         </>
     }
 }

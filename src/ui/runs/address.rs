@@ -1,12 +1,12 @@
 //! The page's address: the setup after its `?`, and a whole run behind its `#`. A run wins; the setup is
 //! what a page without one begins with.
 
+use crate::i18n::say;
 use crate::timeline::Document;
 use crate::timeline::link::{NOTE, is_link};
 use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::clip;
-use crate::words::say;
 use wasm_bindgen::JsValue;
 
 /// The longest note that goes with a link, in characters: it has to fit a notice.

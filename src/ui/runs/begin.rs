@@ -1,12 +1,12 @@
 //! Beginning runs: from the address, with another seed, from a file; and saving them.
 
+use crate::i18n::say;
 use crate::sim::{Seed, Setup};
 use crate::timeline::Start;
 use crate::ui::browser::files;
 use crate::ui::runs::kept;
 use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::say;
 
 /// A seed that nobody chose. Small, so that it can be read out; without a source of chance it is 1.
 #[must_use]

@@ -1,9 +1,9 @@
 //! What is shown when the module has failed. A panic leaves borrowed state behind, so nothing of the tank is
 //! touched then: the run as it was last noted lies outside of this module's memory ([`crate::ui::runs::kept`]).
 
+use crate::i18n::say;
 use crate::ui::browser::failed;
 use crate::ui::runs::kept;
-use crate::words::say;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 

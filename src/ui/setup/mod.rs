@@ -1,5 +1,4 @@
 //! What a run is set up with, as people write it: in the page's address, in forms. Nothing here knows a browser.
 
-pub mod numbers;
 pub mod options;
 pub mod url;

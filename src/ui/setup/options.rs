@@ -1,24 +1,10 @@
 //! Options as the address and the fields of the page have them, and the presets. [`rows`] lists the options; address, setup and
 //! options panel are drawn from that list. Nothing here knows a browser.
 
+use crate::i18n::{Said, say};
 use crate::raft::{Backtracking, ReadMode, TimerRange};
-pub use crate::sim::options::{Field, GROUPS, Row, rows};
+pub use crate::sim::options::{Field, GROUPS, Row, rows, short};
 use crate::sim::{Bootstrap, Options};
-use crate::ui::setup::numbers::{ms, ms_text, percent, percent_text, range, range_text, whole};
-use crate::words::{self, Said, say};
-
-/// What is shorter in the address than elsewhere.
-const SHORT: [(&str, &str); 4] = [
-    ("backtracking", "backtrack"),
-    ("stepByOne", "step"),
-    ("conflictHints", "hints"),
-    ("workloadEvery", "workload"),
-];
-
-/// The name of an option or a value, as it stands in the address.
-pub fn short(name: &'static str) -> &'static str {
-    SHORT.iter().find(|(long, _)| *long == name).map_or(name, |(_, short)| short)
-}
 
 /// A group's name for people.
 pub fn group(name: &str) -> Said {
@@ -169,64 +155,6 @@ fn as_systems_do(now: &Options) -> Options {
         link: now.link,
         fsync: now.fsync,
         ..Options::default()
-    }
-}
-
-impl Row {
-    /// Its name for people, with the unit.
-    #[must_use]
-    pub fn label(&self) -> Said {
-        say!("option-label", name = self.name)
-    }
-
-    /// The value, as it stands in the address.
-    #[must_use]
-    pub fn get(&self, options: &Options) -> String {
-        // The fields are reached by one function each, which may change them.
-        let mut options = options.clone();
-        match self.field {
-            Field::Flag(of) => if *of(&mut options) { "yes" } else { "no" }.into(),
-            Field::Count(of) => of(&mut options).to_string(),
-            Field::Time(of) => ms_text(*of(&mut options)),
-            Field::Range(of) => range_text(*of(&mut options)),
-            Field::Share(of) => percent_text(*of(&mut options)),
-            Field::Choice(of) => short(of(&mut options).name()).into(),
-        }
-    }
-
-    /// Takes a value as it stands in the address.
-    ///
-    /// # Errors
-    /// A sentence that says what to write.
-    pub fn set(&self, options: &mut Options, value: &str) -> Result<(), String> {
-        match self.field {
-            Field::Flag(of) => {
-                *of(options) = match value.to_ascii_lowercase().as_str() {
-                    "" | "1" | "yes" | "true" | "on" => true,
-                    "0" | "no" | "false" | "off" => false,
-                    _ => return Err(say!("panel-enter-flag", name = short(self.name)).into()),
-                }
-            }
-            Field::Count(of) => *of(options) = whole(value)?,
-            Field::Time(of) => *of(options) = ms(value)?,
-            Field::Range(of) => *of(options) = range(value)?,
-            Field::Share(of) => *of(options) = percent(value)?,
-            Field::Choice(of) => {
-                let choices = self.choices();
-                let chosen = choices.iter().find(|name| short(name).eq_ignore_ascii_case(value));
-                if !of(options).choose(chosen.unwrap_or(&value)) {
-                    let all = choices.iter().map(|name| format!("{}={}", short(self.name), short(name)));
-                    return Err(say!("panel-enter-choice", all = words::all(all)).into());
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// The names of the values to choose from; none where any can be written.
-    #[must_use]
-    pub fn choices(&self) -> Vec<&'static str> {
-        if let Field::Choice(of) = self.field { of(&mut Options::default()).names() } else { Vec::new() }
     }
 }
 

@@ -1,11 +1,11 @@
 //! A setup in the page's address, such as `?servers=5&seed=7&election=150-300&heartbeat=50`. Times are
 //! in milliseconds, chances in percent. Nothing here knows a browser.
 
+use crate::i18n::{self, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Options, Setup, notation};
 use crate::timeline::Start;
 use crate::ui::setup::options::{self, short};
-use crate::words::{self, say};
 use std::fmt::Write as _;
 
 /// What an address asks for.
@@ -97,7 +97,7 @@ fn take(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String> {
     match name {
         "preset" => {
             *options = options::preset(&value.to_ascii_lowercase(), options)
-                .ok_or_else(|| say!("panel-enter-preset", all = words::all(options::PRESETS)).to_string())?;
+                .ok_or_else(|| say!("panel-enter-preset", all = i18n::all(options::PRESETS)).to_string())?;
         }
         "servers" => *servers = value.parse().map_err(|_| say!("panel-servers-range").to_string())?,
         "seed" => {
@@ -132,7 +132,7 @@ fn take(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String> {
                     "lang",
                 ]
                 .into_iter();
-                let names = words::all(others.chain(options::rows().map(|row| short(row.name))));
+                let names = i18n::all(others.chain(options::rows().map(|row| short(row.name))));
                 return Err(say!("panel-unknown-option", names).into());
             }
         },

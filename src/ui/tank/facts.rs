@@ -2,9 +2,9 @@
 
 use super::Tank;
 use crate::explain::{Scene, Sentence, sentence};
+use crate::i18n::Said;
 use crate::questions::{Asked, why};
 use crate::sim::{Event, EventId};
-use crate::words::Said;
 use std::sync::Arc;
 
 impl Tank {

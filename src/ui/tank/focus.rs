@@ -1,10 +1,10 @@
 //! What the page is about at the moment, beside the run: what is selected, and what is said to the person.
 
 use super::Tank;
+use crate::i18n::Arg;
 use crate::questions::Asked;
 use crate::raft::{Index, ServerId};
 use crate::sim::{ClientId, EventId, PacketName};
-use crate::words::Arg;
 
 /// What the details are about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Time advances in frames. Subscribers are notified of changes at most once per frame.
 
 use super::{Inner, Tank, Tone};
+use crate::i18n::say;
 use crate::timeline::{EVENTS_MAX, RUN_US_MAX};
-use crate::words::say;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 

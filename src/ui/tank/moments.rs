@@ -2,6 +2,7 @@
 
 use super::{Tank, Tone};
 use crate::explain::{self, Scene, sentence};
+use crate::i18n::{Arg, say};
 use crate::sim::What;
 use crate::timeline::{
     BRANCHES_MAX, BranchId, Document, EVENTS_MAX, Landmark, Recording, RecordingError, SEMANTICS, Standing,
@@ -9,7 +10,6 @@ use crate::timeline::{
 };
 use crate::ui::browser::clock::now_ms;
 use crate::ui::words::clip;
-use crate::words::{Arg, say};
 
 /// So much real time of a frame goes into seeking, in milliseconds.
 const SEEK_MS: f64 = 12.0;

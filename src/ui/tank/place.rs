@@ -1,8 +1,8 @@
 //! Where a server stands: which configuration is in sight, and what each server is in it.
 
+use crate::i18n::{Said, say};
 use crate::raft::Configuration;
 use crate::sim::{Server, World};
-use crate::words::{Said, say};
 
 /// What a server is in the configuration in sight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,13 +5,13 @@ use super::moments::Earlier;
 use super::{Tank, Tone};
 use crate::check::Violation;
 use crate::explain::{Scene, because, reason, rules_off, sentence};
+use crate::i18n::say;
 use crate::raft::{Index, Rules, ServerSet};
 use crate::sim::{Action, Event, EventId};
 use crate::timeline::{
     Branch, BranchId, Caption, Document, EVENTS_MAX, Recording, RecordingError, Run, Script, Target, Timeline,
 };
 use crate::ui::browser::prefs;
-use crate::words::say;
 use std::rc::Rc;
 use std::sync::Arc;
 

@@ -2,8 +2,8 @@
 
 use super::news::{Caught, Hunted, News};
 use crate::explore::{Hit, Hunt, Plan, hunt};
+use crate::i18n::say;
 use crate::timeline::{Recording, Run};
-use crate::words::say;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

@@ -8,13 +8,13 @@ use super::write::{self, Order};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::explore::{self, Bound, Bounds, Ended, Grain, Model, Search, Target};
-use crate::formats::Form;
+use crate::export::Form;
+use crate::i18n::{Arg, Said, all, say};
 use crate::learn::lesson::{judge as judge_lesson, parse};
 use crate::raft::Rules;
 use crate::sim::notation;
 use crate::timeline::{Caption, Recording, Run};
 use crate::ui::words::sentence;
-use crate::words::{Arg, Said, all, say};
 use serde::{Deserialize, Serialize};
 use web_sys::File;
 

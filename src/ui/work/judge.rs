@@ -2,9 +2,9 @@
 
 use super::news::{Judged, Judging, News};
 use crate::check::linearizability::{Bounds, Verdict, judge as search};
-use crate::foreign::history::read;
-use crate::pictures::history::{drawing, picture, svg};
-use crate::words::say;
+use crate::i18n::say;
+use crate::import::history::read;
+use crate::layout::history::{drawing, picture, svg};
 
 /// The most memory of the search, in bytes. The command line allows more.
 const BYTES_MAX: u64 = 256 << 20;

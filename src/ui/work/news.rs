@@ -2,7 +2,7 @@
 
 use crate::check::Property;
 use crate::explore;
-use crate::foreign::View;
+use crate::import::View;
 use crate::timeline::{Caption, Recording};
 use serde::{Deserialize, Serialize};
 

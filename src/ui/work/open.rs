@@ -2,8 +2,8 @@
 
 use super::news::News;
 use crate::check::goal::Goal;
-use crate::foreign::{Intake, Reading, View, together};
-use crate::words::say;
+use crate::i18n::say;
+use crate::import::{Intake, Reading, View, together};
 use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
 use web_sys::{File, FileReaderSync};

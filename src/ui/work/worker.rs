@@ -3,8 +3,8 @@
 
 use super::jobs::{self, Job};
 use super::news::News;
+use crate::i18n::{self, say};
 use crate::ui::browser::late;
-use crate::words::{self, say};
 use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -19,7 +19,7 @@ const WORK: &str = "wavetankWork";
 pub fn serve() {
     let work = Closure::<dyn Fn(String, String, Function, Array)>::new(
         |job: String, words: String, post: Function, files: Array| {
-            words::speak(&words);
+            i18n::speak(&words);
             let files: Vec<File> = files.iter().filter_map(|file| file.dyn_into().ok()).collect();
             let tell = |news: News| {
                 let text = serde_json::to_string(&news).unwrap_or_default();
@@ -94,7 +94,7 @@ fn begin(
     {
         Reflect::set(&message, &name.into(), &content.into())?;
     }
-    let words = if job.is_for_programs() { String::new() } else { words::spoken() };
+    let words = if job.is_for_programs() { String::new() } else { i18n::spoken() };
     Reflect::set(&message, &"words".into(), &words.into())?;
     let job = serde_json::to_string(job).map_err(|why| JsValue::from(why.to_string()))?;
     Reflect::set(&message, &"job".into(), &job.into())?;

@@ -2,10 +2,10 @@
 //! page nor its memory fills up.
 
 use super::news::News;
-use crate::formats::{self, Form, Listener, Moment, TellError};
+use crate::export::{self, Form, Listener, Moment, TellError};
+use crate::i18n::{Arg, say};
 use crate::sim::World;
 use crate::timeline::Recording;
-use crate::words::{Arg, say};
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::io::{self, Write};
@@ -45,7 +45,7 @@ fn write_at_most(order: &Order, bytes_max: u64, tell: &dyn Fn(News)) -> Result<N
         let clock = Clock { at_us: &at_us, say: tell, events: 0 };
         // What a format has no room to say stands beside its name.
         let writer = order.form.writer(&mut out, &|_| ());
-        formats::tell(&order.recording, &mut (writer, clock)).map(drop)
+        export::tell(&order.recording, &mut (writer, clock)).map(drop)
     };
     match done.and_then(|()| out.end().map_err(TellError::Listener)) {
         Ok(()) => Ok(News::Written),
@@ -132,8 +132,8 @@ impl Write for Pieces<'_> {
 mod tests {
     use super::*;
     use crate::explain::Filter;
-    use crate::formats::tell;
-    use crate::formats::trace::Trace;
+    use crate::export::tell;
+    use crate::export::trace::Trace;
     use crate::sim::Setup;
     use crate::timeline::{Run, Start};
     use std::cell::RefCell;

@@ -1,7 +1,7 @@
 //! Reads the tree of branches from the timeline.
 
 use crate::explain::standing;
-use crate::pictures::tape::{Picture, Window};
+use crate::layout::tape::{Picture, Window};
 use crate::timeline::{BranchId, Recording, Timeline};
 use crate::ui::tank::Tank;
 

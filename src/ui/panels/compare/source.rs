@@ -1,7 +1,7 @@
 //! Replays two branches, and reads from them what the comparison shows.
 
 use crate::explain::{Scene, sentence};
-use crate::pictures::tape::{Measure, Picture, Window};
+use crate::layout::tape::{Measure, Picture, Window};
 use crate::timeline::BranchId;
 use crate::timeline::compare::{Comparing, Comparison, Difference, Pair, Parting};
 use crate::ui::tank::Tank;

@@ -1,11 +1,12 @@
 //! A client: what it knows about its last request, and the life of that request from its call to its outcome.
 
 use super::{lines_html, source};
+use crate::i18n::say;
 use crate::questions::about_client;
 use crate::sim::ClientId;
 use crate::ui::panels::questions::{answered, events, list};
 use crate::ui::pieces::context::{use_tank, use_view_of};
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// What the details of a client need.
@@ -46,7 +47,7 @@ fn Life(props: &ClientProps) -> Html {
     html! {
         <>
             { answered(answer) }
-            if !shown.is_empty() { <h3>{ say!("panel-client-life") }</h3>{ events(&tank, shown) } }
+            if !shown.is_empty() { <h3>{ say!("panel-client-life").into_html() }</h3>{ events(&tank, shown) } }
         </>
     }
 }

@@ -1,11 +1,12 @@
 //! A log entry, from its origin to the state machines: whether it is committed, and by which rule or why not.
 
 use super::{lines_html, source};
+use crate::i18n::say;
 use crate::questions::about_entry;
 use crate::raft::{Index, ServerId};
 use crate::ui::panels::questions::{answered, list};
 use crate::ui::pieces::context::{use_tank, use_view_of};
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,6 +33,6 @@ pub fn EntryDetails(props: &EntryProps) -> Html {
         Some((answer, lines)) => html! {
             <>{ answered(answer) }{ lines_html(lines) }{ list(about_entry(id, index)) }</>
         },
-        None => html! { <p>{ say!("panel-entry-gone") }</p> },
+        None => html! { <p>{ say!("panel-entry-gone").into_html() }</p> },
     }
 }

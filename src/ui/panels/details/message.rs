@@ -2,15 +2,16 @@
 
 use super::lines_html;
 use super::source::{self, Flight};
+use crate::i18n::{Arg, say};
 use crate::questions::about_message;
 use crate::sim::{EventId, PacketName};
 use crate::ui::acts::{self, On, Place};
 use crate::ui::panels::feed::decisions;
 use crate::ui::panels::questions::list;
 use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::{self, Line, content_lines, content_name, kind_words, line};
-use crate::words::{Arg, say};
 use yew::prelude::*;
 
 /// What the details of a message need.
@@ -33,7 +34,7 @@ pub fn MessageDetails(props: &MessageProps) -> Html {
     }
     let known = last.borrow().as_ref().filter(|(of, _)| *of == name).map(|(_, facts)| facts.clone());
     let Some(known) = known else {
-        return html! { <><p>{ say!("panel-message-gone") }</p><Arrived {name} follows=false /></> };
+        return html! { <><p>{ say!("panel-message-gone").into_html() }</p><Arrived {name} follows=false /></> };
     };
     let status = match &*facts {
         None => say!("panel-message-over"),
@@ -51,7 +52,7 @@ pub fn MessageDetails(props: &MessageProps) -> Html {
     }
     html! {
         <>
-            <p class="message-name">{ kind_words(content_name(&known.content)) }</p>
+            <p class="message-name">{ kind_words(content_name(&known.content)).into_html() }</p>
             <Cause event={known.cause} />
             if facts.is_some() {
                 { acts::group(say!("panel-message-acts"), Place::Message, On::Message(name)) }
@@ -77,7 +78,7 @@ fn Cause(props: &CauseProps) -> Html {
     let tank = use_tank();
     let text = use_memo((props.event, tank.generation()), |(event, _)| told(&tank, *event));
     match &*text {
-        Some(text) => html! { <p><b>{ say!("panel-message-cause") }</b>{ " " }{ text }</p> },
+        Some(text) => html! { <p><b>{ say!("panel-message-cause").into_html() }</b>{ " " }{ text }</p> },
         None => Html::default(),
     }
 }
@@ -97,13 +98,15 @@ fn Arrival(props: &MessageProps) -> Html {
     match &*tried {
         Ok((event, text)) => html! {
             <div class="arrival">
-                <p><b>{ say!("panel-arrival") }</b>{ " " }{ text }</p>
+                <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ text }</p>
                 if !event.guards.is_empty() {
-                    <details><summary>{ say!("panel-arrival-checks") }</summary>{ decisions(event) }</details>
+                    <details><summary>{ say!("panel-arrival-checks").into_html() }</summary>{ decisions(event) }</details>
                 }
             </div>
         },
-        Err(why) => html! { <p><b>{ say!("panel-arrival") }</b>{ " " }{ words::sentence(why) }</p> },
+        Err(why) => {
+            html! { <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ words::sentence(why) }</p> }
+        }
     }
 }
 
@@ -139,9 +142,9 @@ fn Arrived(props: &ArrivedProps) -> Html {
             <p>{ told(&tank, event) }</p>
             <div class="actions">
                 if let Some(reply) = reply {
-                    <button type="button" class="button primary" data-do="reply" onclick={select(Selected::Message(reply))}>{ say!("panel-reply") }</button>
+                    <button type="button" class="button primary" data-do="reply" onclick={select(Selected::Message(reply))}>{ say!("panel-reply").into_html() }</button>
                 }
-                <button type="button" class="button" data-do="why" onclick={select(Selected::Question(tank.why(event)))}>{ say!("panel-caption-why") }</button>
+                <button type="button" class="button" data-do="why" onclick={select(Selected::Question(tank.why(event)))}>{ say!("panel-caption-why").into_html() }</button>
             </div>
         </>
     }

@@ -5,11 +5,12 @@ mod source;
 
 use super::lines_html;
 use super::send::sends;
+use crate::i18n::{Arg, say};
 use crate::raft::ServerId;
 use crate::ui::acts::{self, DoButton, On, Place};
 use crate::ui::panels::questions::ServerQuestions;
 use crate::ui::pieces::context::{use_tank, use_view_of};
-use crate::words::{Arg, say};
+use crate::ui::pieces::said::IntoHtml;
 use disk::DiskSpeed;
 use source::Peer;
 use yew::prelude::*;
@@ -26,35 +27,35 @@ pub fn ServerDetails(props: &ServerProps) -> Html {
     let id = props.id;
     let tank = use_tank();
     let facts = use_view_of(tank.clone(), id, |tank, id| source::facts(tank, *id));
-    let Some(facts) = &*facts else { return html! { <p>{ say!("panel-no-server") }</p> } };
+    let Some(facts) = &*facts else { return html! { <p>{ say!("panel-no-server").into_html() }</p> } };
     html! {
         <>
             { acts::group(say!("panel-server-acts", server = id), Place::Server, On::Server(id)) }
             <ServerQuestions {id} />
             { lines_html(&facts.lines) }
-            if !facts.kept.is_empty() { <h3>{ say!("panel-server-kept") }</h3>{ lines_html(&facts.kept) } }
-            if !facts.memory.is_empty() { <h3>{ say!("panel-server-memory") }</h3>{ lines_html(&facts.memory) } }
+            if !facts.kept.is_empty() { <h3>{ say!("panel-server-kept").into_html() }</h3>{ lines_html(&facts.kept) } }
+            if !facts.memory.is_empty() { <h3>{ say!("panel-server-memory").into_html() }</h3>{ lines_html(&facts.memory) } }
             if !facts.peers.is_empty() {
-                <h3>{ say!("panel-peers", leads = facts.leads) }</h3>
+                <h3>{ say!("panel-peers", leads = facts.leads).into_html() }</h3>
                 <table class="peers">
                     <thead><tr>
-                        <th scope="col">{ say!("panel-peer") }</th>
-                        if facts.leads { <th scope="col">{ "nextIndex" }</th><th scope="col">{ "matchIndex" }</th><th scope="col">{ say!("panel-peer-mode") }</th> }
-                        <th scope="col">{ say!("panel-peer-to") }</th><th scope="col">{ say!("panel-peer-from") }</th>
+                        <th scope="col">{ say!("panel-peer").into_html() }</th>
+                        if facts.leads { <th scope="col">{ "nextIndex" }</th><th scope="col">{ "matchIndex" }</th><th scope="col">{ say!("panel-peer-mode").into_html() }</th> }
+                        <th scope="col">{ say!("panel-peer-to").into_html() }</th><th scope="col">{ say!("panel-peer-from").into_html() }</th>
                     </tr></thead>
                     <tbody>{ for facts.peers.iter().map(|peer| peer_row(id, peer, facts.leads)) }</tbody>
                 </table>
             }
             if !facts.store.is_empty() {
-                <h3>{ say!("panel-store") }</h3>
+                <h3>{ say!("panel-store").into_html() }</h3>
                 <dl class="lines">{ for facts.store.iter().map(|(key, value)| html! {
                     <div key={key.clone()}><dt>{ if key.is_empty() { say!("panel-store-register").into() } else { key.clone() } }</dt><dd>{ value }</dd></div>
                 }) }</dl>
             }
-            <h3>{ say!("panel-server-more") }</h3>
+            <h3>{ say!("panel-server-more").into_html() }</h3>
             { acts::group(say!("panel-server-membership", server = id), Place::Membership, On::Server(id)) }
             <details class="faults">
-                <summary>{ say!("panel-server-faults") }</summary>
+                <summary>{ say!("panel-server-faults").into_html() }</summary>
                 { acts::group(say!("panel-server-faults-of", server = id), Place::Faults, On::Server(id)) }
                 <DiskSpeed {id} disk={facts.disk.clone()} />
             </details>

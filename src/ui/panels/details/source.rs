@@ -1,6 +1,7 @@
 //! Reads from the run the details of an event, a link, a message, a client and an entry.
 
 use crate::explain::{Scene, sentence};
+use crate::i18n::{Arg, say};
 use crate::questions::{Answer, Asked, Question, Slot, arrival, life, reply_to, story};
 use crate::raft::{Index, Payload, ServerId, ServerSet, Term};
 use crate::sim::{Brief, ClientId, Content, Endpoint, Event, EventId, Link, PacketName, Server};
@@ -8,7 +9,6 @@ use crate::timeline::{BranchId, Run};
 use crate::ui::panels::questions::{Told, tell};
 use crate::ui::tank::Tank;
 use crate::ui::words::{Line, clip, line, outcome_text, payload_text};
-use crate::words::{Arg, say};
 use std::collections::VecDeque;
 use std::sync::Arc;
 

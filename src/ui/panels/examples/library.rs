@@ -1,11 +1,11 @@
 //! Which examples there are, and what each is made from.
 
+use crate::i18n::say;
 use crate::raft::Rule;
 use crate::sim::{LinkPreset, Options, Setup};
 use crate::timeline::Document;
 use crate::ui::acts::{SEAS, Sea};
 use crate::ui::browser::fetch;
-use crate::words::say;
 
 /// The seed of the run in which links fail.
 pub const SEED: u64 = 7;

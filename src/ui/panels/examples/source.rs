@@ -1,7 +1,7 @@
 //! Runs an example off the stage, and reads its picture from that run.
 
 use super::library::{ELECTED_US, Opens, SEED, at_sea, figure};
-use crate::pictures::tape::{Measure, Picture, Window};
+use crate::layout::tape::{Measure, Picture, Window};
 use crate::raft::Rule;
 use crate::sim::{Action, Seed, Setup, notation};
 use crate::timeline::{Actor, Document, EVENTS_MAX, Start, Target, Timeline};

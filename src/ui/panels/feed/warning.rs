@@ -1,10 +1,11 @@
 //! Remarks above the story: options that can stall a cluster without any event to show for it, and whose actions an example tells.
 
 use super::source::can_stall;
+use crate::i18n::say;
 use crate::raft::Rule;
 use crate::ui::panels::examples;
 use crate::ui::pieces::context::{use_tank, use_view};
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// Warns of PreVote or stickiness without CheckQuorum (D6.2), and offers the run that shows why.
@@ -17,7 +18,7 @@ pub fn Warning() -> Html {
         if *risky {
             <p class="warning">
                 { say!("panel-feed-warning") }{ " " }
-                <button type="button" class="button small" {onclick}>{ say!("panel-feed-warning-example") }</button>
+                <button type="button" class="button small" {onclick}>{ say!("panel-feed-warning-example").into_html() }</button>
             </p>
         }
     }
@@ -27,5 +28,5 @@ pub fn Warning() -> Html {
 #[component]
 pub fn Recorded() -> Html {
     let told = use_view(|tank| tank.playback().is_some_and(|view| view.example.is_some()));
-    html! { if *told { <p class="feed-begin">{ say!("panel-feed-recorded") }</p> } }
+    html! { if *told { <p class="feed-begin">{ say!("panel-feed-recorded").into_html() }</p> } }
 }

@@ -1,14 +1,14 @@
 //! The servers at one step, drawn as on the stage. A line leads from each follower to the leader that it knows.
 
 use super::part::{PartProps, rows};
-use crate::foreign::Field;
-use crate::foreign::view::Row;
+use crate::i18n::say;
+use crate::import::Field;
+use crate::import::view::Row;
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use crate::ui::picture::geometry::{Geometry, Room};
 use crate::ui::picture::stage::server::ServerGlyph;
 use crate::ui::picture::stage::view::{ServerView, Vote};
 use crate::ui::words::term_class;
-use crate::words::say;
 use yew::prelude::*;
 
 /// The room of the stage.

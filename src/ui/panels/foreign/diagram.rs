@@ -1,10 +1,11 @@
 //! The space-time diagram around the chosen step: a lane for each server, a column for each event, an arrow for each message.
 
 use super::part::{LEFT, PartProps};
-use crate::foreign::View;
-use crate::foreign::diagram::{Arrow, Point, point_of};
+use crate::i18n::{Said, say};
+use crate::import::View;
+use crate::import::diagram::{Arrow, Point, point_of};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::words::clip;
-use crate::words::{Said, say};
 use std::ops::Range;
 use yew::prelude::*;
 
@@ -135,8 +136,8 @@ impl<'a> Window<'a> {
         let count: usize = self.view.diagram[self.columns.clone()].iter().map(|point| point.left_out).sum();
         html! {
             <>
-                if self.arrows().any(|(arrow, _)| !arrow.certain) { <p class="foreign-note">{ say!("foreign-page-uncertain") }</p> }
-                if count > 0 { <p class="foreign-note">{ say!("foreign-page-gap", count) }</p> }
+                if self.arrows().any(|(arrow, _)| !arrow.certain) { <p class="foreign-note">{ say!("foreign-page-uncertain").into_html() }</p> }
+                if count > 0 { <p class="foreign-note">{ say!("foreign-page-gap", count).into_html() }</p> }
             </>
         }
     }
@@ -154,7 +155,7 @@ pub fn Diagram(props: &PartProps) -> Html {
         .filter(|(then, column)| *then == now && *column < view.diagram.len())
         .map(|(_, column)| column);
     let Some(cursor) = own.or_else(|| point_of(&view.diagram, view.steps[props.step].fact)) else {
-        return html! { <p class="foreign-note">{ say!("foreign-page-no-messages") }</p> };
+        return html! { <p class="foreign-note">{ say!("foreign-page-no-messages").into_html() }</p> };
     };
     let part = props.clone();
     let pick = Callback::from(move |column: usize| {

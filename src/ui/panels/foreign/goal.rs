@@ -2,9 +2,10 @@
 
 use super::part::PartProps;
 use crate::check::goal::{GOAL_MAX, Goal};
-use crate::foreign::view::goal_names;
+use crate::i18n::say;
+use crate::import::view::goal_names;
 use crate::ui::pieces::fields::value_of;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// The goal that the field begins with.
@@ -25,7 +26,7 @@ fn result(part: &PartProps) -> Html {
     html! {
         <p>
             { &found.sentence }
-            if let Some(onclick) = show { { " " }<button type="button" class="button small" {onclick}>{ say!("foreign-page-show") }</button> }
+            if let Some(onclick) = show { { " " }<button type="button" class="button small" {onclick}>{ say!("foreign-page-show").into_html() }</button> }
         </p>
     }
 }
@@ -47,11 +48,11 @@ pub fn GoalForm(props: &GoalProps) -> Html {
     let trouble = wrong.as_ref().map(|why| html! { <p class="trouble">{ why }</p> });
     html! {
         <>
-            <h3>{ say!("foreign-goal") }</h3>
+            <h3>{ say!("foreign-goal").into_html() }</h3>
             <form class="foreign-goal" {onsubmit}>
                 <input class="field mono" type="text" name="goal" value={(*text).clone()} {oninput} maxlength={GOAL_MAX.to_string()}
                     aria-label={say!("foreign-goal").to_string()} autocomplete="off" autocapitalize="off" spellcheck="false" />
-                <button type="submit" class="button">{ say!("foreign-goal-find") }</button>
+                <button type="submit" class="button">{ say!("foreign-goal-find").into_html() }</button>
             </form>
             <p class="foreign-hint">{ say!("foreign-goal-about") }{ " " }{ goal_names(props.part.view().servers.iter()) }</p>
             <div class="foreign-found" aria-live="polite">{ trouble.or_else(|| props.status.clone()).unwrap_or_else(|| result(&props.part)) }</div>

@@ -1,10 +1,11 @@
 //! What is known of one server at one step, and where the files say so.
 
 use super::part::{PartProps, rows};
-use crate::foreign::view::Row;
-use crate::foreign::{Field, Server, Standing, View};
+use crate::i18n::say;
+use crate::import::view::Row;
+use crate::import::{Field, Server, Standing, View};
 use crate::ui::pieces::fields::value_of;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// The next step at which something happens to a server; after its last one its first.
@@ -29,11 +30,11 @@ fn line(view: &View, row: Option<&Row>, field: Field) -> Html {
     let known = row.and_then(|row| value(view, &row.standing, field).zip(row.place(field)));
     html! {
         <tr>
-            <th scope="row">{ say!("foreign-page-field", field = format!("{field:?}")) }</th>
+            <th scope="row">{ say!("foreign-page-field", field = format!("{field:?}")).into_html() }</th>
             if let Some((value, place)) = known {
                 <td>{ value }</td><td class="faint">{ place }</td>
             } else {
-                <td class="faint" colspan="2">{ say!("foreign-page-unknown") }</td>
+                <td class="faint" colspan="2">{ say!("foreign-page-unknown").into_html() }</td>
             }
         </tr>
     }
@@ -56,11 +57,11 @@ pub fn Inspector(props: &PartProps) -> Html {
     });
     html! {
         <div class="foreign-inspector">
-            <h3>{ say!("foreign-page-server") }</h3>
+            <h3>{ say!("foreign-page-server").into_html() }</h3>
             <select ref={list} class="field" name="server" aria-label={say!("foreign-page-server").to_string()} {onchange}>
                 { for view.servers.iter().enumerate().map(|(n, name)| html! { <option key={n} value={n.to_string()}>{ name }</option> }) }
             </select>
-            if let Some(onclick) = next { <button type="button" class="button small" {onclick}>{ say!("foreign-page-server-next") }</button> }
+            if let Some(onclick) = next { <button type="button" class="button small" {onclick}>{ say!("foreign-page-server-next").into_html() }</button> }
             <table><tbody>{ for Field::ALL.map(|field| line(view, row, field)) }</tbody></table>
         </div>
     }

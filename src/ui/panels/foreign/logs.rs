@@ -2,13 +2,14 @@
 //! logs are, if that is known.
 
 use super::part::{LEFT, PartProps, rows};
-use crate::foreign::account::Kind;
-use crate::foreign::view;
+use crate::i18n::say;
+use crate::import::account::Kind;
+use crate::import::view;
 use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
 use crate::ui::picture::logs::view::{Cell, Row};
 use crate::ui::picture::logs::{CELL, HEAD, LogRow, ROW, indexes};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::words::{clip, term_class};
-use crate::words::say;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,7 +33,7 @@ pub fn Logs(props: &PartProps) -> Html {
     let numbered = ServerId::first(shown as u8).zip(&view.servers).zip(&rows);
     html! {
         <>
-        if shown < count { <p>{ say!("foreign-page-most", shown, count) }</p> }
+        if shown < count { <p>{ say!("foreign-page-most", shown, count).into_html() }</p> }
         <svg class="log-grid foreign-logs" width={width.to_string()} height={height.to_string()} role="img" aria-label={say!("log-title").to_string()}>
             <g class="log-head">{ for indexes(first..=end, LEFT) }</g>
             { for numbered.map(|((id, name), row)| html! {
@@ -63,7 +64,7 @@ fn about(row: &view::Row) -> Html {
             <g class={term_class(Term(standing.term))}><circle class="foreign-term" cx="78" cy="21" r="5" /></g>
             if standing.leader == Some(standing.server) { <text x="96" y="26">{ "♛" }</text> }
             if let Some(last) = standing.last.filter(|_| row.entries.is_empty()) {
-                <text class="log-empty" x={(LEFT + 6.0).to_string()} y="26">{ say!("foreign-page-ends", last) }</text>
+                <text class="log-empty" x={(LEFT + 6.0).to_string()} y="26">{ say!("foreign-page-ends", last).into_html() }</text>
             }
         </>
     }

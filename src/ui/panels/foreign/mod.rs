@@ -12,7 +12,8 @@ mod scene;
 mod story;
 mod tape;
 
-use crate::foreign::{self, View};
+use crate::i18n::say;
+use crate::import::{self, View};
 use crate::learn::own::is_lesson;
 use crate::ui::panels::learn;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -23,7 +24,6 @@ use crate::ui::tank::Tank;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::worker::Work;
-use crate::words::say;
 use js_sys::Uint8Array;
 use scene::Scene;
 use std::cell::RefCell;
@@ -68,7 +68,7 @@ pub fn take_files(tank: &Tank, page: &UseReducerDispatcher<PageState>, files: Ve
             let head = head(&file).await.unwrap_or_default();
             if is_lesson(&file.name(), &String::from_utf8_lossy(&head)) {
                 lessons.push(file);
-            } else if foreign::is_read(&head) {
+            } else if import::is_read(&head) {
                 logs.push(file);
             } else {
                 runs.push(file);
@@ -88,7 +88,7 @@ pub fn take_files(tank: &Tank, page: &UseReducerDispatcher<PageState>, files: Ve
 }
 
 async fn head(file: &File) -> Result<Vec<u8>, JsValue> {
-    let head = file.slice_with_f64_and_f64(0.0, foreign::PREVIEW as f64)?;
+    let head = file.slice_with_f64_and_f64(0.0, import::PREVIEW as f64)?;
     let bytes = JsFuture::from(head.array_buffer()).await?;
     Ok(Uint8Array::new(&bytes).to_vec())
 }

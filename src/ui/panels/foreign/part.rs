@@ -1,7 +1,7 @@
 //! What the parts of a scene have in common.
 
-use crate::foreign::View;
-use crate::foreign::view::Row;
+use crate::import::View;
+use crate::import::view::Row;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -8,10 +8,11 @@ use super::logs::Logs;
 use super::part::PartProps;
 use super::story::{Story, Verdicts};
 use super::tape::Tape;
-use crate::foreign::View;
+use crate::i18n::{Arg, say};
+use crate::import::View;
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::fields::value_of;
-use crate::words::{Arg, say};
+use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -120,9 +121,9 @@ pub fn Scene(props: &SceneProps) -> Html {
                     }
                     <Logs ..part.clone() />
                 } else {
-                    <p>{ say!("foreign-page-empty") }</p>
+                    <p>{ say!("foreign-page-empty").into_html() }</p>
                 }
-                <h3>{ say!("foreign-page-files") }</h3>
+                <h3>{ say!("foreign-page-files").into_html() }</h3>
                 <ul class="plain foreign-files">{ for view.notes.iter().chain(&view.files).enumerate().map(|(n, text)| html! { <li key={n}>{ text }</li> }) }</ul>
             </section>
             <section class="foreign-side">

@@ -1,8 +1,9 @@
 //! What happened, line by line, and the answers to every question.
 
 use super::part::PartProps;
-use crate::foreign::Verdict;
-use crate::words::{Arg, say};
+use crate::i18n::{Arg, say};
+use crate::import::Verdict;
+use crate::ui::pieces::said::IntoHtml;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -10,7 +11,7 @@ use yew::prelude::*;
 /// The answers.
 #[component]
 pub fn Verdicts(props: &PartProps) -> Html {
-    let row = |judged: &crate::foreign::view::Judged| {
+    let row = |judged: &crate::import::view::Judged| {
         let (class, sign) = match judged.verdict {
             Verdict::Held => ("holds", "✓"),
             Verdict::Violated => ("trouble", "✕"),
@@ -23,14 +24,14 @@ pub fn Verdicts(props: &PartProps) -> Html {
                 <span aria-hidden="true">{ sign }</span>
                 <span>
                     <b>{ &judged.question }</b>{ " " }{ say!("foreign-page-verdict", verdict, why = judged.sentence.as_str()) }
-                    if let Some(onclick) = show { { " " }<button type="button" class="button small" {onclick}>{ say!("foreign-page-show") }</button> }
+                    if let Some(onclick) = show { { " " }<button type="button" class="button small" {onclick}>{ say!("foreign-page-show").into_html() }</button> }
                 </span>
             </li>
         }
     };
     html! {
         <>
-            <h3>{ say!("foreign-page-properties") }</h3>
+            <h3>{ say!("foreign-page-properties").into_html() }</h3>
             <ul class="plain foreign-verdicts">{ for props.view().verdicts.iter().map(row) }</ul>
         </>
     }
@@ -56,11 +57,11 @@ pub fn Story(props: &PartProps) -> Html {
     }
     html! {
         <>
-            <h3>{ say!("foreign-page-story") }</h3>
+            <h3>{ say!("foreign-page-story").into_html() }</h3>
             <ol class="plain foreign-story" ref={list}>
                 { for props.view().steps.iter().enumerate().map(|(n, step)| html! {
                     <li key={n}>
-                        if step.left_out > 0 { <p class="faint">{ say!("foreign-page-left-out", count = step.left_out) }</p> }
+                        if step.left_out > 0 { <p class="faint">{ say!("foreign-page-left-out", count = step.left_out).into_html() }</p> }
                         <button type="button" class={classes!(step.violates.then_some("trouble"))} aria-current={(n == props.step).then_some("step")}
                             title={step.place.clone()} onclick={props.choose.reform(move |_: MouseEvent| n)}>
                             { &step.sentence }

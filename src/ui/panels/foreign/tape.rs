@@ -2,11 +2,12 @@
 //! other, since many files have no times.
 
 use super::part::{LEFT, PartProps};
-use crate::foreign::View;
-use crate::foreign::account::Role;
+use crate::i18n::say;
+use crate::import::View;
+use crate::import::account::Role;
 use crate::raft::Term;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::words::term_class;
-use crate::words::say;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -99,7 +100,7 @@ pub fn Tape(props: &PartProps) -> Html {
         let (from, to) = (lane[n].from, lane.get(n + 1).map_or(count, |next| next.from));
         lane[n].drawn(x(from), x(to) - x(from))
     };
-    let mark = |(n, step): (usize, &crate::foreign::view::Step)| {
+    let mark = |(n, step): (usize, &crate::import::view::Step)| {
         let (middle, y) = (x(n) + one / 2.0, f64::from(step.server) * LANE + LANE / 2.0);
         if step.starts {
             return Some(
@@ -130,7 +131,7 @@ pub fn Tape(props: &PartProps) -> Html {
             }) }
             { for view.steps.iter().enumerate().filter_map(mark) }
         </svg>
-        if has_faults { <p class="foreign-hint">{ say!("foreign-page-faults") }</p> }
+        if has_faults { <p class="foreign-hint">{ say!("foreign-page-faults").into_html() }</p> }
         </>
     }
 }

@@ -1,12 +1,12 @@
 //! The last hint of a challenge: how many gestures away its goals are, by a search in the worker.
 
+use crate::i18n::{Said, say};
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::context::use_view;
 use crate::ui::tank::Tank;
 use crate::ui::work::desk;
 use crate::ui::work::jobs::{Job, Wanted};
 use crate::ui::work::news::News;
-use crate::words::{Said, say};
 use std::cell::RefCell;
 use yew::prelude::*;
 

@@ -4,11 +4,12 @@ use super::pairs::{self, Pair};
 use super::shelf::OwnLessons;
 use super::{desk, load, progress, study};
 use crate::check::Property;
+use crate::i18n::{Arg, Said, say};
 use crate::ui::browser::language::Language;
 use crate::ui::panels::rules_panel::{self, Row as Broken};
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::{Arg, Said, say};
 use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -91,8 +92,8 @@ pub fn Lessons() -> Html {
             <li key={row.lesson.clone()}>
                 <button type="button" class="example" data-lesson={row.lesson.clone()} data-state={state} {onclick}>
                     <b>{ &row.title }</b>
-                    <span>{ say!("learn-about", minutes = row.minutes, source = row.source.as_str(), state) }</span>
-                    if let Some(par) = row.par { <span>{ say!("learn-par", par, best = best.map_or_else(|| "none".into(), Arg::from)) }</span> }
+                    <span>{ say!("learn-about", minutes = row.minutes, source = row.source.as_str(), state).into_html() }</span>
+                    if let Some(par) = row.par { <span>{ say!("learn-par", par, best = best.map_or_else(|| "none".into(), Arg::from)).into_html() }</span> }
                 </button>
             </li>
         }
@@ -111,10 +112,10 @@ pub fn Lessons() -> Html {
             }
         }
     };
-    let asks = |name: &'static str, label| {
+    let asks = |name: &'static str, label: Said| {
         let tank = tank.clone();
         let onclick = move |_: MouseEvent| desk::begin(&tank, name);
-        html! { <button type="button" class="button small" data-lesson={name} {onclick}>{ label }</button> }
+        html! { <button type="button" class="button small" data-lesson={name} {onclick}>{ label.into_html() }</button> }
     };
     let taker = tank.clone();
     let onchange = move |event: Event| {
@@ -136,20 +137,20 @@ pub fn Lessons() -> Html {
         <div class="examples">
             { for groups.into_iter().map(|group| html! {
                 <section key={group.to_owned()}>
-                    <h3>{ say!("learn-group", group) }</h3>
+                    <h3>{ say!("learn-group", group).into_html() }</h3>
                     <ul class="plain">{ for rows.lessons.iter().filter(|row| row.group == group).map(card) }</ul>
                     if group == "study" { { study::results(&record) } }
                 </section>
             }) }
             <OwnLessons />
             <section class="laboratory">
-                <h3>{ say!("quiz-title") }</h3>
+                <h3>{ say!("quiz-title").into_html() }</h3>
                 <p>{ say!("quiz-offer") }{ " " }{ asks(load::QUIZ, say!("quiz-begin")) }{ " " }{ asks(load::SORT, say!("sort-begin")) }</p>
             </section>
             { laboratory(&tank, &rows, &record) }
             <p class="learn-record">
                 { say!("learn-kept") }{ " " }
-                <button type="button" class="button small" data-do="lessons-save" onclick={save}>{ say!("learn-save") }</button>{ " " }
+                <button type="button" class="button small" data-do="lessons-save" onclick={save}>{ say!("learn-save").into_html() }</button>{ " " }
                 <label class="button small">{ say!("learn-load") }<input type="file" class="unseen" accept=".json,application/json" {onchange} /></label>
             </p>
         </div>
@@ -163,13 +164,13 @@ fn laboratory(tank: &Tank, index: &Index, record: &progress::Record) -> Html {
         let (tank, lesson) = (tank.clone(), name.clone());
         let onclick = move |_: MouseEvent| desk::begin(&tank, &lesson);
         let label = say!("lab-number", number = n + 1, done);
-        html! { <button key={name.clone()} type="button" class="button small" data-lesson={name} data-state={if done { "done" } else { "new" }} {onclick}>{ label }</button> }
+        html! { <button key={name.clone()} type="button" class="button small" data-lesson={name} data-state={if done { "done" } else { "new" }} {onclick}>{ label.into_html() }</button> }
     };
     let row = |name: Said, experiments: Vec<String>| {
         (!experiments.is_empty()).then(|| {
             html! {
                 <li key={name.to_string()}>
-                    <b>{ name }</b>{ " " }
+                    <b>{ name.into_html() }</b>{ " " }
                     { for experiments.into_iter().enumerate().map(experiment) }
                 </li>
             }
@@ -187,8 +188,8 @@ fn laboratory(tank: &Tank, index: &Index, record: &progress::Record) -> Html {
     };
     html! {
         <section class="laboratory">
-            <h3>{ say!("lab-name") }</h3>
-            <p>{ say!("lab-about") }</p>
+            <h3>{ say!("lab-name").into_html() }</h3>
+            <p>{ say!("lab-about").into_html() }</p>
             <ul class="plain">{ for Property::ALL.into_iter().filter_map(one) }{ for Property::ALL.into_iter().filter_map(two) }</ul>
         </section>
     }

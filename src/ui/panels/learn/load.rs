@@ -1,6 +1,7 @@
 //! Loads a lesson by its name: a file beside the page, the user's own lesson, an experiment, or a generated question.
 
 use super::{pairs, progress, texts};
+use crate::i18n::say;
 use crate::learn::lesson::{
     Evidence, Flaw, Lesson, Par, Quiz, Sorting, experiment, parse, question, sorting,
 };
@@ -11,7 +12,6 @@ use crate::ui::browser::fetch;
 use crate::ui::browser::language::Language;
 use crate::ui::panels::rules_panel;
 use crate::ui::runs::begin::fresh_seed;
-use crate::words::say;
 use std::collections::BTreeMap;
 
 /// The prefix of an experiment's name. The file name of its recording follows.
@@ -107,7 +107,7 @@ pub async fn find(name: &str) -> Result<Found, String> {
     Ok(Found { experiment: Some(Experiment { rules: vec![row.rule], recording }), ..lesson.into() })
 }
 
-/// The par of an experiment (`tests/pars.rs`).
+/// The par of an experiment (`tests/it/learn/pars.rs`).
 async fn par(recorded: &str) -> Option<Par> {
     let pars = fetch::text("lessons/experiments.json").await.ok()?;
     serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()

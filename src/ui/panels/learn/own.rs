@@ -2,17 +2,18 @@
 
 use super::desk;
 use super::texts::{Own, change};
+use crate::i18n::say;
 use crate::learn::lesson::{Flaw, TEXT_MAX, parse};
 use crate::learn::own::name_of;
 use crate::timeline::link;
 use crate::ui::browser::files;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::worker::Work;
-use crate::words::say;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -167,8 +168,8 @@ pub fn Flaws() -> Html {
     html! {
         <section class="panel flaws" role="alert" aria-label={say!("own-flaws").to_string()}>
             <header>
-                <h2>{ say!("own-flaws-title", file = found.file.as_str(), opened = found.opened) }</h2>
-                <button type="button" class="button small" onclick={close} aria-label={say!("own-flaws-close").to_string()}>{ say!("learn-close-mark") }</button>
+                <h2>{ say!("own-flaws-title", file = found.file.as_str(), opened = found.opened).into_html() }</h2>
+                <button type="button" class="button small" onclick={close} aria-label={say!("own-flaws-close").to_string()}>{ say!("learn-close-mark").into_html() }</button>
             </header>
             <ul class="plain">
                 { for found.flaws.iter().map(|(line, what)| html! { <li key={format!("{line} {what}")}><code>{ format!("{}:{line}:", found.file) }</code>{ " " }{ what }</li> }) }

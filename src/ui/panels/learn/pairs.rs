@@ -1,10 +1,10 @@
 //! Experiments without two rules: each pair of `docs/together.md`, with its recording beside the page.
 
 use crate::check::Property;
+use crate::i18n::say;
 use crate::raft::Rule;
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
-use crate::words::say;
 use serde::Deserialize;
 
 /// A row of the index, which a test holds against the searches.

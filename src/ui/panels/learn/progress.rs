@@ -1,8 +1,8 @@
 //! What somebody has learned so far: kept in the browser, and as a file out and in.
 
+use crate::i18n::say;
 pub use crate::learn::record::{Answer, Progress, Record, Work};
 use crate::ui::browser::{files, prefs};
-use crate::words::say;
 use std::cell::RefCell;
 
 /// The preference that holds it.

@@ -1,13 +1,13 @@
 //! The text of a lesson, with the words that point at something. Nothing in it becomes markup.
 
 use super::source;
+use crate::i18n::say;
 use crate::learn::lesson::{Span, Text, Thing};
 use crate::ui::panels::figure2;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::use_page;
 use crate::ui::tank::Selected;
 use crate::ui::words::term_class;
-use crate::words::say;
 use yew::prelude::*;
 
 /// A paragraph.

@@ -8,11 +8,12 @@ use super::prose::words;
 use super::reason::Reason;
 use super::sorter::Sorter;
 use super::source::is_happening;
+use crate::i18n::{Said, say};
 use crate::learn::lesson::{Question, Span, Text};
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
-use crate::words::{Said, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -52,7 +53,7 @@ pub fn Sheet() -> Html {
         <section class="panel lesson" data-happens={shown.to_string()} aria-label={say!("learn-lesson").to_string()} data-step={number.to_string()} ref={place}>
             <header>
                 <h2>{ &open.lesson.title }</h2>
-                if steps > 1 { <span>{ say!("learn-place", step = number, steps) }</span> }
+                if steps > 1 { <span>{ say!("learn-place", step = number, steps).into_html() }</span> }
                 { button(&tank, "lesson-close", say!("learn-close-mark"), say!("learn-close"), desk::close) }
             </header>
             <progress value={number.to_string()} max={steps.to_string()} aria-hidden="true" />
@@ -60,7 +61,7 @@ pub fn Sheet() -> Html {
             if let Some(question) = &step.question { { prediction(&tank, open, question, *happening && *shown) } }
             if let Some(sorting) = &open.sorting { <Sorter key={Rc::as_ptr(sorting) as usize} sorting={Rc::clone(sorting)} /> }
             if open.asks().is_none() { { goals(open) } }
-            if open.is_quiz() && progress::look(|record| record.asked > 0) { <p class="par">{ progress::look(|record| say!("quiz-tally", asked = record.asked, right = record.right)) }</p> }
+            if open.is_quiz() && progress::look(|record| record.asked > 0) { <p class="par">{ progress::look(|record| say!("quiz-tally", asked = record.asked, right = record.right)).into_html() }</p> }
             if let Some(experiment) = open.experiment.as_ref().filter(|_| step.goals.is_empty()) {
                 <p>{ button(&tank, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), say!("lab-repair-hint", count = experiment.rules.len()), desk::repair) }</p>
             }
@@ -72,7 +73,7 @@ pub fn Sheet() -> Html {
 fn button(tank: &Tank, name: &'static str, label: Said, hint: Said, does: fn(&Tank)) -> Html {
     let tank = tank.clone();
     html! {
-        <button type="button" class="button small" data-do={name} title={hint.to_string()} aria-label={hint.to_string()} onclick={move |_: MouseEvent| does(&tank)}>{ label }</button>
+        <button type="button" class="button small" data-do={name} title={hint.to_string()} aria-label={hint.to_string()} onclick={move |_: MouseEvent| does(&tank)}>{ label.into_html() }</button>
     }
 }
 
@@ -95,7 +96,7 @@ fn prediction(tank: &Tank, open: &Open, question: &Question, happening: bool) ->
                 <ul class="plain">{ for question.choices.iter().enumerate().map(choice) }</ul>
                 if !open.missed.is_empty() {
                     <Revealed key={open.missed.len()}>
-                        <p class="is-wrong" role="status">{ say!("quiz-try-again") }</p>
+                        <p class="is-wrong" role="status">{ say!("quiz-try-again").into_html() }</p>
                         <p>{ evidence(tank, open) }{ " " }{ button(tank, "lesson-give-up", say!("quiz-give-up"), say!("quiz-give-up"), desk::give_up) }</p>
                     </Revealed>
                 }
@@ -108,11 +109,11 @@ fn prediction(tank: &Tank, open: &Open, question: &Question, happening: bool) ->
         <div class="prediction">
             <p><strong>{ words(&question.text) }</strong></p>
             if happening {
-                <p role="status">{ say!("learn-watch", said = text(chosen)) }</p>
+                <p role="status">{ say!("learn-watch", said = text(chosen)).into_html() }</p>
             } else {
                 <Revealed>
                     <div role="status" data-right={(chosen == right).to_string()}>
-                        <p class={if chosen == right { "is-right" } else { "is-wrong" }}>{ say!("learn-outcome", right = chosen == right, said = text(chosen), did = text(right)) }</p>
+                        <p class={if chosen == right { "is-right" } else { "is-wrong" }}>{ say!("learn-outcome", right = chosen == right, said = text(chosen), did = text(right)).into_html() }</p>
                         if let Some(reply) = reply { <p>{ words(reply) }</p> }
                         <Reason key={format!("{} {}", open.progress.lesson, open.progress.step)} rule={question.rule()} because={question.because.clone()} />
                     </div>
@@ -161,7 +162,7 @@ fn goals(open: &Open) -> Html {
         let reached = open.is_reached(n);
         html! {
             <li key={n} class={classes!(reached.then_some("done"))} data-reached={reached.to_string()}>
-                <span class="unseen">{ say!("learn-goal-state", reached) }</span>{ words(&part.text) }
+                <span class="unseen">{ say!("learn-goal-state", reached).into_html() }</span>{ words(&part.text) }
             </li>
         }
     };
@@ -169,14 +170,14 @@ fn goals(open: &Open) -> Html {
         <>
             <ul class="plain goals" role="status" aria-label={say!("learn-goals").to_string()}>{ for step.goals.iter().enumerate().map(goal) }</ul>
             if let Some(reply) = reply { <p class="reply" role="status">{ words(reply) }</p> }
-            if open.foul { <p class="reply" role="status">{ say!("learn-foul", experiment = open.experiment.is_some()) }</p> }
+            if open.foul { <p class="reply" role="status">{ say!("learn-foul", experiment = open.experiment.is_some()).into_html() }</p> }
             if let Some(par) = open.lesson.par {
-                <p class="par">{ say!("learn-count", par = par.gestures, gestures = open.gestures, done = open.is_done()) }</p>
-                if let Some(best) = open.progress.best { <p class="par">{ say!("learn-best", best) }</p> }
-                if !par.proven && par.gestures > 1 { <p class="par">{ say!("learn-par-open") }</p> }
+                <p class="par">{ say!("learn-count", par = par.gestures, gestures = open.gestures, done = open.is_done()).into_html() }</p>
+                if let Some(best) = open.progress.best { <p class="par">{ say!("learn-best", best).into_html() }</p> }
+                if !par.proven && par.gestures > 1 { <p class="par">{ say!("learn-par-open").into_html() }</p> }
             }
-            if open.progress.looked { <p class="par">{ say!("learn-looked") }</p> }
-            if open.shown { <p class="reply">{ say!("learn-shown") }</p> }
+            if open.progress.looked { <p class="par">{ say!("learn-looked").into_html() }</p> }
+            if open.shown { <p class="reply">{ say!("learn-shown").into_html() }</p> }
             { for step.hints.iter().take(open.hints).enumerate().map(|(n, hint)| html! { <Revealed key={n}><p class="reply">{ words(hint) }</p></Revealed> }) }
             <Distance />
         </>
@@ -198,7 +199,7 @@ fn ways(tank: &Tank, open: &Open) -> Html {
                 does(&tank);
             }
         };
-        html! { <button type="button" class={classes!("button", "small", primary.then_some("primary"))} data-do={name} aria-disabled={idle.to_string()} {onclick}>{ label }</button> }
+        html! { <button type="button" class={classes!("button", "small", primary.then_some("primary"))} data-do={name} aria-disabled={idle.to_string()} {onclick}>{ label.into_html() }</button> }
     };
     let label = if open.is_quiz() {
         "question"

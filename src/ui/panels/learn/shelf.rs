@@ -3,11 +3,12 @@
 use super::own::{SHARED, save, take_file};
 use super::texts::{Own, all, change, forget};
 use super::{desk, progress, studio};
+use crate::i18n::{Said, say};
 use crate::ui::browser::{files, pack};
 use crate::ui::panels::share::{LinkField, Made};
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
-use crate::words::say;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -52,9 +53,12 @@ pub fn OwnLessons() -> Html {
                 tank.touch();
             }
         };
-        let does = |name: &'static str, label, expanded: Option<bool>, onclick: Callback<MouseEvent>| {
+        let does = |name: &'static str,
+                    label: Said,
+                    expanded: Option<bool>,
+                    onclick: Callback<MouseEvent>| {
             html! {
-                <button type="button" class="button small" data-do={name} aria-expanded={expanded.map(|it| it.to_string())} {onclick}>{ label }</button>
+                <button type="button" class="button small" data-do={name} aria-expanded={expanded.map(|it| it.to_string())} {onclick}>{ label.into_html() }</button>
             }
         };
         html! {
@@ -75,15 +79,15 @@ pub fn OwnLessons() -> Html {
             removed.set(None);
             tank.touch();
         };
-        html! { <p role="status">{ say!("own-removed", title) }{ " " }<button type="button" class="button small" data-do="own-undo" {onclick}>{ say!("own-undo") }</button></p> }
+        html! { <p role="status">{ say!("own-removed", title) }{ " " }<button type="button" class="button small" data-do="own-undo" {onclick}>{ say!("own-undo").into_html() }</button></p> }
     });
     html! {
         <section class="own-lessons">
-            <h3>{ say!("own-title") }</h3>
-            <p>{ say!("own-about") }</p>
+            <h3>{ say!("own-title").into_html() }</h3>
+            <p>{ say!("own-about").into_html() }</p>
             <p class="group">
                 <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" {onchange} /></label>
-                <button type="button" class="button small" data-do="studio" onclick={record}>{ say!("own-record") }</button>
+                <button type="button" class="button small" data-do="studio" onclick={record}>{ say!("own-record").into_html() }</button>
             </p>
             { for undo }
             <ul class="plain">{ for lessons.0.iter().map(row) }</ul>
@@ -121,7 +125,7 @@ fn Share(props: &ShareProps) -> Html {
     html! {
         <div class="own-share">
             <LinkField made={(*made).clone()} />
-            <button type="button" class="button small" data-do="own-save" onclick={save}>{ say!("learn-save") }</button>
+            <button type="button" class="button small" data-do="own-save" onclick={save}>{ say!("learn-save").into_html() }</button>
         </div>
     }
 }

@@ -2,9 +2,10 @@
 
 use super::desk;
 use super::source::{self, Played};
+use crate::i18n::{Said, say};
 use crate::learn::lesson::{Sorting, Verdict};
 use crate::ui::pieces::context::use_tank;
-use crate::words::{Said, say};
+use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -146,8 +147,8 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
         let watch = move |_: MouseEvent| desk::watch(&tank, &played);
         html! {
             <div data-right={right.to_string()}>
-                <p class={if right { "is-right" } else { "is-wrong" }}>{ said.clone() }</p>
-                <button type="button" class="button small" data-do="sort-watch" onclick={watch}>{ say!("sort-watch") }</button>
+                <p class={if right { "is-right" } else { "is-wrong" }}>{ said.clone().into_html() }</p>
+                <button type="button" class="button small" data-do="sort-watch" onclick={watch}>{ say!("sort-watch").into_html() }</button>
             </div>
         }
     };
@@ -157,15 +158,15 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
         <div class="sorting" ref={place}>
             <ol>{ for order.lines.iter().enumerate().map(line) }</ol>
             if !order.out.is_empty() {
-                <p>{ say!("sort-left-out") }</p>
+                <p>{ say!("sort-left-out").into_html() }</p>
                 <ul class="plain">{ for order.out.iter().map(left) }</ul>
             }
             <p class="unseen" role="status">
                 if let Some((at, event)) = moved { { say!("sort-moved", line = at + 1, lines = order.lines.len(), event = sorting.events[event].text.clone()) } }
             </p>
             <p>
-                <button type="button" class="button small primary" data-do="sort-check" onclick={check}>{ say!("sort-check") }</button>{ " " }
-                <button type="button" class="button small" data-do="sort-help" onclick={help}>{ say!("sort-help") }</button>
+                <button type="button" class="button small primary" data-do="sort-check" onclick={check}>{ say!("sort-check").into_html() }</button>{ " " }
+                <button type="button" class="button small" data-do="sort-help" onclick={help}>{ say!("sort-help").into_html() }</button>
             </p>
             <div role="status">{ for order.judged.iter().map(verdict) }</div>
         </div>

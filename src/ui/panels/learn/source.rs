@@ -1,11 +1,11 @@
 //! Reads what a lesson needs from the learner's run, and from the runs that the lesson plays off the stage.
 
 use super::open::Open;
+use crate::i18n::say;
 use crate::learn::lesson::{Flaw, Question, Script, Sorting, Step, Task, Thing, Verdict, Watch};
 use crate::raft::Term;
 use crate::timeline::{Recording, Run, Timeline};
 use crate::ui::tank::Tank;
-use crate::words::say;
 
 /// The moment from which the learner acts.
 pub struct Handover {

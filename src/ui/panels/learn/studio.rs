@@ -1,16 +1,17 @@
 //! Recording a lesson by playing it: a list of what is to do, which knows where the author stands (`crate::learn::author`).
 
 use super::{desk, own, progress, texts};
+use crate::i18n::{Said, say};
 use crate::learn::author::{Aim, Draft, Part, Proposal};
 use crate::timeline::{Recording, RecordingError};
 use crate::ui::browser::prefs;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::desk as work;
 use crate::ui::work::jobs::{Job, Wanted};
 use crate::ui::work::news::News;
-use crate::words::{Said, say};
 use serde::{Deserialize, Serialize};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -203,7 +204,7 @@ fn discard(tank: &Tank) {
 fn button(tank: &Tank, name: &'static str, label: Said, primary: bool, does: fn(&Tank)) -> Html {
     let tank = tank.clone();
     let onclick = move |_: MouseEvent| does(&tank);
-    html! { <button type="button" class={classes!("button", "small", primary.then_some("primary"))} data-do={name} {onclick}>{ label }</button> }
+    html! { <button type="button" class={classes!("button", "small", primary.then_some("primary"))} data-do={name} {onclick}>{ label.into_html() }</button> }
 }
 
 /// A text to fill in.
@@ -247,7 +248,7 @@ pub fn Studio() -> Html {
         let name = name_of(part);
         html! {
             <li key={name} data-part={name} data-state={state} aria-current={(next == Some(part)).then_some("step")}>
-                <b>{ say!("studio-part", part = name, optional = part.is_optional()) }</b>
+                <b>{ say!("studio-part", part = name, optional = part.is_optional()).into_html() }</b>
                 <span class="unseen">{ " " }{ say!("learn-goal-state", reached = done) }</span>
                 if is_open { { body(&tank, &now, part) } }
             </li>
@@ -256,7 +257,7 @@ pub fn Studio() -> Html {
     html! {
         <section class="panel lesson studio" aria-label={say!("own-record").to_string()}>
             <header>
-                <h2>{ say!("own-record") }</h2>
+                <h2>{ say!("own-record").into_html() }</h2>
                 { button(&tank, "studio-close", say!("learn-close-mark"), false, close) }
             </header>
             <ol class="plain">{ for Part::ALL.map(part) }</ol>
@@ -293,7 +294,7 @@ fn name_of(part: Part) -> &'static str {
 
 fn body(tank: &Tank, now: &Desk, part: Part) -> Html {
     let (draft, done) = (&now.draft, now.draft.has(part));
-    let about = || html! { <p>{ say!("studio-about", part = name_of(part), done) }</p> };
+    let about = || html! { <p>{ say!("studio-about", part = name_of(part), done).into_html() }</p> };
     match part {
         Part::Turn => html! {
             <>{ about() }{ button(tank, "studio-turn", say!("studio-turn", again = done), !done, begin_turn) }</>
@@ -403,13 +404,13 @@ fn challenge(tank: &Tank, draft: &Draft, searched: Option<&work::Task>) -> Html 
     let found = match searched.map(|task| (task, task.result.as_deref())) {
         None => button(tank, "studio-search", say!("studio-search"), false, search),
         Some((task, None)) => {
-            html! { <span role="status">{ say!("studio-searching", states = task.progress.states) }</span> }
+            html! { <span role="status">{ say!("studio-searching", states = task.progress.states).into_html() }</span> }
         }
         Some((_, Some(News::Found(found)))) => html! {
             <span role="status">{ say!("studio-shorter", gestures = found.marks.len()) }{ " " }{ button(tank, "studio-shorter", say!("studio-take"), false, take_shorter) }</span>
         },
         Some((_, Some(News::NotFound(_)))) => {
-            html! { <span role="status">{ say!("studio-shortest") }</span> }
+            html! { <span role="status">{ say!("studio-shortest").into_html() }</span> }
         }
         Some((_, Some(News::Failed(why)))) => html! { <span role="alert">{ why }</span> },
         Some(_) => Html::default(),

@@ -1,7 +1,8 @@
 //! The eight topics of the first study about Raft: its students' results beside the learner's, before and after the course.
 
 use super::progress::Record;
-use crate::words::say;
+use crate::i18n::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// Each topic with the students' mean result in per cent (dissertation, appendix A). The lessons ask about them in this order, from their
@@ -31,25 +32,25 @@ pub fn results(record: &Record) -> Html {
             Some(false) => "wrong",
             None => "none",
         };
-        html! { <td class={format!("is-{answer}")}>{ say!("study-answer", answer) }</td> }
+        html! { <td class={format!("is-{answer}")}>{ say!("study-answer", answer).into_html() }</td> }
     };
     let row = |(at, (topic, percent)): (usize, &(&'static str, u32))| {
         html! {
             <tr key={*topic}>
-                <th scope="row">{ say!("study-topic", topic = *topic) }</th>
-                <td>{ say!("study-percent", percent = *percent) }</td>
+                <th scope="row">{ say!("study-topic", topic = *topic).into_html() }</th>
+                <td>{ say!("study-percent", percent = *percent).into_html() }</td>
                 { cell(BEFORE, at + 1) }{ cell(AFTER, at + 1) }
             </tr>
         }
     };
     html! {
         <table class="study">
-            <caption>{ say!("study-about") }</caption>
+            <caption>{ say!("study-about").into_html() }</caption>
             <thead><tr>
-                <th scope="col">{ say!("study-column", column = "topic") }</th>
-                <th scope="col">{ say!("study-column", column = "students") }</th>
-                <th scope="col">{ say!("study-column", column = "before") }</th>
-                <th scope="col">{ say!("study-column", column = "after") }</th>
+                <th scope="col">{ say!("study-column", column = "topic").into_html() }</th>
+                <th scope="col">{ say!("study-column", column = "students").into_html() }</th>
+                <th scope="col">{ say!("study-column", column = "before").into_html() }</th>
+                <th scope="col">{ say!("study-column", column = "after").into_html() }</th>
             </tr></thead>
             <tbody>{ for TOPICS.iter().enumerate().map(row) }</tbody>
         </table>

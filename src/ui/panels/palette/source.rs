@@ -1,11 +1,11 @@
 //! What the palette finds: the questions that fit the run, the acts that are offered, examples and panels.
 
+use crate::i18n::{Said, say};
 use crate::questions::{self, Asked, Meant};
 use crate::ui::acts::{self, Do, Kind, On, Scene, Text};
 use crate::ui::panels::{examples, search_panel};
 use crate::ui::pieces::page_state::TABS;
 use crate::ui::tank::Tank;
-use crate::words::{Said, say};
 
 /// The most results shown.
 const SHOWN_MAX: usize = 14;

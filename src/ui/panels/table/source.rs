@@ -1,10 +1,10 @@
 //! Reads the view of the table from the run.
 
+use crate::i18n::{Arg, Said, say};
 use crate::raft::{Index, ServerId, Timer};
 use crate::sim::{Packet, PacketName, Server, World};
 use crate::ui::tank::Tank;
 use crate::ui::words::{clip, content_name, payload_text, state_words};
-use crate::words::{Arg, Said, say};
 
 /// The most messages, and entries of each log, in the table.
 const ROWS_MAX: usize = 60;
@@ -113,7 +113,7 @@ fn cuts(world: &World) -> Vec<Said> {
 /// The messages that arrive next, and how many more there are.
 fn messages(world: &World) -> (Vec<(PacketName, &'static str, Said)>, usize) {
     let packets = world.network().packets();
-    let packets = crate::order::by_key(packets, |packet| (packet.arrives_us, packet.name));
+    let packets = crate::collections::by_key(packets, |packet| (packet.arrives_us, packet.name));
     let more = packets.len().saturating_sub(ROWS_MAX);
     let row = |packet: &&Packet| {
         let when = match (packet.held, packet.doomed) {

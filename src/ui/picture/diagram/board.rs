@@ -2,16 +2,16 @@
 //! beside the components, since pan and zoom concern the canvas alone.
 
 use super::source;
+use crate::collections::Set;
 use crate::explain::{Scene, Sentence, sentence};
-use crate::order::Set;
-use crate::pictures::diagram::{
+use crate::i18n::{Arg, Said, say};
+use crate::layout::diagram::{
     Cone, Diagram, EVENTS_MAX, End, Follow, GUTTER_PX, Hit, Light, Relation, Row, Sheet, follow,
 };
 use crate::raft::{Index, Term};
 use crate::sim::{Event, EventId};
 use crate::timeline::BranchId;
 use crate::ui::tank::Tank;
-use crate::words::{Arg, Said, say};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;

@@ -2,7 +2,7 @@
 
 use super::board::Board;
 use super::paint::{Palette, paint};
-use crate::pictures::diagram::picture;
+use crate::layout::diagram::picture;
 use crate::ui::browser::frame::FrameLoop;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -8,16 +8,17 @@ mod pointer;
 mod source;
 mod tools;
 
-use crate::pictures::diagram::{Step, svg, svg_size};
+use crate::i18n::{Arg, say};
+use crate::layout::diagram::{Step, svg, svg_size};
 use crate::sim::EventId;
 use crate::timeline::Target;
 use crate::ui::browser::later::{Later, later};
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::{Change, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Selected;
 use crate::ui::tank::Tank;
-use crate::words::{Arg, say};
 use board::{Cursor, Walk};
 use easel::Easel;
 use pointer::{use_fingers, use_wheel};
@@ -97,7 +98,7 @@ fn Panel() -> Html {
         <section class="panel diagram" aria-label={say!("diagram-name").to_string()} data-events={events.to_string()}
             data-first={first.to_string()} data-lines={lines.to_string()} data-folded={folded.to_string()}>
             <header class="panel-head">
-                <h2>{ say!("diagram-name") }</h2>
+                <h2>{ say!("diagram-name").into_html() }</h2>
                 { tools::stretch(&easel, &tank) }
                 <button type="button" class="button icon" onclick={close} aria-label={say!("diagram-close").to_string()} title={say!("diagram-close-key").to_string()}>{ "✕" }</button>
             </header>
@@ -290,21 +291,21 @@ fn Told(props: &ToldProps) -> Html {
     html! {
             <div class="diagram-told">
                 <p id="diagram-now" class="diagram-now" role="status">
-                    { told.unwrap_or_else(|| say!("diagram-hint")) }
+                    { told.unwrap_or_else(|| say!("diagram-hint")).into_html() }
                 </p>
                 if let Some((past, future, relation)) = lit {
                     <p class="diagram-lit" data-past={past.to_string()} data-future={future.to_string()}>
-                        { say!("diagram-cone", past, future, relation) }
+                        { say!("diagram-cone", past, future, relation).into_html() }
                     </p>
                 }
     <div class="group">
                 if at_event {
                     <button type="button" class="button small" data-do="diagram-go" onclick={go}
-                        title={say!("diagram-go-about").to_string()}>{ say!("diagram-go") }</button>
+                        title={say!("diagram-go-about").to_string()}>{ say!("diagram-go").into_html() }</button>
                 }
                 if let Some((index, term)) = offered {
                     <button type="button" class="button small" data-do="diagram-follow-this" onclick={follow}>
-                        { say!("diagram-follow-this", index, term) }
+                        { say!("diagram-follow-this", index, term).into_html() }
                     </button>
                 }
                 </div>
@@ -321,12 +322,12 @@ fn steps(easel: &Easel, tank: &Tank) -> Html {
         <div class="diagram-way">
             <h3>{ &title }</h3>
             if follow.steps.is_empty() {
-                <p>{ say!("diagram-way-empty") }</p>
+                <p>{ say!("diagram-way-empty").into_html() }</p>
             }
             <ol class="diagram-steps" aria-label={title} onkeydown={walk_steps()}>
                 { for follow.steps.iter().enumerate().map(|(n, step)| step_row(n, step, easel, tank)) }
             </ol>
-            if follow.more > 0 { <p>{ say!("diagram-way-more", count = follow.more) }</p> }
+            if follow.more > 0 { <p>{ say!("diagram-way-more", count = follow.more).into_html() }</p> }
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! The canvas: a picture's strokes and marks, those of one look at once.
 
-use crate::pictures::diagram::{Colour, GUTTER_PX, MarkLook, Picture, Shape, Sheet, StrokeLook, TOP_PX};
+use crate::layout::diagram::{Colour, GUTTER_PX, MarkLook, Picture, Shape, Sheet, StrokeLook, TOP_PX};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 

@@ -3,10 +3,11 @@
 
 use super::easel::Easel;
 use super::{ZOOM, zoom};
-use crate::pictures::diagram::{EVENTS_MAX, MessageKind, Relation};
+use crate::i18n::{Said, say};
+use crate::layout::diagram::{EVENTS_MAX, MessageKind, Relation};
 use crate::raft::{Index, Term};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::{Said, say};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -55,7 +56,7 @@ fn folding(easel: &Easel) -> Html {
     };
     let title = say!("diagram-fold-about", count).to_string();
     html! {
-        <button type="button" class="button small" data-do="diagram-fold" aria-pressed={fold.to_string()} {title} {onclick}>{ say!("diagram-fold") }</button>
+        <button type="button" class="button small" data-do="diagram-fold" aria-pressed={fold.to_string()} {title} {onclick}>{ say!("diagram-fold").into_html() }</button>
     }
 }
 
@@ -74,7 +75,7 @@ fn relation(easel: &Easel) -> Html {
     html! {
         <select class="field" aria-label={say!("diagram-relations").to_string()} {onchange}>
             { for RELATIONS.into_iter().map(|relation| (relation_key(relation), relation == now)).map(|(name, selected)| html! {
-                <option key={name} value={name} {selected}>{ say!("diagram-relation", relation = name) }</option>
+                <option key={name} value={name} {selected}>{ say!("diagram-relation", relation = name).into_html() }</option>
             }) }
         </select>
     }
@@ -101,9 +102,9 @@ fn following(easel: &Easel, tank: &Tank) -> Html {
         <form class="group" {onsubmit} aria-label={say!("diagram-follow-form").to_string()}>
             <input class="field diagram-number" name="index" inputmode="numeric" aria-label={say!("diagram-follow-index").to_string()} placeholder={say!("log-index").to_string()} autocomplete="off" maxlength="12" />
             <input class="field diagram-number" name="term" inputmode="numeric" aria-label={say!("diagram-follow-term").to_string()} placeholder={say!("diagram-term").to_string()} autocomplete="off" maxlength="12" />
-            <button type="submit" class="button small" data-do="diagram-follow" title={say!("diagram-follow-about").to_string()}>{ say!("diagram-follow") }</button>
+            <button type="submit" class="button small" data-do="diagram-follow" title={say!("diagram-follow-about").to_string()}>{ say!("diagram-follow").into_html() }</button>
             if following.is_some() {
-                <button type="button" class="button small" data-do="diagram-unfollow" onclick={stop}>{ say!("diagram-unfollow") }</button>
+                <button type="button" class="button small" data-do="diagram-unfollow" onclick={stop}>{ say!("diagram-unfollow").into_html() }</button>
             }
         </form>
     }
@@ -124,7 +125,7 @@ pub fn stretch(easel: &Easel, tank: &Tank) -> Html {
         (number(events.first()), number(events.last()), board.known, board.around)
     });
     let (Some(first), Some(last)) = (first, last) else {
-        return html! { <p class="diagram-stretch">{ say!("diagram-empty") }</p> };
+        return html! { <p class="diagram-stretch">{ say!("diagram-empty").into_html() }</p> };
     };
     let half = EVENTS_MAX as u64 / 2;
     let go = |around: Option<u64>| {
@@ -133,15 +134,15 @@ pub fn stretch(easel: &Easel, tank: &Tank) -> Html {
     };
     html! {
         <div class="group diagram-stretch">
-            <span>{ say!("diagram-stretch", first, last, known, most = EVENTS_MAX) }</span>
+            <span>{ say!("diagram-stretch", first, last, known, most = EVENTS_MAX).into_html() }</span>
             if first > 0 {
-                <button type="button" class="button small" data-do="diagram-earlier" onclick={go(Some(first.saturating_sub(half / 2)))}>{ say!("diagram-earlier") }</button>
+                <button type="button" class="button small" data-do="diagram-earlier" onclick={go(Some(first.saturating_sub(half / 2)))}>{ say!("diagram-earlier").into_html() }</button>
             }
             if last + 1 < known {
-                <button type="button" class="button small" data-do="diagram-later" onclick={go(Some(last + half / 2))}>{ say!("diagram-later") }</button>
+                <button type="button" class="button small" data-do="diagram-later" onclick={go(Some(last + half / 2))}>{ say!("diagram-later").into_html() }</button>
             }
             if around.is_some() {
-                <button type="button" class="button small" data-do="diagram-moment" onclick={go(None)}>{ say!("diagram-now") }</button>
+                <button type="button" class="button small" data-do="diagram-moment" onclick={go(None)}>{ say!("diagram-now").into_html() }</button>
             }
         </div>
     }
@@ -165,13 +166,13 @@ fn key() -> Html {
     let kinds = MessageKind::ALL.into_iter().filter(|kind| *kind != MessageKind::Unknown).map(letter);
     html! {
         <details class="diagram-key">
-            <summary>{ say!("diagram-key") }</summary>
+            <summary>{ say!("diagram-key").into_html() }</summary>
             <dl>
                 { for points.into_iter().chain(kinds).map(|(sign, what)| html! {
-                    <div key={sign}><dt>{ sign }</dt><dd>{ what }</dd></div>
+                    <div key={sign}><dt>{ sign }</dt><dd>{ what.into_html() }</dd></div>
                 }) }
             </dl>
-            <p>{ say!("diagram-key-about") }</p>
+            <p>{ say!("diagram-key-about").into_html() }</p>
         </details>
     }
 }

@@ -1,10 +1,10 @@
 //! Reads the view of the clients' lanes from the run.
 
 use super::{Bar, End, Lane, View};
+use crate::i18n::say;
 use crate::sim::Outcome;
 use crate::ui::tank::Tank;
 use crate::ui::words::{self, clip, outcome_text};
-use crate::words::say;
 
 /// The most requests of a client that are drawn, and the most events that are looked through for them.
 const BARS_MAX: usize = 16;

@@ -1,13 +1,13 @@
 //! Reads the view of the logs from the run.
 
 use super::view::{Cell, Extent, Ghost, Row};
+use crate::i18n::say;
 use crate::questions::had;
 use crate::raft::{Configuration, Index, Payload, RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
 use crate::timeline::tape::{Class, MarkKind};
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::payload_text;
-use crate::words::say;
 use std::rc::Rc;
 
 /// How long a ghost stays, in virtual microseconds.

@@ -1,8 +1,8 @@
 //! What the logs show: plain values. A run gives all of them (`source.rs`); the files of other systems give the entries
 //! that they have.
 
+use crate::i18n::Arg;
 use crate::raft::{Index, Progress, ServerId, Term};
-use crate::words::Arg;
 use std::rc::Rc;
 
 /// An entry in a log.

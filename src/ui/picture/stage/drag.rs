@@ -1,9 +1,9 @@
 //! Dragging servers apart: where a server is dropped decides whom it still hears.
 
 use super::view::StageView;
+use crate::i18n::{Said, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::ui::picture::geometry::{Geometry, Point, groups};
-use crate::words::{Said, say};
 use web_sys::{Element, MouseEvent, PointerEvent};
 
 /// Less than this is a click.

@@ -1,11 +1,12 @@
 //! The shapes of servers and messages. Role by shape, term by number and colour.
 
 use super::view::{Glyph, ServerView, Shape, Vote};
+use crate::i18n::say;
 use crate::raft::{RoleName, ServerId};
 use crate::ui::browser::math;
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::place::Place;
 use crate::ui::words::term_class;
-use crate::words::say;
 use yew::prelude::*;
 
 /// The radius for which server shapes are drawn; others are scaled.
@@ -160,7 +161,7 @@ fn snapshot(part: f64) -> Html {
     let full = 22.0 * part.clamp(0.0, 1.0);
     html! {
         <g class="receives" transform="translate(38 -38)">
-            <title>{ say!("stage-receives-snapshot") }</title>
+            <title>{ say!("stage-receives-snapshot").into_html() }</title>
             <rect class="receives-box" x="-13" y="-13" width="26" height="26" />
             <rect class="receives-full" x="-11" y={format!("{:.1}", 11.0 - full)} width="22" height={format!("{full:.1}")} />
         </g>
@@ -179,7 +180,7 @@ fn letter(server: &ServerView, colour: &'static str) -> Html {
             if let Some(term) = server.term.filter(|_| server.member != Place::Retired) {
                 <g class="term-badge" transform="translate(0 43)">
                     <rect x="-21" y="-0.62em" width="42" height="1.24em" rx="0.62em" />
-                    <text y="0.36em">{ say!("stage-term", term) }</text>
+                    <text y="0.36em">{ say!("stage-term", term).into_html() }</text>
                 </g>
             }
         </>

@@ -2,8 +2,9 @@
 
 use super::glyphs;
 use super::view::{Glyph, Shape};
+use crate::i18n::say;
 use crate::raft::Term;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 fn message(shape: Shape, sign: Option<char>, entries: usize) -> Html {
@@ -22,9 +23,9 @@ fn icon(inner: &str) -> Html {
 pub fn legend() -> Html {
     html! {
         <>
-            <h3>{ say!("log-title") }</h3>{ list(of_logs()) }
-            <h3>{ say!("stage-title") }</h3>{ list(of_stage()) }
-            <h3>{ say!("tape-title") }</h3>{ list(of_tape()) }
+            <h3>{ say!("log-title").into_html() }</h3>{ list(of_logs()) }
+            <h3>{ say!("stage-title").into_html() }</h3>{ list(of_stage()) }
+            <h3>{ say!("tape-title").into_html() }</h3>{ list(of_tape()) }
         </>
     }
 }
@@ -36,7 +37,7 @@ fn list(signs: Signs) -> Html {
     html! {
         <ul class="legend">
             { for signs.into_iter().map(|(picture, sign)| html! {
-                <li key={sign}>{ picture }<span>{ say!("stage-legend-of-signs", sign) }</span></li>
+                <li key={sign}>{ picture }<span>{ say!("stage-legend-of-signs", sign).into_html() }</span></li>
             }) }
         </ul>
     }

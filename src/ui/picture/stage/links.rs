@@ -1,11 +1,12 @@
 //! Links between servers, and clients with whom they believe in.
 
 use super::view::{ClientView, LinkView, StageView};
+use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::{ClientId, Endpoint};
 use crate::ui::browser::math;
 use crate::ui::picture::geometry::{CUT_MARK, Geometry, Point};
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
 /// What the links need.
@@ -132,8 +133,10 @@ fn client_glyph(view: &StageView, client: &ClientView, on_client: &Callback<Clie
 fn belief(view: &StageView, client: &ClientView) -> Html {
     let words = say!("stage-client-believes", client = client.id, leader = client.believes);
     match (view.geometry.compact, view.clients.len()) {
-        (false, _) => html! { <text class="client-note faint" y="-31">{ words }</text> },
-        (true, 1) => html! { <text class="client-note faint beside" x="36" y="6">{ words }</text> },
+        (false, _) => html! { <text class="client-note faint" y="-31">{ words.into_html() }</text> },
+        (true, 1) => {
+            html! { <text class="client-note faint beside" x="36" y="6">{ words.into_html() }</text> }
+        }
         (true, _) => html! {},
     }
 }

@@ -1,10 +1,10 @@
 //! What can be done to a server, a link or a message, right where the pointer is: by a right click, or by a long tap.
 
+use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::PacketName;
 use crate::ui::acts::{self, DoButton, On, Place};
 use crate::ui::pieces::closing::Closing;
-use crate::words::say;
 use web_sys::{Element, HtmlElement, MouseEvent};
 use yew::prelude::*;
 

@@ -14,6 +14,7 @@ pub mod tools;
 pub mod view;
 mod way;
 
+use crate::i18n::{Said, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, PacketName};
 use crate::ui::acts;
@@ -22,8 +23,8 @@ use crate::ui::browser::resized::Resized;
 use crate::ui::picture::geometry::{Point, Room};
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::{Change, use_page};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
-use crate::words::{Said, say};
 use drag::Drag;
 use links::LinkLayer;
 use menu::{Thing, ThingMenu};
@@ -206,9 +207,9 @@ pub fn Stage(props: &StageProps) -> Html {
             <canvas class="flying" aria-hidden="true"></canvas>
             if let Some(wanted) = *menu { <ThingMenu {wanted} /> }
             { props.children.clone() }
-            <p class={classes!("stage-hint", urgent.is_none().then_some("usual"))}>{ urgent.unwrap_or_else(|| usual_hint(&view)) }</p>
+            <p class={classes!("stage-hint", urgent.is_none().then_some("usual"))}>{ urgent.unwrap_or_else(|| usual_hint(&view)).into_html() }</p>
             if view.more > 0 {
-                <p class="stage-more">{ say!("stage-more-messages", count = view.more) }</p>
+                <p class="stage-more">{ say!("stage-more-messages", count = view.more).into_html() }</p>
             }
         </section>
     }

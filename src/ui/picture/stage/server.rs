@@ -2,12 +2,13 @@
 
 use super::glyphs;
 use super::view::{ServerView, WaitingView};
+use crate::i18n::{Said, say};
 use crate::raft::{RoleName, ServerId};
 use crate::ui::picture::geometry::{Geometry, Point};
 use crate::ui::picture::{in_a_row, role_key};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::place::Place;
 use crate::ui::words;
-use crate::words::{Said, say};
 use yew::prelude::*;
 
 /// What a server on the stage needs.
@@ -74,7 +75,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
             <circle class="halo" r={(radius + 15.0).to_string()} />
             if server.accused {
                 <g class="accused">
-                    <title>{ say!("stage-accused") }</title>
+                    <title>{ say!("stage-accused").into_html() }</title>
                     <circle r={(radius + 16.0).to_string()} />
                     <text x={(-radius * 0.8).to_string()} y={(-radius * 0.95).to_string()}>{ "✕" }</text>
                 </g>
@@ -93,8 +94,8 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
                 }
             </g>
             <text class="server-name" y={Geometry::label_drop(*radius).to_string()}>
-                <tspan class={classes!("role", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"))}>{ word(server) }</tspan>
-                if let Some(oddity) = server.oddity { <tspan class="role" x="0" dy="1.1em">{ say!("stage-oddity", oddity) }</tspan> }
+                <tspan class={classes!("role", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"))}>{ word(server).into_html() }</tspan>
+                if let Some(oddity) = server.oddity { <tspan class="role" x="0" dy="1.1em">{ say!("stage-oddity", oddity).into_html() }</tspan> }
             </text>
             { for server.waiting.iter().enumerate().map(|(n, waiting)| wait(server, n, waiting, places, *radius)) }
             if let Some(side) = side {
@@ -169,7 +170,7 @@ fn disk(server: &ServerView) -> Html {
     let Some(behind) = server.writes.checked_sub(1) else { return html! {} };
     html! {
         <g class="disk" transform="translate(40 34)">
-            <title>{ say!("stage-writes") }</title>
+            <title>{ say!("stage-writes").into_html() }</title>
             <circle class="disk-body" r="12" />
             <circle class="arc arc-disk" r="9" pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
             if behind > 0 {
@@ -189,7 +190,7 @@ fn wait(server: &ServerView, n: usize, waiting: &WaitingView, places: &[Point], 
     let (x, y) = ((to.x - server.place.x) / length * out, (to.y - server.place.y) / length * out);
     html! {
         <g key={n} class="waits" transform={format!("translate({x:.1} {y:.1}) scale(0.85)")}>
-            <title>{ say!("stage-waits", to = waiting.to) }</title>
+            <title>{ say!("stage-waits", to = waiting.to).into_html() }</title>
             <circle class="waits-ring" r="14" />
             { glyphs::message(waiting.glyph) }
         </g>

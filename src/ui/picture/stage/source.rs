@@ -3,7 +3,8 @@
 use super::view::{
     ClientView, Glyph, LinkView, PacketView, ServerView, Shape, StageView, Vote, WaitingView, fraction,
 };
-use crate::order::Map;
+use crate::collections::Map;
+use crate::i18n::say;
 use crate::raft::{Body, Configuration, Role, ServerId, Timer};
 use crate::sim::{
     Action, Answer, ClientId, Content, DropReason, Endpoint, Packet, PacketName, Server, What, World,
@@ -13,7 +14,6 @@ use crate::timeline::tape::Cuts;
 use crate::ui::picture::geometry::{Geometry, Point, Room};
 use crate::ui::tank::{Selected, Tank, place};
 use crate::ui::words;
-use crate::words::say;
 
 /// The most messages that are drawn one by one.
 const PACKETS_MAX: usize = 400;
@@ -235,7 +235,7 @@ fn clients(world: &World, selected: Option<Selected>) -> Vec<ClientView> {
 fn packets(run: &Run, selected: Option<Selected>) -> Vec<PacketView> {
     let world = run.world();
     let mut packets: Vec<&Packet> = world.network().packets().collect();
-    crate::order::sort_by_key(&mut packets, |packet| (packet.name.sent_us, packet.name));
+    crate::collections::sort_by_key(&mut packets, |packet| (packet.name.sent_us, packet.name));
     let more = packets.len().saturating_sub(PACKETS_MAX);
     // In manual mode nothing moves: messages of one link stand in a row.
     let mut on_link: Map<(Endpoint, Endpoint), f64> = Map::new();

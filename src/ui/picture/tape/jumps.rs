@@ -1,8 +1,9 @@
 //! Buttons that go from landmark to landmark, of the sort that was chosen.
 
+use crate::i18n::say;
 use crate::timeline::Landmark;
 use crate::ui::pieces::context::use_tank;
-use crate::words::say;
+use crate::ui::pieces::said::IntoHtml;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -46,7 +47,7 @@ pub fn Jumps() -> Html {
             { button(false) }
             <select aria-label={say!("tape-jumps").to_string()} {onchange}>
                 { for JUMPS.iter().enumerate().map(|(n, (_, name))| html! {
-                    <option key={*name} value={*name} selected={n == *chosen}>{ say!("tape-jump", what = *name) }</option>
+                    <option key={*name} value={*name} selected={n == *chosen}>{ say!("tape-jump", what = *name).into_html() }</option>
                 }) }
             </select>
             { button(true) }

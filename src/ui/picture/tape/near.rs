@@ -2,7 +2,7 @@
 
 use super::frame::Frame;
 use super::view::TapeView;
-use crate::pictures::tape::{Measure, Window};
+use crate::layout::tape::{Measure, Window};
 use crate::raft::ServerId;
 use crate::sim::{Event, What};
 use std::sync::Arc;

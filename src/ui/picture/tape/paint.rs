@@ -5,11 +5,11 @@ use super::colours::Colours;
 use super::frame::{AXIS, COMMITS, Frame, GUTTER, STRIP, share};
 use super::near::{Dot, Kind};
 use super::view::Places;
-use crate::pictures::tape::{Picture, Spot, Stretch, Window, cut_off, sides};
+use crate::i18n::say;
+use crate::layout::tape::{Picture, Spot, Stretch, Window, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{Class, Cuts, InForce, Life, MarkKind, Standing};
 use crate::ui::picture::role_key;
-use crate::words::say;
 use std::cell::Cell;
 use std::f64::consts::TAU;
 use web_sys::CanvasRenderingContext2d as Context;
@@ -174,7 +174,7 @@ impl<'a> Painter<'a> {
             matches!((life, role), (Life::Up | Life::Paused, RoleName::Candidate | RoleName::Leader))
         });
         let rank = |Standing { role, term, .. }| (role == RoleName::Leader, term);
-        for stretch in crate::order::by_key(shown, |stretch| rank(stretch.point.what)) {
+        for stretch in crate::collections::by_key(shown, |stretch| rank(stretch.point.what)) {
             self.lane(0, std::slice::from_ref(stretch));
         }
     }

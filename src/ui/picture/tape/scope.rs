@@ -9,11 +9,11 @@ use super::near::Near;
 use super::paint::Painter;
 use super::view::{Places, Position, TapeView};
 use super::{source, words};
-use crate::pictures::tape::{Measure, Picture, Window};
+use crate::i18n::say;
+use crate::layout::tape::{Measure, Picture, Window};
 use crate::timeline::Target;
 use crate::ui::browser::prefs::{reduced_motion, theme_in_force};
 use crate::ui::tank::Tank;
-use crate::words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
 

@@ -2,7 +2,7 @@
 
 use super::view::{Places, Position, TapeView};
 use crate::explain::{Scene, phrase, sentence};
-use crate::pictures::tape::Measure;
+use crate::layout::tape::Measure;
 use crate::sim::Event;
 use crate::timeline::Timeline;
 use crate::timeline::tape::Class;

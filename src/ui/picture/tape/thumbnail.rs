@@ -1,7 +1,7 @@
 //! A tape as a small picture: for branches, runs, and tapes side by side.
 
 use super::frame::{GAP, share};
-use crate::pictures::tape::{Picture, Stretch};
+use crate::layout::tape::{Picture, Stretch};
 use crate::timeline::tape::{Class, Life, Standing};
 use crate::ui::words::term_class;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! What stands at a place of the tape, in words.
 
-use crate::pictures::tape::{Measure, Window, at, cut_off, sides};
+use crate::i18n::{Arg, Said, all, say};
+use crate::layout::tape::{Measure, Window, at, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{Class, Life, Mark, MarkKind, Standing, Tape};
 use crate::ui::picture::{in_a_row, role_key};
-use crate::words::{Arg, Said, all, say};
 use std::fmt::Display;
 
 /// What a server is, in words.

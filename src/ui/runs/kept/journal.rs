@@ -163,7 +163,7 @@ fn all_keys() -> impl Iterator<Item = String> {
 pub fn runs() -> Vec<String> {
     let id = |key: String| Some(key.strip_prefix(KEYS)?.rsplit_once('.')?.0.to_owned());
     let mut runs: Vec<String> = all_keys().filter_map(id).collect();
-    crate::order::sort(&mut runs);
+    crate::collections::sort(&mut runs);
     runs.dedup();
     runs
 }
@@ -186,7 +186,7 @@ pub fn read(id: &str) -> Journal {
             _ => {}
         }
     }
-    crate::order::sort_by_key(&mut journal.actions, |(line, _)| *line);
+    crate::collections::sort_by_key(&mut journal.actions, |(line, _)| *line);
     journal
 }
 

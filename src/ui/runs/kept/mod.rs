@@ -23,13 +23,13 @@ pub mod store;
 pub use resume::{Resumed, go_on, name_address, note_failure, resume, session};
 pub use shelf::add_files;
 
+use crate::i18n::{Said, say};
 use crate::sim::Action;
 use crate::timeline::shelf::{Record, name_of_copy, surplus};
 use crate::timeline::{Document, Opening, SEMANTICS, Stamp};
 use crate::ui::browser::late;
 use crate::ui::browser::later::{Later, later, wait};
 use crate::ui::tank::{Keeper as Keeps, Tank, Tone};
-use crate::words::{Said, say};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use store::Trouble;
@@ -475,7 +475,7 @@ async fn free(bytes: u64) -> bool {
     let Ok(mut runs) = runs().await else { return false };
     let spared = spared().await;
     runs.retain(|(id, record)| !record.kept && !spared.contains(id));
-    crate::order::sort_by_key(&mut runs, |(_, record)| record.stored_ms);
+    crate::collections::sort_by_key(&mut runs, |(_, record)| record.stored_ms);
     let mut freed = 0;
     for (id, record) in runs {
         if freed >= bytes || store::remove(&id).await.is_err() {

@@ -2,6 +2,7 @@
 
 use super::store::Trouble;
 use super::{Shown, journal, name_of_copy, new_id, now_ms, store, with};
+use crate::i18n::{Arg, say};
 use crate::timeline::shelf::Record;
 use crate::timeline::{Document, DocumentError};
 use crate::ui::browser::late;
@@ -9,7 +10,6 @@ use crate::ui::browser::later::later;
 use crate::ui::runs::address;
 use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::{Arg, say};
 use wasm_bindgen_futures::spawn_local;
 
 /// Where a tab remembers its run: the run's name, a space, and the address at that time.

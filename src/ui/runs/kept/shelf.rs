@@ -3,13 +3,13 @@
 use super::resume::{Loaded, Unread, load, of_history};
 use super::store::{self, Trouble};
 use super::{Shown, journal, name_of_copy, new_id, now_ms, show, store_now, with};
-use crate::foreign::history::is_history;
+use crate::i18n::say;
+use crate::import::history::is_history;
 use crate::timeline::shelf::{Record, runs_in};
 use crate::timeline::{DOCUMENT, Document, NAME_MAX, TEXT_MAX};
 use crate::ui::browser::files;
 use crate::ui::runs::address;
 use crate::ui::tank::{Tank, Tone};
-use crate::words::say;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -62,7 +62,7 @@ pub async fn entries() -> Result<Vec<Entry>, Trouble> {
         let broken = if record.version == DOCUMENT { None } else { why_broken(&id).await? };
         entries.push(Entry { id, record, place, broken });
     }
-    crate::order::sort_by_key(&mut entries, |entry| std::cmp::Reverse(entry.record.stored_ms));
+    crate::collections::sort_by_key(&mut entries, |entry| std::cmp::Reverse(entry.record.stored_ms));
     Ok(entries)
 }
 

@@ -1,6 +1,6 @@
 //! The browser's storage of runs, and the other tabs: `static/kept.js`, in our own types.
 
-use crate::words::say;
+use crate::i18n::say;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 

@@ -1,14 +1,15 @@
 //! The field that sets how long the writes of a server's disk take.
 
 use super::source::DiskFacts;
+use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::Action;
+use crate::sim::options::numbers::{range, range_text};
 use crate::ui::acts;
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::fields::value_of;
-use crate::ui::setup::numbers::{range, range_text};
+use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tone;
-use crate::words::say;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -39,7 +40,7 @@ pub fn DiskSpeed(props: &DiskProps) -> Html {
     html! {
         <div class="option disk-speed">
             <label>
-                <span>{ say!("panel-disk-speed") }</span>
+                <span>{ say!("panel-disk-speed").into_html() }</span>
                 <input class="field wide" type="text" name="diskFsync" value={fsync.map(range_text).unwrap_or_default()}
                     placeholder={range_text(*common)} {onchange} autocomplete="off" aria-description={sentence.clone()} />
             </label>

@@ -1,6 +1,7 @@
 //! Reads the details of a server and its disk from the run.
 
 use crate::explain::span;
+use crate::i18n::{Arg, Said, say};
 use crate::questions::reset_by;
 use crate::raft::{Index, Mode, Pace, Role, RoleName, ServerId, Timer, TimerRange};
 use crate::sim::{Endpoint, Options, Server, World};
@@ -8,7 +9,6 @@ use crate::timeline::Run;
 use crate::ui::panels::members;
 use crate::ui::tank::Tank;
 use crate::ui::words::{Line, clip, line, state_words};
-use crate::words::{Arg, Said, say};
 
 /// What the details show of a server.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,0 +1,253 @@
+//! What a text is that was to be something else: whoever opens a file is told what it holds, and what to do with it.
+
+use crate::i18n::{Said, say};
+use std::fmt;
+
+/// So much of a text is looked at, in bytes.
+const HEAD: usize = 8192;
+/// How many of its lines are read.
+const LINES: usize = 20;
+
+/// What a text is, as far as its beginning tells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Nothing.
+    Empty,
+    /// A run: a document or a recording, of any version.
+    Run,
+    /// What happened in a run, event by event.
+    Trace,
+    /// The sentences of a run.
+    Words,
+    /// What `wavetank fuzz --json` prints.
+    Hunt,
+    /// What `wavetank reach --json` prints.
+    Way,
+    /// What clients asked and were told, as `wavetank check-history` reads it.
+    History,
+    /// A history of Jepsen's, or of a program that writes one as it does.
+    Jepsen,
+    /// A history of Porcupine's: its page, or its operations as JSON.
+    Porcupine,
+    /// A log with vector clocks, as ShiViz reads it.
+    Shiviz,
+    /// A trace of etcd's raft, for its TLA+ specification.
+    EtcdTrace,
+    /// A server's file of a clustered OVSDB database.
+    Ovsdb,
+    /// The log of an etcd server, in JSON.
+    EtcdLog,
+    /// The log of a NATS server.
+    Nats,
+    /// What a NATS server says of its Raft groups.
+    NatsStatus,
+    /// A log as hashicorp's programs write it.
+    Hashicorp,
+    /// What TLC prints when it has checked a TLA+ specification.
+    Tlc,
+    /// A counterexample of TLC's as JSON.
+    TlcJson,
+    /// A run of a specification in ITF, the format of Apalache and Quint.
+    Itf,
+    /// JSON of another kind.
+    Json,
+    /// Bytes that are no text.
+    Binary,
+    /// Text of another kind.
+    Text,
+}
+
+impl fmt::Display for Kind {
+    /// As it is called in a sentence.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        say!("error-kind", kind = format!("{self:?}")).fmt(f)
+    }
+}
+
+impl Kind {
+    /// What to do with it, for somebody who wanted a run of it.
+    #[must_use]
+    pub fn instead_of_a_run(self) -> Said {
+        say!("error-instead-of-run", kind = format!("{self:?}"))
+    }
+
+    /// What to do with it, for somebody who wanted a history of it.
+    #[must_use]
+    pub fn instead_of_a_history(self) -> Said {
+        say!("error-instead-of-history", kind = format!("{self:?}"))
+    }
+}
+
+/// What a text is.
+#[must_use]
+pub fn recognise(text: &str) -> Kind {
+    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let head = &text[..text.floor_char_boundary(HEAD)];
+    let lines = || head.lines().take(LINES);
+    if text.is_empty() {
+        return Kind::Empty;
+    }
+    // What a browser can't read as text, it reads with these in the place of bytes.
+    if head.contains(['\0', char::REPLACEMENT_CHARACTER]) {
+        return Kind::Binary;
+    }
+    if [":invoke", ":process"].iter().any(|word| head.contains(word)) {
+        return Kind::Jepsen;
+    }
+    if head.starts_with("OVSDB CLUSTER ") {
+        return Kind::Ovsdb;
+    }
+    if head.contains("TLC2 Version") || lines().any(|line| line.starts_with("State 1: <")) {
+        return Kind::Tlc;
+    }
+    if lines().any(|line| level(line).is_some_and(|level| NATS.contains(&level))) {
+        return Kind::Nats;
+    }
+    if head.starts_with(['{', '[']) {
+        return json(head);
+    }
+    if head.starts_with('<') && head.contains("<title>Porcupine") {
+        return Kind::Porcupine;
+    }
+    let words = lines().next().is_some_and(|line| line.starts_with("Wavetank: ") && line.contains(" seed "));
+    match words {
+        true => Kind::Words,
+        false if lines().any(|line| level(line).is_some_and(|level| HASHICORP.contains(&level))) => {
+            Kind::Hashicorp
+        }
+        false if head.starts_with("(?<") || lines().any(has_a_clock) => Kind::Shiviz,
+        false => Kind::Text,
+    }
+}
+
+/// What a text is that begins as JSON does. It may end anywhere, and be several lines of JSON.
+fn json(head: &str) -> Kind {
+    let has = |names: &[&str]| names.iter().all(|name| head.contains(&format!("\"{name}\"")));
+    match format(head) {
+        Some("wavetank-trace") => Kind::Trace,
+        Some("wavetank-fuzz" | "wavetank-shard" | "wavetank-merge") => Kind::Hunt,
+        Some("wavetank-reach") => Kind::Way,
+        _ if has(&["event", "nid"]) => Kind::EtcdTrace,
+        _ if has(&["level", "caller", "msg"]) && (head.contains("etcd") || head.contains("raft")) => {
+            Kind::EtcdLog
+        }
+        _ if has(&["@level", "@message"]) => Kind::Hashicorp,
+        _ if has(&["quorum_needed", "pindex"]) => Kind::NatsStatus,
+        _ if has(&["action", "state"]) && TLC.iter().any(|begin| head.starts_with(begin)) => Kind::TlcJson,
+        _ if has(&["vars", "states"]) => Kind::Itf,
+        _ if has(&["process", "type", "f"]) => Kind::Jepsen,
+        _ if has(&["ClientId", "Input", "Call"]) => Kind::Porcupine,
+        _ if has(&["client", "op", "call"]) => Kind::History,
+        _ if head.starts_with('{') && (has(&["wavetank"]) || has(&["format", "semantics"])) => Kind::Run,
+        _ => Kind::Json,
+    }
+}
+
+/// How TLC's traces in JSON begin, in the order of the versions.
+const TLC: [&str; 2] = ["{\"action\":", "{\"counterexample\":"];
+
+/// The levels in the lines of a NATS server, and of a program that uses hashicorp/go-hclog.
+const NATS: [&str; 6] = ["INF", "DBG", "TRC", "WRN", "ERR", "FTL"];
+const HASHICORP: [&str; 5] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
+
+/// What stands in brackets behind the time of a line: `[1234] 2026/12/18 18:48:03.496114 [INF] Starting nats-server`.
+fn level(line: &str) -> Option<&str> {
+    let (time, level) = line.split_once(" [")?;
+    let time = time.split_once("] ").map_or(time, |(_, time)| time);
+    let begins = time.get(..11)?.bytes().enumerate();
+    let is_time = begins.fold(true, |so_far, (place, byte)| {
+        so_far && if matches!(place, 4 | 7 | 10) { !byte.is_ascii_digit() } else { byte.is_ascii_digit() }
+    });
+    level.split_once(']').filter(|_| is_time).map(|(level, _)| level)
+}
+
+/// The name that our formats have as their first field.
+fn format(head: &str) -> Option<&str> {
+    let field = head.strip_prefix('{')?.trim_start().strip_prefix("\"format\"")?;
+    let value = field.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?;
+    value.split('"').next()
+}
+
+/// Whether a line begins with a host and its vector clock, in which the host itself is: `S1 {"S1":1}`.
+fn has_a_clock(line: &str) -> bool {
+    let host_and_clock = line.split_once(" {").and_then(|(host, rest)| Some((host, rest.split_once('}')?.0)));
+    host_and_clock.is_some_and(|(host, clock)| {
+        !host.contains(char::is_whitespace) && clock.contains(&format!("\"{host}\":"))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TABLE: &[(&str, Kind)] = &[
+        ("", Kind::Empty),
+        (" \n\t", Kind::Empty),
+        ("{\"wavetank\":1,\"branches\":[", Kind::Run),
+        ("\u{feff}{\n  \"format\": 9,\n  \"semantics\": 7, \"setup\":", Kind::Run),
+        ("{\"format\":\"wavetank-trace\",\"version\":1,\"sem", Kind::Trace),
+        ("{ \"format\" : \"wavetank-fuzz\"}", Kind::Hunt),
+        ("{\"format\":\"wavetank-reach\"}", Kind::Way),
+        ("Wavetank: 3 servers, seed 4, from the start to 600 ms.\n\n", Kind::Words),
+        ("[{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}]", Kind::History),
+        ("{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}\n", Kind::History),
+        ("{:process 0, :type :invoke, :f :write, :value 1}", Kind::Jepsen),
+        ("[{:type :invoke :f :read :value nil :process 2}\n", Kind::Jepsen),
+        ("INFO  jepsen.util - 0\t:invoke\t:write\t3\n", Kind::Jepsen),
+        ("[{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}]", Kind::Jepsen),
+        ("[{\"ClientId\":0,\"Input\":{\"Op\":0},\"Call\":1,\"Output\":", Kind::Porcupine),
+        ("<!doctype html>\n<html lang=\"en\">\n<head><title>Porcupine</title>\n", Kind::Porcupine),
+        ("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nS2 {\"S2\":1}\n", Kind::Shiviz),
+        ("chord-1 {\"chord-1\":1}\nInitialization Complete\n", Kind::Shiviz),
+        ("Initialization Complete\nchord-1 {\"chord-1\":1}\n", Kind::Shiviz),
+        ("chord-1 {\"chord-1\":1} Initialization Complete\n", Kind::Shiviz),
+        (
+            "{\"tag\":\"trace\",\"event\":{\"name\":\"InitState\",\"nid\":\"1\",\"state\":{}}}",
+            Kind::EtcdTrace,
+        ),
+        ("OVSDB CLUSTER 455 11c1f0", Kind::Ovsdb),
+        ("[7] 2026/12/18 18:48:03.496114 [INF] Starting nats-server\n", Kind::Nats),
+        ("2026-12-18T18:48:03.496Z [INFO]  agent: raft: initial configuration: index=0\n", Kind::Hashicorp),
+        ("{\"@level\":\"info\",\"@message\":\"entering follower state\"}", Kind::Hashicorp),
+        (
+            "{\"level\":\"info\",\"ts\":\"2026-12-18T18:45:24.736Z\",\"caller\":\"embed/etcd.go:117\",\"msg\":\"configuring\"}",
+            Kind::EtcdLog,
+        ),
+        ("TLC2 Version 2.15 of Day Month 20??\nStarting...", Kind::Tlc),
+        ("State 1: <Initial predicate>\n/\\ log = <<>>", Kind::Tlc),
+        ("{\"$SYS\":{\"_meta_\":{\"id\":\"x\",\"quorum_needed\":2,\"pindex\":4", Kind::NatsStatus),
+        ("{\"counterexample\":{\"action\":[[[1,{\"state\":{\"s1\":\"Follower\"}", Kind::TlcJson),
+        ("{\"#meta\":{\"format\":\"ITF\"},\"vars\":[\"log\"],\"states\":[]}", Kind::Itf),
+        ("{\"name\":\"x\",\"version\":\"1.0.0\"}", Kind::Json),
+        ("[]", Kind::Json),
+        ("PNG\u{fffd}\0\u{1}", Kind::Binary),
+        ("Dear reader,\n", Kind::Text),
+        ("<html>", Kind::Text),
+    ];
+
+    #[test]
+    fn a_text_is_recognised_by_its_beginning_wherever_it_ends() {
+        for (text, kind) in TABLE {
+            assert_eq!(recognise(text), *kind, "{text}");
+            // However long it goes on; a boundary within a letter is none.
+            assert_eq!(
+                recognise(&format!("{text}{}", "é".repeat(2 * HEAD * usize::from(*kind != Kind::Empty)))),
+                *kind
+            );
+        }
+    }
+
+    #[test]
+    fn what_was_cut_off_at_any_place_is_recognised_without_fail() {
+        for (text, kind) in TABLE {
+            for (place, _) in text.char_indices() {
+                // Nothing of ours is taken for something of somebody else's.
+                let cut = recognise(&text[..place]);
+                assert!(
+                    cut == *kind || matches!(cut, Kind::Empty | Kind::Json | Kind::Text | Kind::Run),
+                    "{cut:?}"
+                );
+            }
+        }
+    }
+}

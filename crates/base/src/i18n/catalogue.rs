@@ -1,0 +1,321 @@
+//! The catalogues of English and of the page's language, and how a message becomes text.
+
+use super::said::{Arg, Said};
+use std::ops::Range;
+use std::sync::{PoisonError, RwLock};
+
+/// The messages of a language, by name.
+struct Catalogue {
+    /// The files, one after the other.
+    text: String,
+    /// Where in the text each message has its name and its pattern, in the order of names.
+    places: Vec<(Range<usize>, Range<usize>)>,
+}
+
+/// All that is known.
+struct Known {
+    english: Catalogue,
+    /// The language that is spoken; empty for English.
+    spoken: Catalogue,
+    /// Where more English comes from when a message is missing.
+    source: Option<fn() -> Option<String>>,
+}
+
+const EMPTY: Catalogue = Catalogue { text: String::new(), places: Vec::new() };
+
+static KNOWN: RwLock<Known> = RwLock::new(Known { english: EMPTY, spoken: EMPTY, source: None });
+
+/// Adds English messages. Of two with one name the newer counts.
+pub fn add(file: &str) {
+    change(|known| known.english.add(file));
+}
+
+/// Speaks the language of this catalogue from now on. A message that it lacks is said in English, and with an empty catalogue all
+/// are.
+pub fn speak(catalogue: &str) {
+    change(|known| {
+        known.spoken = EMPTY;
+        known.spoken.add(catalogue);
+    });
+}
+
+/// The catalogue of the language that is spoken, for [`speak`] elsewhere; empty for English.
+#[must_use]
+pub fn spoken() -> String {
+    within(|known| known.spoken.text.clone())
+}
+
+/// Says where more messages come from when one is missing: on the page, those of the second half.
+pub fn source(more: fn() -> Option<String>) {
+    change(|known| known.source = Some(more));
+}
+
+/// Adds the messages that the [`source`] has by now.
+pub fn take_more() {
+    if let Some(more) = within(|known| known.source).and_then(|source| source()) {
+        add(&more);
+    }
+}
+
+/// The names of all messages that are known, in order.
+#[must_use]
+pub fn names() -> Vec<String> {
+    within(|known| {
+        let Catalogue { text, places } = &known.english;
+        places.iter().map(|(name, _)| text[name.clone()].into()).collect()
+    })
+}
+
+/// A message as text. One that is not known shows its name: a hole in a catalogue is no reason to fail.
+pub(super) fn written(said: &Said) -> String {
+    let pattern = pattern_of(said.name()).or_else(|| {
+        take_more();
+        pattern_of(said.name())
+    });
+    match pattern {
+        // No lock is held here: arguments are messages of their own.
+        Some(pattern) => write(&pattern, said),
+        None => said.name().into(),
+    }
+}
+
+fn pattern_of(name: &str) -> Option<String> {
+    super::coverage::note(name);
+    within(|known| known.spoken.pattern(name).or_else(|| known.english.pattern(name)).map(String::from))
+}
+
+fn change(change: impl FnOnce(&mut Known)) {
+    change(&mut KNOWN.write().unwrap_or_else(PoisonError::into_inner));
+}
+
+/// Looks at what is known, which has the English that the program brings along.
+fn within<T>(look: impl FnOnce(&Known) -> T) -> T {
+    #[cfg(not(feature = "external-catalog"))]
+    {
+        static BEGUN: std::sync::Once = std::sync::Once::new();
+        BEGUN.call_once(|| super::english::ENGLISH.iter().copied().for_each(add));
+    }
+    look(&KNOWN.read().unwrap_or_else(PoisonError::into_inner))
+}
+
+impl Catalogue {
+    fn add(&mut self, file: &str) {
+        let start = self.text.len();
+        self.text.push_str(file);
+        self.text.push('\n');
+        let mut found = messages(&self.text[start..], start);
+        // Later ones first: of equal names the first stays.
+        found.reverse();
+        found.append(&mut self.places);
+        let text = &self.text;
+        crate::collections::sort_by(&mut found, |one, other| text[one.0.clone()].cmp(&text[other.0.clone()]));
+        found.dedup_by(|later, first| text[later.0.clone()] == text[first.0.clone()]);
+        self.places = found;
+    }
+
+    fn pattern(&self, name: &str) -> Option<&str> {
+        let at = self.places.binary_search_by(|(place, _)| self.text[place.clone()].cmp(name)).ok()?;
+        Some(&self.text[self.places[at].1.clone()])
+    }
+}
+
+/// The messages of a file, as places of name and pattern, counted from `start`. A message begins at the beginning of a line; its
+/// further lines are indented, or close what it has opened.
+fn messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)> {
+    let mut found: Vec<(Range<usize>, Range<usize>)> = Vec::new();
+    let mut at = start;
+    for line in file.split_inclusive('\n') {
+        let end = at + line.trim_end().len();
+        let name = line.find('=').map(|equals| (line[..equals].trim_end(), at + equals + 1));
+        match name {
+            Some((name, pattern)) if line.starts_with(|first: char| first.is_ascii_alphabetic()) => {
+                found.push((at..at + name.len(), pattern..end));
+            }
+            _ if line.starts_with([' ', '}']) && !line.trim().is_empty() => {
+                if let Some((_, pattern)) = found.last_mut() {
+                    pattern.end = end;
+                }
+            }
+            _ => {}
+        }
+        at += line.len();
+    }
+    found
+}
+
+/// A message's pattern with its arguments in their places.
+fn write(pattern: &str, said: &Said) -> String {
+    let mut text = String::with_capacity(pattern.len());
+    let mut rest = pattern.trim();
+    while let Some((before, placeable)) = rest.split_once('{') {
+        text.push_str(before);
+        let (inside, after) = placeable.split_at(end_of(placeable));
+        place(inside.trim(), said, &mut text);
+        rest = after.strip_prefix('}').unwrap_or(after);
+    }
+    text.push_str(rest);
+    text
+}
+
+/// Where the brace closes that opened before `text`. A literal, which stands alone between its braces, may hold braces.
+fn end_of(text: &str) -> usize {
+    let mut depth = 0;
+    let (mut begins, mut literal) = (true, false);
+    for (at, letter) in text.bytes().enumerate() {
+        if letter == b'"' && (begins || literal) {
+            literal = !literal;
+        }
+        begins = letter == b'{' || begins && letter == b' ';
+        match letter {
+            _ if literal => {}
+            b'{' => depth += 1,
+            b'}' if depth == 0 => return at,
+            b'}' => depth -= 1,
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+/// What stands between two braces: an argument, a literal, another message, or a choice among variants.
+fn place(inside: &str, said: &Said, text: &mut String) {
+    if let Some(literal) = inside.strip_prefix('"') {
+        text.push_str(literal.strip_suffix('"').unwrap_or(literal));
+    } else if let Some((argument, variants)) = inside.split_once("->") {
+        let chosen = choose(variants, argument_of(argument.trim(), said));
+        text.push_str(&write(chosen, said));
+    } else if inside.starts_with('$') {
+        if let Some(argument) = argument_of(inside, said) {
+            text.push_str(&argument.to_string());
+        }
+    } else {
+        // Another message, with the same arguments.
+        text.push_str(&pattern_of(inside).map_or_else(|| inside.into(), |pattern| write(&pattern, said)));
+    }
+}
+
+fn argument_of<'a>(name: &str, said: &'a Said) -> Option<&'a Arg> {
+    let name = name.strip_prefix('$')?;
+    said.args().iter().find(|(other, _)| *other == name).map(|(_, argument)| argument)
+}
+
+/// The variant for an argument: by its text, for a number also by its plural, else the one with a star.
+fn choose<'a>(variants: &'a str, argument: Option<&Arg>) -> &'a str {
+    let key = match argument {
+        Some(Arg::Number(number)) => number.to_string(),
+        Some(argument) => argument.to_string(),
+        None => String::new(),
+    };
+    // English counts one as singular. Chinese has no plural: its messages have no variant `one`.
+    let plural = match argument {
+        Some(Arg::Number(1)) => "one",
+        _ => "other",
+    };
+    let (mut chosen, mut rank) = ("", 0);
+    for (own, star, pattern) in each(variants) {
+        let own = match own {
+            _ if own == key => 3,
+            _ if own == plural && matches!(argument, Some(Arg::Number(_))) => 2,
+            _ => u8::from(star),
+        };
+        if own > rank {
+            (chosen, rank) = (pattern, own);
+        }
+    }
+    chosen
+}
+
+/// The variants: key, whether it has a star, pattern. Each begins on a line of its own.
+fn each(variants: &str) -> impl Iterator<Item = (&str, bool, &str)> {
+    let mut rest = variants;
+    std::iter::from_fn(move || {
+        let (star, variant) = {
+            let begin = rest.trim_start();
+            (begin.starts_with('*'), begin.strip_prefix('*').unwrap_or(begin).strip_prefix('[')?)
+        };
+        let (key, pattern) = variant.split_once(']')?;
+        let end = next_variant(pattern);
+        rest = &pattern[end..];
+        Some((key.trim(), star, pattern[..end].trim()))
+    })
+}
+
+/// Where the next variant begins: at a line that starts with a bracket, outside of all braces.
+fn next_variant(text: &str) -> usize {
+    let mut at = 0;
+    while let Some(line) = text[at..].find(['\n', '{']) {
+        at += line;
+        if text[at..].starts_with('{') {
+            at += 1 + end_of(&text[at + 1..]);
+            continue;
+        }
+        if text[at..].trim_start().trim_start_matches('*').starts_with('[') {
+            return at;
+        }
+        at += 1;
+    }
+    text.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::{all, say};
+
+    /// A message of this text, with these arguments.
+    fn told(text: &str, mut said: Said, args: &[(&'static str, Arg)]) -> String {
+        args.iter().for_each(|(name, arg)| said.set(name, arg.clone()));
+        write(text, &said)
+    }
+
+    fn plain(text: &str, args: &[(&'static str, Arg)]) -> String {
+        told(text, Said::new("test"), args)
+    }
+
+    #[test]
+    fn arguments_stand_in_their_places() {
+        let args = [("who", Arg::from("S1")), ("n", Arg::from(1234_u64)), ("voters", all(["S1", "S2"]))];
+        assert_eq!(plain("{ $who } has {$n} votes of { $voters }", &args), "S1 has 1,234 votes of S1 and S2");
+        assert_eq!(plain(" { \"{\" }x{ \"}\" } ", &[]), "{x}");
+        // What somebody typed is text, whatever it looks like.
+        assert_eq!(plain("{ $who }!", &[("who", "{ $n }".into())]), "{ $n }!");
+    }
+
+    #[test]
+    fn variants_are_chosen_by_text_by_number_and_by_plural() {
+        let text = "{ $n ->\n    [0] none\n    [one] one { $what }\n   *[other] { $n } { $what }s\n}.";
+        let said = |n: u64| plain(text, &[("n", n.into()), ("what", "vote".into())]);
+        assert_eq!([0, 1, 2].map(said), ["none.", "one vote.", "2 votes."]);
+        let nested = "{ $a ->\n  [yes] { $b ->\n    [yes] both\n   *[no] one\n  }\n *[no] none\n}";
+        let said = |a: bool, b: bool| plain(nested, &[("a", a.into()), ("b", b.into())]);
+        assert_eq!([said(true, true), said(true, false), said(false, true)], ["both", "one", "none"]);
+    }
+
+    #[test]
+    fn a_file_has_messages_over_several_lines_and_remarks() {
+        let file = "# A remark = none\nfirst = One\n\n## Group\nsecond = { $n ->\n    [one] =\n   *[other] b\n}\nthird=3\n";
+        let found: Vec<(&str, &str)> = messages(file, 0)
+            .into_iter()
+            .map(|(name, pattern)| (&file[name], file[pattern].trim()))
+            .collect();
+        assert_eq!(
+            found,
+            [("first", "One"), ("second", "{ $n ->\n    [one] =\n   *[other] b\n}"), ("third", "3")]
+        );
+    }
+
+    #[test]
+    fn a_catalogue_is_laid_over_another_and_taken_away_again() {
+        let mut known = Known { english: EMPTY, spoken: EMPTY, source: None };
+        known.english.add("vote = Vote\nterm = Term\n");
+        known.english.add("vote = Ballot\n");
+        assert_eq!(known.english.pattern("vote"), Some(" Ballot"), "the newer counts");
+        assert_eq!(known.spoken.pattern("vote"), None);
+    }
+
+    #[test]
+    fn a_message_that_is_missing_shows_its_name() {
+        assert_eq!(Said::new("no-such-message").to_string(), "no-such-message");
+        assert_eq!(say!("list-none").to_string(), "none");
+    }
+}

@@ -1,0 +1,22 @@
+//! The English that the command line, the package and the tests bring along. The published page fetches its words instead
+//! (feature `beside`).
+
+/// Every file of `static/words/en`; `cargo xtask check` sees to it.
+pub(super) const ENGLISH: &[&str] = &[
+    include_str!("../../../../static/words/en/acts.ftl"),
+    include_str!("../../../../static/words/en/author.ftl"),
+    include_str!("../../../../static/words/en/common.ftl"),
+    include_str!("../../../../static/words/en/console.ftl"),
+    include_str!("../../../../static/words/en/deeds.ftl"),
+    include_str!("../../../../static/words/en/errors.ftl"),
+    include_str!("../../../../static/words/en/events.ftl"),
+    include_str!("../../../../static/words/en/foreign.ftl"),
+    include_str!("../../../../static/words/en/glossary.ftl"),
+    include_str!("../../../../static/words/en/histories.ftl"),
+    include_str!("../../../../static/words/en/learn.ftl"),
+    include_str!("../../../../static/words/en/panels.ftl"),
+    include_str!("../../../../static/words/en/properties.ftl"),
+    include_str!("../../../../static/words/en/questions.ftl"),
+    include_str!("../../../../static/words/en/rules.ftl"),
+    include_str!("../../../../static/words/en/stage.ftl"),
+];

@@ -1,0 +1,115 @@
+//! JSON by one writer and one reader, those of texts: each further one would bring its own code for every type
+//! of a recording.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Error, Value};
+
+/// The largest whole number up to which JavaScript's numbers leave none out.
+pub const SAFE_MAX: u64 = (1 << 53) - 1;
+
+/// Something as a value to look into.
+///
+/// # Errors
+/// When it is no JSON.
+pub fn value_of(thing: &impl Serialize) -> Result<Value, Error> {
+    serde_json::from_str(&serde_json::to_string(thing)?)
+}
+
+/// What a value stands for.
+///
+/// # Errors
+/// When it stands for none; the place is of no use to anybody, who has seen no text.
+pub fn read<T: DeserializeOwned>(value: &Value) -> Result<T, Error> {
+    serde_json::from_str(&serde_json::to_string(value)?)
+}
+
+/// JSON as people like to read it, a line for each value. `compact` has no white space between values.
+pub fn laid_out(compact: &str) -> String {
+    let mut text = String::with_capacity(compact.len() * 2);
+    let mut depth = 0;
+    let mut rest = compact.chars().peekable();
+    while let Some(letter) = rest.next() {
+        match letter {
+            '}' | ']' => {
+                depth -= 1;
+                new_line(&mut text, depth);
+                text.push(letter);
+            }
+            '{' | '[' => {
+                text.push(letter);
+                match rest.next_if(|next| matches!(next, '}' | ']')) {
+                    Some(end) => text.push(end),
+                    None => {
+                        depth += 1;
+                        new_line(&mut text, depth);
+                    }
+                }
+            }
+            ',' => {
+                text.push(letter);
+                new_line(&mut text, depth);
+            }
+            ':' => text.push_str(": "),
+            '"' => {
+                text.push(letter);
+                while let Some(letter) = rest.next() {
+                    text.push(letter);
+                    match letter {
+                        '\\' => text.extend(rest.next()),
+                        '"' => break,
+                        _ => {}
+                    }
+                }
+            }
+            _ => text.push(letter),
+        }
+    }
+    text
+}
+
+fn new_line(text: &mut String, depth: usize) {
+    text.push('\n');
+    (0..depth).for_each(|_| text.push_str("  "));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    const TEXTS: &[&str] = &["", "a", "\"", "\\", "\\\"", "{[,:]}", "12345678901234567890", "é\n"];
+
+    fn values() -> impl Strategy<Value = Value> {
+        let leaf = prop_oneof![
+            Just(Value::Null),
+            any::<bool>().prop_map(Value::from),
+            any::<u64>().prop_map(Value::from),
+            any::<i32>().prop_map(Value::from),
+            (0..1_000_000_u32).prop_map(|n| Value::from(f64::from(n) / 64.0)),
+            prop::sample::select(TEXTS).prop_map(Value::from),
+        ];
+        leaf.prop_recursive(4, 32, 5, |inner| {
+            let fields = proptest::collection::vec((prop::sample::select(TEXTS), inner.clone()), 0..5);
+            prop_oneof![
+                proptest::collection::vec(inner, 0..5).prop_map(Value::from),
+                fields.prop_map(|fields| {
+                    Value::Object(fields.into_iter().map(|(name, value)| (name.to_owned(), value)).collect())
+                }),
+            ]
+        })
+    }
+
+    proptest! {
+        #[test]
+        fn a_value_is_laid_out_as_the_library_does_it(value in values()) {
+            prop_assert_eq!(laid_out(&value.to_string()), serde_json::to_string_pretty(&value).unwrap());
+        }
+
+        #[test]
+        fn a_value_is_read_as_it_was_written(value in values()) {
+            prop_assert_eq!(&value_of(&value).unwrap(), &value);
+            prop_assert_eq!(&read::<Value>(&value).unwrap(), &value);
+        }
+    }
+}

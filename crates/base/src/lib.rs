@@ -1,0 +1,19 @@
+//! What all of Wavetank's crates share, with no knowledge of Raft: small [`collections`], translated messages ([`i18n`]), and
+//! [`file_type`] detection.
+//!
+//! ```
+//! use wavetank_base::i18n::{self, Said};
+//!
+//! i18n::add("greeting = Hello, { $names }!");
+//! let mut greeting = Said::new("greeting");
+//! greeting.set("names", i18n::all(["S1", "S2", "S3"]));
+//! assert_eq!(greeting.to_string(), "Hello, S1, S2 and S3!");
+//! ```
+
+pub mod collections;
+pub mod file_type;
+pub mod i18n;
+#[doc(hidden)]
+pub mod json;
+#[doc(hidden)]
+pub mod spelling;

@@ -1,0 +1,323 @@
+//! What people and schedules do, in words: the deed, and what follows from it.
+
+use super::claim::{Claim, Fate};
+use super::client::{appended, sent_to};
+use super::disk::disk_of;
+use super::draft::{Draft, draft};
+use super::guards::{deciding, of, passed, refused};
+use super::kind::Kind;
+use super::phrases::{By, deed, links, option_value, percent};
+use super::roles::role_change;
+use super::scene::Scene;
+use super::words::{members, request, span};
+use crate::i18n::{Arg, Said, all, say};
+use crate::kv::Op;
+use crate::raft::{Change, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
+use crate::sim::options::{Choice, rows};
+use crate::sim::{Action, Brief, ClientId, Event, Fault, LinkPreset, Options, Refusal, Workload};
+
+/// Somebody has acted, or tried to; or a schedule has.
+pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, scene: Scene) -> Draft {
+    let by = if event.is_scheduled() { "schedule" } else { "you" };
+    if let Some(why) = refused {
+        let why_not = why.to_string();
+        let text = match action {
+            Action::Schedule { fault, .. } if event.is_scheduled() => {
+                say!("deed-schedule-idle", fault = fault.to_string(), why = why_not)
+            }
+            _ => say!("deed-refused", by, deed = deed(action, "ask"), why = why_not),
+        };
+        let declined = deciding(event).filter(|_| matches!(why, Refusal::Declined { .. }));
+        let draft = draft(Kind::Action, &[], text);
+        return declined.into_iter().fold(draft, |draft, guard| draft.also(guard.rule.section()));
+    }
+    let (kind, sections) = about(action);
+    let done = draft(kind, sections, deed(action, by));
+    match action {
+        Action::Crash { .. } | Action::Restart { .. } | Action::Tear { .. } => to_server(done, event, action),
+        Action::Pause { .. } => done.and(say!("deed-paused")),
+        Action::Resume { .. } => done.and(say!("deed-resumed")),
+        Action::Boot { .. } => done.and(say!("deed-booted")),
+        Action::Wipe { server } => wiped(done, event, *server),
+        Action::StepDown { .. } => done.and(say!("deed-stepped-down")).claim(role_change(event)),
+        Action::Snapshot { server } => {
+            let upto = event.change.as_ref().map(|change| change.after.applied).unwrap_or_default();
+            let claim = Claim::Snapshot { server: *server, upto, installed: false };
+            done.and(say!("deed-snapshot-taken", index = upto)).at(upto).claim([claim])
+        }
+        Action::SetClock { ppm, .. } if *ppm != 0 => done.and(say!("deed-leases-depend")),
+        Action::SetDisk { server, lies, fsync } => disk(done, event, *server, *lies, *fsync, scene),
+        Action::StallDisk { .. } => done.and(say!("deed-stalled")),
+        Action::Cut { from, to } => done.and(say!("deed-unheard", from = *from, to = *to)),
+        Action::Mend { from, to } => done.and(say!("deed-heard", from = *from, to = *to)),
+        Action::Partition { groups } => partitioned(event, groups, by, scene),
+        Action::LinkPreset { .. } => {
+            let left = event.cuts.as_ref().map(|cuts| links(cuts, scene.servers)).unwrap_or_default();
+            done.and(say!("deed-links-left", some = !left.is_empty(), links = all(left)))
+        }
+        Action::SetOptions { options } => match &event.old_options {
+            Some(old) if **old != **options => draft(kind, sections, options_set(old, options)),
+            _ => done,
+        },
+        Action::Workload(workload) => draft(kind, sections, load(workload)),
+        Action::Submit { op, to, mode, client } => {
+            submitted(event, client.unwrap_or(ClientId::PERSON), op, *to, *mode)
+        }
+        Action::Propose { server, .. } => proposed(done, event, *server),
+        Action::Change { change, .. } => changed(done, event, change),
+        Action::Transfer { to, .. } => transfer(done, event, *to),
+        _ => done,
+    }
+}
+
+/// What kind of thing an action is, and where it stands.
+fn about(action: &Action) -> (Kind, &'static [&'static str]) {
+    match action {
+        Action::Crash { .. } => (Kind::Fault, &["§5.5", "D3.8"]),
+        Action::Restart { .. } | Action::Tear { .. } => (Kind::Fault, &["D3.8"]),
+        Action::Pause { .. } | Action::Resume { .. } => (Kind::Fault, &["§5.5"]),
+        Action::SetClock { .. } => (Kind::Fault, &["D6.4.1"]),
+        Action::StallDisk { .. } => (Kind::Fault, &["D3.8", "D10.2.1"]),
+        Action::LinkPreset { preset: LinkPreset::OneWay } => (Kind::Fault, &["D6.2"]),
+        Action::LinkPreset { preset: LinkPreset::ConstrainedElection } => (Kind::Fault, &["§5.4.1"]),
+        Action::LinkPreset { preset: LinkPreset::QuorumLoss | LinkPreset::Chained } => {
+            (Kind::Fault, &["§5.2"])
+        }
+        Action::Cut { .. }
+        | Action::Mend { .. }
+        | Action::Heal
+        | Action::Wipe { .. }
+        | Action::SetDisk { .. }
+        | Action::LinkPreset { .. } => (Kind::Fault, &[]),
+        Action::StepDown { .. } => (Kind::Election, &["§5.1"]),
+        Action::Workload(_) => (Kind::Client, &[]),
+        Action::Propose { .. } => (Kind::Client, &["§5.3"]),
+        Action::Schedule { fault: Fault::Transfer, every_us: 1.., .. } | Action::Transfer { .. } => {
+            (Kind::Action, &["D3.10"])
+        }
+        Action::Boot { .. } => (Kind::Action, &["D4.2.1"]),
+        Action::Snapshot { .. } => (Kind::Action, &["§7"]),
+        Action::Mislead { .. } => (Kind::Action, &["Fig. 2"]),
+        _ => (Kind::Action, &[]),
+    }
+}
+
+/// The options that have changed, each with its new value.
+fn options_set(old: &Options, new: &Options) -> Said {
+    let (mut old, mut new) = (old.clone(), new.clone());
+    let changed = rows().filter_map(|row| {
+        let value = option_value(row, &mut new);
+        let differs = value != option_value(row, &mut old);
+        differs.then(|| say!("deed-option-value", option = row.name, value))
+    });
+    say!("deed-options-set", options = all(changed))
+}
+
+/// A workload begins, or ends.
+#[must_use]
+pub fn load(workload: &Workload) -> Said {
+    let Workload { clients, every_us, reads_ppm, increments_ppm, keys, hot_ppm, mode } = *workload;
+    if clients == 0 {
+        return say!("deed-load-ends");
+    }
+    let writes_ppm = 1_000_000_u32.saturating_sub(reads_ppm + increments_ppm);
+    let shares = [("reads", reads_ppm), ("increments", increments_ppm), ("writes", writes_ppm)];
+    let shares = shares.into_iter().filter(|(_, ppm)| *ppm > 0);
+    let mix = all(shares.map(|(op, ppm)| say!("deed-share", op, percent = percent(ppm))));
+    let mut keys = say!("deed-keys", keys);
+    if let Some(ppm) = hot_ppm {
+        keys = say!("deed-keys-hot", keys, percent = percent(ppm));
+    }
+    let (last, every) = (ClientId(clients + 1), Arg::Time(every_us));
+    let load = say!("deed-load", clients = u32::from(clients), last, every, mix, keys);
+    let Some(mode) = mode else { return load };
+    let reads = say!("deed-load-reads", mode = say!("deed-read-mode", mode = mode.name()));
+    say!("event-more", first = load, next = reads)
+}
+
+/// Whoever is in no group is alone.
+fn partitioned(event: &Event, groups: &[ServerSet], by: By, scene: Scene) -> Draft {
+    let hears_all = |id: &ServerId| event.cuts.as_ref().is_none_or(|cuts| cuts[id.slot()].is_empty());
+    if ServerId::first(scene.servers).all(|id| hears_all(&id)) {
+        return draft(Kind::Fault, &[], deed(&Action::Heal, by));
+    }
+    let named = groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group));
+    let alone = ServerId::first(scene.servers).filter(|id| !named.contains(*id) && !hears_all(id));
+    let alone = alone.map(|id| [id].into_iter().collect());
+    let groups = groups.iter().copied().filter(|group| !group.is_empty()).chain(alone).collect();
+    draft(Kind::Fault, &[], deed(&Action::Partition { groups }, by))
+}
+
+/// A disk is another from now on. What it was before is told by the last event of its kind.
+fn disk(
+    done: Draft,
+    event: &Event,
+    server: ServerId,
+    lies: bool,
+    fsync: Option<TimerRange>,
+    scene: Scene,
+) -> Draft {
+    let Some((lied, took)) =
+        disk_of(scene, event.id, server).or((lies || fsync.is_some()).then_some((false, None)))
+    else {
+        // Nobody knows any more what it was before.
+        return done.also("D3.8").and(say!("deed-disk-unknown"));
+    };
+    let speed = (took != fsync).then(|| match fsync {
+        Some(range) => say!("deed-disk-slow", time = span(range)),
+        None => say!("deed-disk-usual"),
+    });
+    let honesty =
+        (lied != lies).then(|| if lies { say!("deed-disk-lies") } else { say!("deed-disk-honest") });
+    let section = if lied == lies { "D10.2.1" } else { "D3.8" };
+    speed.into_iter().chain(honesty).fold(done.also(section), Draft::and)
+}
+
+fn submitted(
+    event: &Event,
+    client: ClientId,
+    op: &Op,
+    to: Option<ServerId>,
+    mode: Option<ReadMode>,
+) -> Draft {
+    let mode = mode.filter(|_| matches!(op, Op::Get { .. })).unwrap_or_default();
+    let request = request(op, mode);
+    let text = match (event.sent.first(), to) {
+        (Some(name), _) => say!("deed-submitted", client, server = name.to, request),
+        (None, Some(server)) => say!("deed-submitted-later-to", client, server, request),
+        (None, None) => say!("deed-submitted-later", client, request),
+    };
+    draft(Kind::Client, if mode == ReadMode::Log { &["§8"] } else { &["D6.4"] }, text)
+}
+
+// Membership and leadership.
+
+/// A leader has taken up a change of the configuration.
+fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
+    let (Some(brief), Some(leader)) = (&event.change, event.server) else { return done.also("§6") };
+    let (before, after) = (*brief.before, *brief.after);
+    let index = after.last_index;
+    if before.last_index == index {
+        let text = match change {
+            Change::Learner(server) => say!("deed-stays-learner", server = *server),
+            Change::Add(server) => say!("deed-catches-up", server = *server),
+            _ => say!("deed-catch-up"),
+        };
+        return done.also("D4.2.1").and(text);
+    }
+    let (how, server) = comes_into_force(event, change, leader, after);
+    let section = match change {
+        Change::Learner(_) => "D4.2.1",
+        Change::Add(_) if how == "catchUp" => "D4.2.1",
+        Change::Add(_) | Change::Remove(_) => "D4.1",
+        Change::Joint { .. } | Change::Leave => "§6",
+    };
+    let new = Claim::Configuration { server: leader, configuration: after.configuration, committed: false };
+    let in_force = after.configuration != before.configuration;
+    let appends = match change {
+        _ if how == "committed" => say!("deed-configuration-later", leader, index),
+        _ => {
+            let (members, to) = (members(&after.configuration), sent_to(event));
+            say!("deed-configuration", sent = !to.is_empty(), leader, members, index, to)
+        }
+    };
+    done.also(section)
+        .and(appends)
+        .and(say!("deed-in-force", how, server))
+        .at(index)
+        .claim(appended(event, index))
+        .claim(in_force.then_some(new))
+        .claim(role_change(event))
+}
+
+/// From when on a configuration that was appended is in force, as messages select by it, and whom that is about.
+fn comes_into_force(event: &Event, change: &Change, leader: ServerId, after: Brief) -> (By, ServerId) {
+    let is_off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
+    match change {
+        _ if is_off(Rule::ConfigurationOnAppend) => ("committed", leader),
+        Change::Add(server) if after.configuration.learners.contains(*server) => ("catchUp", *server),
+        Change::Joint { manual, .. } if after.configuration.is_joint() => {
+            (if *manual { "manual" } else { "joint" }, leader)
+        }
+        _ if after.role != RoleName::Leader => ("stepsDown", leader),
+        Change::Remove(server) if *server == leader => {
+            (if is_off(Rule::LeaderOutsideNotCounted) { "counted" } else { "notCounted" }, leader)
+        }
+        _ => ("now", leader),
+    }
+}
+
+fn transfer(done: Draft, event: &Event, to: ServerId) -> Draft {
+    let Some(leader) = event.server else { return done };
+    let sends = passed(event, Rule::TransferWaitsForCatchUp);
+    let claim = Claim::Transfer { leader, to, caught_up: sends.is_some_and(|guard| guard.held) };
+    done.and(say!("deed-takes-over", caught_up = sends.is_some(), leader, to)).claim([claim])
+}
+
+fn proposed(done: Draft, event: &Event, server: ServerId) -> Draft {
+    let Some(change) = &event.change else { return done };
+    let (index, term, to) = (change.after.last_index, change.after.term, sent_to(event));
+    done.and(say!("deed-proposed", sent = !to.is_empty(), server, index, term, to))
+        .at(index)
+        .claim(appended(event, index))
+}
+
+// Servers that go down and come up.
+
+fn to_server(done: Draft, event: &Event, action: &Action) -> Draft {
+    let Some(change) = &event.change else { return done };
+    let (before, after) = (*change.before, *change.after);
+    match action {
+        Action::Tear { server } => done
+            .and(say!("deed-torn", index = after.last_index))
+            .at(after.last_index)
+            .claim([Claim::Up { server: *server, up: false }]),
+        Action::Crash { server } => crashed(done, *server, before, after),
+        Action::Restart { server } => {
+            let mut done = done
+                .and(say!("deed-restarted", state = found(*server, after), commit = after.commit))
+                .claim([Claim::Up { server: *server, up: true }]);
+            if refused(event, Rule::ChecksumEndsLog).is_some() {
+                done = done.and(say!("deed-torn-removed"));
+            }
+            if refused(event, Rule::RestartedVoterWaits).is_some() {
+                done = done.and(say!("deed-vote-waits")).also("D6.4.1");
+            }
+            done
+        }
+        _ => done,
+    }
+}
+
+fn crashed(done: Draft, server: ServerId, before: Brief, after: Brief) -> Draft {
+    let done = done.claim([Claim::Up { server, up: false }]);
+    if before.last_index > after.last_index {
+        let (from, to) = (after.last_index.next(), before.last_index);
+        return done.and(say!("deed-lost", one = from == to, from, to)).claim([Claim::Entries {
+            server,
+            from,
+            to,
+            fate: Fate::Lost,
+        }]);
+    }
+    let vote_is_lost = (before.term, before.voted_for) != (after.term, after.voted_for);
+    done.and(if vote_is_lost { say!("deed-lost-vote") } else { say!("deed-lost-memory") })
+}
+
+/// A server has lost its disk.
+fn wiped(done: Draft, event: &Event, server: ServerId) -> Draft {
+    if refused(event, Rule::FreshIdentity).is_none() {
+        return done.also("D3.8").and(say!("deed-wiped-same"));
+    }
+    done.also("D3.8").also("D4.1").and(say!("deed-wiped-other", server))
+}
+
+/// What a server has after a restart.
+fn found(server: ServerId, now: Brief) -> Arg {
+    let covered = now.first_index.prev();
+    let vote =
+        now.voted_for.map(|candidate| say!("deed-state-vote", candidate, itself = candidate == server));
+    let snapshot = (covered.0 > 0).then(|| say!("deed-state-snapshot", index = covered));
+    let entries = say!("deed-state-entries", count = now.last_index.0 - covered.0);
+    all([say!("deed-state-term", term = now.term)].into_iter().chain(vote).chain(snapshot).chain([entries]))
+}

@@ -1,0 +1,52 @@
+//! Commitment in words (§5.3, §5.4.2).
+
+use super::claim::Claim;
+use super::draft::{Draft, draft};
+use super::guards::of;
+use super::kind::Kind;
+use super::quorums::{self, share};
+use super::scene::{Scene, change_of};
+use super::words::entries;
+use crate::i18n::say;
+use crate::raft::{RoleName, Rule, ServerId, Value, quorum};
+use crate::sim::Event;
+
+/// Whether this has made a leader commit.
+pub(super) fn commits(event: &Event) -> bool {
+    let (before, after) = change_of(event);
+    before.role == RoleName::Leader && after.commit > before.commit
+}
+
+/// A leader's commitIndex has risen.
+pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft {
+    let (before, after) = change_of(event);
+    let index = after.commit;
+    let configuration = before.configuration;
+    let rise = Claim::Commit { server: leader, from: before.commit, to: index };
+    if let Some(guard) = of(event, Rule::CommitAfterQuorum).filter(|guard| guard.broken()) {
+        let counted = if let Value::Index(stored) = guard.left { stored } else { before.commit };
+        let entries = entries(before.commit.max(counted).next(), index);
+        let text = say!("event-commits-early", leader, entries);
+        return draft(Kind::Commit, &["§5.3", "§5.4.2"], text).at(index).claim([rise]);
+    }
+    let quorums::Copies { on, complete } = quorums::acknowledged(scene, event, leader, index);
+    let entries = entries(before.commit.next(), index);
+    let off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
+    let mut counted = configuration.all_voters();
+    if off(Rule::LearnersNotCounted) {
+        counted = counted.or(configuration.members());
+    }
+    if off(Rule::LeaderOutsideNotCounted) {
+        counted.insert(leader);
+    }
+    let on = on.and(counted);
+    let majority = quorum::is_quorum(&configuration, on);
+    // What counts is what the leader believes: with a rule off, a copy need not be there.
+    let text = if complete || majority {
+        say!("event-commits", leader, entries, on, share = share(&configuration, on), majority)
+    } else {
+        say!("event-commits-somehow", leader, entries)
+    };
+    let copies = complete.then_some(Claim::Copies { leader, index, on, majority });
+    draft(Kind::Commit, &["§5.3", "§5.4.2"], text).at(index).claim([rise]).claim(copies)
+}

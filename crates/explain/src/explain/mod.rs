@@ -1,0 +1,53 @@
+//! From events and guards to words: every event in one sentence, every decision with what it compared,
+//! and answers to why, why not, and what if.
+//!
+//! Beside each sentence stand the facts that it claims, as data ([`Claim`]), from the code that writes the words:
+//! `tests/storms/claims.rs` holds them against what happened.
+//!
+//! **Words never influence a run.** They are made from events when somebody looks; no digest, recording or
+//! check knows them.
+
+mod actions;
+mod append;
+mod claim;
+mod client;
+mod commit;
+mod compare;
+mod disk;
+mod draft;
+mod filter;
+mod guards;
+mod kind;
+mod matters;
+mod phrases;
+mod quorums;
+mod roles;
+mod rule_words;
+mod scene;
+mod sentence;
+mod side_effects;
+mod snapshots;
+mod split;
+mod standing;
+mod terms;
+mod timers;
+mod votes;
+mod what_if;
+mod why;
+mod words;
+
+pub use actions::load;
+pub use claim::{Because, Claim, Fate, Written};
+pub use compare::difference;
+pub use filter::Filter;
+pub use guards::{because, decided_by, decides, reason};
+pub use kind::Kind;
+pub use matters::{Headline, headline, is_headline, is_repeated_refusal, is_routine, matters};
+pub use phrases::{option_value, phrase};
+pub use scene::Scene;
+pub use sentence::{About, Sentence, sentence};
+pub use split::split_term;
+pub use standing::standing;
+pub use what_if::{Ballot, Verdict, ballot, would_vote};
+pub use why::{Vote, absent, who_believes, why_not_committed, why_vote};
+pub use words::{duration, list, members, rules_off, span};

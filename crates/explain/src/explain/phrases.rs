@@ -1,0 +1,314 @@
+//! Actions and messages in a few words; and messages that do not arrive.
+
+use super::draft::{Draft, draft};
+use super::kind::Kind;
+use super::words::{entries, members, request, rules_off, span};
+use crate::i18n::{Arg, Said, all, say};
+use crate::raft::{
+    Body, Change, Configuration, Entries, Index, Message, ReadMode, Rules, ServerId, ServerSet, Timer,
+};
+use crate::sim::options::{Field, Row};
+use crate::sim::{Action, Content, Cuts, DropReason, Fault, Options, PacketName};
+
+/// The links that work in a cluster of that size: "S1–S2", "S1→S3"; an arrow where the other direction is cut.
+pub(super) fn links(cuts: &Cuts, servers: u8) -> Vec<String> {
+    let hears = |to: ServerId, from: ServerId| !cuts[from.slot()].contains(to);
+    let pairs = ServerId::first(servers).flat_map(|a| ServerId::first(servers).map(move |b| (a, b)));
+    let links = pairs.filter(|(a, b)| a < b).filter_map(|(a, b)| match (hears(b, a), hears(a, b)) {
+        (true, true) => Some(format!("{a}–{b}")),
+        (true, false) => Some(format!("{a}→{b}")),
+        (false, true) => Some(format!("{b}→{a}")),
+        (false, false) => None,
+    });
+    links.collect()
+}
+
+/// The subject of a deed, by which messages select: a person, a schedule, or a request that is quoted.
+pub(super) type By = &'static str;
+
+/// An action as one would ask for it: "crash S1".
+#[must_use]
+pub fn phrase(action: &Action) -> String {
+    deed(action, "ask").into()
+}
+
+/// A deed in a sentence: "You crashed S1".
+pub(super) fn deed(action: &Action, by: By) -> Said {
+    match action {
+        Action::Crash { server } => say!("deed-crash", by, server = *server),
+        Action::Restart { server } => say!("deed-restart", by, server = *server),
+        Action::Pause { server } => say!("deed-pause", by, server = *server),
+        Action::Resume { server } => say!("deed-resume", by, server = *server),
+        Action::StepDown { server } => say!("deed-step-down", by, server = *server),
+        Action::Boot { server } => say!("deed-boot", by, server = *server),
+        Action::Snapshot { server } => say!("deed-snapshot", by, server = *server),
+        Action::Tear { server } => say!("deed-tear", by, server = *server),
+        Action::Wipe { server } => say!("deed-wipe", by, server = *server),
+        Action::SetClock { server, ppm } => say!("deed-clock", by, server = *server, speed = speed(*ppm)),
+        Action::SetDisk { server, lies, fsync } => {
+            let how = match fsync {
+                _ if *lies => "lies",
+                Some(_) => "slow",
+                None => "usual",
+            };
+            say!(
+                "deed-disk",
+                by,
+                server = *server,
+                how,
+                time = fsync.map_or(Arg::Time(0), |range| span(range).into())
+            )
+        }
+        Action::StallDisk { server, for_us } => {
+            say!("deed-stall-disk", by, server = *server, time = Arg::Time(*for_us))
+        }
+        Action::Fire { server, timer } => {
+            let timer = say!("deed-timer", timer = timer_name(*timer));
+            say!("deed-fire", by, server = *server, timer)
+        }
+        Action::Propose { server, op } => {
+            say!("deed-propose", by, server = *server, request = request(op, ReadMode::Log))
+        }
+        Action::Submit { op, mode, .. } => {
+            say!("deed-submit", request = request(op, mode.unwrap_or_default()))
+        }
+        Action::Mislead { leader, follower, next } => {
+            say!("deed-mislead", by, leader = *leader, follower = *follower, next = *next)
+        }
+        Action::Transfer { to, .. } => say!("deed-transfer", by, to = *to),
+        Action::Change { change, .. } => say!("deed-change", by, change = wanted(change)),
+        _ => of_network(action, by).unwrap_or_else(|| of_world(action, by)),
+    }
+}
+
+/// A deed that concerns messages and links.
+fn of_network(action: &Action, by: By) -> Option<Said> {
+    Some(match action {
+        Action::Send { from, to, empty: true } => say!("deed-send-heartbeat", by, from = *from, to = *to),
+        Action::Send { from, to, .. } => say!("deed-send", by, from = *from, to = *to),
+        Action::Drop { message } => say!("deed-drop", by, from = message.from, to = message.to),
+        Action::Deliver { message } => say!("deed-deliver", by, from = message.from, to = message.to),
+        Action::Hold { message } => say!("deed-hold", by, from = message.from, to = message.to),
+        Action::Release { message } => say!("deed-release", by, from = message.from, to = message.to),
+        Action::Duplicate { message } => say!("deed-duplicate", by, from = message.from, to = message.to),
+        Action::Cut { from, to } => say!("deed-cut", by, from = *from, to = *to),
+        Action::Mend { from, to } => say!("deed-restore", by, from = *from, to = *to),
+        Action::Partition { groups } => {
+            say!("deed-partition", by, groups = all(groups.iter().map(ToString::to_string)))
+        }
+        Action::Heal => say!("deed-heal", by),
+        Action::LinkPreset { preset } => say!("deed-link-preset", by, preset = preset.title()),
+        Action::SetLink { from: Some(from), to: Some(to), .. } => {
+            say!("deed-set-link", by, from = *from, to = *to)
+        }
+        Action::SetLink { .. } => say!("deed-set-links", by),
+        _ => return None,
+    })
+}
+
+/// A deed that concerns the whole run.
+fn of_world(action: &Action, by: By) -> Said {
+    match action {
+        Action::Schedule { fault, every_us: 0, .. } => {
+            say!("deed-schedule-end", by, fault = fault.to_string())
+        }
+        Action::Schedule { fault, every_us, for_us } => {
+            let (fault, every) = (happens(*fault), Arg::Time(*every_us));
+            match for_us {
+                Some(us) => say!("deed-schedule-for", by, fault, every, time = Arg::Time(*us)),
+                None => say!("deed-schedule", by, fault, every),
+            }
+        }
+        Action::Calm => say!("deed-calm", by),
+        Action::Workload(workload) => say!("deed-workload", clients = u32::from(workload.clients)),
+        Action::SetRules { off } if *off == Rules::ALL_ON => say!("deed-rules-on", by),
+        Action::SetRules { off } => say!("deed-rules", by, rules = rules_off(*off)),
+        Action::Manual { on: true } => say!("deed-manual", by),
+        Action::Manual { on: false } => say!("deed-automatic", by),
+        // Options; everything else has its words above.
+        _ => say!("deed-options", by),
+    }
+}
+
+/// The value of an option, with its unit.
+#[must_use]
+pub fn option_value(row: &Row, options: &mut Options) -> Arg {
+    match row.field {
+        Field::Flag(of) => if *of(options) { "on" } else { "off" }.into(),
+        Field::Count(of) => Arg::from(*of(options)),
+        Field::Share(of) => format!("{}%", percent(*of(options))).into(),
+        Field::Time(of) => Arg::Time(*of(options)),
+        Field::Range(of) => span(*of(options)).into(),
+        Field::Choice(of) => of(options).name().into(),
+    }
+}
+
+/// What a schedule does each time.
+fn happens(fault: Fault) -> Said {
+    let preset = match fault {
+        Fault::Links(preset) => preset.title().into(),
+        _ => Arg::from(""),
+    };
+    say!("deed-fault", fault = fault.name(), preset)
+}
+
+/// A change of the configuration as one would ask for it.
+fn wanted(change: &Change) -> Said {
+    match change {
+        Change::Add(server) => say!("deed-change-add", server = *server),
+        Change::Learner(server) => say!("deed-change-learner", server = *server),
+        Change::Remove(server) => say!("deed-change-remove", server = *server),
+        Change::Joint { voters, learners, .. } => {
+            let next = Configuration { learners: *learners, ..Configuration::of(*voters) };
+            say!("deed-change-joint", members = members(&next))
+        }
+        Change::Leave => say!("deed-change-leave"),
+    }
+}
+
+fn timer_name(timer: Timer) -> &'static str {
+    match timer {
+        Timer::Election => "election",
+        Timer::Heartbeat => "heartbeat",
+        Timer::Quorum => "quorum",
+        Timer::Stickiness => "stickiness",
+        Timer::LeaseA | Timer::LeaseB => "lease",
+        Timer::Transfer => "transfer",
+        Timer::CatchUp => "catchUp",
+    }
+}
+
+/// How fast a clock is: "10% fast", "0.5% slow".
+fn speed(ppm: i32) -> Said {
+    let speed = match ppm {
+        0 => "right",
+        1.. => "fast",
+        _ => "slow",
+    };
+    say!("deed-speed", speed, percent = percent(ppm.unsigned_abs()))
+}
+
+/// Millionths as people read them: "10.5", without the sign.
+pub(super) fn percent(ppm: u32) -> String {
+    let rest = format!("{:04}", ppm % 10_000);
+    let rest = rest.trim_end_matches('0');
+    let point = if rest.is_empty() { "" } else { "." };
+    format!("{}{point}{rest}", ppm / 10_000)
+}
+
+/// A message that never arrives.
+pub(super) fn dropped(name: PacketName, content: &Content, reason: DropReason) -> Draft {
+    let why = match reason {
+        DropReason::Lost => "lost",
+        DropReason::Cut => "cut",
+        DropReason::Down => "down",
+        DropReason::ByHand => "byHand",
+    };
+    let text = say!("deed-dropped", reason = why, from = name.from, what = noun(content), to = name.to);
+    // Whoever asked will ask again: because the other one is down (§5.5), or since no answer comes (§5.1).
+    let section = if reason == DropReason::Down { "§5.5" } else { "§5.1" };
+    let lost = draft(Kind::Network, &[section], text);
+    match content {
+        Content::Request { .. } => lost.and(say!("deed-awaits-timeout", client = name.from)).also("§8"),
+        _ => lost,
+    }
+}
+
+/// A message has come to a paused server.
+pub(super) fn queued(name: PacketName, content: &Content) -> Draft {
+    let text = say!("deed-queued", from = name.from, what = noun(content), to = name.to);
+    draft(Kind::Network, &["§5.1"], text)
+}
+
+/// What a message is, in a few words.
+fn noun(content: &Content) -> Said {
+    match content {
+        Content::Request { op, mode, .. } => request(op, *mode),
+        Content::Response { .. } => say!("deed-message", kind = "response", term = 0_u64),
+        Content::Raft(message) => noun_of(message),
+    }
+}
+
+fn noun_of(message: &Message) -> Said {
+    let (kind, term) = match &message.body {
+        Body::AppendEntries { prev_index, entries: some, .. } if !some.is_empty() => {
+            return carried(*prev_index, some);
+        }
+        Body::InstallSnapshot { last_index, .. } => {
+            return say!("deed-message-snapshot", index = *last_index);
+        }
+        Body::RequestVote { .. } => ("requestVote", message.term),
+        Body::RequestVoteReply { granted: true, .. } => ("vote", message.term),
+        Body::RequestVoteReply { .. } => ("refusal", message.term),
+        Body::AppendEntries { .. } => ("heartbeat", message.term),
+        Body::AppendEntriesReply { .. } => ("appendEntriesReply", message.term),
+        Body::PreVote { asked, .. } => ("preVote", *asked),
+        Body::PreVoteReply { asked, granted: true } => ("preVoteGranted", *asked),
+        Body::PreVoteReply { asked, .. } => ("preVoteRefused", *asked),
+        Body::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
+        Body::TimeoutNow => ("timeoutNow", message.term),
+        Body::ReadIndex { .. } => ("readIndex", message.term),
+        Body::ReadIndexReply { .. } => ("readIndexReply", message.term),
+    };
+    say!("deed-message", kind, term)
+}
+
+/// An AppendEntries by what it carries.
+fn carried(prev: Index, some: &Entries) -> Said {
+    let entries = entries(prev.next(), Index(prev.0 + some.len() as u64));
+    say!("deed-message-append", entries)
+}
+
+/// The servers that an action names.
+pub(super) fn servers_of(action: &Action) -> ServerSet {
+    match action {
+        Action::Crash { server }
+        | Action::Restart { server }
+        | Action::Pause { server }
+        | Action::Resume { server }
+        | Action::Fire { server, .. }
+        | Action::StepDown { server }
+        | Action::Boot { server }
+        | Action::Snapshot { server }
+        | Action::Tear { server }
+        | Action::Wipe { server }
+        | Action::SetClock { server, .. }
+        | Action::SetDisk { server, .. }
+        | Action::StallDisk { server, .. }
+        | Action::Propose { server, .. } => [*server].into_iter().collect(),
+        Action::Change { at, .. } => at.iter().copied().collect(),
+        Action::Transfer { to, at } => at.iter().chain([to]).copied().collect(),
+        Action::Mislead { leader, follower, .. } => [*leader, *follower].into_iter().collect(),
+        Action::Send { from, to, .. } | Action::Cut { from, to } | Action::Mend { from, to } => {
+            [*from, *to].into_iter().collect()
+        }
+        Action::Partition { groups } => groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group)),
+        Action::SetLink { from, to, .. } => from.iter().chain(to).copied().collect(),
+        Action::Submit { to, .. } => to.iter().copied().collect(),
+        Action::Drop { .. }
+        | Action::Deliver { .. }
+        | Action::Hold { .. }
+        | Action::Release { .. }
+        | Action::Duplicate { .. }
+        | Action::Heal
+        | Action::LinkPreset { .. }
+        | Action::Schedule { .. }
+        | Action::Calm
+        | Action::Workload(_)
+        | Action::SetOptions { .. }
+        | Action::SetRules { .. }
+        | Action::Manual { .. } => ServerSet::EMPTY,
+    }
+}
+
+/// The message that an action names.
+pub(super) fn message_of(action: &Action) -> Option<PacketName> {
+    match action {
+        Action::Drop { message }
+        | Action::Deliver { message }
+        | Action::Hold { message }
+        | Action::Release { message }
+        | Action::Duplicate { message } => Some(*message),
+        _ => None,
+    }
+}

@@ -1,0 +1,187 @@
+//! Every event in one plain sentence.
+
+use super::claim::Claim;
+use super::draft::{Draft, draft};
+use super::guards::deciding;
+use super::kind::Kind;
+use super::scene::Scene;
+use super::{actions, append, client, commit, disk, phrases, side_effects, snapshots, timers, votes};
+use crate::i18n::{Said, say};
+use crate::raft::{Body, Index, Message, ServerId, ServerSet};
+use crate::sim::{Content, Event, EventId, PacketName, What};
+use serde::Serialize;
+use std::fmt;
+
+/// An event in words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Sentence {
+    /// The sentence, without sections and without a full stop.
+    pub text: Said,
+    /// Where it stands: sections of the paper (§) or of the dissertation (D).
+    pub sections: Vec<&'static str>,
+    /// What kind of thing happened.
+    pub kind: Kind,
+    /// The servers that it concerns.
+    pub servers: ServerSet,
+    /// What it speaks of.
+    pub about: About,
+    /// What it claims.
+    pub claims: Vec<Claim>,
+    /// Whether the event is an action, of a person or of a schedule.
+    #[serde(skip)]
+    pub acted: bool,
+    /// Whether the event is a step of a request that an action submitted: it arrives, is held up or lost, or ends.
+    #[serde(skip)]
+    pub submitted: bool,
+    /// Whether a leader commits entries in the event.
+    #[serde(skip)]
+    pub commits: bool,
+}
+
+/// What a sentence speaks of: where a click on it leads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct About {
+    /// The event.
+    pub event: EventId,
+    /// The server that it happened to.
+    pub server: Option<ServerId>,
+    /// The message.
+    pub message: Option<PacketName>,
+    /// The index in the log.
+    pub index: Option<Index>,
+}
+
+impl Sentence {
+    /// The sections as they stand behind the sentence, "§5.2, §5.4.1"; empty where there are none.
+    #[must_use]
+    pub fn citation(&self) -> String {
+        self.sections.join(", ")
+    }
+}
+
+impl fmt::Display for Sentence {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.text.fmt(f)?;
+        if !self.sections.is_empty() {
+            write!(f, " ({})", self.citation())?;
+        }
+        f.write_str(".")
+    }
+}
+
+/// An event in one sentence.
+#[must_use]
+pub fn sentence(event: &Event, scene: Scene) -> Sentence {
+    let mut draft = match &event.what {
+        What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
+        What::Fired { timer } => timers::fired(event, *timer, scene),
+        What::Delivered { message, content } => match content {
+            Content::Raft(said) => delivered(event, said, scene),
+            Content::Request { op, mode, .. } => client::asked(event, *message, op, *mode),
+            Content::Response { answer, .. } => client::answered(event, *message, answer, scene),
+        },
+        What::Dropped { message, content, reason } => phrases::dropped(*message, content, *reason),
+        What::Queued { message, content } => phrases::queued(*message, content),
+        What::Synced { .. } => disk::synced(event, scene),
+        What::Woke { client, serial, timed_out } => client::woke(event, *client, *serial, *timed_out),
+        What::Ticked { client } => client::ticked(event, *client),
+    };
+    side_effects::add(&mut draft, event, scene);
+    if let Some(guard) = deciding(event).filter(|guard| guard.broken()) {
+        draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
+        draft.sections.push(guard.rule.section());
+    }
+    let mut sections: Vec<&'static str> = Vec::new();
+    for section in draft.sections.iter().flat_map(|sections| sections.split(", ")) {
+        if !sections.contains(&section) {
+            sections.push(section);
+        }
+    }
+    Sentence {
+        servers: concerned(event, &draft.text),
+        text: draft.text,
+        sections,
+        kind: draft.kind,
+        claims: draft.claims,
+        acted: matches!(event.what, What::Acted { .. }),
+        submitted: client::is_step_of_submitted(event, scene),
+        commits: event.change.is_some() && commit::commits(event),
+        about: About {
+            event: event.id,
+            server: event.server.or_else(|| acted_on(event).iter().next()),
+            message: message_of(event),
+            index: draft.index,
+        },
+    }
+}
+
+/// A message of one server has reached another.
+fn delivered(event: &Event, said: &Message, scene: Scene) -> Draft {
+    if let Some(nothing) = nothing(event) {
+        return nothing;
+    }
+    match &said.body {
+        Body::RequestVote { .. } => votes::asked(event, said, scene),
+        Body::RequestVoteReply { asked, granted } => votes::came(event, said, *asked, *granted, scene),
+        Body::PreVote { asked, .. } => votes::would_be_asked(event, said, *asked, scene),
+        Body::PreVoteReply { asked, granted } => votes::would_be_came(event, said, *asked, *granted, scene),
+        Body::TimeoutNow => votes::told_to_stand(event, said, scene),
+        Body::ReadIndex { .. } => client::index_asked(event, said),
+        Body::ReadIndexReply { asked, index, .. } => client::index_came(event, said, *asked, *index),
+        Body::AppendEntries { prev_index, entries, .. } => {
+            let last = Index(prev_index.0 + entries.len() as u64);
+            append::came(event, said, *prev_index, last)
+        }
+        Body::InstallSnapshot { .. } => snapshots::came(event, said),
+        Body::AppendEntriesReply { .. } | Body::InstallSnapshotReply { .. } if commit::commits(event) => {
+            commit::committed(event, said.to, scene)
+        }
+        Body::AppendEntriesReply { asked, outcome, .. } => append::answered(event, said, *asked, *outcome),
+        Body::InstallSnapshotReply { asked, last_index, outcome, .. } => {
+            snapshots::answered(event, said, *asked, *last_index, *outcome)
+        }
+    }
+}
+
+/// What is said of a server that has no change: it never happens to events of the world.
+fn nothing(event: &Event) -> Option<Draft> {
+    event.change.is_none().then(|| draft(Kind::Election, &[], say!("event-bare")))
+}
+
+/// The servers that an event concerns: where it happened, the ends of its message, and whom the sentence
+/// names. That a leader also sent something to everyone concerns not everyone.
+fn concerned(event: &Event, text: &Said) -> ServerSet {
+    let ends = message_of(event).into_iter().flat_map(|name| [name.from.server(), name.to.server()]);
+    let mut named = ServerSet::EMPTY;
+    text.each_name(&mut |name| {
+        if let Ok(server) = name.parse() {
+            named.insert(server);
+        }
+    });
+    event
+        .server
+        .into_iter()
+        .chain(ends.flatten())
+        .chain(named.iter())
+        .collect::<ServerSet>()
+        .or(acted_on(event))
+}
+
+fn acted_on(event: &Event) -> ServerSet {
+    match &event.what {
+        What::Acted { action, .. } => phrases::servers_of(action),
+        _ => ServerSet::EMPTY,
+    }
+}
+
+fn message_of(event: &Event) -> Option<PacketName> {
+    match &event.what {
+        What::Delivered { message, .. } | What::Dropped { message, .. } | What::Queued { message, .. } => {
+            Some(*message)
+        }
+        What::Acted { action, .. } => phrases::message_of(action),
+        _ => None,
+    }
+}

@@ -1,0 +1,54 @@
+//! Terms in words: an answer that brings a higher one or is of an older one, and a leader that hears another.
+
+use super::claim::Claim;
+use super::draft::{Draft, draft};
+use super::guards::refused;
+use super::kind::Kind;
+use super::roles::role_change;
+use super::scene::change_of;
+use crate::i18n::say;
+use crate::raft::{Message, RoleName, Rule, ServerId, Term};
+use crate::sim::Event;
+
+/// A server has learnt of a higher term from an answer, and that is all there is to it.
+pub(super) fn only_a_term(event: &Event, said: &Message) -> Option<Draft> {
+    let (before, after) = change_of(event);
+    if after.term <= before.term || said.term <= before.term {
+        return None;
+    }
+    let (to, from, term) = (said.to, said.from, after.term);
+    let then = match (before.role, after.role) {
+        (RoleName::Leader, RoleName::Follower) => "leader",
+        (RoleName::Candidate, RoleName::Follower) => "candidate",
+        (RoleName::PreCandidate, RoleName::Follower) => "pre-candidate",
+        (RoleName::Follower, _) => "follower",
+        _ => "keeps-role",
+    };
+    let claim = role_change(event).unwrap_or(Claim::Term { server: to, from: before.term, to: term });
+    let text = say!("event-higher-term", to, from, term, then);
+    Some(draft(Kind::Election, &["§5.1"], text).claim([claim]))
+}
+
+/// A reply of an older term to a request of that name.
+pub(super) fn stale_reply(event: &Event, said: &Message, asked: Term, request: &str) -> Option<Draft> {
+    refused(event, Rule::DropStaleReplies)?;
+    let (to, term) = (said.to, change_of(event).1.term);
+    let text = say!("event-stale-reply", from = said.from, to, request, asked, term);
+    Some(draft(Kind::Election, &["§5.1"], text).claim([Claim::Unchanged { server: to }]))
+}
+
+/// A leader hears what only another leader sends, in its own term or, with a rule off, in an older one.
+pub(super) fn leads_itself(event: &Event, said: &Message, request: &str) -> Draft {
+    let (before, after) = change_of(event);
+    let (to, from, term) = (said.to, said.from, after.term);
+    let text = if term > before.term {
+        say!("event-leads-on", to, from, request, term)
+    } else {
+        say!("event-two-leaders", to, from, request, sent = said.term, term, same = said.term == term)
+    };
+    draft(Kind::Replication, &["§5.2"], text).claim([term_or_nothing(to, before.term, term)])
+}
+
+fn term_or_nothing(server: ServerId, from: Term, to: Term) -> Claim {
+    if to > from { Claim::Term { server, from, to } } else { Claim::Unchanged { server } }
+}

@@ -1,0 +1,142 @@
+//! Small words: lists of names, ranges, requests, configurations, values.
+
+use crate::i18n::{Arg, Said, all, say};
+use crate::kv::Op;
+use crate::raft::{Configuration, Index, ReadMode, Round, Rules, ServerSet, TimerRange, Token, Value};
+use crate::sim::options::Choice;
+use std::fmt::Display;
+
+/// The longest piece of somebody's text in a sentence, in characters.
+const QUOTED_MAX: usize = 40;
+
+/// Names with commas and a last "and"; "no server" for none.
+#[must_use]
+pub fn list<T: Display>(names: impl IntoIterator<Item = T>) -> String {
+    let mut names = names.into_iter().map(|name| name.to_string()).peekable();
+    if names.peek().is_none() { say!("why-nobody").into() } else { all(names).to_string() }
+}
+
+/// A time span as people read it: "850 µs", "12.5 ms", "1.2 s".
+#[must_use]
+pub fn duration(us: u64) -> String {
+    Arg::Time(us).to_string()
+}
+
+/// A range of time spans: "500 µs to 1.5 ms", or one where both ends are equal.
+#[must_use]
+pub fn span(TimerRange { min_us, max_us }: TimerRange) -> Said {
+    say!("rule-span", fixed = min_us == max_us, from = Arg::Time(min_us), to = Arg::Time(max_us))
+}
+
+/// "entry 3", "entries 3–5".
+pub(super) fn entries(from: Index, to: Index) -> Said {
+    say!("deed-entries", one = from == to, from, to)
+}
+
+/// The rules that are off, each by its title in quotes.
+#[must_use]
+pub fn rules_off(rules: Rules) -> Arg {
+    all(rules.off().map(|rule| say!("quoted", text = rule.title())))
+}
+
+/// A small number as a word.
+pub(super) fn number(n: u32) -> Said {
+    say!("rule-number", n)
+}
+
+/// What a client asks, behind whose request it is: "request x←1".
+pub(super) fn request(op: &Op, mode: ReadMode) -> Said {
+    let kind = match op {
+        Op::Register { .. } => "session",
+        Op::Get { .. } => mode.name(),
+        _ => "log",
+    };
+    say!("deed-request", kind, op = op.in_sentence(short(&op.to_string())))
+}
+
+/// Who is in a configuration: "S1, S2 and S3", "S1 and S4 (new) together with S1, S2 and S3 (old)",
+/// "S1, S2 and S3 (non-voting: S6)".
+#[must_use]
+pub fn members(configuration: &Configuration) -> Said {
+    let Configuration { voters, outgoing, learners, .. } = *configuration;
+    let kind = match (outgoing.is_empty(), learners.is_empty()) {
+        (true, true) => "simple",
+        (false, true) => "joint",
+        (true, false) => "learning",
+        (false, false) => "jointAndLearning",
+    };
+    say!("rule-members", kind, voters = servers(voters), outgoing = servers(outgoing), learners)
+}
+
+/// Somebody's text, cut short where it is long.
+pub(super) fn short(text: &str) -> String {
+    match text.char_indices().nth(QUOTED_MAX) {
+        Some((cut, _)) => format!("{}…", &text[..cut]),
+        None => text.to_string(),
+    }
+}
+
+/// A value that a decision looked at. Messages say what it is, and select by "none" where there is none.
+pub(super) fn value(value: Value) -> Arg {
+    match value {
+        Value::Flag(flag) => flag.into(),
+        Value::Count(n) => n.into(),
+        Value::Term(term) | Value::EntryTerm(Some(term)) => term.into(),
+        Value::Index(index) => index.into(),
+        Value::End(term, index) => say!("rule-log-end", term, index).into(),
+        Value::Server(Some(server)) => server.into(),
+        Value::Servers(some) => servers(some),
+        Value::RangeUs(min_us, max_us) => span(TimerRange { min_us, max_us }).into(),
+        Value::Write(Some(Token(token))) => token.into(),
+        Value::Round(Round(round)) => round.into(),
+        Value::Configuration(configuration) => members(&configuration).into(),
+        Value::EntryTerm(None) | Value::Server(None) | Value::Write(None) => "none".into(),
+    }
+}
+
+fn servers(some: ServerSet) -> Arg {
+    if some.is_empty() { say!("rule-no-server").into() } else { some.into() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_durations_and_ranges_read_like_prose() {
+        assert_eq!(list(ServerSet::EMPTY.iter()), "no server");
+        assert_eq!(list(ServerSet::first(1).iter()), "S1");
+        assert_eq!(list(ServerSet::first(3).iter()), "S1, S2 and S3");
+        assert_eq!([850, 1_240_000].map(duration), ["850 µs", "1.2 s"]);
+        assert_eq!(entries(Index(3), Index(3)).to_string(), "entry 3");
+        assert_eq!(entries(Index(3), Index(5)).to_string(), "entries 3–5");
+        assert_eq!([number(5), number(12)].map(String::from), ["five", "12"]);
+        let range = |min_us, max_us| span(TimerRange { min_us, max_us }).to_string();
+        assert_eq!([range(500, 1500), range(500, 500)], ["500 µs to 1.5 ms", "500 µs"]);
+    }
+
+    #[test]
+    fn a_configuration_reads_like_prose() {
+        let mut configuration = Configuration::NOBODY;
+        assert_eq!(members(&configuration).to_string(), "no server");
+        configuration = Configuration::of_first(3);
+        assert_eq!(members(&configuration).to_string(), "S1, S2 and S3");
+        configuration.outgoing = ServerSet::first(4);
+        configuration.learners = ServerSet::first(1);
+        assert_eq!(
+            members(&configuration).to_string(),
+            "S1, S2 and S3 (new) together with S1, S2, S3 and S4 (old), plus the non-voting S1"
+        );
+    }
+
+    #[test]
+    fn a_long_text_is_cut_between_characters() {
+        assert_eq!(short("é".repeat(50).as_str()), format!("{}…", "é".repeat(40)));
+        assert_eq!(short("short"), "short");
+    }
+
+    #[test]
+    fn the_end_of_a_log_is_a_term_and_an_index() {
+        assert_eq!(value(Value::End(crate::raft::Term(2), Index(5))).to_string(), "term 2 at index 5");
+    }
+}

@@ -1,0 +1,411 @@
+//! The picture of a judged history: a bar for each operation, from its call to its return, in a row of its client; on the bars
+//! the moments at which the operations take effect, numbered in their order; in red what fits nowhere.
+//!
+//! **Time is an order here, and no length.** Calls, returns and effects stand side by side with room for their words, however
+//! close or far apart they were; the times are written above.
+
+mod svg;
+
+pub use svg::{drawing, svg};
+
+use crate::check::imported_history::Account;
+use crate::check::linearizability::{Failure, Judgement, Verdict};
+use crate::collections::Set;
+use crate::i18n::say;
+use crate::kv::{Op, Output};
+use crate::spelling::shortened_to;
+
+/// The most operations of one picture: more can't be read.
+pub const OPERATIONS_MAX: usize = 80;
+/// The number of ordered operations shown before a failure.
+const ORDER_MAX: usize = 50;
+/// The most operations shown that fit nowhere.
+const NOWHERE_MAX: usize = 10;
+/// The most annotations.
+const BANDS_MAX: usize = 20;
+
+/// The room that calls and returns take, in pixels, and the height of a row.
+const STEP_PX: f64 = 12.0;
+const ROW_PX: f64 = 40.0;
+/// About how wide a letter is, of the size in which operations are written.
+const LETTER_PX: f64 = 6.8;
+/// So far apart are the times above, at least.
+const TICK_PX: f64 = 100.0;
+/// The longest words on a bar and beside a row, in letters.
+const WORDS_MAX: usize = 30;
+const NAME_MAX: usize = 18;
+
+/// How an operation came out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Look {
+    /// It returned.
+    Returned,
+    /// It never did.
+    Open,
+    /// It could come next, but does not fit either.
+    Nowhere,
+    /// It has to come next, and does not fit.
+    Stuck,
+}
+
+/// An operation.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bar {
+    /// From its call to its return, in pixels.
+    pub from: f64,
+    /// See `from`.
+    pub to: f64,
+    /// The middle of its row.
+    pub y: f64,
+    /// How it came out.
+    pub look: Look,
+    /// What was asked and answered, in short.
+    pub words: String,
+    /// The same in a sentence.
+    pub about: String,
+}
+
+/// An operation takes effect.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Point {
+    /// Where.
+    pub x: f64,
+    /// In which row.
+    pub y: f64,
+    /// As the how manieth, from 1.
+    pub number: usize,
+}
+
+/// A stretch of time with a remark.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Band {
+    /// From here to there.
+    pub from: f64,
+    /// See `from`.
+    pub to: f64,
+    /// Where its words stand.
+    pub y: f64,
+    /// The remark.
+    pub words: String,
+}
+
+/// A picture, in pixels.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Picture {
+    /// How wide it is.
+    pub width: f64,
+    /// How high it is.
+    pub height: f64,
+    /// What came of the judgement.
+    pub title: String,
+    /// Why it is not linearizable, if it is not.
+    pub reason: Option<String>,
+    /// What is to be known of the picture and the file, in sentences.
+    pub notes: Vec<String>,
+    /// Where the rows begin.
+    pub top: f64,
+    /// The clients' names, and where they stand.
+    pub names: Vec<(String, f64)>,
+    /// The operations.
+    pub bars: Vec<Bar>,
+    /// When they take effect, in their order.
+    pub points: Vec<Point>,
+    /// The annotations.
+    pub bands: Vec<Band>,
+    /// Some times, and where they are.
+    pub ticks: Vec<(f64, String)>,
+}
+
+/// What is shown of a history: places in it.
+struct Choice<'a> {
+    operations: Vec<usize>,
+    /// For each key an order, and how many operations come before it.
+    orders: Vec<(Vec<usize>, usize)>,
+    nowhere: &'a [usize],
+    /// Of how many operations these are.
+    of: usize,
+}
+
+/// Something that has a place on the axis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Moment {
+    Return(usize),
+    Begin(usize),
+    /// Of an operation that took no time.
+    Flash(usize),
+    Call(usize),
+    End(usize),
+}
+
+/// Draws a judged history: of one that is not linearizable the key that shows it.
+#[must_use]
+pub fn picture(account: &Account, judgement: &Judgement) -> Picture {
+    let choice = choose(account, judgement);
+    let mut layout = Layout::new(account, &choice);
+    layout.place(&choice);
+    let mut picture = layout.finish();
+    let (verdict, reason) = match &judgement.verdict {
+        Verdict::Yes => ("yes", None),
+        Verdict::No(failure) => ("no", Some(account.sentence(failure))),
+        Verdict::Undecided => ("undecided", None),
+    };
+    picture.title = say!("history-picture-title", verdict).into();
+    let shown = choice.operations.len();
+    let part = (shown < choice.of).then(|| say!("history-picture-part", shown, all = choice.of).to_string());
+    let remarks = account.remarks.iter().map(ToString::to_string);
+    picture.reason = reason;
+    picture.notes = part.into_iter().chain(remarks).collect();
+    picture
+}
+
+fn choose<'a>(account: &Account, judgement: &'a Judgement) -> Choice<'a> {
+    let operations = &account.history.0;
+    let by_call = |mut places: Vec<usize>| {
+        crate::collections::sort_by_key(&mut places, |at| (operations[*at].call_us, *at));
+        places
+    };
+    let Verdict::No(Failure { key, order, nowhere, .. }) = &judgement.verdict else {
+        let mut places = by_call((0..operations.len()).collect());
+        places.truncate(OPERATIONS_MAX);
+        let shown = Set::from_iter(places.iter().copied());
+        let shown_of = |order: &[usize]| order.iter().copied().filter(|at| shown.contains(at)).collect();
+        let orders = judgement.keys.iter().map(|key| (shown_of(&key.order), 0)).collect();
+        return Choice { operations: places, orders, nowhere: &[], of: operations.len() };
+    };
+    let before = order.len().saturating_sub(ORDER_MAX);
+    let tail = &order[before..];
+    let nowhere = &nowhere[..nowhere.len().min(NOWHERE_MAX)];
+    let mut shown = Set::from_iter(tail.iter().chain(nowhere).copied());
+    let of_key = |at: &usize| operations[*at].op.key() == Some(key);
+    let of_key: Vec<usize> = by_call((0..operations.len()).filter(of_key).collect());
+    // What else went on from the first to the last of them.
+    let from_us = shown.iter().map(|at| operations[*at].call_us).min().unwrap_or(0);
+    let to_us =
+        nowhere.first().and_then(|at| operations[*at].done.as_ref()).map_or(u64::MAX, |done| done.at_us);
+    for at in &of_key {
+        let within = (from_us..=to_us).contains(&operations[*at].call_us);
+        if within && shown.len() < OPERATIONS_MAX {
+            shown.insert(*at);
+        }
+    }
+    let of = of_key.len();
+    let operations = of_key.into_iter().filter(|at| shown.contains(at)).collect();
+    Choice { operations, orders: vec![(tail.to_vec(), before)], nowhere, of }
+}
+
+/// An operation and its answer in a few letters.
+fn brief(op: &Op, output: Option<String>) -> String {
+    let answer = match (op, output) {
+        (Op::Get { .. } | Op::Cas { .. } | Op::Increment { .. }, Some(output)) => format!(" → {output}"),
+        _ => String::new(),
+    };
+    shortened_to(WORDS_MAX, format!("{op}{answer}"))
+}
+
+/// Where everything stands, worked out from left to right.
+struct Layout<'a> {
+    account: &'a Account,
+    gutter: f64,
+    bars: Vec<Bar>,
+    clients: Vec<u32>,
+    points: Vec<(usize, Point)>,
+    /// When annotations begin and end.
+    bands: Vec<(u64, u64, String)>,
+    picture: Picture,
+}
+
+impl<'a> Layout<'a> {
+    fn new(account: &'a Account, choice: &Choice) -> Layout<'a> {
+        let operations = choice.operations.iter().map(|at| &account.history.0[*at]);
+        let bars = operations.clone().zip(&choice.operations).map(|(operation, at)| {
+            let answer = operation.done.as_ref().map(|done| match &done.answer {
+                crate::check::history::Answer::Output(Output::Value(None)) => "∅".into(),
+                answer => answer.to_string(),
+            });
+            let look = match choice.nowhere.iter().position(|other| other == at) {
+                Some(0) => Look::Stuck,
+                Some(_) => Look::Nowhere,
+                None if operation.done.is_some() => Look::Returned,
+                None => Look::Open,
+            };
+            let words = brief(&operation.op, answer);
+            Bar { from: 0.0, to: 0.0, y: 0.0, look, words, about: account.told(operation) }
+        });
+        let clients: Vec<u32> = operations.clone().map(|operation| operation.client).collect();
+        let longest = clients.iter().map(|client| name(account, *client).chars().count()).max().unwrap_or(0);
+        let first_us = operations.clone().map(|operation| operation.call_us).min().unwrap_or(0);
+        let last_us = operations
+            .map(|operation| operation.done.as_ref().map_or(operation.call_us, |done| done.at_us))
+            .max()
+            .unwrap_or(0);
+        let seen =
+            account.annotations.iter().filter(|note| note.to_us >= first_us && note.from_us <= last_us);
+        let bands = seen.map(|note| {
+            let words = shortened_to(2 * WORDS_MAX, note.text.clone());
+            (note.from_us.max(first_us), note.to_us.min(last_us), words)
+        });
+        Layout {
+            account,
+            gutter: 20.0 + (LETTER_PX + 0.8) * longest as f64,
+            bars: bars.collect(),
+            clients,
+            points: Vec::new(),
+            bands: bands.take(BANDS_MAX).collect(),
+            picture: Picture::default(),
+        }
+    }
+
+    /// Calls, returns and annotations by time. Of those at one moment returns come first, as for the judge.
+    fn moments(&self, choice: &Choice) -> Vec<(u64, Moment)> {
+        let mut moments = Vec::new();
+        for (bar, at) in choice.operations.iter().enumerate() {
+            let operation = &self.account.history.0[*at];
+            match &operation.done {
+                Some(done) if done.at_us == operation.call_us => {
+                    moments.push((done.at_us, Moment::Flash(bar)))
+                }
+                done => {
+                    moments.push((operation.call_us, Moment::Call(bar)));
+                    moments.extend(done.iter().map(|done| (done.at_us, Moment::Return(bar))));
+                }
+            }
+        }
+        for (band, (from_us, to_us, _)) in self.bands.iter().enumerate() {
+            moments.extend([(*from_us, Moment::Begin(band)), (*to_us, Moment::End(band))]);
+        }
+        crate::collections::sort(&mut moments);
+        moments
+    }
+
+    /// What takes effect right after each of the moments: as soon as it was called, and what comes before it has.
+    fn effects(&self, choice: &Choice, moments: &[(u64, Moment)]) -> Vec<Vec<(usize, usize)>> {
+        let mut called = vec![0; self.bars.len()];
+        for (place, (_, moment)) in moments.iter().enumerate() {
+            if let Moment::Call(bar) | Moment::Flash(bar) = moment {
+                called[*bar] = place;
+            }
+        }
+        let bar_of = |at: &usize| choice.operations.iter().position(|other| other == at);
+        let mut effects = vec![Vec::new(); moments.len()];
+        for (order, before) in &choice.orders {
+            let mut place = 0;
+            for (number, bar) in (before + 1..).zip(order.iter().filter_map(bar_of)) {
+                place = place.max(called[bar]);
+                effects[place].push((bar, number));
+            }
+        }
+        effects
+    }
+
+    fn place(&mut self, choice: &Choice) {
+        let moments = self.moments(choice);
+        let effects = self.effects(choice, &moments);
+        let (mut x, mut tick) = (self.gutter, f64::MIN);
+        let mut bands = vec![(0.0, 0.0); self.bands.len()];
+        let several = choice.orders.len() > 1;
+        for ((at_us, moment), effects) in moments.into_iter().zip(effects) {
+            x += STEP_PX;
+            match moment {
+                Moment::Begin(band) => bands[band].0 = x,
+                Moment::End(band) => bands[band].1 = x,
+                Moment::Call(bar) | Moment::Flash(bar) => self.bars[bar].from = x,
+                Moment::Return(bar) => {
+                    x = x.max(self.bars[bar].end_of_words());
+                    self.bars[bar].to = x;
+                }
+            }
+            if x - tick >= TICK_PX {
+                tick = x;
+                self.picture.ticks.push((x, say!("time-us", number = at_us).into()));
+            }
+            for (bar, number) in effects {
+                // Of several keys the orders are parts of one, which the picture shows.
+                let number = if several { self.points.len() + 1 } else { number };
+                x += Point::width(number) + 4.0;
+                self.points.push((bar, Point { x, y: 0.0, number }));
+            }
+            if let Moment::Flash(bar) = moment {
+                x = (x + STEP_PX).max(self.bars[bar].end_of_words());
+                self.bars[bar].to = x;
+            }
+        }
+        let ends = self.bars.iter().filter(|bar| bar.to == 0.0).map(Bar::end_of_words);
+        let end = ends.fold(x + 2.0 * STEP_PX, f64::max);
+        self.bars.iter_mut().filter(|bar| bar.to == 0.0).for_each(|bar| bar.to = end);
+        self.picture.width = (end + 16.0).max(720.0);
+        self.lay_bands(&bands);
+    }
+
+    /// The words of annotations stand above the rows, one below the other where they would overlap.
+    fn lay_bands(&mut self, places: &[(f64, f64)]) {
+        let mut ends: Vec<f64> = Vec::new();
+        for ((_, _, words), (from, to)) in self.bands.iter().zip(places) {
+            let lane = ends.iter().position(|end| end < from).unwrap_or(ends.len());
+            let end = from + LETTER_PX * words.chars().count() as f64 + 12.0;
+            self.picture.width = self.picture.width.max(end);
+            if lane == ends.len() {
+                ends.push(end);
+            } else {
+                ends[lane] = end;
+            }
+            let (from, to, y) = (*from, to.max(from + 2.0), 14.0 + 15.0 * lane as f64);
+            self.picture.bands.push(Band { from, to, y, words: words.clone() });
+        }
+        self.picture.top = 24.0 + 15.0 * ends.len() as f64;
+    }
+
+    /// Gives each client as many rows as it needs: what it gave up may still go on.
+    fn finish(mut self) -> Picture {
+        let mut clients = self.clients.clone();
+        // Nobody in particular comes last.
+        crate::collections::sort_by_key(&mut clients, |client| client.wrapping_sub(1));
+        clients.dedup();
+        let mut y = self.picture.top;
+        for client in clients {
+            let mut ends: Vec<f64> = Vec::new();
+            for (bar, _) in self.bars.iter_mut().zip(&self.clients).filter(|(_, other)| **other == client) {
+                let row = ends.iter().position(|end| *end < bar.from).unwrap_or(ends.len());
+                if row == ends.len() {
+                    ends.push(bar.to);
+                } else {
+                    ends[row] = bar.to;
+                }
+                bar.y = y + ROW_PX * (row as f64 + 0.5);
+            }
+            self.picture.names.push((name(self.account, client), y + 0.5 * ROW_PX));
+            y += ROW_PX * ends.len() as f64;
+        }
+        self.picture.height = y;
+        self.picture.points =
+            self.points.iter().map(|(bar, point)| Point { y: self.bars[*bar].y, ..*point }).collect();
+        self.picture.bars = self.bars;
+        self.picture
+    }
+}
+
+impl Picture {
+    /// Where the operation is that fits nowhere, if there is one, in pixels from the left.
+    #[must_use]
+    pub fn stuck_at(&self) -> Option<f64> {
+        self.bars.iter().find(|bar| bar.look == Look::Stuck).map(|bar| bar.from)
+    }
+}
+
+impl Point {
+    /// The width of the badge with this number.
+    fn width(number: usize) -> f64 {
+        8.0 + 8.0 * number.to_string().len() as f64
+    }
+}
+
+impl Bar {
+    /// How far it has to go for its words.
+    fn end_of_words(&self) -> f64 {
+        self.from + LETTER_PX * self.words.chars().count() as f64 + 6.0
+    }
+}
+
+fn name(account: &Account, client: u32) -> String {
+    let name = account.client(client).unwrap_or_else(|| say!("history-picture-nobody").into());
+    shortened_to(NAME_MAX, name)
+}

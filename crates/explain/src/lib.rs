@@ -1,0 +1,20 @@
+//! Runs for people: a sentence for each event ([`explain`]), answers to [`questions`], and the [`layout`] of pictures. Nothing here
+//! changes a run.
+//!
+//! ```
+//! use wavetank_explain::explain::{Scene, sentence};
+//! use wavetank_sim::{sim::Setup, timeline::Run};
+//!
+//! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
+//! run.run_until(1_000_000);
+//! let mut story = run.events().iter().map(|event| sentence(event, Scene::of(&run)).to_string());
+//! assert!(story.any(|line| line.contains("leader")));
+//! ```
+
+pub mod explain;
+pub mod layout;
+pub mod questions;
+
+use wavetank_base::{collections, i18n, spelling};
+use wavetank_raft as raft;
+use wavetank_sim::{check, kv, sim, timeline};

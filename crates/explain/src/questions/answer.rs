@@ -1,0 +1,150 @@
+//! An answer: sentences, the rule and the line of Figure 2 that decide, events to look at, and what to ask next.
+
+use super::figure2::Line;
+use super::{Asked, Question};
+use crate::explain::{Scene, decided_by, matters, sentence};
+use crate::i18n::{Said, say};
+use crate::raft::{Guard, Rule};
+use crate::sim::{Event, EventId};
+use crate::timeline::{Caption, Recording, Run};
+
+/// The answer to a question.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Answer {
+    /// The answer in sentences.
+    pub text: String,
+    /// Details, a sentence each.
+    pub points: Vec<String>,
+    /// The rule that decides, if one does.
+    pub rule: Option<Rule>,
+    /// The line of the paper's Figure 2 that decides, if it is there.
+    pub line: Option<Line>,
+    /// The events that show it, the decisive one first.
+    pub events: Vec<EventId>,
+    /// What to ask next.
+    pub then: Vec<Asked>,
+    /// A run that shows it, which has not happened.
+    pub run: Option<Box<Shown>>,
+    /// The name of an example that shows what has not happened in this run.
+    pub example: Option<&'static str>,
+}
+
+/// A run that shows an answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Shown {
+    /// The run.
+    pub recording: Recording,
+    /// What happens in it that matters.
+    pub marks: Vec<Caption>,
+    /// After how many events it begins to differ.
+    pub from: u64,
+}
+
+impl Shown {
+    /// What has happened in this run after its first `from` events.
+    pub(super) fn since(run: &Run, from: u64) -> Shown {
+        let scene = Scene::of(run);
+        let mut marks: Vec<Caption> = Vec::new();
+        for event in run.events().iter().filter(|event| event.id.0 >= from) {
+            let said = sentence(event, scene);
+            if matters(&said) {
+                marks.push(Caption { until: event.id.0 + 1, text: said.to_string() });
+            }
+        }
+        Shown { recording: run.recording(), marks, from }
+    }
+}
+
+impl Answer {
+    /// An answer in these words.
+    pub(super) fn new(text: impl Into<String>) -> Answer {
+        Answer {
+            text: text.into(),
+            points: Vec::new(),
+            rule: None,
+            line: None,
+            events: Vec::new(),
+            then: Vec::new(),
+            run: None,
+            example: None,
+        }
+    }
+
+    /// One more sentence.
+    pub(super) fn and(mut self, text: impl Into<String>) -> Answer {
+        self.text = say!("why-more", first = self.text, next = text.into()).into();
+        self
+    }
+
+    /// One more sentence, if there is one.
+    pub(super) fn and_some(self, text: Option<Said>) -> Answer {
+        match text {
+            Some(text) => self.and(text),
+            None => self,
+        }
+    }
+
+    /// This answer, and then another one.
+    pub(super) fn join(self, other: Answer) -> Answer {
+        let mut answer = self.and(other.text).show(other.events);
+        answer.rule = answer.rule.or(other.rule);
+        answer.line = answer.line.or(other.line);
+        answer.points.extend(other.points);
+        other.then.into_iter().fold(answer, Answer::ask)
+    }
+
+    /// One more detail.
+    pub(super) fn point(mut self, text: impl Into<String>) -> Answer {
+        self.points.push(text.into());
+        self
+    }
+
+    /// The rule that decides, with its line of Figure 2 if it has one.
+    pub(super) fn by(mut self, rule: impl Into<Option<Rule>>) -> Answer {
+        self.rule = rule.into();
+        self.line = self.rule.and_then(Line::of).or(self.line);
+        self
+    }
+
+    /// The line of Figure 2 that decides, where no rule that can be switched off does.
+    pub(super) fn line(mut self, line: Line) -> Answer {
+        self.line = Some(line);
+        self
+    }
+
+    /// Events that show it.
+    pub(super) fn show(mut self, events: impl IntoIterator<Item = EventId>) -> Answer {
+        for event in events {
+            if !self.events.contains(&event) {
+                self.events.push(event);
+            }
+        }
+        self
+    }
+
+    /// What to ask next.
+    pub(super) fn then(self, question: Question) -> Answer {
+        self.ask(question.into())
+    }
+
+    fn ask(mut self, asked: Asked) -> Answer {
+        if !self.then.contains(&asked) {
+            self.then.push(asked);
+        }
+        self
+    }
+
+    /// What to ask next, as of an event.
+    pub(super) fn then_at(self, question: Question, event: EventId) -> Answer {
+        self.ask(Asked::at(question, event))
+    }
+
+    /// Says which rule is off where the event would have come out differently with it.
+    pub(super) fn broken(self, event: &Event) -> Answer {
+        let off = |rule: &Rule| event.guards.iter().any(|guard| guard.rule == *rule && Guard::broken(guard));
+        match decided_by(event).filter(off) {
+            Some(rule) => self.and(say!("answer-rule-off", rule = rule.title())).by(rule),
+            None => self,
+        }
+    }
+}

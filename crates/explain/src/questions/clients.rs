@@ -1,0 +1,126 @@
+//! Clients: what one knows about its last request, and what became of the command.
+
+use super::answer::Answer;
+use super::entries::term_of;
+use super::view::View;
+use super::{Question, Slot};
+use crate::i18n::{Arg, say};
+use crate::kv::{Command, Op};
+use crate::raft::{Entry, Index, Payload, ServerSet, Term};
+use crate::sim::{Client, ClientId, Content, Event, EventId, Outcome, What};
+use crate::timeline::Run;
+
+/// What a client knows about its last request.
+pub(super) fn client(view: View, id: ClientId) -> Answer {
+    let client = view.world().clients().iter().find(|client| client.id == id);
+    let Some(client) = client else { return Answer::new(say!("answer-no-client", client = id)) };
+    let (serial, op, text) = match (&client.call, client.finished.back()) {
+        (Some(call), _) => {
+            let (at, server) = (Arg::Moment(call.called_us), client.target);
+            let again = call.attempts > 1;
+            let text = say!(
+                "answer-client-waits",
+                client = id,
+                op = &call.op,
+                at,
+                server,
+                asked = call.asked,
+                again
+            );
+            (call.serial, &call.op, text)
+        }
+        (None, Some(done)) => {
+            let (outcome, output) = match &done.outcome {
+                Outcome::Done(output) => ("done", Arg::from(output)),
+                Outcome::Failed => ("failed", "".into()),
+                Outcome::Unknown => ("unknown", "".into()),
+            };
+            let after = Arg::Time(done.returned_us - done.called_us);
+            let text = say!("answer-client-knows", outcome, client = id, op = &done.op, output, after);
+            (done.serial, &done.op, text)
+        }
+        (None, None) => return Answer::new(say!("answer-client-idle", client = id)),
+    };
+    let answer = Answer::new(text).show(life(view.run, id, serial));
+    let Some(place) = place_of(view, id, serial) else {
+        // A read need not go through the log, and what has failed is in none.
+        let waits = client.call.is_some() && !matches!(op, Op::Get { .. });
+        return if waits { answer.and(say!("answer-command-nowhere")) } else { answer };
+    };
+    let Place { index, servers, committed, term } = place;
+    // Whose log is meant matters only where the leader's has something else there.
+    let leaders = term_of(view, Slot { index, log: None });
+    let slot = Slot { index, log: servers.iter().next().filter(|_| leaders != Some(term)) };
+    answer.and(say!("answer-command-in-log", index, servers, committed)).then(Question::Committed(slot))
+}
+
+/// An entry with a client's command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Place {
+    committed: bool,
+    term: Term,
+    index: Index,
+    /// The servers that have it.
+    servers: ServerSet,
+}
+
+/// Where a client's command stands in the logs. A client that asked again may have it there twice: the committed entry counts,
+/// else the one from the newest term.
+fn place_of(view: View, client: ClientId, serial: u32) -> Option<Place> {
+    let theirs = |entry: &Entry| match &entry.payload {
+        Payload::Command(bytes) => Command::decode(bytes)
+            .is_some_and(|command| (command.client, command.serial) == (client.0, serial)),
+        _ => false,
+    };
+    let mut best: Option<Place> = None;
+    for server in view.world().servers() {
+        let log = server.node.log();
+        for index in (log.first_index().0..=log.last_index().0).map(Index) {
+            let Some(entry) = log.get(index).filter(|entry| theirs(entry)) else { continue };
+            let committed =
+                view.run.checker().committed_at(index).is_some_and(|(term, _)| term == entry.term);
+            let rank = |place: &Place| (place.committed, place.term, place.index);
+            let mut place = Place { committed, term: entry.term, index, servers: ServerSet::EMPTY };
+            let same = best.filter(|best| rank(best) == rank(&place));
+            place.servers = same.map_or(ServerSet::EMPTY, |best| best.servers);
+            place.servers.insert(server.node.id());
+            if best.is_none_or(|best| rank(&best) <= rank(&place)) {
+                best = Some(place);
+            }
+        }
+    }
+    best
+}
+
+/// The life of a client's request, oldest event first: when it and its reply were sent, where they arrived or were lost, and when the
+/// client gave up waiting.
+#[must_use]
+pub fn life(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
+    let concerns = |event: &&std::sync::Arc<Event>| match &event.what {
+        What::Delivered { message, content } | What::Dropped { message, content, .. } => match content {
+            Content::Request { serial: of, .. } => {
+                *of == serial && message.from == crate::sim::Endpoint::Client(client)
+            }
+            Content::Response { serial: of, .. } => {
+                *of == serial && message.to == crate::sim::Endpoint::Client(client)
+            }
+            Content::Raft(_) => false,
+        },
+        What::Woke { client: who, serial: of, .. } => (*who, *of) == (client, serial),
+        _ => false,
+    };
+    let mut events: Vec<EventId> = Vec::new();
+    for event in run.events().iter().filter(concerns) {
+        // The first cause of a message's arrival is the event that sent it.
+        events.extend(event.causes[0].filter(|sent| run.event(*sent).is_some()));
+        events.push(event.id);
+    }
+    crate::collections::sort(&mut events);
+    events.dedup();
+    events
+}
+
+/// The number of a client's last request, if it has asked for anything.
+pub(super) fn last_serial(client: &Client) -> Option<u32> {
+    client.call.as_ref().map(|call| call.serial).or_else(|| client.finished.back().map(|done| done.serial))
+}

@@ -1,0 +1,333 @@
+//! Entries: who wrote them, where they are, why they are committed or not, and why they were deleted.
+
+use super::answer::Answer;
+use super::elections::needed;
+use super::figure2::Line;
+use super::sound::was_always_sound;
+use super::view::View;
+use super::{AboutServer, Question, Slot};
+use crate::explain::{Claim, Fate, why_not_committed};
+use crate::i18n::{Arg, Said, say};
+use crate::kv::{Command, Op};
+use crate::raft::{Body, Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
+use crate::sim::{Content, Event, EventId, Server, What};
+use crate::timeline::{Recording, Run};
+
+/// The term of the entry that is meant: of a server's own log, or of the newest leader's, or else of any.
+pub(super) fn term_of(view: View, slot: Slot) -> Option<Term> {
+    let at = |server: &Server| server.node.log().term_at(slot.index).filter(|_| slot.index.0 > 0);
+    if let Some(id) = slot.log {
+        return at(view.server(id)?);
+    }
+    let of_leader = view.world().leader().and_then(at);
+    of_leader.or_else(|| view.world().servers().iter().filter_map(at).max())
+}
+
+/// Whether the entry that is meant is committed.
+pub(super) fn is_committed(run: &Run, slot: Slot) -> bool {
+    let own = term_of(View { run, upto: None }, slot);
+    run.checker().committed_at(slot.index).is_some_and(|(term, _)| own.is_none_or(|own| own == term))
+}
+
+/// The event by which a leader committed an entry first.
+fn committing(view: View<'_>, index: Index) -> Option<&Event> {
+    let commits = |event: &&Event| {
+        event.change.as_ref().is_some_and(|change| {
+            let (before, after) = (*change.before, *change.after);
+            before.role == RoleName::Leader && before.commit < index && index <= after.commit
+        })
+    };
+    // Newest first: the last of them is the first that did.
+    view.events().filter(commits).last()
+}
+
+/// Why an entry is committed, or why not.
+pub(super) fn committed(view: View, slot: Slot) -> Answer {
+    let index = slot.index;
+    let own = term_of(view, slot);
+    match view.run.checker().committed_at(index) {
+        Some((term, _)) if own.is_none_or(|own| own == term) => is(view, slot),
+        Some((term, _)) => {
+            let server = slot.server();
+            let own = own.unwrap_or_default();
+            Answer::new(say!("answer-other-committed", index, server, own, term))
+                .by(Rule::DeleteConflicts)
+                .then(Question::Erased(slot))
+        }
+        None => is_not(view, slot, own),
+    }
+}
+
+fn is(view: View, slot: Slot) -> Answer {
+    let index = slot.index;
+    let answer = match committing(view, index) {
+        Some(event) => Answer::new(say!("answer-told", event = view.told(event).text))
+            .by(Rule::CommitAfterQuorum)
+            .show([event.id]),
+        None => Answer::new(say!("answer-committed-before", index, whole = view.is_whole()))
+            .line(Line::LeaderCommits),
+    };
+    let behind = slot.log.and_then(|id| view.server(id)).filter(|server| server.node.commit() < index);
+    let behind = behind.map(|server| {
+        say!("answer-does-not-know", server = server.node.id(), commit = server.node.commit(), up = server.up)
+    });
+    answer.and_some(behind).then(Question::Safe(slot))
+}
+
+fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
+    let index = slot.index;
+    let leader = view.world().leader();
+    // An entry that the leader lacks is explained by a log that has it.
+    let has_it = |server: &&Server| server.node.log().term_at(index) == own;
+    let holder = || leader.into_iter().chain(view.world().servers()).find(has_it).map(|it| it.node.id());
+    if let (Some(server), Some(own), Some(leader)) = (slot.log.or_else(holder), own, leader) {
+        let (log, term, leader) = (leader.node.log(), leader.node.term(), leader.node.id());
+        let there = log.term_at(index);
+        if own > term {
+            let text = say!("answer-later-than-leader", server, index, own, leader, term);
+            return Answer::new(text).line(Line::LeaderCommits).then(Question::Progress);
+        }
+        if there != Some(own) && index > log.base_index() {
+            let has = there.is_some();
+            let other = there.unwrap_or_default();
+            return Answer::new(say!(
+                "answer-not-in-leaders-log",
+                server,
+                index,
+                own,
+                leader,
+                term,
+                has,
+                other
+            ))
+            .and_some((!has && was_always_sound(view.run)).then(|| outlook(view, own)))
+            .and_some(too_few_copies(view, server, index, own))
+            .line(Line::LeaderCommits)
+            .then(Question::Safe(slot))
+            .then(Question::Server(AboutServer::ELECTED, leader));
+        }
+    }
+    let answer = Answer::new(why_not_committed(view.world(), index)).line(Line::LeaderCommits);
+    let Some(leader) = leader else { return answer.then(Question::Progress) };
+    let behind = |server: &&Server| {
+        let id = server.node.id();
+        id != leader.node.id() && leader.node.progress(id).is_some_and(|progress| progress.matched < index)
+    };
+    let members = leader.node.configuration().members();
+    let behind = view.world().servers().iter().filter(|it| members.contains(it.node.id())).find(behind);
+    let answer = answer.then(Question::Safe(slot)).then(Question::Progress);
+    match behind {
+        Some(server) => answer.then(Question::Server(AboutServer::NEXT, server.node.id())),
+        None => answer,
+    }
+}
+
+/// Which servers have an entry of this server's log, if they are no majority of its configuration.
+fn too_few_copies(view: View, id: ServerId, index: Index, term: Term) -> Option<Said> {
+    let configuration = view.server(id)?.node.configuration();
+    let holders = view.world().servers().iter().filter(|it| it.node.log().term_at(index) == Some(term));
+    let copies: ServerSet = holders.map(|it| it.node.id()).collect();
+    (!quorum::is_quorum(configuration, copies))
+        .then(|| say!("answer-too-few-copies", copies, needed = needed(configuration, "voters", false)))
+}
+
+/// What can become of an entry from term `own` that lies beyond the leader's log. Terms never decrease along a log, so the entry
+/// cannot follow a committed one from a later term.
+fn outlook(view: View, own: Term) -> Said {
+    let index = view.run.checker().committed();
+    let term = view.run.checker().committed_at(index).map(|(term, _)| term).unwrap_or_default();
+    say!("answer-left-over", never = term > own, index, term)
+}
+
+/// The entry that an event wrote at an index: its term, and its command if the event has it.
+fn written(event: &Event, index: Index) -> Option<(Term, Option<Op>)> {
+    let change = event.change.as_ref()?;
+    let from = change.log_from?;
+    if !(from..=change.after.last_index).contains(&index) {
+        return None;
+    }
+    let said = match &event.what {
+        What::Delivered { content, .. } => Some(content),
+        _ => None,
+    };
+    if let Some(Content::Raft(message)) = said
+        && let Body::AppendEntries { prev_index, entries, .. } = &message.body
+    {
+        let at = index.0.checked_sub(prev_index.0 + 1)?;
+        let entry = entries.get(usize::try_from(at).ok()?)?;
+        let op = match &entry.payload {
+            Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op),
+            _ => None,
+        };
+        return Some((entry.term, op));
+    }
+    let op = match (said, &event.what) {
+        (Some(Content::Request { op, .. }), _) => Some(op.clone()),
+        (_, What::Acted { action: crate::sim::Action::Propose { op, .. }, .. }) => Some(op.clone()),
+        _ => None,
+    };
+    // Apart from that only leaders write to their own logs.
+    (change.after.role == RoleName::Leader).then_some((change.after.term, op))
+}
+
+/// What is known of an entry's origin and its copies.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Story {
+    /// The leader that appended it, when, and by which event. Nothing where that is not known any more, or it was there from the
+    /// start.
+    pub created: Option<(ServerId, u64, EventId)>,
+    /// The command, if it is one that is known.
+    pub op: Option<Op>,
+    /// The servers whose logs have or had it.
+    pub copies: ServerSet,
+    /// When a leader committed it, and by which event.
+    pub committed: Option<(u64, EventId)>,
+}
+
+/// The story of the entry of that term at an index.
+#[must_use]
+pub fn story(run: &Run, index: Index, term: Term) -> Story {
+    told(View { run, upto: None }, index, term)
+}
+
+fn told(view: View, index: Index, term: Term) -> Story {
+    let mut story = Story::default();
+    for event in view.events() {
+        let Some(server) = event.server else { continue };
+        let Some((_, op)) = written(event, index).filter(|(of, _)| *of == term) else { continue };
+        story.copies.insert(server);
+        story.op = op.or(story.op);
+        let leads = event.change.as_ref().is_some_and(|it| it.after.role == RoleName::Leader);
+        if leads {
+            story.created = Some((server, event.at_us, event.id));
+        }
+    }
+    let is_committed = view.run.checker().committed_at(index).is_some_and(|(of, _)| of == term);
+    story.committed = committing(view, index).filter(|_| is_committed).map(|event| (event.at_us, event.id));
+    story
+}
+
+/// The rule by which a message takes entries from a log. A crash loses them by no rule of Raft.
+fn erasing_rule(event: &Event) -> Option<Rule> {
+    let erases = |guard: &&Guard| match guard.rule {
+        // It holds where the log lacks the snapshot's last entry.
+        Rule::SnapshotKeepsSuffix => guard.held || !guard.on,
+        Rule::TruncateOnlyOnConflict => guard.broken(),
+        _ => false,
+    };
+    let rule = event.guards.iter().find(erases).map_or(Rule::DeleteConflicts, |guard| guard.rule);
+    matches!(event.what, What::Delivered { .. }).then_some(rule)
+}
+
+/// Whether the server of an event lost its entry at an index.
+fn erases(view: View, event: &Event, index: Index) -> bool {
+    let Some(change) = event.change.as_ref().filter(|change| index <= change.before.last_index) else {
+        return false;
+    };
+    let deletes = |claim: &Claim| match claim {
+        Claim::Entries { from, to, fate: Fate::Deleted | Fate::Cut, .. } => (*from..=*to).contains(&index),
+        _ => false,
+    };
+    // What was committed lives on in the snapshot that replaces the log.
+    let discarded = index > change.before.commit && erasing_rule(event) == Some(Rule::SnapshotKeepsSuffix);
+    let rewritten = change.log_from.is_some_and(|from| from <= index);
+    change.after.last_index < index || discarded || rewritten && view.told(event).claims.iter().any(deletes)
+}
+
+/// The events of one server, or of all, newest first.
+fn events_at(view: View<'_>, log: Option<ServerId>) -> impl Iterator<Item = (&Event, ServerId)> {
+    let events = view.events().filter_map(|event| Some((event, event.server?)));
+    events.filter(move |(_, server)| log.is_none_or(|log| log == *server))
+}
+
+/// The first of the entries that a server's log, or any log, lost most recently.
+pub(super) fn last_erased(view: View, log: Option<ServerId>) -> Option<Slot> {
+    events_at(view, log).find_map(|(event, server)| {
+        let change = event.change.as_ref()?;
+        // A loss begins at a conflict, after the end of a log that was cut, or after the committed entries.
+        let starts =
+            [change.log_from, Some(change.after.last_index.next()), Some(change.before.commit.next())];
+        let index = starts.into_iter().flatten().filter(|index| erases(view, event, *index)).min()?;
+        Some(Slot { index, log: Some(server) })
+    })
+}
+
+/// How a log lost the entry at an index: to which other entry, where it was one.
+fn deletion(view: View, event: &Event, server: ServerId, index: Index) -> Said {
+    let conflict = erasing_rule(event) == Some(Rule::DeleteConflicts);
+    let from = match &event.what {
+        What::Delivered { content: Content::Raft(message), .. } if conflict => Some(message.from),
+        _ => None,
+    };
+    match from.zip(written(event, index)) {
+        Some((leader, (term, _))) => {
+            say!("answer-overwritten", server, index, at = Arg::Moment(event.at_us), leader, term)
+        }
+        None => say!("answer-told", event = view.told(event).text),
+    }
+}
+
+/// The entry that a log had at an index right before an event: its term, and what it said.
+#[must_use]
+pub fn had(run: &Run, server: ServerId, index: Index, event: EventId) -> Option<(Term, String)> {
+    let view = View { run, upto: event.0.checked_sub(1).map(EventId) };
+    let known = view.upto.and_then(|_| view.of(server).find_map(|(event, ..)| written(event, index)));
+    if let Some((term, op)) = known {
+        return Some((term, op.map_or_else(String::new, |op| op.to_string())));
+    }
+    // It was there from the start.
+    let Recording { setup, start, .. } = run.recording();
+    let world = start.world(&setup).ok().filter(|_| view.is_whole())?;
+    let entry = world.server(server)?.node.log().get(index)?;
+    let op = match &entry.payload {
+        Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.to_string()),
+        _ => None,
+    };
+    Some((entry.term, op.unwrap_or_default()))
+}
+
+/// Why the entry at an index was deleted: what it was, who had it, and who overwrote it.
+pub(super) fn erased(view: View, slot: Slot) -> Answer {
+    let index = slot.index;
+    let Some((event, server)) = events_at(view, slot.log).find(|(event, _)| erases(view, event, index))
+    else {
+        let (server, whole) = (slot.server(), view.is_whole());
+        return Answer::new(say!("answer-nothing-erased", server, index, whole));
+    };
+    let answer = Answer::new(deletion(view, event, server, index))
+        .by(erasing_rule(event))
+        .broken(event)
+        .show([event.id]);
+    let before = EventId(event.id.0.saturating_sub(1));
+    let was = view.until(before).of(server).find_map(|(event, ..)| written(event, index));
+    let Some((term, _)) = was.filter(|_| event.id.0 > 0) else { return answer };
+    let Story { created, op, copies, .. } = told(view.until(before), index, term);
+    let op = op.map_or_else(|| "none".into(), |op| Arg::from(&op));
+    let answer = match created {
+        Some((creator, at_us, id)) => {
+            let at = Arg::Moment(at_us);
+            answer.and(say!("answer-entry-was", op, creator, term, at, copies)).show([id])
+        }
+        None => answer.and(say!("answer-entry-had", term)),
+    };
+    let lost = view.run.checker().committed_at(index).is_none_or(|(of, _)| of != term);
+    let answer =
+        answer.and(say!("answer-honest-loss", lost)).then(Question::Committed(Slot { index, log: None }));
+    // A deposed leader learns of the newer term by the very message that replaces its entry.
+    let led = event
+        .change
+        .as_ref()
+        .is_some_and(|it| it.before.role == RoleName::Leader && it.after.role != RoleName::Leader);
+    if led { answer.then_at(Question::Server(AboutServer::STEPPED_DOWN, server), event.id) } else { answer }
+}
+
+/// Where a command was written last, by its text: `x=1` or `x←1`.
+pub(super) fn place_of(view: View, text: &str) -> Option<Index> {
+    let text = text.replace('=', "←");
+    view.events().find_map(|event| {
+        let change = event.change.as_ref()?;
+        let new = change.log_from?.0..=change.after.last_index.0;
+        new.map(Index)
+            .find(|index| written(event, *index).and_then(|it| it.1).is_some_and(|op| op.to_string() == text))
+    })
+}

@@ -1,0 +1,31 @@
+//! Why an event happened: by which decision, and because of which events before it.
+
+use super::Question;
+use super::answer::Answer;
+use super::offers::about_event;
+use super::view::View;
+use crate::explain::{because, decided_by};
+use crate::i18n::say;
+use crate::sim::{Event, EventId};
+
+/// An event in its sentence, with the decision that counted and what caused it.
+pub(super) fn event(view: View, id: EventId) -> Answer {
+    let Some(event) = view.run.event(id) else { return Answer::new(say!("answer-event-forgotten")) };
+    let answer = Answer::new(say!("answer-told", event = view.told(event).text)).show([id]);
+    let rule = decided_by(event);
+    let guard = event.guards.iter().find(|guard| Some(guard.rule) == rule);
+    let answer = match guard {
+        Some(guard) => answer.and(say!("answer-because", reason = because(guard))).by(rule),
+        None => answer,
+    };
+    causes(view, event).into_iter().fold(answer, |answer, cause| {
+        // An election that a message is about says more than the message.
+        let why = about_event(view.run, cause).map_or(Question::Event(cause.id), |asked| asked.question);
+        answer.show([cause.id]).then_at(why, cause.id)
+    })
+}
+
+fn causes<'a>(view: View<'a>, event: &Event) -> Vec<&'a Event> {
+    let earlier = event.causes.into_iter().flatten().filter(|cause| *cause < event.id);
+    earlier.filter_map(|cause| view.run.event(cause)).map(|event| &**event).collect()
+}

@@ -1,0 +1,177 @@
+//! Whether an entry can still be lost. That it can is shown by a run, found on copies.
+
+use super::answer::{Answer, Shown};
+use super::entries::{is_committed, term_of};
+use super::figure2::Line;
+use super::sound::{is_sound, lying, was_always_sound};
+use super::view::View;
+use super::{AboutServer, Question, Slot};
+use crate::explain::{ballot, rules_off};
+use crate::i18n::{Arg, clauses, say};
+use crate::kv::Op;
+use crate::raft::{Body, Index, Message, Rule, ServerId, Term, Timer};
+use crate::sim::{Action, Content, Packet, Server, World};
+use crate::timeline::Run;
+
+/// How often a server stands on the way to a loss.
+const ELECTIONS_MAX: u32 = 6;
+/// For how many election timeouts the others are given time to follow.
+const PATIENCE: u64 = 8;
+
+/// Whether an entry is safe, could still be lost, or neither is known.
+pub(super) fn safe(view: View, slot: Slot) -> Answer {
+    let index = slot.index;
+    let world = view.world();
+    let sound = was_always_sound(view.run);
+    let Some(term) = term_of(view, slot) else {
+        if sound && slot.log.is_none() && view.run.checker().committed_at(index).is_some() {
+            // Every server that has it has it in a snapshot.
+            return Answer::new(say!("answer-safe", index))
+                .by(Rule::LogUpToDate)
+                .then(Question::Committed(slot));
+        }
+        return Answer::new(say!("answer-no-entry", index)).then(Question::Erased(slot));
+    };
+    let committed = is_committed(view.run, slot);
+    if !committed && view.run.checker().committed_at(index).is_some() {
+        return Answer::new(say!("answer-will-be-lost")).join(super::entries::committed(view, slot));
+    }
+    if committed && sound {
+        return Answer::new(say!("answer-safe", index)).by(Rule::LogUpToDate).then(Question::Committed(slot));
+    }
+    let causes = causes(world);
+    let answer = match loss(view.run, index, term) {
+        Some((winner, shown)) => {
+            let mut answer = Answer::new(say!("answer-can-be-lost", index, winner, committed, causes));
+            answer.run = Some(Box::new(shown));
+            answer.then(Question::Server(AboutServer::WINS, winner))
+        }
+        None => Answer::new(say!("answer-undecided", index, committed, causes)),
+    };
+    answer.line(Line::VoteGrant).then(Question::Committed(slot))
+}
+
+/// Why a run was not always sound: the rules that are off and the disks that lie, or else its past.
+fn causes(world: &World) -> Arg {
+    if is_sound(world) {
+        return say!("answer-cause-earlier").into();
+    }
+    let (count, servers) = (world.rules().off().count(), lying(world));
+    let rules = (count > 0).then(|| say!("answer-cause-rules", count, rules = rules_off(world.rules())));
+    let disks = (!servers.is_empty()).then(|| say!("answer-cause-disks", count = servers.len(), servers));
+    clauses(rules.into_iter().chain(disks))
+}
+
+/// Whether a log has the entry, or a snapshot that covers it.
+fn has(server: &Server, index: Index, term: Term) -> bool {
+    let log = server.node.log();
+    log.base_index() >= index || log.term_at(index) == Some(term)
+}
+
+/// Whether a message would bring the entry to another server.
+fn carries(packet: &Packet, index: Index, term: Term) -> bool {
+    let Content::Raft(Message { body: Body::AppendEntries { prev_index, entries, .. }, .. }) =
+        &packet.content
+    else {
+        return false;
+    };
+    let mut brought = entries.iter().zip(prev_index.next().0..);
+    brought.any(|(entry, at)| (Index(at), entry.term) == (index, term))
+}
+
+/// A run from here on in which every running server loses the entry, and the server that overwrites it.
+fn loss(run: &Run, index: Index, term: Term) -> Option<(ServerId, Shown)> {
+    let without = run.world().servers().iter().filter(|it| !it.retired && !has(it, index, term));
+    let without: Vec<ServerId> = without.map(|server| server.node.id()).collect();
+    without.into_iter().find_map(|winner| Some((winner, lost_to(run, winner, index, term)?)))
+}
+
+fn leads(run: &Run, id: ServerId) -> bool {
+    run.world().server(id).is_some_and(|server| server.up && server.node.is_leader())
+}
+
+/// That server wins an election and overwrites the entry, if it can. What it needs are ordinary faults and repairs.
+fn lost_to(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<Shown> {
+    let from = run.world().events();
+    let mut run = run.clone();
+    let options = run.world().options();
+    let patience_us = options.election.max_us;
+    // A request, its reply, and the writes on the way. Whoever waits longer lets others stand.
+    let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;
+    bring_back(&mut run);
+    // A leader that has the entry would go on with it.
+    let leaders = run.world().servers().iter().filter(|it| it.up && it.node.is_leader());
+    let leaders: Vec<ServerId> = leaders.map(|it| it.node.id()).filter(|id| *id != winner).collect();
+    for server in &leaders {
+        run.act(Action::Crash { server: *server }).ok()?;
+    }
+    let on_the_way = run.world().network().packets().filter(|packet| carries(packet, index, term));
+    let on_the_way: Vec<_> = on_the_way.map(|packet| packet.name).collect();
+    for message in on_the_way {
+        run.act(Action::Drop { message }).ok()?;
+    }
+    for _ in 0..ELECTIONS_MAX {
+        if leads(&run, winner) {
+            break;
+        }
+        let ballot = ballot(run.world(), winner).ok()?;
+        if !ballot.wins && !ballot.led {
+            return None;
+        }
+        // Servers that heard a leader just now refuse for a while.
+        let waits = if ballot.wins { 0 } else { patience_us };
+        let now_us = run.world().now_us();
+        run.run_until(now_us + waits);
+        let _ = run.act(Action::Fire { server: winner, timer: Timer::Election });
+        let until_us = run.world().now_us() + round_us;
+        while !leads(&run, winner) && run.next_us().is_some_and(|next_us| next_us <= until_us) {
+            run.step();
+        }
+    }
+    if !leads(&run, winner) {
+        return None;
+    }
+    for server in leaders {
+        run.act(Action::Restart { server }).ok()?;
+    }
+    while run.world().server(winner)?.node.log().last_index() < index {
+        let op = Op::Put { key: "x".into(), value: "2".into() };
+        run.act(Action::Propose { server: winner, op }).ok()?;
+    }
+    let until_us = run.world().now_us() + PATIENCE * patience_us;
+    let kept = |run: &Run| run.world().servers().iter().any(|it| it.up && has(it, index, term));
+    while kept(&run) {
+        if run.next_us().is_none_or(|next_us| next_us > until_us) {
+            return None;
+        }
+        run.step();
+    }
+    Some(Shown::since(&run, from))
+}
+
+/// Every server runs, every link works, and time goes by.
+fn bring_back(run: &mut Run) {
+    let world = run.world();
+    let mut actions = Vec::new();
+    if world.is_manual() {
+        actions.push(Action::Manual { on: false });
+    }
+    if !world.schedules().running().is_empty() {
+        actions.push(Action::Calm);
+    }
+    if world.network().any_cut() {
+        actions.push(Action::Heal);
+    }
+    for server in world.servers().iter().filter(|it| !it.retired) {
+        let id = server.node.id();
+        if !server.up {
+            actions.push(Action::Restart { server: id });
+        } else if server.paused {
+            actions.push(Action::Resume { server: id });
+        }
+    }
+    for action in actions {
+        // What is refused was not needed.
+        let _ = run.act(action);
+    }
+}

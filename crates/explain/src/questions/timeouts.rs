@@ -1,0 +1,171 @@
+//! Why a server started an election: what reset its timer last, and why no heartbeat came.
+
+use super::answer::Answer;
+use super::figure2::Line;
+use super::servers;
+use super::view::View;
+use super::{AboutServer, Question};
+use crate::i18n::{Arg, Said, say};
+use crate::raft::{Body, RoleName, ServerId, Timer};
+use crate::sim::{Brief, Content, DropReason, Event, EventId, Running, What};
+use crate::timeline::Run;
+
+impl AboutServer {
+    /// Why did it start an election?
+    pub const TIMED_OUT: AboutServer = AboutServer {
+        name: "timedOut",
+        answer: timed_out,
+        fits: |view, server| view.of(server.node.id()).any(|(event, ..)| begins_election(event)),
+    };
+}
+
+/// Why a server's election timer expired when it did so last.
+fn timed_out(view: View, id: ServerId) -> Answer {
+    let Some(server) = view.server(id) else { return servers::missing(view, id) };
+    let Some((event, before, _)) = view.of(id).find(|(event, ..)| begins_election(event)) else {
+        let answer = say!("answer-no-timeout", server = id, whole = view.is_whole());
+        let running = server.timer(Timer::Election).filter(|_| server.is_active());
+        let fires = running.map(|timer| say!("answer-expires", at = Arg::Moment(timer.fires_us)));
+        return Answer::new(answer).and_some(fires);
+    };
+    if !matches!(event.what, What::Fired { .. }) {
+        // The leader has asked it to (D3.10).
+        return Answer::new(say!("answer-told", event = view.told(event).text)).show([event.id]);
+    }
+    let stood = before.role == RoleName::Candidate;
+    let line = if stood { Line::CandidateTimeout } else { Line::FollowerTimeout };
+    let at = Arg::Moment(event.at_us);
+    if let Some(by_hand) = event.causes[1] {
+        let answer = say!("answer-timed-out-by-hand", server = id, at);
+        return Answer::new(answer).line(line).show([event.id, by_hand]);
+    }
+    let reset =
+        event.causes[0].and_then(|cause| resetting(view.run, id, cause)).filter(|it| it.id < event.id);
+    if event.causes[0].is_some_and(|cause| view.run.event(cause).is_none()) {
+        // The trace no longer has the event that reset the timer.
+        return Answer::new(say!("answer-told", event = view.told(event).text)).line(line).show([event.id]);
+    }
+    let from_us = reset.map_or(0, |reset| reset.at_us);
+    let (why, from) = reset.map_or(("began", None), cause_of);
+    let from = from.map_or_else(|| "none".into(), Arg::from);
+    let after = Arg::Time(event.at_us - from_us);
+    let answer = say!("answer-timed-out", server = id, at, after, why, from);
+    let answer = Answer::new(answer).line(line).show([event.id]).show(reset.map(|reset| reset.id));
+    if stood {
+        return answer
+            .and(say!("answer-no-majority", term = before.term))
+            .then_at(Question::Term(before.term), event.id);
+    }
+    match before.leader.filter(|leader| *leader != id) {
+        None => answer.and(say!("answer-knew-no-leader")),
+        Some(leader) => silence(view.until(event.id), answer, leader, id, from_us),
+    }
+}
+
+/// Whether a server starts an election, or asks whether it would win one.
+fn begins_election(event: &Event) -> bool {
+    // A server that is no voter lets its timer run out, and remains a follower.
+    let Some(change) = event.change.as_ref().filter(|change| change.after.role != RoleName::Follower) else {
+        return false;
+    };
+    match &event.what {
+        What::Fired { timer } => *timer == Timer::Election,
+        What::Delivered { content: Content::Raft(message), .. } => {
+            matches!(message.body, Body::TimeoutNow) && change.after.term > change.before.term
+        }
+        _ => false,
+    }
+}
+
+/// The event that reset a server's timer. What started the timers of a new run has none of its own.
+fn resetting(run: &Run, id: ServerId, cause: EventId) -> Option<&Event> {
+    run.event(cause).map(|event| &**event).filter(|event| event.server == Some(id))
+}
+
+/// What reset a server's election timer, as the catalogue selects by it, and who had sent that.
+#[must_use]
+pub fn reset_by(run: &Run, id: ServerId, timer: &Running) -> (&'static str, Option<ServerId>) {
+    // In manual mode, much can happen at time 0.
+    if timer.from_us == 0 && timer.cause == EventId(0) {
+        return ("began", None);
+    }
+    // A server that replaces a wiped one starts in that one's event.
+    let otherwise = if run.event(timer.cause).is_some() { "started" } else { "unknown" };
+    resetting(run, id, timer.cause).map_or((otherwise, None), cause_of)
+}
+
+fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
+    let change = event.change.as_ref();
+    // A leader that steps down waits for the next one, whether it votes for the candidate or not.
+    let stepped_down = change.is_some_and(|change| change.before.role == RoleName::Leader && change.after.up);
+    let stands = change.is_some_and(|change| change.after.role != RoleName::Follower);
+    let voted = |from| change.is_some_and(|change| change.after.voted_for == Some(from));
+    match &event.what {
+        What::Delivered { content: Content::Raft(message), .. } => match message.body {
+            Body::AppendEntries { .. } | Body::InstallSnapshot { .. } => ("heard", Some(message.from)),
+            Body::RequestVote { .. } if voted(message.from) => ("voted", Some(message.from)),
+            // Only with `voteTimerOnlyOnGrant` off.
+            Body::RequestVote { .. } if !stepped_down => ("refused", Some(message.from)),
+            // The last pre-vote and a transfer both start an election without a timeout (D9.6, D3.10).
+            Body::PreVoteReply { .. } | Body::TimeoutNow if stands => ("candidate", None),
+            _ => ("followed", None),
+        },
+        What::Fired { timer: Timer::Election } => ("stood", None),
+        // CheckQuorum, with `standAfterLoss`.
+        What::Fired { .. } if stands => ("candidate", None),
+        What::Acted { .. } if !stepped_down => ("started", None),
+        _ => ("followed", None),
+    }
+}
+
+/// Why a leader was not heard since the timer was reset.
+fn silence(view: View, answer: Answer, leader: ServerId, server: ServerId, since_us: u64) -> Answer {
+    let last = view.of(leader).next().map(|(_, _, after)| after);
+    let change =
+        |was: fn(&Brief) -> bool| view.of(leader).find(|(_, before, after)| was(before) && !was(after));
+    let why = |why: &'static str, event: &Event| -> Said {
+        say!("answer-silence", why, leader, server, at = Arg::Moment(event.at_us))
+    };
+    let (name, event) = match last {
+        Some(after) if !after.up => ("down", change(|it| it.up).map(|(event, ..)| event)),
+        Some(after) if after.paused => ("paused", change(|it| !it.paused).map(|(event, ..)| event)),
+        Some(after) if after.role != RoleName::Leader => {
+            ("stepped-down", change(|it| it.role == RoleName::Leader).map(|(event, ..)| event))
+        }
+        _ => dropped(view, leader, server, since_us).unwrap_or(("late", None)),
+    };
+    let Some(event) = event else {
+        let interval = Arg::Time(view.world().options().heartbeat_us);
+        return answer.and(say!("answer-late-heartbeat", leader, interval));
+    };
+    let answer = answer.and(why(name, event)).show([event.id]);
+    match name {
+        "stepped-down" => answer.then_at(Question::Server(AboutServer::STEPPED_DOWN, leader), event.id),
+        _ => answer.then_at(Question::Event(event.id), event.id),
+    }
+}
+
+/// The last message of the leader that did not arrive, and why it did not.
+fn dropped(
+    view: View<'_>,
+    leader: ServerId,
+    server: ServerId,
+    since_us: u64,
+) -> Option<(&'static str, Option<&Event>)> {
+    let since = view.events().take_while(|event| event.at_us >= since_us);
+    let mut lost = since.filter_map(|event| match &event.what {
+        What::Dropped { message, reason, .. }
+            if message.from.server() == Some(leader) && message.to.server() == Some(server) =>
+        {
+            Some((*reason, event))
+        }
+        _ => None,
+    });
+    let (reason, event) = lost.next()?;
+    let why = match reason {
+        DropReason::Cut => "cut",
+        DropReason::ByHand => "by-hand",
+        DropReason::Lost | DropReason::Down => "lost",
+    };
+    Some((why, Some(event)))
+}

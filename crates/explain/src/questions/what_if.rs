@@ -1,0 +1,106 @@
+//! What has not happened to a message, tried on copies of the run.
+
+use super::answer::{Answer, Shown};
+use super::view::View;
+use super::{Fate, Question};
+use crate::explain::{Scene, difference, sentence};
+use crate::i18n::{Arg, say};
+use crate::sim::{Action, Content, Event, EventId, Packet, PacketName, What};
+use crate::timeline::compare::{Comparing, Difference};
+use crate::timeline::{RUN_US_MAX, Run};
+use std::sync::Arc;
+
+/// For how many election timeouts both runs go on: long enough for an election, and short enough to see what was held up.
+const TIMEOUTS: u64 = 2;
+/// How many events are looked back through for a message that has arrived.
+const LOOK_BACK: usize = 4000;
+/// How many differences are told.
+const TOLD_MAX: usize = 12;
+
+/// What would be different a little later if that happened to a message on its way.
+pub(super) fn what_if(view: View, message: PacketName, fate: Fate) -> Answer {
+    let run = view.run;
+    let world = run.world();
+    if world.network().packet(message).is_none() {
+        return Answer::new(say!("answer-not-on-its-way"));
+    }
+    let timeout_us = world.options().election.max_us;
+    let until_us = (world.now_us() + TIMEOUTS * timeout_us).min(RUN_US_MAX);
+    let mut other = run.clone();
+    let action = match fate {
+        Fate::Dropped => Action::Drop { message },
+        Fate::Late => Action::Hold { message },
+        Fate::First => Action::Deliver { message },
+    };
+    if let Err(refusal) = other.act(action) {
+        return Answer::new(say!("answer-cannot-try", why = refusal.said()));
+    }
+    if fate == Fate::Late {
+        other.run_until(world.now_us() + world.options().election.min_us);
+        // Where time stands still, it is late for ever.
+        let _ = other.act(Action::Release { message });
+    }
+    other.run_until(until_us);
+    let mut usual = run.clone();
+    usual.run_until(until_us);
+    let differences = compare(run, &usual, &other);
+    let (count, after) = (differences.len(), Arg::Time(until_us - world.now_us()));
+    let names = [say!("answer-run-usual"), say!("answer-run-other", fate = fate.name())].map(String::from);
+    let names = names.each_ref().map(String::as_str);
+    let answer = Answer::new(say!("answer-what-if", count, after));
+    let told = differences.iter().take(TOLD_MAX);
+    let mut answer = told.fold(answer, |answer, it| answer.point(difference(it, names)));
+    answer.run = Some(Box::new(Shown::since(&other, world.events())));
+    Fate::ALL
+        .into_iter()
+        .filter(|other| *other != fate)
+        .fold(answer, |answer, fate| answer.then(Question::WhatIf(message, fate)))
+}
+
+/// What differs at the ends of two runs that part at this moment. That one has more events than the other is no news.
+fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<Difference> {
+    let mut comparing = Comparing::onwards(from, [usual.recording(), other.recording()]);
+    let result = comparing.go_on(u64::MAX);
+    let mut differences = result.map(|result| result.differences).unwrap_or_default();
+    differences.retain(|difference| !matches!(difference, Difference::Length(_)));
+    differences
+}
+
+/// The event by which a message arrived, and the reply to it that is on its way. Nothing where it has not arrived, or that is
+/// long ago.
+#[must_use]
+pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<PacketName>)> {
+    let arrived = |event: &Arc<Event>| match &event.what {
+        What::Delivered { message: name, content } if *name == message => Some((event.id, content.clone())),
+        _ => None,
+    };
+    let (event, request) = run.events().iter().rev().take(LOOK_BACK).find_map(arrived)?;
+    let answers = |packet: &&Packet| {
+        let back = packet.name.from == message.to && packet.name.to == message.from;
+        back && match (&request, &packet.content) {
+            (Content::Request { serial: asked, .. }, Content::Response { serial, .. }) => asked == serial,
+            // A reply may have waited for the disk: then another event sent it.
+            (Content::Raft(request), Content::Raft(reply)) => {
+                let caused = packet.cause == event || packet.also == Some(event);
+                caused && request.is_request() && !reply.is_request()
+            }
+            _ => false,
+        }
+    };
+    Some((event, run.world().network().packets().find(answers).map(|packet| packet.name)))
+}
+
+/// What would happen if a message arrived now: the event, and its sentence. Nothing happens to the run.
+///
+/// # Errors
+/// Why it can't arrive, as a clause without a full stop.
+pub fn arrival(run: &Run, message: PacketName) -> Result<(Arc<Event>, String), String> {
+    let mut copy = run.clone();
+    copy.act(Action::Deliver { message }).map_err(|refusal| refusal.to_string())?;
+    let arrives = |event: &&Arc<Event>| matches!(&event.what, What::Delivered { message: name, .. } if *name == message);
+    let event = copy.events().iter().rev().find(arrives).cloned();
+    // A run may keep no events.
+    let event = event.ok_or_else(|| String::from(say!("event-bare")))?;
+    let text = sentence(&event, Scene::of(&copy)).to_string();
+    Ok((event, text))
+}

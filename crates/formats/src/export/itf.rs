@@ -1,0 +1,214 @@
+//! Apalache's Informal Trace Format (ADR 15 of github.com/apalache-mc/apalache): the states of a run as the variables that
+//! Ongaro's `raft.tla` has, one after each event that changed one of them.
+//!
+//! Left out are `messages`, and the history variables of the proof. nextIndex and matchIndex are the leader's; of the others
+//! they are as at the start.
+//!
+//! The same states in TLC's own JSON, as `-dumpTrace json` writes them (`_JsonTrace.tla` in tlaplus/tlaplus), are for modules that
+//! read them with `JsonDeserialize`.
+
+use super::{Listener, Moment};
+use crate::i18n::say;
+use crate::kv::Command;
+use crate::raft::{Entry, Payload, Role, RoleName, ServerId, ServerSet};
+use crate::sim::{Brief, EventId, Server, World};
+use crate::timeline::Recording;
+use serde_json::{Value, json};
+use std::io::{self, Write};
+
+/// The variables, in the order in which they are declared.
+const VARIABLES: [&str; 9] = [
+    "currentTerm",
+    "state",
+    "votedFor",
+    "log",
+    "commitIndex",
+    "votesResponded",
+    "votesGranted",
+    "nextIndex",
+    "matchIndex",
+];
+
+/// How values are written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Notation {
+    /// ITF.
+    Itf,
+    /// TLC's, in which sets and functions look like sequences and records.
+    Tlc,
+}
+
+/// Writes the states as it hears of the run.
+#[derive(Debug)]
+pub struct Itf<W> {
+    out: W,
+    notation: Notation,
+    states: u64,
+    /// By server: as it was, and its values in the order of [`VARIABLES`].
+    servers: Vec<(Brief, [Value; 9])>,
+}
+
+impl<W: Write> Itf<W> {
+    /// A trace that is written there.
+    pub fn new(out: W, notation: Notation) -> Itf<W> {
+        Itf { out, notation, states: 0, servers: Vec::new() }
+    }
+
+    fn state(&mut self, after: Option<EventId>, at_us: u64) -> io::Result<()> {
+        if self.states > 0 {
+            self.out.write_all(b",\n")?;
+        }
+        if self.notation == Notation::Tlc {
+            return self.state_for_tlc();
+        }
+        let meta = json!({ "index": self.states, "event": after, "atUs": at_us });
+        write!(self.out, "{{\"#meta\":{meta}")?;
+        for (place, name) in VARIABLES.iter().enumerate() {
+            let pairs: Vec<String> = ServerId::first(self.servers.len() as u8)
+                .zip(&self.servers)
+                .map(|(id, (_, values))| format!("[\"{id}\",{}]", values[place]))
+                .collect();
+            write!(self.out, ",\"{name}\":{{\"#map\":[{}]}}", pairs.join(","))?;
+        }
+        self.states += 1;
+        self.out.write_all(b"}")
+    }
+
+    /// States are numbered from 1.
+    fn state_for_tlc(&mut self) -> io::Result<()> {
+        self.states += 1;
+        let of_all = |place: usize| -> Value {
+            let servers = ServerId::first(self.servers.len() as u8).zip(&self.servers);
+            servers.map(|(id, (_, values))| (id.to_string(), plain(&values[place]))).collect()
+        };
+        let variables: Value =
+            VARIABLES.iter().enumerate().map(|(place, name)| (name.to_string(), of_all(place))).collect();
+        write!(self.out, "[{},{variables}]", self.states)
+    }
+
+    /// Whether anything that is written has changed.
+    fn follow(&mut self, world: &World) -> bool {
+        let mut changed = false;
+        for server in world.servers() {
+            let brief = server.brief();
+            match self.servers.get_mut(server.node.id().slot()) {
+                None => self.servers.push((brief, values(server, world))),
+                Some(known) if known.0 != brief || brief.role != RoleName::Follower => {
+                    let now = values(server, world);
+                    if now == known.1 {
+                        known.0 = brief;
+                        continue;
+                    }
+                    *known = (brief, now);
+                }
+                Some(_) => continue,
+            }
+            changed = true;
+        }
+        changed
+    }
+}
+
+fn number(number: u64) -> Value {
+    json!({ "#bigint": number.to_string() })
+}
+
+fn set(servers: ServerSet) -> Value {
+    json!({ "#set": servers.iter().map(|id| id.to_string()).collect::<Vec<_>>() })
+}
+
+/// A value of ITF in TLC's notation.
+fn plain(value: &Value) -> Value {
+    let Value::Object(fields) = value else {
+        return value.as_array().map_or_else(|| value.clone(), |items| items.iter().map(plain).collect());
+    };
+    match fields.iter().next().map(|(name, value)| (name.as_str(), value)) {
+        Some(("#bigint", Value::String(digits))) => digits.parse::<u64>().map_or(Value::Null, Value::from),
+        Some(("#set", items)) => plain(items),
+        Some(("#map", Value::Array(pairs))) => {
+            let pair = |pair: &Value| Some((pair.get(0)?.as_str()?.to_string(), plain(pair.get(1)?)));
+            pairs.iter().filter_map(pair).collect()
+        }
+        _ => fields.iter().map(|(name, value)| (name.clone(), plain(value))).collect(),
+    }
+}
+
+fn entry(entry: &Entry) -> Value {
+    let value = match &entry.payload {
+        Payload::Noop => say!("format-noop").to_string(),
+        Payload::Configuration(configuration) => configuration.said().to_string(),
+        Payload::Command(bytes) => {
+            Command::decode(bytes).map_or_else(String::new, |command| command.op.to_string())
+        }
+    };
+    json!({ "term": number(entry.term.0), "value": value })
+}
+
+fn values(server: &Server, world: &World) -> [Value; 9] {
+    let node = &server.node;
+    let role = match node.role().name() {
+        RoleName::Leader => "Leader",
+        RoleName::Candidate => "Candidate",
+        // The specification has no such role: it still follows, as far as that goes.
+        RoleName::Follower | RoleName::PreCandidate => "Follower",
+    };
+    let (responded, granted) = match node.role() {
+        Role::Candidate { granted, refused, .. } => (granted.or(*refused), *granted),
+        _ => (ServerSet::default(), ServerSet::default()),
+    };
+    let of_all = |value: &dyn Fn(ServerId) -> u64| {
+        let pairs: Vec<Value> = world.ids().map(|id| json!([id.to_string(), number(value(id))])).collect();
+        json!({ "#map": pairs })
+    };
+    let progress = |id| node.progress(id).filter(|_| node.is_leader());
+    [
+        number(node.term().0),
+        role.into(),
+        node.voted_for().map_or("Nil".into(), |id| id.to_string()).into(),
+        node.log().iter().map(entry).collect::<Vec<_>>().into(),
+        number(node.commit().0),
+        set(responded),
+        set(granted),
+        of_all(&|id| progress(id).map_or(1, |far| far.next.0)),
+        of_all(&|id| progress(id).map_or(0, |far| far.matched.0)),
+    ]
+}
+
+impl<W: Write> Listener for Itf<W> {
+    fn remembers(&self) -> usize {
+        0
+    }
+
+    fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
+        if self.notation == Notation::Tlc {
+            // TLC has no names for what happens in Wavetank.
+            self.out.write_all(b"{\"counterexample\":{\"action\":[],\"state\":[\n")?;
+            self.follow(world);
+            return self.state(None, 0);
+        }
+        let meta = json!({
+            "format": "ITF",
+            "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
+            "source": "Wavetank",
+            "description": say!("format-itf-note").to_string(),
+        });
+        write!(
+            self.out,
+            "{{\"#meta\":{meta},\n\"params\":[],\"vars\":{},\n\"states\":[\n",
+            json!(VARIABLES)
+        )?;
+        self.follow(world);
+        self.state(None, 0)
+    }
+
+    fn hear(&mut self, Moment { world, event, .. }: Moment) -> io::Result<()> {
+        if self.follow(world) { self.state(Some(event.id), event.at_us) } else { Ok(()) }
+    }
+
+    fn end(&mut self, _: &World) -> io::Result<()> {
+        match self.notation {
+            Notation::Itf => self.out.write_all(b"\n]}\n"),
+            Notation::Tlc => writeln!(self.out, "\n]}},\"vars\":{}}}", json!(VARIABLES)),
+        }
+    }
+}

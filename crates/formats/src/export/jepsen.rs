@@ -1,0 +1,93 @@
+//! A history for Jepsen's tools (github.com/jepsen-io/history): two events for each operation, in EDN, on registers that are
+//! independent of each other, so that each value is a pair of its key and itself.
+//!
+//! Registers know `read`, `write` and `cas`; to delete is to write nil. A key to which something else was done is left out,
+//! and a remark at the beginning says so. A failed compare-and-set is `:fail`, which says no more than that it changed
+//! nothing.
+
+use super::calls::{Moment, in_order, known};
+use crate::check::history::{Answer, History};
+use crate::i18n::{all, say};
+use crate::kv::{Op, Output};
+use std::collections::HashMap;
+use std::io::{self, Write};
+
+/// Writes a history.
+///
+/// # Errors
+/// When nothing more can be written there.
+pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
+    let (operations, left_out) = known(history, |op| !matches!(op, Op::Append { .. } | Op::Increment { .. }));
+    if !left_out.is_empty() {
+        let line = String::from(say!("format-keys-left-out", keys = all(left_out)));
+        writeln!(out, "; {}", line.replace(char::is_control, " "))?;
+    }
+    let clients = operations.iter().map(|operation| operation.client).max().unwrap_or(0);
+    // A process that does not know what became of its operation never comes back: its client goes on as another one.
+    let (mut processes, mut next) = (HashMap::new(), u64::from(clients) + 1);
+    let mut process_of = vec![0; operations.len()];
+    for (index, (at_us, moment, at)) in in_order(&operations).into_iter().enumerate() {
+        let operation = operations[at];
+        let answer = operation.done.as_ref().map(|done| &done.answer);
+        let mut fresh = || {
+            next += 1;
+            next - 1
+        };
+        let kind = match moment {
+            Moment::Call => {
+                process_of[at] = match operation.client {
+                    0 => fresh(),
+                    client => *processes.entry(client).or_insert(u64::from(client)),
+                };
+                "invoke"
+            }
+            Moment::Return => match answer {
+                None => {
+                    if operation.client != 0 {
+                        processes.insert(operation.client, fresh());
+                    }
+                    "info"
+                }
+                Some(Answer::Mismatch | Answer::Output(Output::Cas { swapped: false, .. })) => "fail",
+                Some(_) => "ok",
+            },
+        };
+        let told = match answer {
+            Some(Answer::Output(Output::Value(value))) if kind == "ok" => value.as_deref(),
+            _ => None,
+        };
+        let key = text(Some(operation.op.key().unwrap_or_default()));
+        let (f, value) = match &operation.op {
+            Op::Put { value, .. } | Op::Set { value } => ("write", text(Some(value))),
+            Op::Delete { .. } => ("write", text(None)),
+            Op::Cas { expect, value, .. } => {
+                ("cas", format!("[{} {}]", text(expect.as_deref()), text(Some(value))))
+            }
+            _ => ("read", text(told)),
+        };
+        let (process, time) = (process_of[at], u128::from(at_us) * 1000);
+        writeln!(
+            out,
+            "{{:index {index}, :time {time}, :type :{kind}, :process {process}, :f :{f}, :value [{key} {value}]}}"
+        )?;
+    }
+    Ok(())
+}
+
+/// A text as EDN has it, or nil.
+fn text(text: Option<&str>) -> String {
+    let Some(text) = text else { return "nil".into() };
+    let mut quoted = String::from("\"");
+    for letter in text.chars() {
+        match letter {
+            '"' => quoted.push_str("\\\""),
+            '\\' => quoted.push_str("\\\\"),
+            '\n' => quoted.push_str("\\n"),
+            '\r' => quoted.push_str("\\r"),
+            '\t' => quoted.push_str("\\t"),
+            letter => quoted.push(letter),
+        }
+    }
+    quoted.push('"');
+    quoted
+}

@@ -1,0 +1,68 @@
+//! Messages and what becomes of servers in a few words, for diagrams that other programs draw.
+
+use crate::i18n::{Arg, Said, say};
+use crate::raft::{AppendOutcome, Body, RoleName, SnapshotOutcome};
+use crate::sim::{Answer, Brief, Content};
+
+/// What a message says.
+pub(super) fn message(content: &Content) -> Said {
+    let message = match content {
+        Content::Request { op, .. } => return say!("format-request", op = op),
+        Content::Response { answer, .. } => {
+            return match answer {
+                Answer::Done(output) => say!("format-response", output = output),
+                Answer::NotLeader(_) => say!("format-not-leader"),
+                Answer::Erased => say!("format-erased"),
+            };
+        }
+        Content::Raft(message) => message,
+    };
+    let (kind, detail): (&str, Arg) = match &message.body {
+        Body::RequestVote { .. } => ("requestVote", message.term.into()),
+        Body::RequestVoteReply { granted, .. } => {
+            (if *granted { "vote" } else { "noVote" }, message.term.into())
+        }
+        Body::PreVote { asked, .. } => ("preVote", (*asked).into()),
+        Body::PreVoteReply { asked, granted } => {
+            (if *granted { "wouldVote" } else { "wouldNotVote" }, (*asked).into())
+        }
+        Body::AppendEntries { entries, .. } if entries.is_empty() => ("heartbeat", message.term.into()),
+        Body::AppendEntries { prev_index, entries, .. } => {
+            let (first, last) = (prev_index.0 + 1, prev_index.0 + entries.len() as u64);
+            let range = if first == last { first.to_string() } else { format!("{first}–{last}") };
+            ("append", range.into())
+        }
+        Body::AppendEntriesReply { outcome, prev_index, count, .. } => match outcome {
+            AppendOutcome::Success => ("matches", (prev_index.0 + count).into()),
+            AppendOutcome::Stale => ("stale", message.term.into()),
+            AppendOutcome::Mismatch { .. } => ("mismatch", prev_index.0.into()),
+        },
+        Body::InstallSnapshot { last_index, .. } => ("snapshot", last_index.0.into()),
+        Body::InstallSnapshotReply { last_index, outcome, .. } => match outcome {
+            SnapshotOutcome::Stale => ("stale", message.term.into()),
+            SnapshotOutcome::More { .. } => ("more", last_index.0.into()),
+            SnapshotOutcome::Installed => ("matches", last_index.0.into()),
+        },
+        Body::TimeoutNow => ("timeoutNow", message.term.into()),
+        Body::ReadIndex { .. } => ("readIndex", message.term.into()),
+        Body::ReadIndexReply { .. } => ("readIndexReply", message.term.into()),
+    };
+    say!("format-message", kind, detail)
+}
+
+/// What became of a server: a change of its role, or of what it knows to be committed.
+pub(super) fn change(before: &Brief, after: &Brief) -> Option<Said> {
+    let term = after.term;
+    let role = match after.role {
+        _ if !after.up => "down",
+        RoleName::Leader => "leader",
+        RoleName::Candidate => "candidate",
+        RoleName::PreCandidate => "preCandidate",
+        RoleName::Follower => "follower",
+    };
+    let stands_again = after.role == RoleName::Candidate && after.term != before.term;
+    if before.up != after.up || before.role != after.role || stands_again {
+        return Some(say!("format-role", role, term));
+    }
+    (after.commit > before.commit).then(|| say!("format-commit", index = after.commit))
+}

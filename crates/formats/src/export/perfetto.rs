@@ -1,0 +1,182 @@
+//! A run for Perfetto and `chrome://tracing`, in Chrome's trace format: each server is a process with its roles as slices, its
+//! commitIndex as a counter, and what happened to it as instants. Each message is a slice of its receiver, from sending to
+//! arrival, in a thread that is named after the sender.
+
+use super::{Listener, Moment, labels};
+use crate::i18n::say;
+use crate::raft::{RoleName, ServerId};
+use crate::sim::{Brief, Content, Endpoint, Event, PacketName, What, World};
+use crate::timeline::Recording;
+use serde_json::{Value, json};
+use std::io::{self, Write};
+
+/// Each server's threads: one for its roles, one for events, then those for messages.
+const ROLE: usize = 1;
+const EVENTS: usize = 2;
+const MESSAGES: usize = 3;
+
+/// Writes a trace as it hears of the run.
+#[derive(Debug)]
+pub struct Perfetto<W> {
+    out: W,
+    /// By server: as it is, and since when it has its role.
+    servers: Vec<(Brief, u64)>,
+    /// The threads for messages: receiver, sender, and when the last one arrived. Slices of a thread must not overlap, so
+    /// messages of one sender that are under way together need several.
+    links: Vec<(ServerId, Endpoint, u64)>,
+}
+
+impl<W: Write> Perfetto<W> {
+    /// A trace that is written there.
+    pub fn new(out: W) -> Perfetto<W> {
+        Perfetto { out, servers: Vec::new(), links: Vec::new() }
+    }
+
+    fn write(&mut self, event: &Value) -> io::Result<()> {
+        write!(self.out, ",\n{event}")
+    }
+
+    /// The role that a server has had until now.
+    fn role(&mut self, slot: usize, now_us: u64) -> io::Result<()> {
+        let (brief, since_us) = self.servers[slot];
+        let role = match brief.role {
+            _ if !brief.up => "down",
+            _ if brief.paused => "paused",
+            RoleName::Leader => "leader",
+            RoleName::Candidate => "candidate",
+            RoleName::PreCandidate => "preCandidate",
+            RoleName::Follower => "follower",
+        };
+        let name = say!("format-role", role, term = brief.term).to_string();
+        let length_us = now_us - since_us;
+        self.write(&json!({
+            "ph": "X", "cat": "role", "name": name, "ts": since_us, "dur": length_us, "pid": slot + 1, "tid": ROLE,
+            "args": { "term": brief.term, "votedFor": brief.voted_for },
+        }))
+    }
+
+    fn follow(&mut self, world: &World, now_us: u64) -> io::Result<()> {
+        let shown = |brief: &Brief| (brief.up, brief.paused, brief.role, brief.term);
+        for (slot, server) in world.servers().iter().enumerate() {
+            let now = server.brief();
+            let Some((before, _)) = self.servers.get(slot).copied() else {
+                self.server(slot, &server.node.id().to_string(), now, now_us)?;
+                continue;
+            };
+            if shown(&before) != shown(&now) {
+                self.role(slot, now_us)?;
+                self.servers[slot].1 = now_us;
+            }
+            if before.commit != now.commit {
+                self.commit(slot, &now, now_us)?;
+            }
+            self.servers[slot].0 = now;
+        }
+        Ok(())
+    }
+
+    fn commit(&mut self, slot: usize, now: &Brief, now_us: u64) -> io::Result<()> {
+        // Perfetto would add any other key to the counter's name.
+        let args = json!({ "value": now.commit });
+        self.write(&json!({ "ph": "C", "name": "commitIndex", "ts": now_us, "pid": slot + 1, "args": args }))
+    }
+
+    fn server(&mut self, slot: usize, name: &str, now: Brief, now_us: u64) -> io::Result<()> {
+        self.servers.push((now, now_us));
+        let pid = slot + 1;
+        for (what, tid, args) in [
+            ("process_name", 0, json!({ "name": name })),
+            ("process_sort_index", 0, json!({ "sort_index": pid })),
+            ("thread_name", ROLE, json!({ "name": "role" })),
+            ("thread_name", EVENTS, json!({ "name": "events" })),
+        ] {
+            self.write(&json!({ "ph": "M", "name": what, "pid": pid, "tid": tid, "args": args }))?;
+        }
+        self.commit(slot, &now, now_us)
+    }
+
+    /// A message that has arrived.
+    fn message(
+        &mut self,
+        to: ServerId,
+        name: &PacketName,
+        content: &Content,
+        event: &Event,
+    ) -> io::Result<()> {
+        let (pid, tid) = (to.number(), self.thread(to, name, event.at_us)?);
+        let category = if matches!(content, Content::Raft(_)) { "message" } else { "request" };
+        let length_us = event.at_us - name.sent_us;
+        self.write(&json!({
+            "ph": "X", "cat": category, "name": labels::message(content).to_string(), "ts": name.sent_us, "dur": length_us,
+            "pid": pid, "tid": tid, "args": { "message": name.to_string(), "event": event.id },
+        }))
+    }
+
+    /// A thread of the receiver that has room for a message which arrives now.
+    fn thread(&mut self, to: ServerId, name: &PacketName, now_us: u64) -> io::Result<usize> {
+        let from = name.from;
+        let free =
+            |link: &(ServerId, Endpoint, u64)| (link.0, link.1) == (to, from) && link.2 <= name.sent_us;
+        if let Some(place) = self.links.iter().position(free) {
+            self.links[place].2 = now_us;
+            return Ok(MESSAGES + place);
+        }
+        self.links.push((to, from, now_us));
+        let tid = MESSAGES + self.links.len() - 1;
+        let args = json!({ "name": format!("from {from}") });
+        self.write(
+            &json!({ "ph": "M", "name": "thread_name", "pid": to.number(), "tid": tid, "args": args }),
+        )?;
+        Ok(tid)
+    }
+}
+
+impl<W: Write> Listener for Perfetto<W> {
+    fn remembers(&self) -> usize {
+        0
+    }
+
+    fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
+        let other = json!({ "version": concat!("wavetank ", env!("CARGO_PKG_VERSION")) });
+        writeln!(self.out, "{{\"displayTimeUnit\":\"ms\",\"otherData\":{other},\"traceEvents\":[")?;
+        // So that a comma can stand before each of the others.
+        write!(
+            self.out,
+            "{}",
+            json!({ "ph": "M", "name": "process_labels", "pid": 1, "args": { "labels": "Raft" } })
+        )?;
+        self.follow(world, 0)
+    }
+
+    fn hear(&mut self, Moment { world, event, .. }: Moment) -> io::Result<()> {
+        self.follow(world, event.at_us)?;
+        let name = match &event.what {
+            What::Delivered { message, content } => {
+                let Endpoint::Server(to) = message.to else { return Ok(()) };
+                return self.message(to, message, content, event);
+            }
+            What::Fired { timer } => format!("timer {timer:?}"),
+            What::Synced { .. } => "synced".into(),
+            What::Acted { action, refused: None } => {
+                // The name of the action: the rest is in the recording.
+                let action = serde_json::to_value(action)?;
+                action
+                    .as_str()
+                    .map(String::from)
+                    .or_else(|| action.as_object()?.keys().next().cloned())
+                    .unwrap_or_default()
+            }
+            _ => return Ok(()),
+        };
+        let (pid, scope) = event.server.map_or((1, "g"), |id| (id.number(), "t"));
+        self.write(&json!({
+            "ph": "i", "s": scope, "cat": "event", "name": name, "ts": event.at_us, "pid": pid, "tid": EVENTS,
+            "args": { "event": event.id },
+        }))
+    }
+
+    fn end(&mut self, world: &World) -> io::Result<()> {
+        (0..self.servers.len()).try_for_each(|slot| self.role(slot, world.now_us()))?;
+        self.out.write_all(b"\n]}\n")
+    }
+}

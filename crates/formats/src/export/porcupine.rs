@@ -1,0 +1,83 @@
+//! A history for Porcupine (github.com/anishathalye/porcupine): its `[]Operation` as Go reads it from JSON, with the inputs and
+//! outputs of the key-value model that its tests and MIT's course use: `Op` 0 gets, 1 puts, 2 appends.
+//!
+//! - That model takes a missing key for the empty text, so to delete is to put that.
+//! - It has no compare-and-set and no increment. Keys with those are left out.
+//! - Porcupine takes a call without a return for a wrong one. So what was never answered returns after everything else, where
+//!   it can change nothing that anybody saw. Its metadata say so. Reads without an answer are left out.
+
+use super::calls::known;
+use crate::check::history::{Answer, History};
+use crate::i18n::{Said, all, say};
+use crate::import::history::UNANSWERED;
+use crate::kv::{Op, Output};
+use serde::Serialize;
+use std::io::{self, Write};
+
+#[derive(Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Written<'a> {
+    client_id: u32,
+    input: Input<'a>,
+    call: u64,
+    output: Told<'a>,
+    r#return: u64,
+    metadata: Option<&'static str>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Input<'a> {
+    op: u8,
+    key: &'a str,
+    value: &'a str,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Told<'a> {
+    value: &'a str,
+}
+
+/// Writes a history. Returns what could not be said.
+///
+/// # Errors
+/// When nothing more can be written there.
+pub fn write(history: &History, mut out: impl Write) -> io::Result<Option<Said>> {
+    let (operations, left_out) = known(history, |op| !matches!(op, Op::Cas { .. } | Op::Increment { .. }));
+    let ends = operations
+        .iter()
+        .map(|operation| operation.done.as_ref().map_or(operation.call_us, |done| done.at_us));
+    let end_us = ends.max().map_or(0, |last| last + 1);
+    let mut begun = false;
+    for operation in operations {
+        let (op, value) = match &operation.op {
+            Op::Get { .. } if operation.done.is_none() => continue,
+            Op::Get { .. } => (0, ""),
+            Op::Put { value, .. } | Op::Set { value } => (1, value.as_str()),
+            Op::Append { value, .. } => (2, value.as_str()),
+            _ => (1, ""),
+        };
+        let told = match operation.done.as_ref().map(|done| &done.answer) {
+            Some(Answer::Output(Output::Value(Some(value)))) => value.as_str(),
+            _ => "",
+        };
+        // Porcupine's times are anything that grows; these are nanoseconds, as its users mostly have them. To it what
+        // touches overlaps, so a call comes a nanosecond after the return before it.
+        let ns = |us: u64| us.saturating_mul(1000);
+        let written = Written {
+            client_id: operation.client,
+            input: Input { op, key: operation.op.key().unwrap_or_default(), value },
+            call: ns(operation.call_us) + 1,
+            output: Told { value: told },
+            r#return: ns(operation.done.as_ref().map_or(end_us, |done| done.at_us))
+                .max(ns(operation.call_us) + 1),
+            metadata: operation.done.is_none().then_some(UNANSWERED),
+        };
+        out.write_all(if begun { b",\n " } else { b"[" })?;
+        begun = true;
+        out.write_all(&serde_json::to_vec(&written)?)?;
+    }
+    out.write_all(if begun { b"]\n" } else { b"[]\n" })?;
+    Ok((!left_out.is_empty()).then(|| say!("format-keys-left-out", keys = all(left_out))))
+}

@@ -1,0 +1,196 @@
+//! The space-time diagram of an account: events in their order, and the messages between them.
+//!
+//! No file numbers its messages. An arrow follows from equal contents or from vector clocks, and says whether it is certain.
+
+use super::account::{Account, Fact, Message, Server, What};
+use crate::i18n::{Said, say};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, HashMap};
+use std::ops::Range;
+
+/// The most events in a diagram. Of a longer account, those nearest to the steps of the story are kept.
+pub const POINTS_MAX: usize = 20_000;
+/// The most senders that are considered for one event with a vector clock.
+const SENDERS_MAX: usize = 64;
+/// The most characters in a label.
+const LABEL_MAX: usize = 40;
+
+/// An event in the diagram.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Point {
+    /// Its place in [`Account::facts`].
+    pub fact: usize,
+    /// Where it happened.
+    pub server: Server,
+    /// The kind of message, or the beginning of the event's text, as in the file.
+    pub label: Option<String>,
+    /// Which message is sent or received. Other events are steps of the story, and have their sentences there.
+    pub sentence: Option<String>,
+    /// The file and the place that say so.
+    pub place: String,
+    /// How many events were left out before this one.
+    pub left_out: usize,
+    /// The messages that arrive here, unless their sending was left out.
+    pub arrows: Vec<Arrow>,
+}
+
+/// A message that arrives at a point.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Arrow {
+    /// The point at which it was sent.
+    pub from: usize,
+    /// Whether no other point fits, short of a duplicate made by the network.
+    pub certain: bool,
+}
+
+/// The diagram around the facts `steps`, which are in order. It is empty if the files have neither messages nor vector clocks.
+pub(super) fn diagram(account: &Account, steps: &[usize]) -> Vec<Point> {
+    let facts = &account.facts;
+    if facts.iter().all(|fact| label(fact).is_none()) {
+        return Vec::new();
+    }
+    let is_drawn = |fact: &usize| label(&facts[*fact]).is_some() || steps.binary_search(fact).is_ok();
+    let events: Vec<usize> = (0..facts.len()).filter(is_drawn).collect();
+    let centres: Vec<usize> = steps.iter().filter_map(|step| events.binary_search(step).ok()).collect();
+    // Events with clocks are all in the story, so the diagram leaves out what the story does.
+    let reach = if facts.iter().any(|fact| clock(fact).is_some()) { 0 } else { events.len() };
+    let (mut points, mut next) = (Vec::new(), 0);
+    for event in windows(&centres, reach, events.len()).into_iter().flatten() {
+        points.push(point(account, events[event], event - next));
+        next = event + 1;
+    }
+    link_messages(facts, &mut points);
+    link_clocks(facts, &mut points);
+    points
+}
+
+/// Disjoint ranges of `0..count` around the centres. Their reach shrinks until they fit into a diagram.
+fn windows(centres: &[usize], reach: usize, count: usize) -> Vec<Range<usize>> {
+    let mut end = 0;
+    let around = |centre: &usize| {
+        let start = centre.saturating_sub(reach).max(end);
+        end = (centre + reach + 1).min(count);
+        start..end
+    };
+    let all: Vec<_> = centres.iter().map(around).collect();
+    let fits = all.iter().map(Range::len).sum::<usize>() <= POINTS_MAX;
+    if fits || reach == 0 { all } else { windows(centres, reach * 3 / 4, count) }
+}
+
+fn label(fact: &Fact) -> Option<&str> {
+    match &fact.what {
+        What::Sent { message } | What::Received { message } => Some(&message.kind),
+        What::Event { text, .. } => Some(text),
+        _ => None,
+    }
+}
+
+fn point(account: &Account, number: usize, left_out: usize) -> Point {
+    let fact = &account.facts[number];
+    Point {
+        fact: number,
+        server: fact.server,
+        label: label(fact).map(|label| label.chars().take(LABEL_MAX).collect()),
+        sentence: sentence(account, &fact.what).map(String::from),
+        place: account.place(fact).into(),
+        left_out,
+        arrows: Vec::new(),
+    }
+}
+
+fn sentence(account: &Account, what: &What) -> Option<Said> {
+    let (What::Sent { message } | What::Received { message }) = what else { return None };
+    let Message { ref kind, from, to, term, index, entries, reject, .. } = **message;
+    let (from, to, sent) = (account.name(from), account.name(to), matches!(what, What::Sent { .. }));
+    let fields = say!("foreign-message-fields", term, index, entries, reject);
+    Some(say!("foreign-message", sent, kind = kind.as_ref(), from, to, fields))
+}
+
+/// The point of a fact, if it was kept.
+#[must_use]
+pub fn point_of(points: &[Point], fact: usize) -> Option<usize> {
+    points.binary_search_by_key(&fact, |point| point.fact).ok()
+}
+
+/// The facts that sent equal messages, as heartbeats are.
+#[derive(Default)]
+struct Copies {
+    under_way: Vec<usize>,
+    last: Option<usize>,
+    /// Several have been under way at once, and not all of them have arrived.
+    mixed: bool,
+}
+
+impl Copies {
+    fn send(&mut self, fact: usize) {
+        self.mixed = !self.under_way.is_empty();
+        self.under_way.push(fact);
+        self.last = Some(fact);
+    }
+
+    /// The fact that sent the copy that arrives now, and whether that is certain. It takes the latest: with the earliest, one
+    /// lost heartbeat would shift all later arrows. If none is under way, the network has duplicated one.
+    fn receive(&mut self) -> Option<(usize, bool)> {
+        self.under_way.pop().map(|fact| (fact, !self.mixed)).or(self.last.map(|fact| (fact, false)))
+    }
+}
+
+/// Adds an arrow for each message that is received. Only messages equal to one in the diagram take up memory.
+fn link_messages(facts: &[Fact], points: &mut [Point]) {
+    let received = points.iter().filter_map(|point| match &facts[point.fact].what {
+        What::Received { message } => Some((&**message, Copies::default())),
+        _ => None,
+    });
+    let mut all: HashMap<&Message, Copies> = received.collect();
+    for (number, fact) in facts.iter().enumerate() {
+        let (What::Sent { message } | What::Received { message }) = &fact.what else { continue };
+        let Some(copies) = all.get_mut(&**message) else { continue };
+        if matches!(fact.what, What::Sent { .. }) {
+            copies.send(number);
+        } else if let Some((sent, certain)) = copies.receive()
+            && let Some((from, to)) = point_of(points, sent).zip(point_of(points, number))
+        {
+            points[to].arrows.push(Arrow { from, certain });
+        }
+    }
+}
+
+/// An entry of a vector clock. It names an event: its server, and its number there.
+type Tick = (Server, u64);
+
+fn clock(fact: &Fact) -> Option<&[Tick]> {
+    if let What::Event { clock, .. } = &fact.what { Some(clock) } else { None }
+}
+
+/// Adds arrows as ShiViz does: to each event from those that its server first learns of there.
+fn link_clocks(facts: &[Fact], points: &mut [Point]) {
+    let mut latest: HashMap<Server, &[Tick]> = HashMap::new();
+    let mut drawn = HashMap::new();
+    for (number, fact) in facts.iter().enumerate() {
+        let Some(clock) = clock(fact) else { continue };
+        let before = latest.insert(fact.server, clock).unwrap_or_default();
+        let Some(point) = point_of(points, number) else { continue };
+        let before: BTreeMap<Server, u64> = before.iter().copied().collect();
+        let is_new = |(server, count): &Tick| *server != fact.server && before.get(server) < Some(count);
+        let news: Vec<Tick> = clock.iter().copied().filter(is_new).collect();
+        points[point].arrows = direct(&news, &drawn);
+        drawn.extend(clock.iter().find(|tick| tick.0 == fact.server).map(|own| (*own, (point, clock))));
+    }
+}
+
+/// Arrows from those of the events `news` that no other one of them knew of.
+fn direct(news: &[Tick], drawn: &HashMap<Tick, (usize, &[Tick])>) -> Vec<Arrow> {
+    let mut left: BTreeMap<Server, u64> = news.iter().copied().collect();
+    for sender in news.iter().take(SENDERS_MAX) {
+        for (server, count) in drawn.get(sender).into_iter().flat_map(|(_, clock)| *clock) {
+            if *server != sender.0 && left.get(server).is_some_and(|new| new <= count) {
+                left.remove(server);
+            }
+        }
+    }
+    let senders: Vec<_> = left.into_iter().take(SENDERS_MAX).map(|tick| drawn.get(&tick)).collect();
+    // An event that is missing may have passed the others on.
+    let certain = news.len() <= SENDERS_MAX && senders.iter().all(Option::is_some);
+    senders.into_iter().flatten().map(|(from, _)| Arrow { from: *from, certain }).collect()
+}

@@ -1,0 +1,227 @@
+//! What one file says, as its reader has it so far.
+
+use super::account::{Damage, Fact, LeftOut, Server, System, What};
+use crate::i18n::{Said, say};
+use std::collections::{BTreeMap, HashMap};
+
+/// The most bytes that the facts of one file take: 4,000,000 facts, if none has a text or a list.
+const FACT_BYTES_MAX: usize = 256_000_000;
+/// The most names of servers in one file, and the longest name in bytes.
+const NAMES_MAX: usize = 1024;
+const NAME_MAX: usize = 1024;
+/// The most strands of one file: ordering looks at each strand for each fact.
+const STRANDS_MAX: usize = 256;
+
+/// The name of a server until it gets that of its file.
+const NAMELESS: &str = "";
+
+/// A place in [`Draft::strands`].
+pub(super) type StrandId = usize;
+
+/// Facts in an order that is known, all of one cluster.
+#[derive(Clone, Debug)]
+pub(super) struct Strand {
+    /// The cluster's name, where the file has one.
+    pub(super) cluster: Option<String>,
+    /// The server that wrote it, if it was one.
+    pub(super) owner: Option<Server>,
+    /// Where it begins, in a measure of its system: two strands of one server that begin alike are copies of one file, taken at
+    /// different times; else one goes on where the other ended.
+    pub(super) begins: i64,
+    pub(super) facts: Vec<Fact>,
+    /// The voters that were told last, and those that wait to be told. A server that starts builds its configuration up
+    /// again, one member after the other.
+    voters: Vec<Server>,
+    new_voters: Option<(u64, Option<i64>, Vec<Server>)>,
+    /// The server has started again, and has not yet built its configuration up again.
+    rebuilding: bool,
+}
+
+/// A server's names in a file.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Names {
+    /// All names by which systems know it; two servers that share one are the same.
+    pub(super) ids: Vec<String>,
+    /// The name that people gave it.
+    pub(super) label: Option<String>,
+}
+
+/// Why something was left out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Left {
+    /// Lines that are not about Raft.
+    Lines,
+    /// Lines or records about Raft that tell nothing that an account holds.
+    Details,
+    /// Answers to vote requests whose term can't be known.
+    Answers,
+    /// Lines that are longer than any log's.
+    LongLines,
+    /// Variables of a specification that raft.tla does not have, or that an account has no place for.
+    Variables,
+    /// Clients' operations, which are a history.
+    Operations,
+    /// Facts beyond the most that are kept.
+    Surplus,
+}
+
+#[derive(Debug)]
+pub(super) struct Draft {
+    pub(super) system: System,
+    pub(super) servers: Vec<Names>,
+    known: HashMap<String, Server>,
+    pub(super) strands: Vec<Strand>,
+    left: BTreeMap<Left, u64>,
+    pub(super) damage: Vec<Damage>,
+    fact_bytes: usize,
+    names: usize,
+    /// A limit was reached, and the rest of the file is only counted.
+    full: bool,
+}
+
+impl Draft {
+    pub(super) fn new(system: System) -> Draft {
+        Draft {
+            system,
+            servers: Vec::new(),
+            known: HashMap::new(),
+            strands: Vec::new(),
+            left: BTreeMap::new(),
+            damage: Vec::new(),
+            fact_bytes: 0,
+            names: 0,
+            full: false,
+        }
+    }
+
+    /// The server with that name; a new one if nobody has had it.
+    pub(super) fn server(&mut self, id: &str) -> Server {
+        if let Some(known) = self.known.get(id) {
+            return *known;
+        }
+        if !self.admits(id) && !self.servers.is_empty() {
+            // Any server will do, since nothing more is kept.
+            return 0;
+        }
+        let server = self.servers.len() as Server;
+        self.servers.push(Names { ids: vec![id.into()], label: None });
+        self.known.insert(id.into(), server);
+        server
+    }
+
+    /// Counts a new name. Whether there is room for it.
+    fn admits(&mut self, name: &str) -> bool {
+        self.names = self.names.saturating_add(1);
+        self.full |= self.names > NAMES_MAX || name.len() > NAME_MAX;
+        !self.full
+    }
+
+    /// The server has another name, too.
+    pub(super) fn also(&mut self, server: Server, id: &str) {
+        if !self.servers[server as usize].ids.iter().any(|name| name == id) && self.admits(id) {
+            self.servers[server as usize].ids.push(id.into());
+            self.known.entry(id.into()).or_insert(server);
+        }
+    }
+
+    /// People call it so.
+    pub(super) fn label(&mut self, server: Server, label: &str) {
+        if (1..=NAME_MAX).contains(&label.len()) && !self.full {
+            self.servers[server as usize].label = Some(label.into());
+        }
+    }
+
+    /// A new strand. Those beyond the limit share one, whose facts are left out.
+    pub(super) fn strand(&mut self, cluster: Option<String>, owner: Option<Server>, begins: i64) -> StrandId {
+        if self.strands.len() <= STRANDS_MAX {
+            let (facts, voters, new_voters, rebuilding) = (Vec::new(), Vec::new(), None, false);
+            self.strands.push(Strand { cluster, owner, begins, facts, voters, new_voters, rebuilding });
+        }
+        self.strands.len() - 1
+    }
+
+    /// Something happened to a server.
+    pub(super) fn tell(&mut self, strand: StrandId, server: Server, at: u64, at_us: Option<i64>, what: What) {
+        self.tell_voters(strand, server);
+        self.strands[strand].rebuilding |= what == What::Started;
+        self.push(strand, Fact { server, at_us, file: 0, at, what });
+    }
+
+    /// A server has a new configuration. It is told when something else happens to that server, if it is still new then.
+    pub(super) fn voters(&mut self, strand: StrandId, at: u64, at_us: Option<i64>, mut voters: Vec<Server>) {
+        voters.sort_unstable();
+        voters.dedup();
+        self.strands[strand].new_voters = (!voters.is_empty()).then_some((at, at_us, voters));
+    }
+
+    /// The server that wrote the file, where the file does not name it: the file's own name has to do.
+    pub(super) fn nameless(&mut self) -> Server {
+        self.server(NAMELESS)
+    }
+
+    /// Whether the file does not name its server.
+    pub(super) fn is_nameless(&self) -> bool {
+        self.known.contains_key(NAMELESS)
+    }
+
+    /// The file of that name has ended.
+    pub(super) fn finish(&mut self, file: &str) {
+        if let Some(server) = self.known.remove(NAMELESS) {
+            self.servers[server as usize].ids = vec![file.trim_end_matches(".meta").into()];
+        }
+        self.strands.truncate(STRANDS_MAX);
+        for strand in 0..self.strands.len() {
+            if let Some(owner) = self.strands[strand].owner {
+                self.tell_voters(strand, owner);
+            }
+        }
+    }
+
+    fn tell_voters(&mut self, strand: StrandId, server: Server) {
+        let known = &mut self.strands[strand];
+        let Some((at, at_us, voters)) = known.new_voters.take() else { return };
+        known.rebuilding &=
+            voters.len() < known.voters.len() && voters.iter().all(|voter| known.voters.contains(voter));
+        if known.voters != voters && !known.rebuilding {
+            known.voters.clone_from(&voters);
+            let what = What::Voters { voters: voters.into() };
+            self.push(strand, Fact { server, at_us, file: 0, at, what });
+        }
+    }
+
+    fn push(&mut self, strand: StrandId, fact: Fact) {
+        if self.full || strand == STRANDS_MAX {
+            return self.left_out(Left::Surplus);
+        }
+        self.fact_bytes += size_of::<Fact>() + fact.what.boxed_bytes();
+        self.full = self.fact_bytes >= FACT_BYTES_MAX;
+        self.strands[strand].facts.push(fact);
+    }
+
+    /// Something in the file is not in the account.
+    pub(super) fn left_out(&mut self, what: Left) {
+        *self.left.entry(what).or_default() += 1;
+    }
+
+    /// Everything that was left out.
+    pub(super) fn all_left_out(&self) -> Vec<LeftOut> {
+        let left_out = |(what, count): (&Left, &u64)| LeftOut {
+            what: say!("foreign-left-out", what = format!("{what:?}"), count = *count),
+            count: *count,
+        };
+        self.left.iter().map(left_out).collect()
+    }
+
+    /// Something is wrong with the file.
+    pub(super) fn damaged(&mut self, at: u64, what: Said) {
+        // A file that is wrong everywhere is told so once in a while.
+        if self.damage.len() < 100 {
+            self.damage.push(Damage { at, what, usual: false });
+        }
+    }
+
+    /// The file ends within a record, as a crash leaves it.
+    pub(super) fn cut_off(&mut self, at: u64) {
+        self.damage.push(Damage { at, what: say!("foreign-cut-off"), usual: true });
+    }
+}

@@ -1,0 +1,196 @@
+//! Looks for the first moment of an account at which a goal holds.
+//!
+//! A moment is the state after one record of a file, and each server is as its files last showed it. `docs/foreign-files.md` says
+//! what is unknown then.
+
+use super::account::{Account, Fact, Role, Server, System, What};
+use super::judge::{Judgement, Question, Verdict};
+use super::replay::{Field, Replay};
+use crate::check::Property;
+use crate::check::goal::{Committed, Evidence, Goal, Inquiry, Known};
+use crate::i18n::{Said, all, say};
+use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet};
+use serde::Serialize;
+
+/// The result of looking for a goal.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Sought {
+    /// The fact after which it is first known to hold, as its place in [`Account::facts`].
+    pub fact: Option<usize>,
+    /// The number of earlier moments at which it does not hold.
+    pub refuted: usize,
+    /// The number of those at which the files do not decide it.
+    pub undecided: usize,
+    /// The words of the goal whose values were unknown then.
+    pub missing: Vec<&'static str>,
+}
+
+impl Sought {
+    /// The result in words.
+    #[must_use]
+    pub fn sentence(&self, account: &Account) -> Said {
+        let (undecided, moments) = (self.undecided, self.undecided + self.refuted);
+        let missing = all(self.missing.iter().map(|word| say!("goal-found", text = *word)));
+        match self.fact.map(|fact| account.place(&account.facts[fact])) {
+            Some(place) if undecided == 0 => say!("foreign-goal-holds", place),
+            Some(place) => say!("foreign-goal-holds-by", place, missing),
+            None if undecided == 0 => say!("foreign-goal-never"),
+            None => say!("foreign-goal-undecided", undecided, moments, missing),
+        }
+    }
+}
+
+/// Looks for a goal in an account with these judgements. S1 is the first of [`Account::servers`].
+///
+/// # Errors
+/// A sentence, when the account has no facts or too many servers, or lacks a server that the goal names.
+pub fn seek(account: &Account, judgements: &[Judgement], goal: &Goal) -> Result<Sought, String> {
+    let servers = u8::try_from(account.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
+    let servers = servers.ok_or_else(|| say!("foreign-goal-servers", most = u64::from(MAX_SERVERS)))?;
+    if account.facts.is_empty() {
+        return Err(say!("foreign-page-empty").into());
+    }
+    goal.fits(servers)?;
+    let (mut moment, mut inquiry) = (Moment::first(account, judgements), Inquiry::new(goal));
+    let mut sought = Sought::default();
+    for record in account.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
+        moment.take(record);
+        match inquiry.look(&moment) {
+            Some(true) => {
+                sought.fact = Some(moment.happened - 1);
+                break;
+            }
+            Some(false) => sought.refuted += 1,
+            None => sought.undecided += 1,
+        }
+    }
+    Ok(Sought { missing: inquiry.missing().collect(), ..sought })
+}
+
+fn id(server: Server) -> Option<ServerId> {
+    ServerId::new(u8::try_from(server + 1).ok()?)
+}
+
+/// An account after some of its facts.
+struct Moment<'a> {
+    account: &'a Account,
+    judgements: &'a [Judgement],
+    replay: Replay<'a>,
+    happened: usize,
+    servers: Vec<Known>,
+    /// The highest term and commitIndex of any server so far.
+    term: u64,
+    commit: u64,
+    /// The committed entries whose terms are known, by index.
+    commits: Vec<(u64, Committed)>,
+}
+
+impl<'a> Moment<'a> {
+    fn first(account: &'a Account, judgements: &'a [Judgement]) -> Moment<'a> {
+        let (replay, servers) = (Replay::of(account), vec![Known::default(); account.servers.len()]);
+        Moment { account, judgements, replay, happened: 0, servers, term: 0, commit: 0, commits: Vec::new() }
+    }
+
+    fn take(&mut self, record: &[Fact]) {
+        for fact in record {
+            self.replay.step(&mut |_, _, _| {});
+            self.term = self.term.max(fact.what.term().unwrap_or(0));
+            match &fact.what {
+                What::Commit { index } if self.account.system_of(fact).tells_logs() => {
+                    self.commit(fact.server, *index)
+                }
+                What::Snapshot { last } => self.commit(fact.server, last.index),
+                What::Voters { voters } => {
+                    let voters: ServerSet = voters.iter().copied().filter_map(id).collect();
+                    self.servers[fact.server as usize].voters = Some(voters);
+                }
+                _ => {}
+            }
+        }
+        self.happened += record.len();
+        for server in 0..self.servers.len() {
+            let acts = record.iter().any(|fact| fact.server as usize == server);
+            self.servers[server] = self.known(server as Server, acts);
+        }
+    }
+
+    fn commit(&mut self, server: Server, upto: u64) {
+        let standing = self.replay.standing(server);
+        // A follower may learn of a commit many terms later.
+        let within = (standing.role == Some(Role::Leader)).then_some(standing.term);
+        if let Some(log) = self.replay.log(server) {
+            let new = (self.commit.max(log.base)..upto.min(log.last())).map(|before| before + 1);
+            self.commits.extend(
+                new.map(|index| (index, Committed { happened: Some(true), of: log.term(index), within })),
+            );
+        }
+        self.commit = self.commit.max(upto);
+    }
+
+    /// What is known of a server; `acts` if the last record is about it.
+    fn known(&self, server: Server, acts: bool) -> Known {
+        let standing = self.replay.standing(server);
+        let sources = self.replay.sources(&standing);
+        let told = |field: Field| sources[field as usize].is_some();
+        // In other files, a server that has crashed is merely silent.
+        let watched =
+            matches!(self.account.system, System::Tester | System::Tlc | System::TlcJson | System::Itf);
+        let down = self.replay.is_down(server);
+        let up = if down { Some(false) } else { (watched || acts).then_some(true) };
+        // A server in an older term may have crashed. A record of its own disproves that only if all records have one true order.
+        let current =
+            watched || standing.term == self.term || acts && self.account.system == System::EtcdTrace;
+        let has_votes = self.replay.has_every_vote(server, standing.term);
+        Known {
+            up,
+            role: if down {
+                Some(None)
+            } else {
+                standing.role.filter(|_| current).map(RoleName::from).map(Some)
+            },
+            term: told(Field::Term).then_some(standing.term),
+            vote: standing.vote.map(id).or(has_votes.then_some(None)),
+            leader: if down { Some(None) } else { standing.leader.filter(|_| current).map(id) },
+            last: standing.last,
+            commit: standing.commit.filter(|_| told(Field::Commit)),
+            voters: self.servers[server as usize].voters,
+        }
+    }
+}
+
+impl Evidence for Moment<'_> {
+    fn servers(&self) -> &[Known] {
+        &self.servers
+    }
+
+    fn stretch(&self, id: ServerId, index: u64) -> Option<(u64, u64)> {
+        self.replay.log(id.slot() as Server)?.stretch(index)
+    }
+
+    fn leader_of(&self, term: u64) -> Option<Option<ServerId>> {
+        let unreached = self.account.system.tells_terms() && term > self.term;
+        self.replay.leader_of(term).map(|leader| id(leader.server)).or(unreached.then_some(None))
+    }
+
+    fn committed(&self, index: u64) -> Committed {
+        let has_commits = self.account.files.iter().any(|file| file.system.tells_logs());
+        match self.commits.binary_search_by_key(&index, |(index, _)| *index) {
+            Ok(place) => self.commits[place].1,
+            _ if (1..=self.commit).contains(&index) => {
+                Committed { happened: Some(true), ..Committed::default() }
+            }
+            _ if has_commits => Committed { happened: Some(false), of: Some(0), within: Some(0) },
+            _ => Committed::default(),
+        }
+    }
+
+    fn violated(&self, property: Property) -> Option<bool> {
+        let judgement = self.judgements.iter().find(|one| one.question == Question::Property(property))?;
+        match judgement.verdict {
+            Verdict::Held => Some(false),
+            Verdict::Violated => Some(judgement.facts.iter().all(|fact| *fact < self.happened)),
+            Verdict::Unknown => None,
+        }
+    }
+}

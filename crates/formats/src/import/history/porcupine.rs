@@ -1,0 +1,441 @@
+//! Porcupine's histories (github.com/anishathalye/porcupine): the page that it draws, in which MIT's 6.5840 tester also
+//! notes what it did to the servers, and its `[]Operation` as Go writes it in JSON.
+//!
+//! The page has operations only in words, as the model describes them: `get('x') -> '1'`. Known are the models of the
+//! course's key-value stores, with and without versions, and those of Porcupine's own tests.
+//!
+//! A call and a return at one moment overlap there, so calls come first here.
+
+use super::clock::Clock;
+use super::{Account, Annotation, Clients, REGISTER};
+use crate::check::history::{Answer, Done, Operation};
+use crate::i18n::say;
+use crate::kv::{Op, Output};
+use crate::spelling::{shortened, shortened_to};
+use serde::Deserialize;
+use serde_json::Value;
+use std::collections::HashMap;
+
+/// What the metadata of an operation say that was never answered, in the files that we write.
+pub const UNANSWERED: &str = "unanswered";
+
+/// What stands before the data of a page.
+const DATA: &str = "const data = ";
+
+/// So much of an operation in words is repeated, in letters.
+const WORDS_MAX: usize = 120;
+
+pub(super) fn read(text: &str) -> Result<Account, String> {
+    if text.trim_start().starts_with('<') {
+        let (drawn, notes) = page(text)?;
+        return of_page(&drawn, notes);
+    }
+    of_operations(serde_json::from_str(text).map_err(unreadable)?)
+}
+
+fn unreadable(why: serde_json::Error) -> String {
+    shortened(say!("error-history-unreadable", why = why.to_string()).into())
+}
+
+/// The operations and the notes of a page.
+pub(in crate::import) fn page(text: &str) -> Result<(Vec<Drawn>, Vec<Note>), String> {
+    // What follows the data is the page's.
+    let first = |(_, data)| serde_json::Deserializer::from_str(data).into_iter::<Page>().next();
+    let page = text.split_once(DATA).and_then(first).ok_or_else(|| String::from(say!("history-page-cut")))?;
+    let (partitions, notes) = match page.map_err(unreadable)? {
+        Page::Noted { partitions, annotations } => {
+            (partitions.unwrap_or_default(), annotations.unwrap_or_default())
+        }
+        Page::Partitions(partitions) => (partitions, Vec::new()),
+    };
+    Ok((partitions.into_iter().flat_map(|partition| partition.history).collect(), notes))
+}
+
+/// Whether a page that begins so has no operations, as those of the course's Raft lab.
+pub(in crate::import) fn has_only_notes(head: &str) -> bool {
+    head.split_once(DATA).is_some_and(|(_, data)| data.starts_with(r#"{"Partitions":[]"#))
+}
+
+/// The data of a page; older ones have the partitions alone. Where the page comes from porcupine-rs, names begin with a
+/// small letter.
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Page {
+    #[serde(rename_all = "PascalCase")]
+    Noted {
+        #[serde(default, alias = "partitions")]
+        partitions: Option<Vec<Partition>>,
+        #[serde(default, alias = "annotations")]
+        annotations: Option<Vec<Note>>,
+    },
+    Partitions(Vec<Partition>),
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Partition {
+    #[serde(default, alias = "history")]
+    history: Vec<Drawn>,
+}
+
+/// An operation of a page. `Start` and `End` are places in the order of all times, a hundred apart. Porcupine 1.0.0
+/// has the times themselves there, and no original ones.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(in crate::import) struct Drawn {
+    #[serde(alias = "clientId")]
+    client_id: i64,
+    #[serde(alias = "start")]
+    start: i64,
+    #[serde(default, alias = "originalStart")]
+    original_start: String,
+    #[serde(alias = "end")]
+    end: i64,
+    #[serde(default, alias = "originalEnd")]
+    original_end: String,
+    #[serde(alias = "description")]
+    description: String,
+}
+
+/// A note of a page. `Start` and `End` are as those of operations.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(in crate::import) struct Note {
+    #[serde(default, alias = "tag")]
+    pub tag: String,
+    #[serde(alias = "start")]
+    pub start: i64,
+    #[serde(alias = "end")]
+    pub end: i64,
+    #[serde(default, alias = "description")]
+    pub description: String,
+}
+
+/// An operation as Go writes it.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Written {
+    #[serde(default)]
+    client_id: i64,
+    input: Input,
+    call: i64,
+    #[serde(default)]
+    output: Value,
+    r#return: i64,
+    #[serde(default)]
+    metadata: Value,
+}
+
+/// What is asked of the course's store.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Input {
+    op: u8,
+    #[serde(default)]
+    key: String,
+    #[serde(default)]
+    value: String,
+}
+
+/// An operation with its times in nanoseconds.
+struct Timed {
+    client: i64,
+    place: usize,
+    call_ns: i64,
+    ret_ns: i64,
+    op: Op,
+    /// None: it was not answered, or what the answer said is not known.
+    answer: Option<Answer>,
+}
+
+fn of_operations(written: Vec<Written>) -> Result<Account, String> {
+    let mut timed = Vec::with_capacity(written.len());
+    for (place, Written { client_id, input, call, output, r#return, metadata }) in
+        written.into_iter().enumerate()
+    {
+        let Input { op, key, value } = input;
+        let unanswered = metadata == UNANSWERED;
+        let told = || output.get("Value").and_then(Value::as_str).unwrap_or_default();
+        let (op, answer) = match op {
+            0 => (Op::Get { key }, Output::Value(present(told()))),
+            1 => (written_to(key, &value), Output::Done),
+            2 => (Op::Append { key, value }, Output::Done),
+            other => {
+                return Err(say!("history-unknown-number", number = u64::from(other)).into());
+            }
+        };
+        let answer = (!unanswered).then_some(answer.into());
+        timed.push(Timed { client: client_id, place, call_ns: call, ret_ns: r#return, op, answer });
+    }
+    in_order(timed, Vec::new())
+}
+
+fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
+    if drawn.is_empty() {
+        return Err(say!("history-page-without", notes = notes.len()).into());
+    }
+    let told: Option<Vec<Told>> = drawn.iter().map(|drawn| Told::of(&drawn.description)).collect();
+    let Some(told) = told else {
+        let strange = drawn.iter().find(|drawn| Told::of(&drawn.description).is_none());
+        let name =
+            strange.map(|drawn| shortened_to(WORDS_MAX, drawn.description.clone())).unwrap_or_default();
+        return Err(say!("history-unknown-description", name).into());
+    };
+    let versions = Versions::of(&told);
+    let time = |original: &str, place: i64| original.parse().unwrap_or(place);
+    let timed: Vec<Timed> = told
+        .into_iter()
+        .zip(drawn)
+        .enumerate()
+        .map(|(place, (told, drawn))| {
+            let (op, answer) = versions.operation(told);
+            let (call_ns, ret_ns) =
+                (time(&drawn.original_start, drawn.start), time(&drawn.original_end, drawn.end));
+            Timed { client: drawn.client_id, place, call_ns, ret_ns, op, answer }
+        })
+        .collect();
+    let mut known: Vec<(i64, i64)> = drawn
+        .iter()
+        .zip(&timed)
+        .flat_map(|(drawn, timed)| [(drawn.start, timed.call_ns), (drawn.end, timed.ret_ns)])
+        .collect();
+    crate::collections::sort(&mut known);
+    // The tester ends stretches that never began: those say nothing.
+    let notes = notes.into_iter().filter(|note| !note.description.is_empty());
+    let notes = notes.map(|note| (between(&known, note.start), between(&known, note.end), note.description));
+    in_order(timed, notes.collect())
+}
+
+/// The time of a place of which only the neighbours' times are known.
+fn between(known: &[(i64, i64)], place: i64) -> i64 {
+    let after = known.partition_point(|(other, _)| *other < place);
+    let next = known.get(after);
+    let before = after.checked_sub(1).and_then(|at| known.get(at));
+    match (before, next) {
+        (_, Some((other, at_ns))) if *other == place => *at_ns,
+        (Some((from, from_ns)), Some((to, to_ns))) => {
+            let [part, whole, length] =
+                [place.saturating_sub(*from), to.saturating_sub(*from), to_ns.saturating_sub(*from_ns)]
+                    .map(i128::from);
+            from_ns.saturating_add((length * part / whole.max(1)) as i64)
+        }
+        (Some((_, at_ns)), None) | (None, Some((_, at_ns))) => *at_ns,
+        (None, None) => 0,
+    }
+}
+
+/// The operations by their times, which become microseconds since the first.
+fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account, String> {
+    if let Some(wrong) = timed.iter().find(|timed| timed.ret_ns < timed.call_ns) {
+        return Err(say!("history-returns-before", number = wrong.place + 1).into());
+    }
+    let mut moments: Vec<(i64, bool, usize)> = Vec::with_capacity(2 * timed.len());
+    for (at, operation) in timed.iter().enumerate() {
+        moments.push((operation.call_ns, false, at));
+        moments.push((operation.ret_ns, true, at));
+    }
+    crate::collections::sort(&mut moments);
+    let begin_ns = moments.first().map_or(0, |moment| moment.0);
+    let since = |at_ns: i64| (i128::from(at_ns) - i128::from(begin_ns)).max(0) as u64 / 1000;
+    let mut clock = Clock::default();
+    let mut times = vec![(0, 0); timed.len()];
+    for (at_ns, returns, at) in moments {
+        let at_us = clock.at(Some(since(at_ns)));
+        *if returns { &mut times[at].1 } else { &mut times[at].0 } = at_us;
+    }
+    let mut clients = Clients::default();
+    let mut account = Account::default();
+    for (Timed { client, place, op, answer, .. }, (call_us, at_us)) in timed.into_iter().zip(times) {
+        let client = clients.number(say!("history-client", client = client.to_string()).into());
+        let done = answer.map(|answer| Done { at_us, answer });
+        account.history.0.push(Operation { client, op, call_us, done });
+        account.places.push(place);
+    }
+    account.clients = clients.names;
+    let notes = notes.into_iter();
+    account.annotations = notes
+        .map(|(from, to, text)| Annotation { from_us: since(from), to_us: since(to.max(from)), text })
+        .collect();
+    Ok(account)
+}
+
+/// To these stores the empty text is the same as none.
+fn present(value: &str) -> Option<String> {
+    (!value.is_empty()).then(|| value.into())
+}
+
+fn written_to(key: String, value: &str) -> Op {
+    match present(value) {
+        Some(value) => Op::Put { key, value },
+        None => Op::Delete { key },
+    }
+}
+
+/// An operation as it is described.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Told<'a> {
+    /// What a key held: nothing for the empty text.
+    Get(&'a str, &'a str),
+    Put(&'a str, &'a str),
+    Append(&'a str, &'a str),
+    /// Expected, written, and how it came out.
+    Cas(&'a str, &'a str, &'a str),
+    /// Key, value, version, and how it came out.
+    GetVersion(&'a str, &'a str, u64, &'a str),
+    /// The same, written if the key has that version.
+    PutVersion(&'a str, &'a str, u64, &'a str),
+}
+
+impl<'a> Told<'a> {
+    fn of(words: &'a str) -> Option<Told<'a>> {
+        let pair = |text: &'a str| text.split_once("', '");
+        if let Some(rest) = words.strip_prefix("get('") {
+            let (key, out) = rest.split_once("') -> ")?;
+            if let Some(answer) = out.strip_prefix("('").and_then(|out| out.strip_suffix("')")) {
+                let (answer, came_out) = answer.rsplit_once("', '")?;
+                let (value, version) = answer.rsplit_once("', '")?;
+                return Some(Told::GetVersion(key, value, version.parse().ok()?, came_out));
+            }
+            return Some(Told::Get(key, quoted(out)?));
+        }
+        if let Some(rest) = words.strip_prefix("put('") {
+            if let Some((rest, came_out)) =
+                rest.strip_suffix("')").and_then(|rest| rest.rsplit_once("') -> ('"))
+            {
+                let (key, rest) = pair(rest)?;
+                let (value, version) = rest.rsplit_once("', '")?;
+                return Some(Told::PutVersion(key, value, version.parse().ok()?, came_out));
+            }
+            let rest = rest.strip_suffix("')")?;
+            // Without a key it is a register, which begins with 0.
+            return Some(
+                pair(rest).map_or(Told::Put(REGISTER, not_zero(rest)), |(key, value)| Told::Put(key, value)),
+            );
+        }
+        if let Some(rest) = words.strip_prefix("append('") {
+            let (key, value) = pair(rest.strip_suffix("')")?)?;
+            return Some(Told::Append(key, value));
+        }
+        if let Some(out) = words.strip_prefix("get() -> ") {
+            return Some(Told::Get(REGISTER, not_zero(quoted(out)?)));
+        }
+        if let Some(out) = words.strip_prefix("read() -> ") {
+            return Some(Told::Get(REGISTER, if out == "null" { "" } else { out }));
+        }
+        if let Some(value) = words.strip_prefix("write(") {
+            return Some(Told::Put(REGISTER, value.strip_suffix(')')?));
+        }
+        let (values, came_out) = words.strip_prefix("cas(")?.split_once(") -> ")?;
+        let (expect, value) = values.split_once(", ")?;
+        Some(Told::Cas(expect, value, came_out))
+    }
+}
+
+fn quoted(text: &str) -> Option<&str> {
+    text.strip_prefix('\'')?.strip_suffix('\'')
+}
+
+fn not_zero(value: &str) -> &str {
+    if value == "0" { "" } else { value }
+}
+
+/// The value of each version of a key, as far as clients have read them.
+///
+/// A store with versions writes only if the key has the version that was asked for. That is a compare-and-set of the value
+/// together with its version: of a version that nobody has read, any value will do, and so the version stands for it.
+struct Versions<'a>(HashMap<(&'a str, u64), &'a str>);
+
+impl<'a> Versions<'a> {
+    fn of(told: &[Told<'a>]) -> Versions<'a> {
+        let mut values = HashMap::new();
+        for told in told {
+            if let Told::GetVersion(key, value, version, "OK") = *told {
+                values.entry((key, version)).or_insert(value);
+            }
+        }
+        Versions(values)
+    }
+
+    fn text(&self, key: &str, version: u64, value: Option<&str>) -> String {
+        let read = self.0.get(&(key, version)).copied();
+        match value.or(read).filter(|_| read.is_some()) {
+            Some(value) => say!("history-version-value", value, version = version.to_string()).into(),
+            None => say!("history-version", version = version.to_string()).into(),
+        }
+    }
+
+    fn operation(&self, told: Told) -> (Op, Option<Answer>) {
+        let done = |output: Output| Some(output.into());
+        match told {
+            Told::Get(key, out) => (Op::Get { key: key.into() }, done(Output::Value(present(out)))),
+            Told::Put(key, value) => (written_to(key.into(), value), done(Output::Done)),
+            Told::Append(key, value) => {
+                (Op::Append { key: key.into(), value: value.into() }, done(Output::Done))
+            }
+            Told::Cas(expect, value, came_out) => {
+                let expect = Some(String::from(expect));
+                let answer = match came_out {
+                    "ok" => done(Output::Cas { swapped: true, was: expect.clone() }),
+                    "fail" => Some(Answer::Mismatch),
+                    _ => None,
+                };
+                (Op::Cas { key: REGISTER.into(), expect, value: value.into() }, answer)
+            }
+            Told::GetVersion(key, value, version, came_out) => {
+                let answer = match came_out {
+                    "OK" => done(Output::Value(Some(self.text(key, version, Some(value))))),
+                    "ErrNoKey" => done(Output::Value(None)),
+                    _ => None,
+                };
+                (Op::Get { key: key.into() }, answer)
+            }
+            Told::PutVersion(key, value, version, came_out) => {
+                let expect = (version > 0).then(|| self.text(key, version, None));
+                let answer = match came_out {
+                    "OK" => done(Output::Cas { swapped: true, was: expect.clone() }),
+                    "ErrVersion" | "ErrNoKey" => Some(Answer::Mismatch),
+                    // "Maybe" and whatever else it says: nobody knows.
+                    _ => None,
+                };
+                let value = self.text(key, version.saturating_add(1), Some(value));
+                (Op::Cas { key: key.into(), expect, value }, answer)
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn operations_are_read_from_their_descriptions() {
+        let table = [
+            ("get('k') -> 'x 0 1 y'", Some(Told::Get("k", "x 0 1 y"))),
+            ("put('k', 'it's, ' so')", Some(Told::Put("k", "it's, ' so"))),
+            ("append('k', '')", Some(Told::Append("k", ""))),
+            ("get('k') -> ('v', '3', 'OK')", Some(Told::GetVersion("k", "v", 3, "OK"))),
+            ("get('k') -> ('', '0', 'ErrNoKey')", Some(Told::GetVersion("k", "", 0, "ErrNoKey"))),
+            ("put('k', 'a', 'b', '3') -> ('ErrMaybe')", Some(Told::PutVersion("k", "a', 'b", 3, "ErrMaybe"))),
+            ("get() -> '0'", Some(Told::Get(REGISTER, ""))),
+            ("put('100')", Some(Told::Put(REGISTER, "100"))),
+            ("read() -> null", Some(Told::Get(REGISTER, ""))),
+            ("cas(1, 2) -> fail", Some(Told::Cas("1", "2", "fail"))),
+            ("lock() -> ok", None),
+            ("put('", None),
+            ("", None),
+        ];
+        for (words, expected) in table {
+            assert_eq!(Told::of(words), expected, "{words}");
+        }
+    }
+
+    #[test]
+    fn the_time_of_a_note_lies_between_those_of_its_neighbours() {
+        let known = [(100, 1000), (200, 2000), (400, 6000)];
+        assert_eq!(
+            [0, 100, 300, 400, 900].map(|place| between(&known, place)),
+            [1000, 1000, 4000, 6000, 6000]
+        );
+    }
+}

@@ -1,0 +1,450 @@
+//! Holds an account against Raft's properties, as far as its facts go.
+//!
+//! What must not be assumed, since healthy systems do otherwise: that the term of every entry had a leader (etcd's first entries),
+//! that indexes begin at 1, that logs are whole, or that a replaced entry is a fault. It is one only if the entry was committed, or
+//! if a leader replaced its own. `docs/foreign-files.md` has a table of what each kind of file lets one judge.
+
+use super::account::{Account, Fact, Last, Leader, Server, What};
+use super::replay::{State, States, replay};
+use crate::check::Property;
+use crate::i18n::{Said, say};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, HashMap};
+
+/// What is asked of an account.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Question {
+    /// Whether each vote went to a candidate whose log was at least as up-to-date as the voter's (§5.4.1).
+    UpToDateVotes,
+    /// Whether this property held.
+    #[serde(untagged)]
+    Property(Property),
+}
+
+impl Question {
+    /// In the order in which they are answered.
+    pub const ALL: [Question; 9] = [
+        Question::Property(Property::ElectionSafety),
+        Question::Property(Property::LeaderAppendOnly),
+        Question::Property(Property::LogMatching),
+        Question::Property(Property::LeaderCompleteness),
+        Question::Property(Property::StateMachineSafety),
+        Question::Property(Property::OneVote),
+        Question::UpToDateVotes,
+        Question::Property(Property::Monotone),
+        Question::Property(Property::Order),
+    ];
+
+    /// What it is called.
+    #[must_use]
+    pub fn name(self) -> Said {
+        match self {
+            Question::Property(property) => property.name(),
+            Question::UpToDateVotes => say!("foreign-up-to-date-votes"),
+        }
+    }
+}
+
+/// An answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Judgement {
+    /// What was asked.
+    pub question: Question,
+    /// What came of it.
+    pub verdict: Verdict,
+    /// Why: what was violated, what was compared, or what is missing.
+    pub sentence: Said,
+    /// The facts that violate it, as their places in [`Account::facts`].
+    pub facts: Vec<usize>,
+}
+
+/// What came of a question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Verdict {
+    /// It held in everything that was compared.
+    Held,
+    /// It was violated; the first time is told.
+    Violated,
+    /// The files don't have what it takes to tell.
+    Unknown,
+}
+
+/// Answers every question, in the order of [`Question::ALL`].
+#[must_use]
+pub fn judge(account: &Account) -> Vec<Judgement> {
+    let leaders = account.leaders();
+    let mut judge = Judge {
+        account,
+        leaders: &leaders,
+        found: BTreeMap::new(),
+        compared: BTreeMap::new(),
+        votes: HashMap::new(),
+        entries: HashMap::new(),
+        committed: BTreeMap::new(),
+        beyond: BTreeMap::new(),
+    };
+    let states = replay(account, |state, number, fact| judge.look(state, number, fact));
+    judge.settle(&states);
+    judge.completeness();
+    Question::ALL.into_iter().map(|question| judge.answer(question)).collect()
+}
+
+struct Judge<'a> {
+    account: &'a Account,
+    leaders: &'a BTreeMap<u64, Leader>,
+    /// The first violation of each question.
+    found: BTreeMap<Question, (Said, Vec<usize>)>,
+    /// How many things each question was asked of.
+    compared: BTreeMap<Question, u64>,
+    /// The vote of each server in each term.
+    votes: HashMap<(Server, u64), (Server, usize)>,
+    /// The first entry of each index and term.
+    entries: HashMap<Last, Seen>,
+    /// The first committed entry of each index.
+    committed: BTreeMap<u64, Committed>,
+    /// A commitIndex beyond the log's end: a snapshot may explain it.
+    beyond: BTreeMap<Server, (u64, u64, usize)>,
+}
+
+#[derive(Clone, Copy)]
+struct Seen {
+    content: u64,
+    /// The term of the entry before it, where that is known.
+    before: Option<u64>,
+    fact: usize,
+}
+
+#[derive(Clone, Copy)]
+struct Committed {
+    term: u64,
+    content: u64,
+    /// The earliest term in which anybody was seen to have committed it. It may have been committed earlier.
+    in_term: u64,
+    /// The entry, and where it was first committed.
+    entry: usize,
+    commit: usize,
+}
+
+const ELECTION_SAFETY: Question = Question::Property(Property::ElectionSafety);
+const APPEND_ONLY: Question = Question::Property(Property::LeaderAppendOnly);
+const LOG_MATCHING: Question = Question::Property(Property::LogMatching);
+const COMPLETENESS: Question = Question::Property(Property::LeaderCompleteness);
+const SAFETY: Question = Question::Property(Property::StateMachineSafety);
+const ONE_VOTE: Question = Question::Property(Property::OneVote);
+const MONOTONE: Question = Question::Property(Property::Monotone);
+const ORDER: Question = Question::Property(Property::Order);
+
+impl<'a> Judge<'a> {
+    fn name(&self, server: Server) -> &'a str {
+        self.account.name(server)
+    }
+
+    fn server(&self, fact: usize) -> &'a str {
+        self.name(self.account.facts[fact].server)
+    }
+
+    /// Something was held against a question.
+    fn count(&mut self, question: Question) {
+        *self.compared.entry(question).or_default() += 1;
+    }
+
+    fn violated(&mut self, question: Question, facts: impl IntoIterator<Item = usize>, sentence: Said) {
+        self.found.entry(question).or_insert_with(|| (sentence, facts.into_iter().collect()));
+    }
+
+    fn leads(&self, server: Server, term: u64) -> bool {
+        self.leaders.get(&term).is_some_and(|leader| leader.server == server)
+    }
+
+    fn look(&mut self, state: &State, number: usize, fact: &Fact) {
+        if let Some((term, leader)) = fact.leader() {
+            self.leader(number, term, leader);
+        }
+        // Only a server's own log says what it had on its disk: elsewhere a crash may take back what was said.
+        let is_a_log = self.account.system_of(fact).is_a_log();
+        if let Some(term) = fact.what.term().filter(|_| is_a_log) {
+            self.count(MONOTONE);
+            if term < state.term {
+                let server = self.name(fact.server);
+                let sentence =
+                    say!("property-decreased", server, what = "currentTerm", was = state.term, is = term);
+                self.violated(MONOTONE, [number], sentence);
+            }
+        }
+        match &fact.what {
+            What::Vote { term, candidate, logs } => {
+                self.vote(number, *term, *candidate);
+                if let Some(logs) = logs {
+                    self.up_to_date(number, *candidate, **logs);
+                }
+            }
+            What::Entry { last, content, .. } => self.entry(state, number, *last, *content),
+            What::LogEnd { index } if state.log.at(index + 1).is_some() => self.cut(state, number, index + 1),
+            What::Snapshot { last } => {
+                self.beyond.retain(|server, (commit, ..)| *server != fact.server || *commit > last.index);
+            }
+            What::Commit { index } if is_a_log => self.commit(state, number, *index),
+            _ => {}
+        }
+    }
+
+    fn leader(&mut self, number: usize, term: u64, leader: Server) {
+        self.count(ELECTION_SAFETY);
+        if let Some(first) = self.leaders.get(&term).filter(|first| first.server != leader) {
+            let (one, other) = (self.name(first.server), self.name(leader));
+            let facts = [first.fact, number];
+            self.violated(ELECTION_SAFETY, facts, say!("foreign-two-leaders", term, one, other));
+        }
+    }
+
+    fn vote(&mut self, number: usize, term: u64, candidate: Server) {
+        self.count(ONE_VOTE);
+        let voter = self.account.facts[number].server;
+        let (first, fact) = *self.votes.entry((voter, term)).or_insert((candidate, number));
+        if first != candidate {
+            let itself = match voter {
+                _ if voter == first => "first",
+                _ if voter == candidate => "second",
+                _ => "neither",
+            };
+            let (server, first, second) = (self.name(voter), self.name(first), self.name(candidate));
+            let sentence = say!("property-two-votes", itself, server, term, first, second);
+            self.violated(ONE_VOTE, [fact, number], sentence);
+        }
+    }
+
+    fn up_to_date(&mut self, number: usize, candidate: Server, [own, theirs]: [Last; 2]) {
+        self.count(Question::UpToDateVotes);
+        if !theirs.is_up_to_date(own) {
+            let (voter, candidate) = (self.server(number), self.name(candidate));
+            let sentence = say!(
+                "foreign-outdated-vote",
+                voter,
+                candidate,
+                index = theirs.index,
+                term = theirs.term,
+                own_index = own.index,
+                own_term = own.term
+            );
+            self.violated(Question::UpToDateVotes, [number], sentence);
+        }
+    }
+
+    fn entry(&mut self, state: &State, number: usize, last: Last, content: u64) {
+        let Last { index, term } = last;
+        let server = self.account.facts[number].server;
+        let is_leader = self.leads(server, state.term);
+        self.count(SAFETY);
+        if is_leader {
+            self.count(APPEND_ONLY);
+        }
+        // The same entry again, after a restart or from a repeated message, changes nothing.
+        let old = state.log.at(index).filter(|old| (old.term, old.content) != (term, content));
+        if let Some(old) = old {
+            if is_leader {
+                let sentence =
+                    say!("property-leader-overwrote", leader = self.name(server), term = state.term, index);
+                self.violated(APPEND_ONLY, [old.fact, number], sentence);
+            }
+            if index <= state.commit {
+                let (server, was) = (self.name(server), old.term);
+                let sentence = say!("foreign-replaced-committed", server, index, was, is = term);
+                self.violated(SAFETY, [old.fact, number], sentence);
+            }
+        }
+        let before = index.checked_sub(1).and_then(|before| state.log.term(before));
+        let seen = Seen { content, before, fact: number };
+        let first = *self.entries.entry(last).or_insert(seen);
+        if first.fact != number {
+            self.matching(last, first, seen);
+        }
+    }
+
+    /// A server deletes its entries from there on.
+    fn cut(&mut self, state: &State, number: usize, index: u64) {
+        let server = self.account.facts[number].server;
+        if self.leads(server, state.term) {
+            self.count(APPEND_ONLY);
+            let leader = self.name(server);
+            self.violated(
+                APPEND_ONLY,
+                [number],
+                say!("property-leader-overwrote", leader, term = state.term, index),
+            );
+        }
+        if index <= state.commit {
+            self.violated(
+                SAFETY,
+                [number],
+                say!("foreign-deleted-committed", server = self.name(server), index),
+            );
+        }
+    }
+
+    /// Two entries of one index and term are the same, and so are those before them. Held against the one before alone, for that
+    /// one is held against its own.
+    fn matching(&mut self, Last { index, term }: Last, one: Seen, other: Seen) {
+        self.count(LOG_MATCHING);
+        let (first, second, facts) = (self.server(one.fact), self.server(other.fact), [one.fact, other.fact]);
+        let same = first == second;
+        if one.content != other.content {
+            self.violated(
+                LOG_MATCHING,
+                facts,
+                say!("property-other-content", index, term, first, second, same),
+            );
+        } else if let (Some(was), Some(is)) = (one.before, other.before)
+            && was != is
+        {
+            let sentence = say!("property-other-predecessor", index, term, was, first, is, second, same);
+            self.violated(LOG_MATCHING, facts, sentence);
+        }
+    }
+
+    fn commit(&mut self, state: &State, number: usize, index: u64) {
+        let server = self.account.facts[number].server;
+        self.count(MONOTONE);
+        if index < state.commit {
+            let (server, was) = (self.name(server), state.commit);
+            let sentence = say!("property-decreased", server, what = "commitIndex", was, is = index);
+            self.violated(MONOTONE, [number], sentence);
+        }
+        self.count(ORDER);
+        let last = state.log.last();
+        if index > last {
+            self.beyond.entry(server).or_insert((index, last, number));
+        }
+        for index in state.commit.max(state.log.base).saturating_add(1)..=index.min(last) {
+            let Some(kept) = state.log.at(index) else { continue };
+            let (term, content) = (kept.term, kept.content);
+            let new = Committed { term, content, in_term: state.term, entry: kept.fact, commit: number };
+            let first = self.committed.entry(index).or_insert(new);
+            first.in_term = first.in_term.min(new.in_term);
+            let first = *first;
+            if (first.term, first.content) != (term, content) {
+                let (one, other) = (self.server(first.entry), self.server(kept.fact));
+                let sentence = say!(
+                    "foreign-committed-other",
+                    index,
+                    first = one,
+                    one = first.term,
+                    second = other,
+                    other = term,
+                    equal = first.term == term
+                );
+                self.violated(SAFETY, [first.entry, kept.fact], sentence);
+            }
+        }
+    }
+
+    /// What no later snapshot has explained.
+    fn settle(&mut self, states: &States) {
+        for (server, (commit, last, fact)) in std::mem::take(&mut self.beyond) {
+            let has_entries =
+                states.iter().any(|((other, _), state)| *other == server && !state.log.is_empty());
+            if has_entries {
+                let sentence = say!("property-committed-not-there", server = self.name(server), commit, last);
+                self.violated(ORDER, [fact], sentence);
+            }
+        }
+    }
+
+    /// Holds the log of each leader, as it was when it was elected, against what had been committed in earlier terms. The last such
+    /// entry is enough: by Log Matching all before it are there, too.
+    fn completeness(&mut self) {
+        // The last entry that was committed in a term or before it.
+        let mut until: BTreeMap<u64, u64> = BTreeMap::new();
+        for (index, committed) in &self.committed {
+            until.entry(committed.in_term).and_modify(|last| *last = *index.max(last)).or_insert(*index);
+        }
+        let mut highest = 0;
+        for last in until.values_mut() {
+            highest = highest.max(*last);
+            *last = highest;
+        }
+        let mut lacking = Vec::new();
+        let mut elected = |state: &State, server: Server, term: u64, number: usize| {
+            let Some((_, index)) = until.range(..term).next_back() else { return };
+            lacking.push((server, term, *index, state.log.term(*index), state.log.last(), number));
+        };
+        let account = self.account;
+        let leads = |server, term| self.leaders.get(&term).is_some_and(|leader| leader.server == server);
+        let own_begun = |state: &State, term| state.log.term(state.log.last()) == Some(term);
+        let states = replay(account, |state, number, fact| {
+            if !account.system_of(fact).is_a_log() {
+                return;
+            }
+            match fact.what {
+                // Its log grows by its own entries from then on.
+                What::Entry { last: Last { term, .. }, .. }
+                    if leads(fact.server, term) && !own_begun(state, term) =>
+                {
+                    elected(state, fact.server, term, number);
+                }
+                // It led without ever appending anything.
+                _ if fact.what.term().is_some_and(|term| term > state.term)
+                    && leads(fact.server, state.term)
+                    && !own_begun(state, state.term) =>
+                {
+                    elected(state, fact.server, state.term, number);
+                }
+                _ => {}
+            }
+        });
+        for ((server, system), state) in &states {
+            if system.is_a_log() && leads(*server, state.term) && !own_begun(state, state.term) {
+                let last = account.facts.iter().rposition(|fact| fact.server == *server).unwrap_or(0);
+                elected(state, *server, state.term, last);
+            }
+        }
+        for (server, term, index, has, last, number) in lacking {
+            self.count(COMPLETENESS);
+            let committed = self.committed[&index];
+            // What a snapshot covers is not seen any more.
+            if has == Some(committed.term) || (has.is_none() && last >= index) {
+                continue;
+            }
+            let (leader, by) = (self.name(server), self.server(committed.commit));
+            let (of_term, in_term) = (committed.term, committed.in_term);
+            let sentence = say!("property-leader-lacks", leader, term, index, of_term, by, in_term);
+            self.violated(COMPLETENESS, [committed.commit, number], sentence);
+        }
+    }
+
+    fn answer(&mut self, question: Question) -> Judgement {
+        let compared = self.compared.get(&question).copied().unwrap_or(0);
+        let word = match question {
+            Question::Property(property) => property.word(),
+            Question::UpToDateVotes => "UpToDateVotes".into(),
+        };
+        let (verdict, sentence, facts) = match self.found.remove(&question) {
+            Some((sentence, facts)) => (Verdict::Violated, sentence, facts),
+            None if compared > 0 => {
+                (Verdict::Held, say!("foreign-compared", question = word, count = compared), Vec::new())
+            }
+            None => (Verdict::Unknown, self.missing(question), Vec::new()),
+        };
+        Judgement { question, verdict, sentence, facts }
+    }
+
+    /// What it would take to answer.
+    fn missing(&self, question: Question) -> Said {
+        let has = |what: fn(&What) -> bool| self.account.facts.iter().any(|fact| what(&fact.what));
+        let entries = has(|what| matches!(what, What::Entry { .. }));
+        let missing = match question {
+            ELECTION_SAFETY => "leaders",
+            ONE_VOTE => "votes",
+            Question::UpToDateVotes => "logEnds",
+            ORDER if self.compared.contains_key(&MONOTONE) => "commits",
+            MONOTONE | ORDER => "disks",
+            _ if !entries => "entries",
+            LOG_MATCHING => "otherLogs",
+            APPEND_ONLY => "leaders",
+            _ => "laterLeaders",
+        };
+        say!("foreign-missing", missing)
+    }
+}

@@ -1,0 +1,144 @@
+//! The journal of PySyncObj, and the file beside it with the term and commitIndex: `pysyncobj/journal.py` in
+//! bakwc/PySyncObj. Seen with 0.3.17.
+//!
+//! A journal has the entries of the log as it is now; replaced ones are overwritten. Neither file names its server. The vote is left
+//! out, because it goes to an address, and no file says whose that is.
+
+use super::Reader;
+use crate::i18n::say;
+use crate::import::account::{Kind, Last, What};
+use crate::import::checksums::content;
+use crate::import::draft::{Draft, Left, StrandId};
+
+const MAGIC: &[u8] = b"PYSYNCOBJ\0";
+/// Name, versions, and the place behind the last entry.
+const HEADER: usize = 40;
+/// The index and the term, before what an entry carries.
+const ENTRY: usize = 16;
+
+/// Whether a file begins as one of the two.
+pub(super) fn begins_so(head: &[u8]) -> bool {
+    head.starts_with(MAGIC) || (head.starts_with(b"\x80\x02}") && number(head, "currentTerm").is_some())
+}
+
+#[derive(Default)]
+pub(super) struct PySyncObj {
+    strand: Option<StrandId>,
+    /// Bytes so far, and where the entries end. What follows was deleted.
+    at: usize,
+    end: usize,
+}
+
+impl Reader for PySyncObj {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+        let mut rest = bytes;
+        if self.strand.is_none() {
+            if !bytes.starts_with(MAGIC) {
+                state(bytes, draft);
+                return bytes.len();
+            }
+            let own = draft.nameless();
+            self.strand = Some(draft.strand(None, Some(own), 0));
+            let Some((header, after)) = bytes.split_first_chunk::<HEADER>() else {
+                draft.cut_off(0);
+                return bytes.len();
+            };
+            (self.at, self.end, rest) = (HEADER, number_at(header, HEADER - 4), after);
+        }
+        while self.at < self.end {
+            // The length of an entry stands before and behind it.
+            let length = rest.first_chunk::<4>().map(|length| number_at(length, 0));
+            let Some((length, record)) =
+                length.and_then(|length| Some((length, rest.get(4..length.checked_add(8)?)?)))
+            else {
+                if last {
+                    draft.cut_off(self.at as u64);
+                }
+                return bytes.len() - rest.len();
+            };
+            if length <= ENTRY || number_at(record, length) != length {
+                draft.damaged(self.at as u64, say!("foreign-no-more-records"));
+                self.end = 0;
+                break;
+            }
+            self.entry(&record[..length], draft);
+            self.at += length + 8;
+            rest = &rest[length + 8..];
+        }
+        bytes.len()
+    }
+}
+
+impl PySyncObj {
+    fn entry(&self, record: &[u8], draft: &mut Draft) {
+        let (Some((index, rest)), Some(strand)) = (record.split_first_chunk::<8>(), self.strand) else {
+            return;
+        };
+        let Some((term, command)) = rest.split_first_chunk::<8>() else { return };
+        let last = Last { index: u64::from_le_bytes(*index), term: u64::from_le_bytes(*term) };
+        let kind = match command.first() {
+            Some(1) => Kind::Noop,
+            Some(2) => Kind::Configuration,
+            _ => Kind::Data,
+        };
+        let own = draft.nameless();
+        let what = What::Entry { last, kind, content: content(command) };
+        draft.tell(strand, own, self.at as u64, None, what);
+    }
+}
+
+/// Tells what the file beside the journal has. It was written after all entries that it speaks of.
+fn state(bytes: &[u8], draft: &mut Draft) {
+    let own = draft.nameless();
+    let strand = draft.strand(None, Some(own), i64::MAX);
+    if let Some(term) = number(bytes, "currentTerm") {
+        draft.tell(strand, own, 0, None, What::Term { term });
+    }
+    if let Some(index) = number(bytes, "raftCommitIndex") {
+        draft.tell(strand, own, 0, None, What::Commit { index });
+    }
+    draft.left_out(Left::Details);
+}
+
+/// The number behind a name in a dictionary that Python's `pickle` wrote, protocol 2.
+fn number(pickle: &[u8], name: &str) -> Option<u64> {
+    let found = pickle.windows(name.len()).position(|word| word == name.as_bytes())?;
+    // `q` and a byte number the name, for later use.
+    let [b'q', _, kind, value @ ..] = &pickle[found + name.len()..] else { return None };
+    let (value, length) = match kind {
+        b'K' => (value, 1),
+        b'M' => (value, 2),
+        b'J' => (value, 4),
+        b'\x8a' => value.split_first().map(|(length, value)| (value, usize::from(*length)))?,
+        _ => return None,
+    };
+    let digits = value.get(..length).filter(|digits| digits.len() <= 8)?;
+    Some(digits.iter().rev().fold(0, |number, digit| number << 8 | u64::from(*digit)))
+}
+
+/// Four bytes as a number; 0 if they are not there.
+fn number_at(bytes: &[u8], at: usize) -> usize {
+    let number = bytes.get(at..).and_then(|rest| rest.first_chunk());
+    number.map_or(0, |number| u32::from_le_bytes(*number) as usize)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_read_as_pickle_writes_them() {
+        // From `pickle.dumps({"a": n}, protocol=2)`.
+        let table: [(&[u8], Option<u64>); 6] = [
+            (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01K\x07s.", Some(7)),
+            (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01M,\x01s.", Some(300)),
+            (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01Jp\x11\x01\x00s.", Some(70_000)),
+            (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01\x8a\x05\x00\xf2\x05*\x01s.", Some(5_000_000_000)),
+            (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01Ns.", None),
+            (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01\x8a\xff", None),
+        ];
+        for (pickle, value) in table {
+            assert_eq!(number(pickle, "a"), value);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! What a NATS server says of its Raft groups at one moment, under `/raftz` of its monitoring port: `RaftzGroup` in
+//! `server/monitor.go` of nats-io/nats-server. Seen with 2.15.1.
+
+use super::Reader;
+use crate::i18n::say;
+use crate::import::account::{Role, What};
+use crate::import::draft::{Draft, Left};
+use serde_json::Value;
+
+pub(super) struct Raftz;
+
+impl Reader for Raftz {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+        if !last {
+            return 0;
+        }
+        let text = String::from_utf8_lossy(bytes);
+        let Ok(Value::Object(accounts)) = serde_json::from_str(&text) else {
+            draft.damaged(1, say!("foreign-no-json"));
+            return bytes.len();
+        };
+        let (mut line, mut rest) = (1, &text[..]);
+        for (name, group) in accounts.values().filter_map(Value::as_object).flatten() {
+            // NATS writes the groups in the order of their names, and so does this map have them.
+            if let Some(at) = rest.find(&format!("\"{name}\"")) {
+                line += rest[..at].matches('\n').count() as u64;
+                rest = &rest[at..];
+            }
+            if tell(name, group, line, draft).is_none() {
+                draft.left_out(Left::Details);
+            }
+        }
+        bytes.len()
+    }
+}
+
+/// Tells how a group stands; nothing if it says too little.
+fn tell(name: &str, group: &Value, at: u64, draft: &mut Draft) -> Option<()> {
+    let server = |field: &str| group.get(field)?.as_str().filter(|id| !id.is_empty());
+    let number = |field: &str| group.get(field)?.as_u64();
+    let (own, term) = (draft.server(server("id")?), number("term")?);
+    let strand = draft.strand(Some(name.into()), Some(own), 0);
+    let mut all = vec![What::Term { term }];
+    all.extend(number("pindex").map(|index| What::LogEnd { index }));
+    all.extend(number("committed").map(|index| What::Commit { index }));
+    let vote = server("voted_for").map(|id| draft.server(id));
+    all.extend(vote.map(|candidate| What::Vote { term, candidate, logs: None }));
+    match server("state")? {
+        "LEADER" => all.push(What::Role { role: Role::Leader, term }),
+        "CANDIDATE" => all.push(What::Role { role: Role::Candidate, term }),
+        "FOLLOWER" => match server("leader").map(|id| draft.server(id)) {
+            Some(leader) => all.push(What::Follows { term, leader }),
+            None => all.push(What::Role { role: Role::Follower, term }),
+        },
+        // Closed: the server takes no part any more.
+        _ => {}
+    }
+    for (id, peer) in group.get("peers").and_then(Value::as_object).into_iter().flatten() {
+        if let Some(label) = peer.get("name").and_then(Value::as_str) {
+            let peer = draft.server(id);
+            draft.label(peer, label);
+        }
+    }
+    all.into_iter().for_each(|what| draft.tell(strand, own, at, None, what));
+    Some(())
+}

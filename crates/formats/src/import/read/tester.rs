@@ -1,0 +1,120 @@
+//! The page that MIT's 6.5840 tester writes: its partitions, crashes and checks.
+//!
+//! The words are those of `tester1/annotation.go` in the labs of 2025. Each fault describes the whole cluster for a stretch of time:
+//! `partition = [0] [1 2] / crash = [3]`. The clients' operations on the same page are read by `history/porcupine.rs`.
+
+use super::Reader;
+use crate::i18n::say;
+use crate::import::account::{Server, What};
+use crate::import::draft::{Draft, Left};
+use crate::import::history::porcupine::{Note, page};
+use std::collections::BTreeSet;
+
+/// The tag of partitions and crashes.
+const FAULT: &str = "$ Failure";
+/// Larger times are nanoseconds since 1970. Newer versions of Porcupine write only places in the order of all times.
+const EPOCH_NS_MIN: i64 = 1_000_000_000_000_000;
+/// The tester begins a fault this long after the one that it replaces; as places, they are this far apart.
+const SEAM_NS: i64 = 1000;
+const SEAM_PLACES: i64 = 100;
+
+pub(super) struct Tester;
+
+impl Reader for Tester {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+        if !last {
+            return 0;
+        }
+        match page(&String::from_utf8_lossy(bytes)) {
+            Ok((operations, notes)) => {
+                operations.iter().for_each(|_| draft.left_out(Left::Operations));
+                tell(&notes, draft);
+            }
+            Err(_) => draft.damaged(1, say!("foreign-no-json")),
+        }
+        bytes.len()
+    }
+}
+
+/// What is wrong with the cluster.
+#[derive(Default)]
+struct Fault {
+    groups: Box<[Box<[Server]>]>,
+    crashed: BTreeSet<Server>,
+}
+
+impl Fault {
+    fn of(words: &str, draft: &mut Draft) -> Option<Fault> {
+        let (groups, crashed) = words.split_once("/ crash = ").unwrap_or((words, ""));
+        let groups = lists(groups.strip_prefix("partition = ")?, draft);
+        let crashed = lists(crashed, draft).into_iter().flatten().collect();
+        Some(Fault { groups: if groups.len() > 1 { groups.into() } else { Box::default() }, crashed })
+    }
+
+    /// What happens when `next` takes its place.
+    fn change(&mut self, next: Fault, anyone: Server) -> Vec<(Server, What)> {
+        let crashes = next.crashed.difference(&self.crashed).map(|server| (*server, What::Crashed));
+        let starts = self.crashed.difference(&next.crashed).map(|server| (*server, What::Started));
+        let split = (self.groups != next.groups).then(|| What::Partition { groups: next.groups.clone() });
+        let changes = crashes.chain(starts).chain(split.map(|what| (anyone, what))).collect();
+        *self = next;
+        changes
+    }
+}
+
+/// The lists in `[0] [1 2]` that are not empty.
+fn lists(text: &str, draft: &mut Draft) -> Vec<Box<[Server]>> {
+    let lists = text.split(['[', ']']).filter(|list| !list.trim().is_empty());
+    lists.map(|list| list.split_whitespace().map(|id| draft.server(id)).collect()).collect()
+}
+
+/// When each note is told, with its number; without the note where a fault ends and no other takes its place.
+fn moments(notes: &[Note]) -> Vec<(i64, u64, Option<&Note>)> {
+    // The tester ends stretches that never began: those say nothing.
+    let notes = || (1..).zip(notes).filter(|(_, note)| !note.description.is_empty());
+    let faults = || notes().filter(|(_, note)| note.tag == FAULT);
+    // The result of a check is known at its end.
+    let when = |note: &Note| if note.tag == "$ Checker" { note.end.max(note.start) } else { note.start };
+    let mut moments: Vec<_> = notes().map(|(number, note)| (when(note), number, Some(note))).collect();
+    // What lasts to the end of the test is closed just before the last note.
+    let over = notes().last().filter(|(_, note)| note.tag != FAULT).map_or(0, |(number, _)| number - 1);
+    let mut starts = faults().skip(1).map(|(_, note)| note.start);
+    for (number, note) in faults() {
+        let seam = if note.end >= EPOCH_NS_MIN { SEAM_NS } else { SEAM_PLACES };
+        if starts.next().map_or(number != over, |start| start.saturating_sub(note.end) > seam) {
+            moments.push((note.end.max(note.start), number, None));
+        }
+    }
+    moments.sort_by_key(|(time, number, _)| (*time, *number));
+    moments
+}
+
+fn tell(notes: &[Note], draft: &mut Draft) {
+    let (strand, anyone) = (draft.strand(None, None, 0), draft.server("0"));
+    let size = notes.first().and_then(|note| note.description.strip_suffix(" servers)")?.rsplit_once('('));
+    for id in 0..size.and_then(|(_, size)| size.parse::<u8>().ok()).unwrap_or(0) {
+        draft.server(&id.to_string());
+    }
+    let mut fault = Fault::default();
+    for (time, number, note) in moments(notes) {
+        let facts = match note {
+            None => fault.change(Fault::default(), anyone),
+            Some(note)
+                if note.tag == FAULT
+                    && let Some(next) = Fault::of(&note.description, draft) =>
+            {
+                fault.change(next, anyone)
+            }
+            Some(Note { tag, description, .. }) => {
+                let text = format!("{}: {description}", tag.trim_start_matches("$ "));
+                vec![(anyone, What::Remark { text: text.into() })]
+            }
+        };
+        let at_us = (time >= EPOCH_NS_MIN).then_some(time / 1000);
+        facts.into_iter().for_each(|(server, what)| draft.tell(strand, server, number, at_us, what));
+    }
+    // In a sentence, a bare number would read as a count.
+    for names in &mut draft.servers {
+        names.label = Some(say!("foreign-numbered", number = names.ids[0].as_str()).into());
+    }
+}

@@ -1,0 +1,209 @@
+//! Runs of TLA+ specifications: what TLC prints of a counterexample, or writes with `-dumpTrace json` (`_JsonTrace.tla` in
+//! tlaplus/tlaplus), and traces in ITF, as Apalache and Quint write them.
+//!
+//! Specifications are read by the names that Ongaro's raft.tla has for its variables: currentTerm, state, votedFor, log and commitIndex. Seen
+//! with TLC 2.15 and Quint 0.30.
+
+use super::Reader;
+use super::lines::LineReader;
+use crate::i18n::say;
+use crate::import::account::{Kind, Last, Role, Server, What};
+use crate::import::checksums::content;
+use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::tla::Value;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, HashMap};
+
+/// The variables of a state.
+type State = BTreeMap<String, Value>;
+
+const READ: [&str; 5] = ["currentTerm", "state", "votedFor", "log", "commitIndex"];
+
+/// The servers as they were in the last state.
+#[derive(Default)]
+struct States {
+    strand: Option<StrandId>,
+    servers: HashMap<Server, Before>,
+}
+
+#[derive(Clone, Default)]
+struct Before {
+    term: u64,
+    role: Option<Role>,
+    vote: Option<String>,
+    log: Vec<Last>,
+    contents: Vec<u64>,
+    commit: u64,
+}
+
+impl States {
+    /// Tells what is new in a state.
+    fn tell(&mut self, at: u64, state: &State, draft: &mut Draft) {
+        let Some(terms) = state.get("currentTerm").map(Value::by_name).filter(|terms| !terms.is_empty())
+        else {
+            return draft.damaged(at, say!("foreign-no-term"));
+        };
+        if self.strand.is_none() {
+            let others = state.keys().filter(|name| !READ.contains(&name.as_str()));
+            others.for_each(|_| draft.left_out(Left::Variables));
+        }
+        let strand = *self.strand.get_or_insert_with(|| draft.strand(None, None, 0));
+        let names: Vec<&String> = terms.iter().map(|(name, _)| name).collect();
+        for (name, term) in &terms {
+            let server = draft.server(name);
+            let of = |variable: &str| {
+                let all = state.get(variable).map(Value::by_name).unwrap_or_default();
+                all.into_iter().find(|(other, _)| other == name).map(|(_, value)| value)
+            };
+            let term = term.number().unwrap_or(0);
+            let before = self.servers.entry(server).or_default();
+            let now = Before::of(term, &of);
+            for what in before.changes(&now, &names, draft) {
+                draft.tell(strand, server, at, None, what);
+            }
+            *before = now;
+        }
+    }
+}
+
+impl Before {
+    fn of<'a>(term: u64, of: &dyn Fn(&str) -> Option<&'a Value>) -> Before {
+        let role = of("state").and_then(Value::word).and_then(|word| {
+            let word = word.to_lowercase();
+            let roles = [
+                ("leader", Role::Leader),
+                ("precandidate", Role::PreCandidate),
+                ("candidate", Role::Candidate),
+                ("follower", Role::Follower),
+            ];
+            roles.into_iter().find(|(name, _)| word.contains(name)).map(|(_, role)| role)
+        });
+        let entries = if let Some(Value::Sequence(entries)) = of("log") { entries.as_slice() } else { &[] };
+        let last = |(index, entry): (u64, &Value)| {
+            let term = entry.field("term").unwrap_or(entry).number().unwrap_or(0);
+            Last { index, term }
+        };
+        Before {
+            term,
+            role,
+            vote: of("votedFor").and_then(Value::word),
+            log: (1..).zip(entries).map(last).collect(),
+            contents: entries.iter().map(|entry| content(format!("{entry:?}").as_bytes())).collect(),
+            commit: of("commitIndex").and_then(Value::number).unwrap_or(0),
+        }
+    }
+
+    /// What has changed up to now; nobody but a server can be voted for.
+    fn changes(&self, now: &Before, servers: &[&String], draft: &mut Draft) -> Vec<What> {
+        let mut changes = Vec::new();
+        let term = now.term;
+        // A server that starts again forgets what is committed, and nothing else does that.
+        if now.commit == 0 && self.commit > 0 {
+            changes.push(What::Started);
+        }
+        if term != self.term {
+            changes.push(What::Term { term });
+        }
+        if let Some(role) = now.role.filter(|_| (now.role, term) != (self.role, self.term)) {
+            changes.push(What::Role { role, term });
+        }
+        let vote = now.vote.as_ref().filter(|_| (&now.vote, term) != (&self.vote, self.term));
+        if let Some(candidate) = vote.filter(|vote| servers.contains(vote)) {
+            changes.push(What::Vote { term, candidate: draft.server(candidate), logs: None });
+        }
+        let same = self.contents.iter().zip(&now.contents).take_while(|(was, is)| was == is).count();
+        if same == now.log.len() && same < self.log.len() {
+            changes.push(What::LogEnd { index: same as u64 });
+        }
+        let entries = now.log.iter().zip(&now.contents).skip(same);
+        changes.extend(entries.map(|(last, content)| What::Entry {
+            last: *last,
+            kind: Kind::Data,
+            content: *content,
+        }));
+        if now.commit != self.commit {
+            changes.push(What::Commit { index: now.commit });
+        }
+        changes
+    }
+}
+
+/// What TLC prints: states of lines `/\ variable = value`, which may go on in the next lines.
+#[derive(Default)]
+pub(super) struct Tlc {
+    states: States,
+    /// The line on which the state began, and what is known of it.
+    state: Option<(u64, State)>,
+    variable: String,
+}
+
+impl LineReader for Tlc {
+    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+        if line.starts_with("State ") && line.contains(':') {
+            self.end(draft);
+            self.state = Some((number, State::new()));
+        } else if self.state.is_none() {
+            // What else TLC says, before the first state and after the last one.
+        } else if line.trim().is_empty() {
+            self.end(draft);
+        } else {
+            if line.starts_with("/\\ ") {
+                self.variable(draft);
+            }
+            self.variable.push_str(line);
+            self.variable.push('\n');
+        }
+    }
+
+    fn end(&mut self, draft: &mut Draft) {
+        self.variable(draft);
+        if let Some((at, state)) = self.state.take() {
+            self.states.tell(at, &state, draft);
+        }
+    }
+}
+
+impl Tlc {
+    /// A variable is complete.
+    fn variable(&mut self, draft: &mut Draft) {
+        let text = std::mem::take(&mut self.variable);
+        let Some((at, state)) = self.state.as_mut().filter(|_| !text.is_empty()) else { return };
+        let named = text.trim_start_matches("/\\").split_once('=');
+        match named.and_then(|(name, value)| Some((name.trim(), Value::of_text(value)?))) {
+            Some((name, value)) => drop(state.insert(name.into(), value)),
+            None => draft.damaged(*at, say!("foreign-no-value")),
+        }
+    }
+}
+
+/// A trace as one JSON document: in ITF, or as TLC writes it, with a number beside each state.
+pub(super) struct Trace;
+
+impl Reader for Trace {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+        if !last {
+            return 0;
+        }
+        let document = serde_json::from_slice::<Json>(bytes).ok();
+        let all = document.as_ref().and_then(|document| {
+            // The first versions of TLC that wrote JSON had no other fields around the counterexample.
+            let found = document.get("counterexample").unwrap_or(document);
+            document.get("states").or(found.get("state"))?.as_array()
+        });
+        let Some(all) = all else {
+            draft.damaged(1, say!("foreign-no-json"));
+            return bytes.len();
+        };
+        let mut states = States::default();
+        for (number, state) in (1..).zip(all) {
+            let state = state.get(1).unwrap_or(state);
+            let variables =
+                state.as_object().into_iter().flatten().filter(|(name, _)| !name.starts_with('#'));
+            // Quint puts the names of modules before those of variables.
+            let name = |name: &String| name.rsplit("::").next().unwrap_or(name).to_string();
+            let state = variables.map(|(variable, value)| (name(variable), Value::of_itf(value))).collect();
+            states.tell(number, &state, draft);
+        }
+        bytes.len()
+    }
+}

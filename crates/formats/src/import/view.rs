@@ -1,0 +1,277 @@
+//! What there is to see of an account: its story, step by step, with the servers as they were then. Its size is bounded, however
+//! long the account is.
+
+use super::account::{Account, File, Kind, Server, System, What, place};
+use super::diagram::{Point, diagram};
+use super::goal::seek;
+use super::judge::{Judgement, Verdict, judge};
+use super::replay::{Field, Replay, Standing};
+use super::story::{notes, story_ends};
+use crate::check::goal::Goal;
+use crate::i18n::{Said, all, say};
+use crate::raft::{MAX_SERVERS, ServerId};
+use serde::{Deserialize, Serialize};
+
+/// The number of steps kept from the beginning of a story, and from its end.
+const STEPS_KEPT: usize = 1000;
+/// The number of entries kept from the end of each log in a step.
+const ENTRIES_KEPT: usize = 48;
+/// The number of damaged places that are named for each file.
+const DAMAGE_TOLD: usize = 5;
+
+/// What there is to see of an account, in sentences of one language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct View {
+    /// What it is: "etcd, cluster f559c29cf9c42a8b".
+    pub title: String,
+    /// The names of its servers.
+    pub servers: Vec<String>,
+    /// What was read of each file, and what is wrong with it.
+    pub files: Vec<String>,
+    /// What to know before reading the story.
+    pub notes: Vec<String>,
+    /// The story.
+    pub steps: Vec<Step>,
+    /// The space-time diagram, with a point for every step; empty if the files have neither messages nor vector clocks.
+    pub diagram: Vec<Point>,
+    /// Whether the files have terms and roles. A ShiViz log may be of any system.
+    pub is_raft: bool,
+    /// The answers to every question.
+    pub verdicts: Vec<Judged>,
+    /// What came of the goal, if one was looked for.
+    pub goal: Option<Found>,
+}
+
+/// What came of a goal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Found {
+    /// The result, or why there is none.
+    pub sentence: String,
+    /// The step at which it holds.
+    pub step: Option<usize>,
+}
+
+/// A step of the story.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Step {
+    /// The fact that it tells, as its place in [`Account::facts`].
+    pub fact: usize,
+    /// When, in microseconds since the first time in the files; many steps have none.
+    pub at_us: Option<u64>,
+    /// To whom it happened.
+    pub server: Server,
+    /// What happened.
+    pub sentence: String,
+    /// The file and the place that say so.
+    pub place: String,
+    /// Whether it violates a property.
+    pub violates: bool,
+    /// Whether the server's process starts.
+    pub starts: bool,
+    /// How many steps were left out before this one.
+    pub left_out: usize,
+    /// The servers that have changed since the step before.
+    pub changed: Vec<Row>,
+}
+
+/// A server at one step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Row {
+    /// What is known of it.
+    #[serde(flatten)]
+    pub standing: Standing,
+    /// The terms and kinds of its last entries, where the files have entries.
+    pub entries: Vec<(u64, Kind)>,
+    /// Whether it is known to have crashed or left.
+    pub down: bool,
+    /// The number of its group, while the network is split.
+    pub group: Option<usize>,
+    /// Where each of [`Field::ALL`] is known from.
+    places: Vec<Option<String>>,
+}
+
+impl Row {
+    /// The file and the place from which a field is known, if any file has told it so far.
+    #[must_use]
+    pub fn place(&self, field: Field) -> Option<&str> {
+        self.places.get(field as usize)?.as_deref()
+    }
+}
+
+/// An answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Judged {
+    /// What was asked; several questions, if none of them can be answered for the same reason.
+    pub question: String,
+    /// What came of it.
+    pub verdict: Verdict,
+    /// Why.
+    pub sentence: String,
+    /// The step that violates it.
+    pub step: Option<usize>,
+}
+
+/// What an account is called.
+#[must_use]
+pub fn title(account: &Account) -> Said {
+    let (system, is_group) = (account.system.name(), account.system.family() == System::Nats);
+    match account.cluster.as_deref() {
+        Some(cluster) => say!("foreign-title-cluster", is_group, system, cluster),
+        None => system,
+    }
+}
+
+/// What goals call the servers that have these names.
+#[must_use]
+pub fn goal_names<'a>(names: impl Iterator<Item = &'a String>) -> Said {
+    let pairs = ServerId::first(MAX_SERVERS).zip(names).map(|(id, name)| format!("{id} = {name}"));
+    say!("foreign-goal-names", names = all(pairs))
+}
+
+/// What was read of a file and what was left out, then what is wrong with it.
+#[must_use]
+pub fn told(file: &File) -> Vec<Said> {
+    let (name, kind, facts) = (file.name.as_str(), file.system.file(), file.facts);
+    let read = match file.left_out.is_empty() {
+        true => say!("foreign-read", name, kind, facts),
+        false => {
+            let left_out = all(file.left_out.iter().map(|left| left.what.clone()));
+            say!("foreign-read-partly", name, kind, facts, left_out)
+        }
+    };
+    let damage = file.damage.iter().take(DAMAGE_TOLD);
+    let damage = damage
+        .map(|damage| say!("foreign-damage", place = place(file, damage.at), what = damage.what.clone()));
+    let more = file.damage.len().saturating_sub(DAMAGE_TOLD);
+    let more = (more > 0).then(|| say!("foreign-more-damage", count = more));
+    std::iter::once(read).chain(damage).chain(more).collect()
+}
+
+impl View {
+    /// What there is to see of an account.
+    #[must_use]
+    pub fn of(account: &Account) -> View {
+        View::with_goal(account, None)
+    }
+
+    /// The same, with a step for the first moment at which a goal holds.
+    #[must_use]
+    pub fn with_goal(account: &Account, goal: Option<&Goal>) -> View {
+        let judgements = judge(account);
+        let mut lines = lines(account, &judgements);
+        let goal = goal.map(|goal| find(account, &judgements, goal, &mut lines));
+        // What happened after the last line belongs to the picture, too.
+        lines.extend(account.facts.len().checked_sub(1).map(|last| Told::at(last, say!("foreign-end"))));
+        let steps = steps(account, lines);
+        View {
+            title: title(account).into(),
+            servers: account.servers.iter().map(|named| named.name.clone()).collect(),
+            files: account.files.iter().flat_map(told).map(String::from).collect(),
+            notes: notes(account).into_iter().map(String::from).collect(),
+            verdicts: verdicts(&judgements, &steps),
+            diagram: diagram(account, &steps.iter().map(|step| step.fact).collect::<Vec<_>>()),
+            is_raft: account.system.tells_terms(),
+            steps,
+            goal,
+        }
+    }
+}
+
+/// What can't be judged for the same reason is one answer, after all others.
+fn verdicts(judgements: &[Judgement], steps: &[Step]) -> Vec<Judged> {
+    let (unknown, known): (Vec<_>, Vec<_>) =
+        judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
+    let answers = known.chunks(1).chain(unknown.chunk_by(|one, next| one.sentence == next.sentence));
+    let verdicts = answers.map(|same| {
+        let sentence = String::from(same[0].sentence.clone());
+        Judged {
+            question: all(same.iter().map(|judgement| judgement.question.name())).to_string(),
+            verdict: same[0].verdict,
+            step: steps.iter().position(|step| step.violates && step.sentence == sentence),
+            sentence,
+        }
+    });
+    verdicts.collect()
+}
+
+/// A line that becomes a step.
+struct Told {
+    fact: usize,
+    sentence: Said,
+    violates: bool,
+    left_out: usize,
+}
+
+impl Told {
+    fn at(fact: usize, sentence: Said) -> Told {
+        Told { fact, sentence, violates: false, left_out: 0 }
+    }
+}
+
+/// The story with the violations in it.
+fn lines(account: &Account, judgements: &[Judgement]) -> Vec<Told> {
+    let (story, left_out) = story_ends(account, STEPS_KEPT);
+    let mut lines: Vec<Told> = story.into_iter().map(|line| Told::at(line.fact, line.sentence)).collect();
+    if let Some(line) = lines.get_mut(STEPS_KEPT) {
+        line.left_out = left_out;
+    }
+    for judgement in judgements.iter().filter(|judgement| judgement.verdict == Verdict::Violated) {
+        let line = |fact: &usize| Told { violates: true, ..Told::at(*fact, judgement.sentence.clone()) };
+        lines.extend(judgement.facts.iter().max().map(line));
+    }
+    lines.sort_by_key(|line| (line.fact, line.violates));
+    lines
+}
+
+/// Looks for a goal, and adds a line where it holds.
+fn find(account: &Account, judgements: &[Judgement], goal: &Goal, lines: &mut Vec<Told>) -> Found {
+    let insert = |fact| {
+        let step = lines.partition_point(|line| line.fact <= fact);
+        lines.insert(step, Told::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
+        step
+    };
+    match seek(account, judgements, goal) {
+        Ok(sought) => Found { sentence: sought.sentence(account).into(), step: sought.fact.map(insert) },
+        Err(sentence) => Found { sentence, step: None },
+    }
+}
+
+/// The servers at each line.
+fn steps(account: &Account, lines: Vec<Told>) -> Vec<Step> {
+    let start = account.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
+    let mut replay = Replay::of(account);
+    let mut happened = 0;
+    let mut rows = vec![None; account.servers.len()];
+    let step = |Told { fact: number, violates, sentence, left_out }| {
+        let starts = happened <= number && account.facts[number].what == What::Started;
+        while happened <= number && replay.step(&mut |_, _, _| {}) {
+            happened += 1;
+        }
+        let now = (0..).zip(&mut rows).filter_map(|(server, before)| {
+            let standing = replay.standing(server);
+            let fault = (replay.is_down(server), replay.group(server));
+            let now = (replay.sources(&standing), standing, replay.last_entries(server, ENTRIES_KEPT), fault);
+            let (sources, standing, entries, (down, group)) =
+                (before.as_ref() != Some(&now)).then(|| before.insert(now).clone())?;
+            let places = sources.map(|fact| Some(account.place(&account.facts[fact?]).into()));
+            Some(Row { standing, entries, down, group, places: places.into() })
+        });
+        let fact = &account.facts[number];
+        Step {
+            fact: number,
+            changed: now.collect(),
+            at_us: fact.at_us.and_then(|at_us| at_us.checked_sub(start)?.try_into().ok()),
+            server: fact.server,
+            sentence: sentence.into(),
+            place: account.place(fact).into(),
+            starts,
+            violates,
+            left_out,
+        }
+    };
+    lines.into_iter().map(step).collect()
+}

@@ -1,0 +1,184 @@
+//! Whether a run leads to a state, for programs: what speaks against it, or the run, looked for within
+//! bounds that end in seconds.
+
+use crate::explore::{self, Bound, Bounds, Ended, Found, Gesture, Grain, Search, advice};
+use crate::i18n::{Said, say};
+use crate::raft::Rules;
+use crate::sim::notation;
+use crate::spelling::shortened;
+use crate::timeline::{Recording, Run, Start};
+use serde::{Deserialize, Serialize};
+
+/// The most states that are looked at where nobody says: some seconds.
+const STATES: u64 = 500_000;
+/// The most that can be asked for: a minute or several.
+const STATES_MAX: u64 = 5_000_000;
+/// The most memory that a search takes, in bytes.
+const BYTES_MAX: u64 = 1 << 30;
+/// The longest run that is looked for.
+const STEPS_MAX: u32 = 60;
+/// The highest term, and the longest log, that a search takes.
+const HIGHEST: u64 = 1000;
+
+/// How far a run is looked for. What is missing is as usual.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct Limits {
+    terms: Option<u64>,
+    logs: Option<u64>,
+    restarts: Option<u8>,
+    messages: Option<u8>,
+    states: Option<u64>,
+}
+
+/// What came of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Reached {
+    /// The run that leads there.
+    pub recording: Option<Recording>,
+    /// Its steps, in words.
+    pub steps: Vec<String>,
+    /// What speaks against the state, in sentences.
+    pub objections: Vec<String>,
+    /// What came of it, in a sentence or two.
+    pub sentence: String,
+}
+
+/// What speaks against the state that a run starts in, in sentences; nothing where nothing is known to.
+#[must_use]
+pub fn objections(start: &Start) -> Vec<String> {
+    let Start::State(text) = start else { return Vec::new() };
+    notation::parse(text).map_or_else(|_| Vec::new(), |states| against(&states))
+}
+
+fn against(states: &[notation::Shorthand]) -> Vec<String> {
+    notation::objections(states).iter().map(ToString::to_string).collect()
+}
+
+/// Looks for a run that leads to a state in shorthand, as far as `limits` says: a JSON object with any of
+/// `terms`, `logs` (the highest term, the longest log), `restarts`, `messages` (the most in a run; held at
+/// once) and `states` (the most to look at).
+///
+/// # Errors
+/// A sentence that says what is wrong with the state or the limits.
+pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
+    let states = notation::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
+    let start = explore::fresh(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
+    let limits: Limits = serde_json::from_str(limits).map_err(|why| {
+        let why = why.to_string();
+        let words = why.rsplit_once(" at line ").map_or(why.as_str(), |(words, _)| words);
+        shortened(say!("error-limits-unreadable", why = words).into())
+    })?;
+    limits.check(&states)?;
+    let mut reached =
+        Reached { recording: None, steps: Vec::new(), objections: against(&states), sentence: String::new() };
+    if !reached.objections.is_empty() {
+        reached.sentence = format!("{}.", notation::unreachable());
+        return Ok(reached);
+    }
+    let (gestures, sentence) = match explore::way(&states) {
+        Some(gestures) => (gestures, say!("goal-run-constructed")),
+        None => {
+            let search = within(&states, limits)?;
+            let found = explore::search(&search, |_| true);
+            let states = found.progress.states;
+            match found.run.clone() {
+                Some(gestures) => (gestures, say!("goal-run-shortest", states)),
+                None => return Ok(Reached { sentence: not_found(&search, &found).into(), ..reached }),
+            }
+        }
+    };
+    let (recording, steps) = replayed(start, &states, &gestures)?;
+    Ok(Reached { recording: Some(recording), steps, sentence: sentence.into(), ..reached })
+}
+
+/// The run of the gestures that lead to a state, and its steps in words.
+fn replayed(
+    start: Run,
+    states: &[notation::Shorthand],
+    gestures: &[Gesture],
+) -> Result<(Recording, Vec<String>), String> {
+    let mut steps = Vec::new();
+    let run =
+        explore::arrive(start, states, Grain::Gesture, gestures, |_, step| steps.push(format!("{step}.")));
+    let run = run.map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;
+    Ok((run.recording(), steps))
+}
+
+impl Limits {
+    /// Whether it can be looked so far. What is wrong is told even where nothing has to be searched.
+    fn check(self, states: &[notation::Shorthand]) -> Result<(), String> {
+        let (term, log) = explore::extent(states);
+        let asked = [
+            ("terms", self.terms, term, HIGHEST),
+            ("logs", self.logs, log, HIGHEST),
+            ("states", self.states, 1, STATES_MAX),
+        ];
+        let wrong = asked
+            .into_iter()
+            .find(|(_, asked, least, most)| asked.is_some_and(|asked| !(*least..=*most).contains(&asked)));
+        let Some((name, _, least, most)) = wrong else { return Ok(()) };
+        Err(say!("error-limit-of-state", name, least = least.to_string(), most = most.to_string()).into())
+    }
+}
+
+/// The search that was asked for.
+fn within(states: &[notation::Shorthand], limits: Limits) -> Result<Search, String> {
+    let search = explore::search_for(states, Grain::Gesture)
+        .map_err(|why| String::from(say!("error-state-not-searchable", why)))?;
+    let usual = search.bounds;
+    let bounds = Bounds {
+        term_max: limits.terms.unwrap_or(usual.term_max),
+        log_max: limits.logs.unwrap_or(usual.log_max),
+        restarts_max: limits.restarts.unwrap_or(usual.restarts_max),
+        messages_max: limits.messages.unwrap_or(usual.messages_max),
+        ..usual
+    };
+    let states_max = limits.states.unwrap_or(STATES);
+    Ok(Search { bounds, states_max, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, threads: 1, ..search })
+}
+
+/// How far it was looked for, and what to do.
+fn not_found(within: &Search, found: &Found) -> Said {
+    let (states, depth) = (found.progress.states, found.progress.depth);
+    let fields = fields(within, found);
+    let advised = fields.is_some();
+    let bounds = fields.unwrap_or_default();
+    match found.ended {
+        Ended::Exhausted => say!("goal-no-run-within", states, advised, bounds),
+        Ended::Steps => say!("goal-no-run-of-steps", depth, states),
+        Ended::Memory => {
+            say!("goal-no-run-in-memory", depth, states, mib = within.bytes_max >> 20, advised, bounds)
+        }
+        _ => say!("goal-no-run-of-states", depth, states, advised, bounds),
+    }
+}
+
+/// Bounds to try instead, as they are written; nothing where there are none.
+fn fields(within: &Search, found: &Found) -> Option<String> {
+    let field = |(bound, value): (Bound, u64)| format!("{}: {value}", bound.name());
+    let fields: Vec<String> = advice(within, found).into_iter().map(field).collect();
+    (!fields.is_empty()).then(|| fields.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::ServerId;
+
+    #[test]
+    fn a_search_that_runs_out_of_memory_says_how_much_it_had() {
+        let states = notation::parse("S1:L4 1234 / S2:F4 1234 / S3:F4 1234").unwrap();
+        let search = Search { bytes_max: 1 << 20, ..within(&states, Limits::default()).unwrap() };
+        let why = not_found(&search, &explore::search(&search, |_| true)).to_string();
+        assert!(why.replace('\u{a0}', " ").contains("Then the search ran out of memory (1 MiB, "), "{why}");
+    }
+
+    #[test]
+    fn a_gesture_that_cannot_be_replayed_is_reported_as_a_bug() {
+        let start = explore::fresh(3, Rules::ALL_ON).unwrap();
+        // A follower has no heartbeat timer.
+        let why = replayed(start, &[], &[Gesture::Beat(ServerId::new(1).unwrap())]).unwrap_err();
+        assert!(why.starts_with("The run that was found cannot be replayed (S1"), "{why}");
+    }
+}

@@ -1,0 +1,211 @@
+//! Answers: tables of servers, logs and rules, and what became of requests.
+
+use super::line::{Line, error, table, text};
+use super::members;
+use crate::explain;
+use crate::i18n::{Arg, Said, say};
+use crate::kv::{Command, Op};
+use crate::raft::{Entry, Index, Payload, Rule, Rules, ServerId};
+use crate::sim::{Finished, LinkPreset, Outcome, Schedule, Server, World, notation};
+
+/// How many entries of a log are shown, from the end.
+const SHOWN_MAX: u64 = 100;
+/// How many entries of each log are shown side by side, from the end.
+const ABREAST_MAX: u64 = 10;
+/// How many letters of an entry are shown.
+const TEXT_SHOWN: usize = 60;
+
+/// Every server in a row.
+pub(super) fn status(world: &World) -> Line {
+    let columns = ["server", "role", "term", "status", "heard", "leader"];
+    table(&columns, world.servers().iter().map(|server| row(world, server)))
+}
+
+fn row(world: &World, server: &Server) -> Vec<String> {
+    let node = &server.node;
+    let status = match (server.up, server.paused) {
+        (false, _) => "down",
+        (true, true) => "paused",
+        (true, false) => "running",
+    };
+    let ago = |at_us| Arg::Time(world.now_us().saturating_sub(at_us));
+    let heard = server.heard.map(|(from, at_us)| say!("console-heard", from, ago = ago(at_us)).into());
+    let leader = node.leader().filter(|_| server.up).map(|leader| {
+        if leader == node.id() {
+            say!("console-leads-itself", server = leader).into()
+        } else {
+            leader.to_string()
+        }
+    });
+    let nobody = || "–".to_string();
+    vec![
+        node.id().to_string(),
+        members::state(world, server),
+        number(node.term()),
+        say!("console-status", status).into(),
+        heard.unwrap_or_else(nobody),
+        leader.unwrap_or_else(nobody),
+    ]
+}
+
+/// A number in a cell.
+fn number(number: impl Into<Arg>) -> String {
+    number.into().to_string()
+}
+
+/// All logs side by side.
+pub(super) fn logs(world: &World) -> Line {
+    let shorthand = notation::of_world(world);
+    let rows = world.servers().iter().zip(&shorthand).map(|(server, short)| {
+        let last = server.node.log().last_index();
+        vec![short.server.to_string(), number(last), number(short.commit), abreast(server)]
+    });
+    table(&["server", "lastIndex", "commitIndex", "log"], rows)
+}
+
+/// The last entries of a log in one cell.
+fn abreast(server: &Server) -> String {
+    let log = server.node.log();
+    let last = log.last_index();
+    let first = (last.0.saturating_sub(ABREAST_MAX) + 1).max(log.first_index().0);
+    let shown = (first..=last.0).filter_map(|index| log.get(Index(index)));
+    let shown: Vec<String> = shown.map(|entry| format!("{}:{}", entry.term, command(entry))).collect();
+    let text = shown.join(" · ");
+    match (shown.is_empty(), first) {
+        (true, 1) => say!("console-log-cell-empty").into(),
+        (true, _) => say!("console-log-cell-compacted", index = last).into(),
+        (false, 1) => text,
+        (false, _) => say!("console-log-cell-earlier", count = first - 1, log = text).into(),
+    }
+}
+
+/// One log, entry by entry.
+pub(super) fn log(world: &World, id: ServerId) -> Vec<Line> {
+    let Some(server) = world.server(id) else {
+        let last = world.ids().last().map_or_else(String::new, |last| last.to_string());
+        return vec![error(say!("console-no-server", server = id, last))];
+    };
+    let log = server.node.log();
+    let last = log.last_index();
+    let base = log.base_index();
+    if last < log.first_index() {
+        let said = match base.0 {
+            0 => say!("console-log-empty", server = id),
+            _ => say!("console-log-compacted", server = id, index = base),
+        };
+        return vec![text(said)];
+    }
+    let first = (last.0 + 1).saturating_sub(SHOWN_MAX).max(log.first_index().0);
+    let rows = (first..=last.0).filter_map(|index| {
+        let entry = log.get(Index(index))?;
+        Some(vec![number(index), number(entry.term), command(entry), fate(server, Index(index)).into()])
+    });
+    let table = table(&["index", "term", "command", "state"], rows);
+    let covered = (base.0 > 0).then(|| say!("console-log-covered", index = base));
+    let before = (first > log.first_index().0)
+        .then(|| say!("console-log-last", shown = SHOWN_MAX, count = last.0 - base.0));
+    covered.into_iter().chain(before).map(text).chain([table]).collect()
+}
+
+fn fate(server: &Server, index: Index) -> Said {
+    let node = &server.node;
+    let state = if index <= node.applied() {
+        "applied"
+    } else if index <= node.commit() {
+        "committed"
+    } else if index <= node.durable_index() {
+        "onDisk"
+    } else {
+        "inMemory"
+    };
+    say!("console-entry-state", state)
+}
+
+fn command(entry: &Entry) -> String {
+    let text = match &entry.payload {
+        Payload::Noop => return say!("console-entry-noop").into(),
+        Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.to_string()),
+        Payload::Configuration(configuration) => {
+            let members = explain::members(configuration);
+            Some(say!("console-entry-configuration", members).into())
+        }
+    };
+    let text = text.unwrap_or_else(|| say!("console-entry-unknown").into());
+    match text.char_indices().nth(TEXT_SHOWN) {
+        Some((cut, _)) => format!("{}…", &text[..cut]),
+        None => text,
+    }
+}
+
+/// All ways in which links fail that have a name.
+pub(super) fn link_presets() -> Line {
+    let row = |preset: &LinkPreset| vec![preset.name().into(), preset.sentence().into()];
+    table(&["preset", "does"], LinkPreset::ALL.iter().map(row))
+}
+
+/// All schedules in force.
+pub(super) fn schedules(world: &World) -> Line {
+    let running = world.schedules().running();
+    if running.is_empty() {
+        return text(say!("console-no-schedules"));
+    }
+    let time = |us| Arg::Time(us).to_string();
+    let row = |schedule: &Schedule| {
+        vec![
+            schedule.fault.to_string(),
+            time(schedule.every_us),
+            match schedule.for_us {
+                Some(us) => time(us),
+                None if schedule.fault.ends() => say!("console-permanent").into(),
+                None => "–".into(),
+            },
+            time(schedule.next_us - world.now_us()),
+        ]
+    };
+    table(&["fault", "every", "lasts", "next"], running.iter().map(row))
+}
+
+/// What background clients ask.
+pub(super) fn workload(world: &World) -> Line {
+    let every_us = world.options().workload_every_us;
+    text(match world.workload() {
+        Some(workload) => say!("console-workload", what = explain::load(workload)),
+        None if every_us > 0 => say!("console-workload-option", every = Arg::Time(every_us)),
+        None => say!("console-no-workload"),
+    })
+}
+
+/// All rules.
+pub(super) fn rules(rules: Rules) -> Line {
+    let row = |rule: &Rule| {
+        let on = if rules.is_on(*rule) { "on" } else { "off" };
+        vec![rule.name().into(), on.into(), rule.title().into(), rule.section().into()]
+    };
+    table(&["name", "value", "rule", "source"], Rule::ALL.iter().map(row))
+}
+
+/// What became of a request.
+pub(super) fn finished(finished: &Finished) -> Line {
+    let Finished { op, called_us, returned_us, outcome, .. } = finished;
+    let (op, took) = (spelled(op), Arg::Time(returned_us - called_us));
+    match outcome {
+        Outcome::Done(output) => text(say!("console-request-done", op, took, output = output.to_string())),
+        Outcome::Failed => error(say!("console-request-failed", op, took)),
+        Outcome::Unknown => error(say!("console-request-unknown", op, took)),
+    }
+}
+
+/// An operation as one would type it.
+fn spelled(op: &Op) -> String {
+    match op {
+        Op::Put { key, value } => format!("put {key} {value}"),
+        Op::Get { key } => format!("get {key}"),
+        Op::Delete { key } => format!("delete {key}"),
+        Op::Append { key, value } => format!("append {key} {value}"),
+        Op::Cas { key, expect, value } => format!("cas {key} {} {value}", expect.as_deref().unwrap_or("-")),
+        Op::Set { value } => format!("set {value}"),
+        Op::Submit { text } => format!("submit {text}"),
+        Op::Increment { key } => format!("increment {key}"),
+        Op::Register { .. } => say!("console-open-session").into(),
+    }
+}

@@ -1,0 +1,75 @@
+//! `state S2 leader`, by legal means: it times out again and again until it wins.
+
+use super::hands::Hands;
+use super::line::refused;
+use crate::explain::ballot;
+use crate::i18n::{Arg, Said, say};
+use crate::raft::{RoleName, ServerId, Timer};
+use crate::sim::{Action, World};
+use crate::timeline::RUN_US_MAX;
+
+/// How often it stands at most.
+const ELECTIONS_MAX: u32 = 60;
+/// How much may happen meanwhile.
+const EVENTS_MAX: u64 = 100_000;
+/// The longest that one election is waited for, in microseconds.
+const PATIENCE_US_MAX: u64 = 5_000_000;
+
+/// Makes a server the leader, letting time go by. Says how that went.
+///
+/// # Errors
+/// Why it can't be, in one sentence: who would refuse and why, or who can't be reached.
+pub(super) fn elect(hands: &mut Hands, server: ServerId) -> Result<Said, Said> {
+    let (began_us, events) = (hands.run.run().world().now_us(), hands.run.run().world().events());
+    if leads(hands.run.run().world(), server) {
+        return Ok(say!("console-leads", server));
+    }
+    let timeout = Action::Fire { server, timer: Timer::Election };
+    for elections in 1..=ELECTIONS_MAX {
+        hands.run.run().world().check(&timeout).map_err(|refusal| refused(&refusal))?;
+        let ballot = ballot(hands.run.run().world(), server)
+            .map_err(|why| say!("console-refused", why, hint = "none"))?;
+        if let Some(why) = ballot.why_not() {
+            return Err(say!("console-cannot-win", server, why, led = ballot.led));
+        }
+        hands.act(timeout.clone()).map_err(|refusal| refused(&refusal))?;
+        if hands.run.run().world().is_manual() && !leads(hands.run.run().world(), server) {
+            return Ok(say!("console-manual-election", server));
+        }
+        wait(hands, server);
+        let world = hands.run.run().world();
+        if leads(world, server) {
+            let took = Arg::Time(world.now_us() - began_us);
+            let term = world.server(server).map(|server| server.node.term()).unwrap_or_default();
+            return Ok(say!("console-elected", server, term, elections, took));
+        }
+        if world.events() - events > EVENTS_MAX || world.now_us() >= RUN_US_MAX {
+            break;
+        }
+    }
+    Err(say!("console-not-elected", server))
+}
+
+fn leads(world: &World, id: ServerId) -> bool {
+    world.server(id).is_some_and(|server| server.up && server.node.is_leader())
+}
+
+/// Lets time go by until the election is over one way or the other.
+fn wait(hands: &mut Hands, id: ServerId) {
+    let world = hands.run.run().world();
+    let options = world.options();
+    let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;
+    let patience_us = round_us.max(options.election.max_us).min(PATIENCE_US_MAX);
+    let until_us = (world.now_us() + patience_us).min(RUN_US_MAX);
+    let events = world.events() + EVENTS_MAX;
+    while hands.run.next_us().is_some_and(|next_us| next_us <= until_us) {
+        hands.run.step();
+        let world = hands.run.run().world();
+        let stands = world.server(id).is_some_and(|server| {
+            matches!(server.node.role().name(), RoleName::Candidate | RoleName::PreCandidate)
+        });
+        if !stands || world.events() > events {
+            return;
+        }
+    }
+}

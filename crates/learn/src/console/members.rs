@@ -1,0 +1,115 @@
+//! Who the cluster is made of: changes, as several actions where servers have to start first, and a table
+//! of what everybody goes by.
+
+use super::hands::Hands;
+use super::line::{Line, table, why_not};
+use crate::i18n::{Arg, Said, say};
+use crate::raft::quorum::majority_of;
+use crate::raft::{Change, Configuration, Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Unobserved};
+use crate::sim::{Action, Anyone, Refusal, Server, World};
+
+/// Asks the leader for a change. Servers that are to join and are not there start first; nothing is done if
+/// the leader would not do it.
+pub(super) fn change(hands: &mut Hands, change: Change) -> Vec<Line> {
+    let world = hands.run.run().world();
+    let known: ServerSet = world.ids().collect();
+    let named = match &change {
+        Change::Add(id) | Change::Learner(id) => [*id].into_iter().collect(),
+        Change::Joint { voters, learners, .. } => voters.or(*learners),
+        Change::Remove(_) | Change::Leave => ServerSet::EMPTY,
+    };
+    let boots = named.minus(known).iter().map(|server| Action::Boot { server });
+    let actions: Vec<Action> = boots.chain([Action::Change { change, at: None }]).collect();
+    match tried(world, &actions) {
+        Ok(()) => actions.into_iter().map(|action| hands.act_and_say(action, 0)).collect(),
+        Err(refusal) => vec![why_not(&refusal)],
+    }
+}
+
+/// A new server, under that name or the next one.
+pub(super) fn boot(hands: &mut Hands, server: Option<ServerId>) -> Line {
+    match server.or_else(|| next_name(hands.run.run().world())) {
+        Some(server) => hands.act_and_say(Action::Boot { server }, 0),
+        None => why_not(&Refusal::Full),
+    }
+}
+
+/// The first name that nobody has had yet.
+pub(super) fn next_name(world: &World) -> Option<ServerId> {
+    let next = world.servers().len() as u8 + 1;
+    ServerId::new(next).filter(|_| next <= MAX_SERVERS)
+}
+
+/// What would come of these actions, tried on a copy.
+fn tried(world: &World, actions: &[Action]) -> Result<(), Refusal> {
+    let mut world = world.clone();
+    actions
+        .iter()
+        .try_for_each(|action| world.act(action, &mut Anyone::of(&mut Unobserved, &mut Vec::new())).map(drop))
+}
+
+/// The configuration that counts: that of whoever leads the latest term, else the one that stands furthest
+/// in a log.
+fn in_force(world: &World) -> Configuration {
+    let up = world.servers().iter().filter(|server| server.up);
+    let server = world.leader().or_else(|| up.max_by_key(|server| server.node.log().configuration_index()));
+    server.map(|server| *server.node.configuration()).unwrap_or_default()
+}
+
+/// What a server is: its role, and whether it is a voter.
+pub(super) fn state(world: &World, server: &Server) -> String {
+    let node = &server.node;
+    let configuration = in_force(world);
+    let id = node.id();
+    let named = |role: &str| say!("console-role", role);
+    let role = match node.role().name() {
+        _ if server.retired => return named("lost").into(),
+        _ if !server.up => return "–".into(),
+        RoleName::Follower => "follower",
+        RoleName::PreCandidate => "preCandidate",
+        RoleName::Candidate => "candidate",
+        RoleName::Leader => "leader",
+    };
+    let standing = match () {
+        () if configuration.all_voters().contains(id) => return named(role).into(),
+        () if configuration.learners.contains(id) => "learner",
+        () if node.configuration().members().is_empty() => "new",
+        () => "removed",
+    };
+    match role {
+        "follower" => named(standing).into(),
+        _ => say!("console-role-of-outsider", role = named(role), standing = named(standing)).into(),
+    }
+}
+
+/// What everybody goes by.
+pub(super) fn configurations(world: &World) -> Line {
+    let columns = ["server", "voters", "since", "joint", "learners", "quorum"];
+    table(&columns, world.servers().iter().map(row))
+}
+
+fn row(server: &Server) -> Vec<String> {
+    let node = &server.node;
+    let Configuration { voters, outgoing, learners, auto_leave } = *node.configuration();
+    let since = match node.log().configuration_index() {
+        Index(0) => say!("console-since-start"),
+        index => say!("console-since", index, committed = index <= node.commit()),
+    };
+    let joint = match (outgoing.is_empty(), auto_leave) {
+        (true, _) => "–".into(),
+        (_, true) => Arg::from(outgoing).to_string(),
+        (_, false) => say!("console-joint-until-leave", voters = outgoing).into(),
+    };
+    let needed = match (voters.is_empty(), outgoing.is_empty()) {
+        (true, _) => "–".into(),
+        (_, true) => quorum(voters).into(),
+        _ => say!("console-quorums", new = quorum(voters), old = quorum(outgoing)).into(),
+    };
+    let [voters, learners] = [voters, learners].map(|servers| Arg::from(servers).to_string());
+    vec![node.id().to_string(), voters, since.into(), joint, learners, needed]
+}
+
+/// How many of these voters are a majority.
+fn quorum(voters: ServerSet) -> Said {
+    say!("console-quorum", needed = majority_of(voters.len()), voters = voters.len())
+}

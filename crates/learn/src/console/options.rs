@@ -1,0 +1,235 @@
+//! Options by name: all of them in a table, one of them set.
+
+use super::line::{self, Line};
+use super::words::{shown, unknown};
+use crate::explain::option_value;
+use crate::i18n::{Said, all, say};
+use crate::raft::TimerRange;
+use crate::sim::Options;
+use crate::sim::options::{Field, Row, rows};
+use crate::spelling::nearest;
+
+const SWITCH: [(&str, bool); 2] = [("on", true), ("off", false)];
+
+/// The value of that name, whatever its case.
+pub(super) fn pick<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T> {
+    names.iter().find(|(name, _)| name.eq_ignore_ascii_case(text)).map(|(_, value)| *value)
+}
+
+/// One option, and what it is to be.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Setting {
+    row: &'static Row,
+    value: String,
+}
+
+/// Which option a word names, and whether a bare number behind it is in the small unit. Names of
+/// recordings are taken as well: `heartbeatUs`, `lossPpm`.
+fn row_of(word: &str) -> Option<(&'static Row, bool)> {
+    let find = |word: &str| rows().find(|row| row.name.eq_ignore_ascii_case(word));
+    let small = word.to_ascii_lowercase();
+    let cut = small.strip_suffix("us").or(small.strip_suffix("ppm"));
+    find(word).map(|row| (row, small.ends_with("ppm"))).or_else(|| Some((find(cut?)?, true)))
+}
+
+/// Whether a word names an option.
+pub(super) fn is_option(word: &str) -> bool {
+    row_of(word).is_some()
+}
+
+/// The option that a word names.
+pub(super) fn name(word: &str) -> Option<&'static str> {
+    row_of(word).map(|(row, _)| row.name)
+}
+
+/// The names of all options.
+pub(super) fn names() -> impl Iterator<Item = &'static str> {
+    rows().map(|row| row.name)
+}
+
+/// What may stand behind an option, where that is a word.
+pub(super) fn values_of(word: &str) -> Vec<&'static str> {
+    match row_of(word).map(|(row, _)| row.field) {
+        Some(Field::Flag(_)) => SWITCH.map(|(name, _)| name).to_vec(),
+        Some(Field::Choice(of)) => of(&mut Options::default()).names(),
+        _ => Vec::new(),
+    }
+}
+
+impl Setting {
+    /// An option by name, and what was typed as its value.
+    ///
+    /// # Errors
+    /// When there is no such option, or it can't be that.
+    pub(super) fn read(word: &str, value: &str) -> Result<Setting, Said> {
+        let Some((row, small)) = row_of(word) else {
+            return Err(unknown("option", word, nearest(word, names())));
+        };
+        let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
+        let unit = if let Field::Share(_) = row.field { "ppm" } else { "us" };
+        let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
+        let setting = Setting { row, value };
+        setting.put(&mut Options::default())?;
+        Ok(setting)
+    }
+
+    /// Changes that one option.
+    pub(crate) fn put(&self, options: &mut Options) -> Result<(), Said> {
+        let (row, text) = (self.row, self.value.trim());
+        let off = text.eq_ignore_ascii_case("off");
+        let (done, kind) = match row.field {
+            Field::Flag(of) => (store(of(options), pick(&SWITCH, text)), "switch"),
+            Field::Count(of) => (store(of(options), if off { Some(0) } else { whole(text) }), "number"),
+            Field::Share(of) => (store(of(options), share(text)), "share"),
+            Field::Time(of) => (store(of(options), if off { Some(0) } else { time(text) }), "time"),
+            Field::Range(of) => (store(of(options), span(text)), "range"),
+            Field::Choice(of) => (of(options).choose(text), "choice"),
+        };
+        let wrong = || {
+            let takes = say!("console-takes", kind, names = all(values_of(row.name)));
+            say!("console-wrong-value", option = row.name, takes, value = shown(text), does = does(row))
+        };
+        done.then_some(()).ok_or_else(wrong)
+    }
+
+    /// What the option is now, in a sentence.
+    pub(super) fn told(&self, options: &Options) -> Said {
+        let value = option_value(self.row, &mut options.clone());
+        say!("console-option-set", option = self.row.name, value, does = does(self.row))
+    }
+}
+
+/// What an option does, and where that is written.
+fn does(row: &Row) -> Said {
+    match row.section {
+        "" => row.about(),
+        section => say!("console-option", about = row.about(), section),
+    }
+}
+
+fn store<T>(slot: &mut T, value: Option<T>) -> bool {
+    value.map(|value| *slot = value).is_some()
+}
+
+/// All options.
+pub(super) fn table(options: &Options) -> Line {
+    let mut options = options.clone();
+    let row =
+        |row: &Row| vec![row.name.into(), option_value(row, &mut options).to_string(), does(row).into()];
+    line::table(&["option", "value", "does"], rows().map(row))
+}
+
+/// The options that are not as usual, each as the line that sets it.
+pub(crate) fn changed(options: &Options) -> Vec<String> {
+    let (mut options, mut usual) = (options.clone(), Options::default());
+    let line = |row: &Row| {
+        let (value, common) = (typed(row, &mut options), typed(row, &mut usual));
+        (value != common).then(|| format!("option {} {value}", row.name))
+    };
+    rows().filter_map(line).collect()
+}
+
+/// A value as it is typed.
+fn typed(row: &Row, options: &mut Options) -> String {
+    match row.field {
+        Field::Count(of) => of(options).to_string(),
+        Field::Share(of) => format!("{}ppm", of(options)),
+        Field::Time(of) => amount(*of(options)),
+        Field::Range(of) => {
+            let range = of(options);
+            format!("{}-{}", amount(range.min_us), amount(range.max_us))
+        }
+        _ => option_value(row, options).to_string(),
+    }
+}
+
+// Amounts.
+
+/// A time as it is typed.
+pub(crate) fn amount(us: u64) -> String {
+    if us.is_multiple_of(1000) { format!("{}ms", us / 1000) } else { format!("{us}us") }
+}
+
+/// Digits, with a point and up to six more, in millionths.
+fn millionths(text: &str) -> Option<u64> {
+    let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
+    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    if whole.is_empty() || whole.len() > 12 || rest.len() > 6 || !digits(whole) || !digits(rest) {
+        return None;
+    }
+    format!("{whole}{rest:0<6}").parse().ok()
+}
+
+fn whole(text: &str) -> Option<u32> {
+    Some(text).filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()
+}
+
+/// "5%", "200ppm" or "0", in millionths.
+pub(super) fn share(text: &str) -> Option<u32> {
+    let text = text.to_ascii_lowercase();
+    let millionth = |text: &str, by: u64| {
+        let ppm = millionths(text.trim())?.checked_mul(by)? / 1_000_000;
+        u32::try_from(ppm).ok()
+    };
+    match (text.strip_suffix('%'), text.strip_suffix("ppm")) {
+        (Some(number), _) => millionth(number, 10_000),
+        (_, Some(number)) => millionth(number, 1),
+        _ => (text == "0").then_some(0),
+    }
+}
+
+/// The number and the unit of a time.
+fn unit(text: &str) -> (&str, &str) {
+    let text = text.trim();
+    let cut = text.find(|letter: char| letter.is_alphabetic()).unwrap_or(text.len());
+    let (number, unit) = text.split_at(cut);
+    (number.trim(), unit)
+}
+
+/// "50ms", "1.5s", "800us"; a bare number is milliseconds.
+pub(crate) fn time(text: &str) -> Option<u64> {
+    let (number, unit) = unit(text);
+    let us = match unit.to_lowercase().as_str() {
+        "" | "ms" => 1000,
+        "s" => 1_000_000,
+        "us" | "µs" | "μs" => 1,
+        _ => return None,
+    };
+    Some(millionths(number)?.checked_mul(us)? / 1_000_000)
+}
+
+/// "150-300ms", "150ms 300ms", or one time for both ends.
+pub(super) fn span(text: &str) -> Option<TimerRange> {
+    let (from, to) = text.trim().split_once(['-', '–', ' ']).unwrap_or((text, text));
+    let from = if unit(from).1.is_empty() { format!("{from}{}", unit(to).1) } else { from.to_string() };
+    Some(TimerRange { min_us: time(&from)?, max_us: time(to)? })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn amounts_are_read_with_their_units_and_nothing_else_is() {
+        let times = ["50", "50ms", "1.5s", "800us", "0", " 3 ms"].map(time);
+        assert_eq!(times, [50_000, 50_000, 1_500_000, 800, 0, 3000].map(Some));
+        assert_eq!(["", "ms", "5m", "-5", "1.2.3", "1e9", "9999999999999"].map(time), [None; 7]);
+        assert_eq!(
+            ["5%", "0.1%", "200ppm", "0", "12.5 %"].map(share),
+            [50_000, 1000, 200, 0, 125_000].map(Some)
+        );
+        assert_eq!(["5", "%", "-1%", "999999999999%", "x"].map(share), [None; 5]);
+        let range = |min, max| Some(TimerRange { min_us: min, max_us: max });
+        assert_eq!(
+            ["150-300ms", "150-300", "1s 2s", "800-900us", "5ms"].map(span),
+            [
+                range(150_000, 300_000),
+                range(150_000, 300_000),
+                range(1_000_000, 2_000_000),
+                range(800, 900),
+                range(5000, 5000)
+            ]
+        );
+        assert_eq!(["", "-", "a-b", "5-"].map(span), [None; 4]);
+    }
+}

@@ -1,0 +1,581 @@
+//! From a line to a command, or to a sentence that says why it is none.
+
+use super::command::{COMMANDS, Command, DiskChange, Help, Target};
+use super::options::{self, Setting, is_option, pick, share};
+use super::words::{SHOWN_MAX, Word, shown, split, unknown};
+use crate::explore::Plan;
+use crate::i18n::{Said, all, say};
+use crate::kv::{Op, TEXT_MAX};
+use crate::raft::{Change, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
+use crate::sim::options::Named;
+use crate::sim::{Fault, LinkPreset, Workload, notation};
+use crate::spelling::nearest;
+
+/// The longest line, in bytes.
+pub const LINE_MAX: usize = 2 * TEXT_MAX + 200;
+
+/// How many runs `fuzz` has where no number is given, and at most.
+const RUNS: u64 = 1000;
+const RUNS_MAX: u64 = 1_000_000;
+
+/// Reads one line.
+///
+/// # Errors
+/// One sentence that says what is wrong and how it is written.
+pub fn parse(line: &str) -> Result<Command, Said> {
+    if line.len() > LINE_MAX {
+        return Err(say!("console-line-too-long", bytes = line.len(), max = LINE_MAX));
+    }
+    let words = split(line)?;
+    let Some((first, rest)) = words.split_first() else { return Ok(Command::Nothing) };
+    if let Some(op) = in_short(line, &words) {
+        return Ok(Command::Ask(op, None, None));
+    }
+    let help = Help::of(&first.text).filter(|_| !first.quoted).ok_or_else(|| no_command(first, rest))?;
+    Line { help, words: rest, line }.command()
+}
+
+/// What a client is asked for in a word: `x=1` writes, `x?` reads, and a text in quotes is replicated as it is. Names of
+/// commands and options stay what they are.
+fn in_short(line: &str, words: &[Word]) -> Option<Op> {
+    let text = words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
+    if line.trim_start().starts_with(['"', '\'']) {
+        return (words.len() == 1).then_some(Op::Submit { text });
+    }
+    let key = |key: &str| {
+        let key = key.trim();
+        let known = Help::of(key).is_some() || options::name(key).is_some();
+        (!key.is_empty() && !known && !key.contains(char::is_whitespace)).then(|| key.to_string())
+    };
+    if let Some((name, value)) = text.split_once(['=', '←']) {
+        let switches = is_switch(value.trim()) && nearest(name.trim(), options::names()).is_some();
+        return key(name).filter(|_| !switches).map(|key| Op::Put { key, value: value.trim().into() });
+    }
+    text.strip_suffix('?').and_then(key).map(|key| Op::Get { key })
+}
+
+/// A client's request: what is asked, whom first, and how a read is answered.
+pub type Request = (Op, Option<ServerId>, Option<ReadMode>);
+
+/// Reads a client's request, in the same language as the console's.
+///
+/// # Errors
+/// What is not understood, with what was probably meant and how that is written.
+pub fn request(line: &str) -> Result<Request, Said> {
+    match parse(line) {
+        Ok(Command::Ask(op, to, mode)) => Ok((op, to, mode)),
+        Ok(_) => Err(say!("console-not-a-request", line = shown(line.trim()))),
+        Err(why) => {
+            let words = split(line)?;
+            if words.first().is_some_and(|first| Help::of(&first.text).is_some()) {
+                return Err(why);
+            }
+            let near = match words.as_slice() {
+                [key, value] if !key.text.contains(['=', '?']) => {
+                    format!("{}={}", shown(&key.text), shown(&value.text))
+                }
+                [key] if !key.text.contains(['=', '?']) => format!("{}?", shown(&key.text)),
+                _ => "none".into(),
+            };
+            Err(say!("console-no-request", line = shown(line.trim()), near))
+        }
+    }
+}
+
+/// What the same words mean in small Raft programs, where `set 1 FOLLOWER` makes a server something; here it sets a key. How to
+/// say the other thing.
+#[must_use]
+pub fn other_meaning(op: &Op) -> Option<Said> {
+    let Op::Put { key, value } = op else { return None };
+    let server: ServerId = format!("S{}", key.trim_start_matches(['S', 's'])).parse().ok()?;
+    let role =
+        ["follower", "candidate", "leader"].into_iter().find(|role| role.eq_ignore_ascii_case(value))?;
+    Some(say!("console-taken-as-key", key = key.as_str(), value = value.as_str(), server, role))
+}
+
+/// What to write where a line begins with no command.
+fn no_command(word: &Word, rest: &[Word]) -> Said {
+    let (name, value) = word.text.split_once('=').unwrap_or((&word.text, ""));
+    let value = [value].into_iter().chain(rest.iter().map(|word| word.text.as_str()));
+    let value = value.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+    let switched = is_switch(&value).then(|| nearest(name, options::names())).flatten();
+    let option = options::name(name).or(switched).filter(|_| !word.quoted);
+    if let Some(option) = option.filter(|_| value.chars().count() <= SHOWN_MAX) {
+        let value = if value.is_empty() { "VALUE" } else { &value };
+        return unknown("command", &word.text, Some(&format!("option {option} {value}")));
+    }
+    unknown("command", &word.text, nearest(&word.text, Help::names()))
+}
+
+/// Whether that is a value as only an option is likely to have.
+fn is_switch(text: &str) -> bool {
+    ["on", "off", "yes", "no"].iter().any(|known| known.eq_ignore_ascii_case(text))
+}
+
+/// A line whose command is known.
+struct Line<'a> {
+    help: &'static Help,
+    words: &'a [Word],
+    line: &'a str,
+}
+
+impl Line<'_> {
+    fn command(&self) -> Result<Command, Said> {
+        match self.help.name {
+            "status" => self.alone(Command::Status),
+            "show_log" => match self.words {
+                [] => Ok(Command::ShowLog(None)),
+                [one] => Ok(Command::ShowLog(Some(self.server(one)?))),
+                _ => Err(self.usage()),
+            },
+            "set" if self.words.first().is_some_and(|word| self.names_option(word)) => self.option(),
+            "set" => {
+                self.is_meant_as_key()?;
+                self.op().map(|op| Command::Ask(op, None, None))
+            }
+            "put" | "delete" | "append" | "cas" | "increment" => {
+                self.op().map(|op| Command::Ask(op, None, None))
+            }
+            "get" => self.read(),
+            "option" if self.words.is_empty() => Ok(Command::Options),
+            "option" => self.option(),
+            "options" => self.alone(Command::Options),
+            "config" => self.alone(Command::Configurations),
+            "add" => self.one_server().map(|id| Command::Change(Change::Add(id))),
+            "learner" => self.one_server().map(|id| Command::Change(Change::Learner(id))),
+            "remove" => self.one_server().map(|id| Command::Change(Change::Remove(id))),
+            "joint" => self.joint(),
+            "leave" => self.alone(Command::Change(Change::Leave)),
+            "boot" if self.words.is_empty() => Ok(Command::Boot(None)),
+            "boot" => self.one_server().map(|id| Command::Boot(Some(id))),
+            "transfer" => self.one_server().map(Command::Transfer),
+            "snapshot" => self.servers().map(Command::Snapshot),
+            "tear" => self.servers().map(Command::Tear),
+            "wipe" => self.servers().map(Command::Wipe),
+            "clock" => self.clock(),
+            "disk" => self.disk(),
+            "submit" => self.submit(),
+            "kill" => self.servers().map(Command::Kill),
+            "restart" => self.servers().map(Command::Restart),
+            "pause" => self.servers().map(Command::Pause),
+            "resume" => self.servers().map(Command::Resume),
+            "timeout" => self.servers().map(Command::Timeout),
+            "state" => self.state(),
+            "partition" => self.partition(),
+            "cut" => self.two_servers().map(|(from, to)| Command::Cut(from, to)),
+            "mend" => self.two_servers().map(|(from, to)| Command::Mend(from, to)),
+            "send" => self.send(),
+            "heal" => self.alone(Command::Heal),
+            "links" => self.links(),
+            "schedule" => self.schedule(),
+            "workload" => self.workload(),
+            "fuzz" => self.fuzz(),
+            "rule" => self.rule(),
+            "rules" => self.alone(Command::Rules),
+            "history" => self.alone(Command::History),
+            "help" => self.help(),
+            "clear" => self.alone(Command::Clear),
+            _ => Err(self.usage()),
+        }
+    }
+
+    /// What to write instead.
+    fn usage(&self) -> Said {
+        say!("console-usage", usage = self.help.usage(), does = self.help.does())
+    }
+
+    /// The same, where a text without quotes may be what is wrong.
+    fn usage_of_text(&self) -> Said {
+        say!("console-usage-text", usage = self.help.usage(), does = self.help.does())
+    }
+
+    fn alone(&self, command: Command) -> Result<Command, Said> {
+        if self.words.is_empty() { Ok(command) } else { Err(self.usage()) }
+    }
+
+    fn op(&self) -> Result<Op, Said> {
+        let texts: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
+        let own = |text: &str| text.to_string();
+        match (self.help.name, texts.as_slice()) {
+            ("set", [one]) => Ok(match one.split_once('=') {
+                Some((key, value)) if !self.words[0].quoted && !key.is_empty() => {
+                    Op::Put { key: own(key), value: own(value) }
+                }
+                _ => Op::Set { value: own(one) },
+            }),
+            ("set" | "put", [key, value]) => Ok(Op::Put { key: own(key), value: own(value) }),
+            ("increment", [key]) => Ok(Op::Increment { key: own(key) }),
+            ("delete", [key]) => Ok(Op::Delete { key: own(key) }),
+            ("append", [key, value]) => Ok(Op::Append { key: own(key), value: own(value) }),
+            ("cas", [key, old, new]) => {
+                let absent = *old == "-" && !self.words[1].quoted;
+                Ok(Op::Cas { key: own(key), expect: (!absent).then(|| own(old)), value: own(new) })
+            }
+            _ => Err(self.usage_of_text()),
+        }
+    }
+
+    fn submit(&self) -> Result<Command, Said> {
+        let ask = |words: &[Word], to| {
+            let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
+            Command::Ask(Op::Submit { text: texts.join(" ") }, to, None)
+        };
+        match self.words {
+            [] => Err(self.usage()),
+            [first, rest @ ..] if !rest.is_empty() && looks_like_server(first) => {
+                Ok(ask(rest, Some(self.server(first)?)))
+            }
+            // Without quotes the text is what stands there, spaces and all.
+            words if words.iter().all(|word| !word.quoted) => {
+                let text =
+                    self.line.trim().split_once(char::is_whitespace).map_or("", |(_, rest)| rest.trim());
+                Ok(Command::Ask(Op::Submit { text: text.to_string() }, None, None))
+            }
+            words => Ok(ask(words, None)),
+        }
+    }
+
+    fn state(&self) -> Result<Command, Said> {
+        let (server, target) = match self.words {
+            [] => return Ok(Command::Shorthand),
+            [server, target] if !server.text.contains(':') && target.text != "/" => (server, target),
+            words if words.iter().any(|word| word.text.contains([':', '/'])) => return self.whole_state(),
+            _ => return Err(self.usage()),
+        };
+        let server = self.server(server)?;
+        let target = match target.text.to_ascii_lowercase().as_str() {
+            "follower" => Target::Follower,
+            "candidate" => Target::Candidate,
+            "leader" => Target::Leader,
+            _ => return Err(say!("console-not-a-role", word = shown(&target.text))),
+        };
+        Ok(Command::State(server, target))
+    }
+
+    fn whole_state(&self) -> Result<Command, Said> {
+        let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
+        let text = words.join(" ");
+        match notation::parse(&text) {
+            Ok(_) => Ok(Command::Open(text)),
+            Err(why) => Err(say!("console-not-a-state", why)),
+        }
+    }
+
+    fn fuzz(&self) -> Result<Command, Said> {
+        let (words, plan) = match self.words {
+            [words @ .., last] if last.text.eq_ignore_ascii_case("all") => (words, Plan::All),
+            words => (words, Plan::Figure2),
+        };
+        let runs = match words {
+            [] => Some(RUNS),
+            [runs] => runs.text.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs)),
+            _ => None,
+        };
+        runs.map(|runs| Command::Fuzz(plan, runs)).ok_or_else(|| self.usage())
+    }
+
+    fn rule(&self) -> Result<Command, Said> {
+        let [name, on] = self.words else { return Err(self.usage()) };
+        let near = || nearest(&name.text, Rule::ALL.iter().map(|rule| rule.name()));
+        let rule: Rule = name.text.parse().map_err(|_| unknown("rule", &name.text, near()))?;
+        match on.text.to_ascii_lowercase().as_str() {
+            "on" => Ok(Command::Rule(rule, true)),
+            "off" => Ok(Command::Rule(rule, false)),
+            _ => Err(say!("console-on-or-off", word = shown(&on.text))),
+        }
+    }
+
+    fn help(&self) -> Result<Command, Said> {
+        match self.words {
+            [] => Ok(Command::Help(None)),
+            [name] => Help::of(&name.text)
+                .map(|help| Command::Help(Some(help)))
+                .ok_or_else(|| no_command(name, &[])),
+            _ => Err(self.usage()),
+        }
+    }
+
+    /// `get KEY`, with what stands behind dashes anywhere.
+    fn read(&self) -> Result<Command, Said> {
+        let (mut keys, mut mode, mut at) = (Vec::new(), None, None);
+        let mut words = self.words.iter();
+        while let Some(word) = words.next() {
+            let name = word.text.strip_prefix("--").filter(|_| !word.quoted);
+            let Some(name) = name else {
+                keys.push(word.text.clone());
+                continue;
+            };
+            let (name, value) = match name.split_once('=') {
+                Some((name, value)) => (name, Some(value)),
+                None => (name, words.next().map(|word| word.text.as_str())),
+            };
+            let value = Word { text: value.unwrap_or_default().into(), quoted: false };
+            match name.to_ascii_lowercase().as_str() {
+                "mode" => mode = Some(read_mode(&value.text)?),
+                "at" => at = Some(self.server(&value)?),
+                _ => return Err(self.usage()),
+            }
+        }
+        match <[String; 1]>::try_from(keys) {
+            Ok([key]) => Ok(Command::Ask(Op::Get { key }, at, mode)),
+            Err(_) => Err(self.usage_of_text()),
+        }
+    }
+
+    // Options.
+
+    /// Whether `set` is about an option: a word that names one, with or without a value.
+    fn names_option(&self, word: &Word) -> bool {
+        !word.quoted && is_option(word.text.split('=').next().unwrap_or_default())
+    }
+
+    /// Whether `set` is about a key, and not about an option that is spelled wrong.
+    fn is_meant_as_key(&self) -> Result<(), Said> {
+        let (word, value) = match self.words {
+            [one] => match one.text.split_once('=') {
+                Some((word, value)) if !one.quoted => (word, value),
+                _ => return Ok(()),
+            },
+            [word, value] if !word.quoted && !value.quoted => (word.text.as_str(), value.text.as_str()),
+            _ => return Ok(()),
+        };
+        let near = nearest(word, options::names());
+        if near.is_none() && !is_switch(value) {
+            return Ok(());
+        }
+        let value = if value.chars().count() > SHOWN_MAX { "VALUE" } else { value };
+        Err(say!("console-set-key", why = unknown("option", word, near), key = word, value))
+    }
+
+    fn option(&self) -> Result<Command, Said> {
+        let [first, rest @ ..] = self.words else { return Err(self.usage()) };
+        let (name, value) = match first.text.split_once('=') {
+            Some((name, value)) => (name, Some(value)),
+            None => (first.text.as_str(), None),
+        };
+        let values = value.into_iter().chain(rest.iter().map(|word| word.text.as_str()));
+        let value = values.collect::<Vec<_>>().join(" ");
+        if value.is_empty() && is_option(name) {
+            return Err(say!("console-option-without-value", option = name));
+        }
+        Setting::read(name, &value).map(Command::Set)
+    }
+
+    // Servers.
+
+    /// One server, for what is done to one at a time.
+    fn one_server(&self) -> Result<ServerId, Said> {
+        match (self.servers()?.as_slice(), self.help.name) {
+            ([one], _) => Ok(*one),
+            (_, "add" | "learner" | "remove") => Err(say!("console-one-at-a-time")),
+            _ => Err(self.usage()),
+        }
+    }
+
+    fn joint(&self) -> Result<Command, Said> {
+        let mut words = self.listed(&[',']);
+        let is = |word: &Word, name: &str| word.text.eq_ignore_ascii_case(name);
+        let manual = words.pop_if(|word| is(word, "manual")).is_some();
+        let mut groups = words.split(|word| is(word, "learners"));
+        let mut group = || {
+            let words = groups.next().unwrap_or_default();
+            words.iter().map(|word| self.server(word)).collect::<Result<ServerSet, _>>()
+        };
+        let (voters, learners) = (group()?, group()?);
+        if voters.is_empty() || groups.next().is_some() {
+            return Err(self.usage());
+        }
+        Ok(Command::Change(Change::Joint { voters, learners, manual }))
+    }
+
+    fn clock(&self) -> Result<Command, Said> {
+        let [server, rate] = self.words else { return Err(self.usage()) };
+        let server = self.server(server)?;
+        let slow = rate.text.strip_prefix(['-', '−']);
+        let much = slow.unwrap_or(rate.text.strip_prefix('+').unwrap_or(&rate.text));
+        let ppm = share(much)
+            .and_then(|ppm| i32::try_from(ppm).ok())
+            .ok_or_else(|| say!("console-not-a-rate", word = shown(&rate.text)))?;
+        Ok(Command::Clock(server, if slow.is_some() { -ppm } else { ppm }))
+    }
+
+    fn disk(&self) -> Result<Command, Said> {
+        let [server, how, rest @ ..] = self.words else { return Err(self.usage()) };
+        let server = self.server(server)?;
+        let texts =
+            |words: &[Word]| words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
+        let change = if ["stall", "stalls"].iter().any(|name| name.eq_ignore_ascii_case(&how.text)) {
+            let text = texts(rest);
+            let span_us = options::time(&text).filter(|_| !rest.is_empty());
+            DiskChange::Stall(span_us.ok_or_else(|| say!("console-stall", server))?)
+        } else {
+            let text = texts(&self.words[1..]);
+            let known = [
+                ("lies", DiskChange::Lies(true)),
+                ("lie", DiskChange::Lies(true)),
+                ("honest", DiskChange::Lies(false)),
+                ("common", DiskChange::Fsync(None)),
+            ];
+            let range = || options::span(&text).map(|range| DiskChange::Fsync(Some(range)));
+            pick(&known, &text)
+                .or_else(range)
+                .ok_or_else(|| say!("console-not-a-disk", word = shown(&text)))?
+        };
+        Ok(Command::Disk(server, change))
+    }
+
+    fn send(&self) -> Result<Command, Said> {
+        let (ends, empty) = match self.words {
+            [ends @ .., last] if last.text.eq_ignore_ascii_case("empty") => (ends, true),
+            ends => (ends, false),
+        };
+        let (from, to) = Line { words: ends, ..*self }.two_servers()?;
+        Ok(Command::Send(from, to, empty))
+    }
+
+    fn server(&self, word: &Word) -> Result<ServerId, Said> {
+        let digits = word.text.trim_start_matches(['S', 's']);
+        let whole = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let id = if whole { digits.parse().ok().and_then(ServerId::new) } else { None };
+        id.filter(|_| word.text.len() <= digits.len() + 1).ok_or_else(|| {
+            say!("console-not-a-server", word = shown(&word.text), last = format!("S{MAX_SERVERS}"))
+        })
+    }
+
+    fn servers(&self) -> Result<Vec<ServerId>, Said> {
+        let words = self.listed(&[',']);
+        if words.is_empty() {
+            Err(self.usage())
+        } else {
+            words.iter().map(|word| self.server(word)).collect()
+        }
+    }
+
+    fn two_servers(&self) -> Result<(ServerId, ServerId), Said> {
+        let [one, other] = self.words else { return Err(self.usage()) };
+        let (one, other) = (self.server(one)?, self.server(other)?);
+        if one == other {
+            return Err(say!("console-two-servers"));
+        }
+        Ok((one, other))
+    }
+
+    /// The words, where these letters stand for spaces.
+    fn listed(&self, spaces: &[char]) -> Vec<Word> {
+        let parts = self.words.iter().flat_map(|word| word.text.split(spaces));
+        parts.filter(|part| !part.is_empty()).map(|part| Word { text: part.into(), quoted: false }).collect()
+    }
+
+    fn schedule(&self) -> Result<Command, Said> {
+        let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
+        let is = |word: &str, name: &str| word.eq_ignore_ascii_case(name);
+        let (fault, rest) = match words.as_slice() {
+            [] => return Ok(Command::Schedules),
+            [stop] if is(stop, "stop") => return Ok(Command::Calm),
+            // The schedule of links ends whatever its preset is.
+            [links, stop] if is(links, "links") && is(stop, "stop") => {
+                (Fault::Links(LinkPreset::Halves), &words[1..])
+            }
+            [links, preset, rest @ ..] if is(links, "links") => (Fault::Links(link_preset(preset)?), rest),
+            [fault, rest @ ..] => (fault_of(fault)?, rest),
+        };
+        match rest {
+            [stop] if is(stop, "stop") => Ok(Command::Schedule(fault, 0, None)),
+            [every] => Ok(Command::Schedule(fault, span_of(every)?, None)),
+            [every, word, length] if is(word, "for") => {
+                Ok(Command::Schedule(fault, span_of(every)?, Some(span_of(length)?)))
+            }
+            _ => Err(self.usage()),
+        }
+    }
+
+    fn workload(&self) -> Result<Command, Said> {
+        let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
+        let is = |word: &str, names: &[&str]| names.iter().any(|name| word.eq_ignore_ascii_case(name));
+        let (clients, every, mut rest) = match words.as_slice() {
+            [] => return Ok(Command::Workload(None)),
+            [stop] if is(stop, &["stop", "0"]) => return Ok(Command::Workload(Some(Workload::none()))),
+            [n, clients, every, rest @ ..] if is(clients, &["client", "clients"]) => (n, every, rest),
+            _ => return Err(self.usage()),
+        };
+        let number = |text: &str| text.parse::<u32>().map_err(|_| self.usage());
+        let part = |text: &str| share(text).ok_or_else(|| say!("console-not-a-share", word = shown(text)));
+        let clients = u8::try_from(number(clients)?).unwrap_or(u8::MAX);
+        let mut load = Workload { clients, every_us: span_of(every)?, ..Workload::default() };
+        while let [name, value, others @ ..] = rest {
+            match name.to_ascii_lowercase().as_str() {
+                "reads" => load.reads_ppm = part(value)?,
+                "increments" => load.increments_ppm = part(value)?,
+                "keys" => load.keys = number(value)?,
+                "hot" => load.hot_ppm = Some(part(value)?),
+                "mode" => load.mode = Some(read_mode(value)?),
+                _ => return Err(self.usage()),
+            }
+            rest = others;
+        }
+        if rest.is_empty() { Ok(Command::Workload(Some(load))) } else { Err(self.usage()) }
+    }
+
+    fn links(&self) -> Result<Command, Said> {
+        match self.words {
+            [] => Ok(Command::Links(None)),
+            [preset] => link_preset(&preset.text).map(|preset| Command::Links(Some(preset))),
+            _ => Err(self.usage()),
+        }
+    }
+
+    fn partition(&self) -> Result<Command, Said> {
+        let text: Vec<String> = self.listed(&[',']).into_iter().map(|word| word.text).collect();
+        let text = text.join(" ");
+        let mut groups = Vec::new();
+        for part in text.split('|') {
+            let words: Vec<Word> =
+                part.split_whitespace().map(|text| Word { text: text.into(), quoted: false }).collect();
+            let group: ServerSet = words.iter().map(|word| self.server(word)).collect::<Result<_, _>>()?;
+            if !group.is_empty() {
+                groups.push(group);
+            }
+        }
+        if groups.is_empty() { Err(self.usage()) } else { Ok(Command::Partition(groups)) }
+    }
+}
+
+/// A fault that can be scheduled, without what follows its name.
+fn fault_of(text: &str) -> Result<Fault, Said> {
+    let names = Fault::PLAIN.map(|fault| (fault.name(), fault));
+    pick(&names, text).ok_or_else(|| {
+        let faults = all(Fault::PLAIN.map(Fault::name).into_iter().chain(["links PRESET"]));
+        say!("console-not-a-fault", word = shown(text), faults)
+    })
+}
+
+/// How often, or for how long, in microseconds.
+fn span_of(text: &str) -> Result<u64, Said> {
+    options::time(text).filter(|&us| us > 0).ok_or_else(|| say!("console-not-a-time", word = shown(text)))
+}
+
+/// A way in which links fail.
+pub(super) fn link_preset(text: &str) -> Result<LinkPreset, Said> {
+    let names = LinkPreset::ALL.map(|preset| (preset.name(), preset));
+    pick(&names, text).ok_or_else(|| {
+        unknown("preset", text, nearest(text, LinkPreset::ALL.map(LinkPreset::name).into_iter()))
+    })
+}
+
+fn read_mode(text: &str) -> Result<ReadMode, Said> {
+    pick(ReadMode::ALL, text).ok_or_else(|| say!("console-not-a-read-mode", word = shown(text)))
+}
+
+/// Whether a word can only be meant as a server, as in `submit S2 text`.
+fn looks_like_server(word: &Word) -> bool {
+    !word.quoted
+        && word
+            .text
+            .strip_prefix(['S', 's'])
+            .is_some_and(|n| !n.is_empty() && n.len() <= 2 && n.bytes().all(|byte| byte.is_ascii_digit()))
+}
+
+/// All names of commands: used by whoever completes a line.
+pub(super) fn command_names() -> impl Iterator<Item = &'static str> {
+    COMMANDS.iter().map(|help| help.name)
+}

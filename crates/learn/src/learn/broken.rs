@@ -1,0 +1,183 @@
+//! What each rule is good for. With the rule off, a scripted recording violates a property; with the rule on,
+//! in the same recording a visible step refuses, and every property holds.
+//!
+//! This is the list of those recordings. They themselves are files beside the page
+//! (`static/broken/<name>.json`), so that who never breaks a rule need not load them. `tests/broken_rules`
+//! writes them, and `tests/it/learn/kill_matrix.rs` judges them.
+
+use crate::check::Property;
+use crate::i18n::{Said, say};
+use crate::raft::Rule;
+
+/// One recording, and what it shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Broken {
+    /// The rule that is off.
+    pub rule: Rule,
+    /// The promise that falls. None: the rule looks as if it were needed, and is not.
+    pub falls: Option<Property>,
+    /// What sets this recording apart, where the rule has another one.
+    pub variant: Option<&'static str>,
+    /// What is off as well, with the rule and without: else it would hide the damage.
+    pub besides: &'static [Rule],
+    /// The options that the recording depends on, by their names in recordings.
+    pub options: &'static [&'static str],
+    /// What ought to come by the end, as a goal (`docs/goals.md`): with the rule it does, and without it
+    /// does not. Where the promise is that something happens at all.
+    pub comes: Option<&'static str>,
+}
+
+impl Broken {
+    /// The recording's name: that of the rule, and of the variant if there is one.
+    #[must_use]
+    pub fn name(&self) -> String {
+        match self.variant {
+            Some(variant) => format!("{}.{variant}", self.rule),
+            None => self.rule.name().to_string(),
+        }
+    }
+
+    /// What happens in it; of a harmless rule, why it is harmless.
+    #[must_use]
+    pub fn story(&self) -> Said {
+        say!("recording-without-rule", recording = self.name().replace('.', "-"))
+    }
+
+    const fn varied(self, variant: &'static str) -> Broken {
+        Broken { variant: Some(variant), ..self }
+    }
+
+    const fn besides(self, besides: &'static [Rule]) -> Broken {
+        Broken { besides, ..self }
+    }
+
+    const fn comes(self, goal: &'static str) -> Broken {
+        Broken { comes: Some(goal), ..self }
+    }
+
+    const fn with(self, options: &'static [&'static str]) -> Broken {
+        Broken { options, ..self }
+    }
+}
+
+const fn falls(rule: Rule, property: Property) -> Broken {
+    Broken { rule, falls: Some(property), variant: None, besides: &[], options: &[], comes: None }
+}
+
+const fn harmless(rule: Rule) -> Broken {
+    Broken { rule, falls: None, variant: None, besides: &[], options: &[], comes: None }
+}
+
+/// What is known of a rule: at least one row.
+pub fn of(rule: Rule) -> impl Iterator<Item = &'static Broken> {
+    TABLE.iter().filter(move |row| row.rule == rule)
+}
+
+use Property::{
+    AtMostOnce, ElectionSafety, LeaderCompleteness, Linearizability, Liveness, LogMatching,
+    StateMachineSafety,
+};
+
+/// All recordings, in the order of the rules.
+pub const TABLE: &[Broken] = &[
+    falls(Rule::StepDownOnHigherTerm, ElectionSafety),
+    falls(Rule::DropStaleReplies, ElectionSafety),
+    falls(Rule::RandomisedTimeouts, Liveness).comes("committed(2)"),
+    falls(Rule::VoteTimerOnlyOnGrant, Liveness).comes("committed(3)"),
+    falls(Rule::AppendTimerOnlyCurrent, Liveness).comes("committed(3)"),
+    harmless(Rule::RefuseStaleVoteRequest),
+    falls(Rule::OneVotePerTerm, ElectionSafety),
+    falls(Rule::VoteKeptWithinTerm, ElectionSafety),
+    falls(Rule::VoteKeptWithinTerm, ElectionSafety).varied("heard"),
+    falls(Rule::LogUpToDate, LeaderCompleteness),
+    falls(Rule::LastTermFirst, LeaderCompleteness),
+    falls(Rule::LengthBreaksTies, LeaderCompleteness),
+    falls(Rule::QuorumOfAll, ElectionSafety),
+    falls(Rule::CandidateStepsBack, ElectionSafety),
+    falls(Rule::RefuseStaleAppend, LeaderCompleteness),
+    falls(Rule::PrevLogIndex, LogMatching),
+    falls(Rule::PrevLogTerm, LogMatching),
+    falls(Rule::HeartbeatChecked, StateMachineSafety),
+    falls(Rule::DeleteConflicts, LogMatching),
+    falls(Rule::TruncateOnlyOnConflict, LeaderCompleteness),
+    falls(Rule::NewTailReplacesSuffix, LogMatching),
+    falls(Rule::CommitUpToLastNew, StateMachineSafety),
+    falls(Rule::CommitUpToLastNew, StateMachineSafety)
+        .besides(&[Rule::DropStaleReplies])
+        .with(&["maxEntries"])
+        .varied("lateReply"),
+    falls(Rule::MatchFromRequest, LeaderCompleteness),
+    falls(Rule::LeaderCountsSelfWhenDurable, LeaderCompleteness),
+    falls(Rule::CommitAfterQuorum, LeaderCompleteness),
+    falls(Rule::CommitOnlyCurrentTerm, LeaderCompleteness),
+    falls(Rule::ReplyAfterFsync, LeaderCompleteness),
+    falls(Rule::ReplyAfterFsync, LeaderCompleteness).varied("heartbeat").with(&["window"]),
+    falls(Rule::TermSurvivesCrash, ElectionSafety),
+    falls(Rule::VoteSurvivesCrash, ElectionSafety),
+    falls(Rule::LogSurvivesCrash, LeaderCompleteness),
+    falls(Rule::TermAndVoteTogether, ElectionSafety),
+    falls(Rule::ChecksumEndsLog, StateMachineSafety),
+    falls(Rule::FreshIdentity, LeaderCompleteness),
+    falls(Rule::PreVote, Liveness).with(&["link", "preVote"]).comes("committed(2)"),
+    falls(Rule::CheckQuorum, Liveness).with(&["checkQuorum", "preVote"]).comes("committed(2)"),
+    falls(Rule::Stickiness, Liveness).with(&["link", "stickiness"]).comes("committed(4)"),
+    falls(Rule::TransferWaitsForCatchUp, Liveness).with(&["maxEntries"]).comes("role(S3) = leader"),
+    falls(Rule::ConfigurationOnAppend, ElectionSafety),
+    falls(Rule::OneChangeAtATime, ElectionSafety),
+    falls(Rule::ChangeAfterOwnTermCommit, LeaderCompleteness),
+    falls(Rule::JointPhase, ElectionSafety),
+    falls(Rule::LearnersNotCounted, LeaderCompleteness),
+    falls(Rule::LearnersCatchUpFirst, Liveness)
+        .with(&["catchUpRounds", "link", "noop"])
+        .comes("committed(203)"),
+    falls(Rule::LeaderOutsideNotCounted, LeaderCompleteness),
+    falls(Rule::RemovedLeaderStepsDownAfterCommit, Liveness).with(&["noop"]).comes("committed(4)"),
+    falls(Rule::SnapshotOnlyIfNewer, LeaderCompleteness),
+    falls(Rule::SnapshotKeepsSuffix, LeaderCompleteness),
+    falls(Rule::SnapshotCarriesConfiguration, ElectionSafety),
+    falls(Rule::SnapshotCarriesSessions, Linearizability).with(&["sessions"]),
+    falls(Rule::Sessions, AtMostOnce).with(&["sessions"]),
+    falls(Rule::ReadConfirmed, Linearizability),
+    falls(Rule::ReadAfterOwnTermCommit, Linearizability),
+    falls(Rule::LeaseBoundedByDrift, Linearizability).with(&[
+        "driftPpm",
+        "fsync",
+        "lease",
+        "link",
+        "noop",
+        "stickiness",
+    ]),
+    falls(Rule::LeaseGivenUpOnTransfer, Linearizability).with(&[
+        "fsync",
+        "lease",
+        "link",
+        "noop",
+        "stickiness",
+    ]),
+    falls(Rule::LeaseNeedsStickiness, Linearizability).with(&["fsync", "lease", "link", "noop"]),
+    falls(Rule::RestartedVoterWaits, Linearizability).with(&["fsync", "lease", "link", "noop", "stickiness"]),
+    falls(Rule::CountVotesOnce, ElectionSafety),
+    falls(Rule::PreVoteLogUpToDate, Liveness)
+        .with(&["election", "heartbeatUs", "preVote"])
+        .comes("term(S1) = 2 and committed(6)"),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_rule_has_a_row_in_the_order_of_the_rules() {
+        let mut rules: Vec<Rule> = TABLE.iter().map(|row| row.rule).collect();
+        rules.dedup();
+        assert_eq!(rules, Rule::ALL);
+    }
+
+    #[test]
+    fn no_two_recordings_have_one_name() {
+        let mut names: Vec<String> = TABLE.iter().map(Broken::name).collect();
+        names.sort();
+        names.dedup();
+        assert_eq!(names.len(), TABLE.len());
+    }
+}

@@ -1,0 +1,112 @@
+//! Whether a lesson does what it says: it is played in the engine from start to finish.
+
+use super::script::Script;
+use super::tools::acts_for;
+use super::{Flaw, Lesson, Right, Step, Watch};
+use crate::i18n::{Said, all, say};
+use crate::timeline::Run;
+
+/// What is wrong with a lesson, beside its grammar. Nothing, if every step opens, each prediction has exactly one right answer and
+/// it is what happens, every solution reaches all goals by the means that the step offers, and no wrong way does.
+#[must_use]
+pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
+    let steps = lesson.steps.iter().enumerate();
+    steps.flat_map(|(at, step)| judge_step(lesson, at, step).unwrap_or_else(|flaw| vec![flaw])).collect()
+}
+
+fn judge_step(lesson: &Lesson, at: usize, step: &Step) -> Result<Vec<Flaw>, Flaw> {
+    let mut run = lesson.opening(at)?;
+    let mut flaws = Vec::new();
+    let from = run.world().events();
+    step.happen(&mut run)?;
+    flaws.extend(judge_rule(step, &run, from));
+    judge_question(step, &run, &mut flaws);
+    let mut early = watch(step, &run);
+    early.follow(&run, u64::MAX);
+    for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {
+        flaws.push(Flaw { line: goal.line, what: say!("lesson-goal-from-the-start") });
+    }
+    for (n, solution) in step.solutions.iter().enumerate() {
+        judge_tools(step, solution, &mut flaws);
+        let (goals, wrong, gestures) = play(step, &run, solution)?;
+        if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != gestures) {
+            flaws.push(Flaw { line: solution.line, what: say!("lesson-not-par", gestures, par) });
+        }
+        let missed = step.goals.iter().zip(&goals).filter(|(_, reached)| !**reached);
+        flaws.extend(missed.map(|(goal, _)| Flaw {
+            line: solution.line,
+            what: say!("lesson-goal-missed", goal = goal.goal.to_string(), line = goal.line.to_string()),
+        }));
+        let taken = step.wrong.iter().zip(&wrong).filter(|(_, hit)| **hit);
+        flaws.extend(taken.map(|(wrong, _)| Flaw {
+            line: wrong.line,
+            what: say!("lesson-solution-called-wrong", line = solution.line.to_string()),
+        }));
+    }
+    let mut hit = vec![false; step.wrong.len()];
+    for way in &step.wrong_ways {
+        let (goals, wrong, _) = play(step, &run, way)?;
+        if goals.iter().all(|reached| *reached) {
+            flaws.push(Flaw { line: way.line, what: say!("lesson-wrong-way-leads-there") });
+        }
+        hit.iter_mut().zip(wrong).for_each(|(hit, now)| *hit |= now);
+    }
+    let never = step.wrong.iter().zip(&hit).filter(|(_, hit)| !**hit);
+    flaws.extend(never.map(|(wrong, _)| Flaw { line: wrong.line, what: say!("lesson-reply-never-given") }));
+    Ok(flaws)
+}
+
+/// Looks out for a step's goals, and then for its wrong ways.
+fn watch(step: &Step, run: &Run) -> Watch {
+    Watch::new(run, step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone()).collect())
+}
+
+/// Which goals a way reaches, which wrong ways it takes, and how many gestures it is long.
+fn play(step: &Step, run: &Run, way: &Script) -> Result<(Vec<bool>, Vec<bool>, u32), Flaw> {
+    let (mut run, mut watch) = (run.clone(), watch(step, run));
+    way.perform(&mut run)?;
+    watch.follow(&run, u64::MAX);
+    let (goals, wrong) = watch.reached().split_at(step.goals.len());
+    Ok((goals.to_vec(), wrong.to_vec(), watch.gestures()))
+}
+
+fn judge_question(step: &Step, run: &Run, flaws: &mut Vec<Flaw>) {
+    let Some(question) = &step.question else { return };
+    let goals = question.choices.iter().filter_map(|choice| match &choice.right {
+        Right::If(goal) => Some(goal.clone()),
+        Right::Stated(_) => None,
+    });
+    let mut watch = Watch::new(run, goals.collect());
+    watch.follow(run, u64::MAX);
+    let mut held = watch.holds().iter();
+    let right = question.choices.iter().filter(|choice| match choice.right {
+        Right::Stated(right) => right,
+        Right::If(_) => held.next() == Some(&true),
+    });
+    let right: Vec<String> = right.map(|choice| choice.line.to_string()).collect();
+    if right.len() != 1 {
+        let what: Said = say!("lesson-right-answers", count = right.len(), lines = all(right));
+        flaws.push(Flaw { line: question.line, what });
+    }
+}
+
+/// The rule that the learner is asked for was applied in the predicted events, which begin at `from`.
+fn judge_rule(step: &Step, run: &Run, from: u64) -> Option<Flaw> {
+    let question = step.question.as_ref()?;
+    let rule = question.rule()?;
+    let predicted = run.events().iter().filter(|event| event.id.0 >= from);
+    let applied = predicted.flat_map(|event| event.guards.iter()).any(|guard| guard.rule == rule);
+    (!applied).then(|| Flaw { line: question.line, what: say!("lesson-rule-idle", rule = rule.name()) })
+}
+
+/// A solution needs no act that the step does not offer.
+fn judge_tools(step: &Step, solution: &Script, flaws: &mut Vec<Flaw>) {
+    let Some(tools) = &step.tools else { return };
+    for (line, one) in &solution.moves {
+        let acts: Vec<&str> = acts_for(one.word()).collect();
+        if !acts.is_empty() && !acts.iter().any(|act| tools.iter().any(|tool| tool == act)) {
+            let what = say!("lesson-tool-missing", command = one.word(), tools = all(acts));
+            flaws.push(Flaw { line: *line, what });
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! The laboratory: a rule is off, or two are, and learners are told only which property that puts at risk.
+
+use super::{Lesson, Move, Opening, Par, Part, Script, Span, Step, Text};
+use crate::check::Property;
+use crate::i18n::{Said, all, say};
+use crate::raft::Rule;
+use crate::sim::Action;
+use crate::timeline::Recording;
+
+/// These rules matter only if a server crashes during a write. In manual mode, the page leaves no time for that.
+const MID_WRITE: [Rule; 4] = [
+    Rule::LeaderCountsSelfWhenDurable,
+    Rule::ReplyAfterFsync,
+    Rule::TermAndVoteTogether,
+    Rule::ChecksumEndsLog,
+];
+
+/// An experiment: it begins where the recording begins in which the property is violated without the rules. `story` says what
+/// happens there, and is the last hint. `par` is the fewest gestures, if that is known.
+#[must_use]
+pub fn experiment(
+    recording: &Recording,
+    rules: &[Rule],
+    property: Property,
+    story: Option<Said>,
+    par: Option<Par>,
+) -> Lesson {
+    let by_hand =
+        matches!(recording.actions.first().map(|first| &first.action), Some(Action::Manual { on: true }));
+    let moves = by_hand.then_some((1, Move::Manual(true))).into_iter().collect();
+    let opening = Opening {
+        line: 1,
+        setup: recording.setup.clone(),
+        start: recording.start.clone(),
+        script: Script { line: 1, moves },
+    };
+    let name = property.name();
+    let (sentence, goal) = match damage(rules) {
+        Some((damage, goal)) => (say!("lab-goal-damage", damage), goal.parse().ok()),
+        None => {
+            (say!("lab-goal", property = name.clone()), format!("violated({})", property.word()).parse().ok())
+        }
+    };
+    let mut sections: Vec<&str> = rules.iter().map(|rule| rule.section()).collect();
+    sections.dedup();
+    let task = Step {
+        prose: vec![
+            text(say!("lab-task", count = rules.len(), property = name)),
+            text(property.sentence()),
+            text(if rules.iter().any(|rule| MID_WRITE.contains(rule)) {
+                say!("lab-how-disks")
+            } else {
+                say!("lab-how", manual = by_hand)
+            }),
+        ],
+        opening: Some(opening),
+        missing: rules.to_vec(),
+        goals: goal.map(|goal| Part { line: 1, text: text(sentence), goal }).into_iter().collect(),
+        hints: [say!("lab-hint-section", count = rules.len(), sections = all(sections.iter().copied()))]
+            .into_iter()
+            .chain(rules.iter().map(|rule| say!("lab-hint-rule", off = rule.off())))
+            .chain(story)
+            .map(text)
+            .collect(),
+        ..Step::begin(1)
+    };
+    let solved = rules.iter().map(|rule| say!("lab-solved", title = rule.title(), section = rule.section()));
+    let end = Step {
+        prose: solved.chain([say!("lab-repair", count = rules.len())]).map(text).collect(),
+        ..Step::begin(1)
+    };
+    let title = say!("lab-title", property = property.name()).into();
+    Lesson { title, minutes: 5, source: sections.join(", "), par, steps: vec![task, end] }
+}
+
+/// The damage to aim for, as its key in the catalogue and a goal. Without these rules a cluster loses availability in ways that the
+/// checker of Liveness tolerates.
+fn damage(rules: &[Rule]) -> Option<(&'static str, &'static str)> {
+    Some(match rules {
+        [Rule::TransferWaitsForCatchUp | Rule::PreVoteLogUpToDate] => {
+            ("election", "any l, s: role(l) = leader and role(s) = candidate and last(s) < commit(l)")
+        }
+        [Rule::LearnersCatchUpFirst] => {
+            ("voter", "any l, s: role(l) = leader and voter(l, s) and last(s) + 100 < commit(l)")
+        }
+        [Rule::RemovedLeaderStepsDownAfterCommit] => {
+            ("removed", "any a, b: not up(a) and not voter(a, a) and voter(b, a) and role(b) = candidate")
+        }
+        _ => return None,
+    })
+}
+
+fn text(said: Said) -> Text {
+    vec![Span::Plain(said.into())]
+}

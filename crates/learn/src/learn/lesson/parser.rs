@@ -1,0 +1,371 @@
+//! From the text of a lesson to the lesson, or to everything that is wrong with it.
+
+use super::script::{Move, Script, goal_flaw};
+use super::tools::TOOLS;
+use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Step, Text, prose};
+use crate::check::goal::Goal;
+use crate::console::{self, Command};
+use crate::i18n::{Said, all, say};
+use crate::raft::MAX_SERVERS;
+use crate::sim::{Seed, Setup, notation};
+use crate::spelling::nearest;
+use crate::timeline::Start;
+use std::iter::Peekable;
+use std::str::Lines;
+
+/// The longest lesson, in bytes.
+pub const TEXT_MAX: usize = 100_000;
+
+/// What can stand at the head of a lesson.
+const HEAD: [&str; 3] = ["minutes", "source", "par"];
+/// What can stand in a step, before a colon.
+const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
+/// What a block of commands can be for.
+const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
+
+/// Reads a lesson.
+///
+/// # Errors
+/// Everything that is wrong with it, in the order of the lines.
+pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
+    if text.len() > TEXT_MAX {
+        let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
+        return Err(vec![Flaw { line: 1, what }]);
+    }
+    let mut parser = Parser { lines: text.lines().peekable(), line: 0, flaws: Vec::new() };
+    let lesson = parser.lesson();
+    let mut flaws = parser.flaws;
+    flaws.sort_by_key(|flaw| flaw.line);
+    if flaws.is_empty() { Ok(lesson) } else { Err(flaws) }
+}
+
+struct Parser<'a> {
+    lines: Peekable<Lines<'a>>,
+    /// The line that was read last, from 1.
+    line: usize,
+    flaws: Vec<Flaw>,
+}
+
+impl<'a> Parser<'a> {
+    fn next(&mut self) -> Option<&'a str> {
+        let line = self.lines.next()?;
+        self.line += 1;
+        Some(line.trim_end())
+    }
+
+    fn flaw(&mut self, line: usize, what: Said) {
+        self.flaws.push(Flaw { line, what });
+    }
+
+    /// What was read, or nothing and a flaw in this line.
+    fn need<T>(&mut self, read: Result<T, Said>) -> Option<T> {
+        read.map_err(|what| self.flaw(self.line, what)).ok()
+    }
+
+    fn lesson(&mut self) -> Lesson {
+        let mut lesson =
+            Lesson { title: String::new(), minutes: 0, source: String::new(), par: None, steps: Vec::new() };
+        match self.next().and_then(|line| line.strip_prefix("# ")) {
+            Some(title) => lesson.title = title.trim().into(),
+            None => self.flaw(1, say!("lesson-no-title")),
+        }
+        self.head(&mut lesson);
+        let mut step = Step::begin(self.line + 1);
+        while let Some(line) = self.next() {
+            if line == "---" {
+                let next = Step::begin(self.line + 1);
+                self.end(std::mem::replace(&mut step, next), &mut lesson);
+            } else {
+                self.in_step(line, &mut step);
+            }
+        }
+        self.end(step, &mut lesson);
+        lesson
+    }
+
+    /// What stands below the title, up to an empty line.
+    fn head(&mut self, lesson: &mut Lesson) {
+        let mut minutes = false;
+        while let Some(line) = self.next_of_head() {
+            let (name, value) = line.split_once(':').unwrap_or((line, ""));
+            let (value, number) = (value.trim(), value.trim().parse::<u32>());
+            match (name, number) {
+                ("minutes", Ok(number @ 1..)) => (lesson.minutes, minutes) = (number, true),
+                ("par", _) if let Ok(par @ Par { gestures: 1.., .. }) = value.parse() => {
+                    lesson.par = Some(par)
+                }
+                ("source", _) => lesson.source = value.into(),
+                ("minutes" | "par", _) => self.flaw(self.line, say!("lesson-no-number", name, found = value)),
+                _ => self.unknown("head", name, &HEAD),
+            }
+        }
+        if !minutes {
+            // Of an empty file, no line has been read.
+            self.flaw(self.line.max(1), say!("lesson-no-minutes"));
+        }
+    }
+
+    fn next_of_head(&mut self) -> Option<&'a str> {
+        let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && *line != "---");
+        more.then(|| self.next()).flatten()
+    }
+
+    fn unknown(&mut self, kind: &str, found: &str, known: &[&str]) {
+        let kind = say!("lesson-kind", kind);
+        let what = match nearest(found, known.iter().copied()) {
+            Some(near) => say!("lesson-misspelled", kind, found, near),
+            None => say!("lesson-unknown", kind, found, known = all(known.iter().copied())),
+        };
+        self.flaw(self.line, what);
+    }
+
+    /// A step is over.
+    fn end(&mut self, step: Step, lesson: &mut Lesson) {
+        if step.prose.is_empty() {
+            self.flaw(step.line, say!("lesson-empty-step"));
+        }
+        if let Some(question) = &step.question {
+            let line = question.line;
+            if question.choices.len() < 2 {
+                self.flaw(line, say!("lesson-too-few-choices"));
+            }
+            if question.because.is_empty() {
+                self.flaw(line, say!("lesson-no-reason"));
+            }
+        }
+        if !step.goals.is_empty() && step.solutions.is_empty() {
+            self.flaw(step.goals[0].line, say!("lesson-no-solution"));
+        }
+        lesson.steps.push(step);
+    }
+
+    fn in_step(&mut self, line: &'a str, step: &mut Step) {
+        if let Some(block) = line.strip_prefix("```") {
+            return self.block(block.trim(), step);
+        }
+        let question = step.question.as_mut();
+        if let Some(choice) = line.strip_prefix("- ") {
+            let choice = self.choice(choice);
+            return match (question, choice) {
+                (Some(question), Some(choice)) => question.choices.push(choice),
+                (None, _) => self.flaw(self.line, say!("lesson-choice-without-question")),
+                _ => {}
+            };
+        }
+        if let Some(reply) = line.trim_start().strip_prefix("> ") {
+            let reply = self.text(reply);
+            return match question.and_then(|question| question.choices.last_mut()) {
+                Some(choice) => choice.reply = Some(reply),
+                None => self.flaw(self.line, say!("lesson-reply-without-choice")),
+            };
+        }
+        match line.split_once(": ").filter(|(word, _)| is_word(word)) {
+            Some((word, rest)) => self.directive(word, rest.trim(), step),
+            None if line.trim().is_empty() => {}
+            None => self.paragraph(line, step),
+        }
+    }
+
+    /// A paragraph goes on up to an empty line.
+    fn paragraph(&mut self, first: &str, step: &mut Step) {
+        let mut words = first.to_owned();
+        while self.lines.peek().is_some_and(|line| goes_on(line)) {
+            let line = self.next().unwrap_or_default();
+            words.push(' ');
+            words.push_str(line.trim());
+        }
+        let text = self.text(&words);
+        step.prose.push(text);
+    }
+
+    fn text(&mut self, text: &str) -> Text {
+        self.need(prose::read(text)).unwrap_or_default()
+    }
+
+    fn directive(&mut self, word: &str, rest: &'a str, step: &mut Step) {
+        match word {
+            "tools" => step.tools = Some(self.tools(rest)),
+            "ask" => {
+                let text = self.text(rest);
+                if step.question.is_some() {
+                    self.flaw(self.line, say!("lesson-second-question"));
+                }
+                let (line, because) = (self.line, Text::new());
+                step.question = Some(Question { line, text, choices: Vec::new(), because, then: None });
+            }
+            "because" => {
+                let because = self.text(rest);
+                match &mut step.question {
+                    Some(question) => question.because = because,
+                    None => self.flaw(self.line, say!("lesson-reason-without-question")),
+                }
+            }
+            "goal" => step.goals.extend(self.part(rest)),
+            "wrong" => step.wrong.extend(self.part(rest)),
+            "hint" if rest.trim() == "search" => step.searchable = true,
+            "hint" => {
+                let hint = self.text(rest);
+                step.hints.push(hint);
+            }
+            "otherwise" => step.otherwise = Some(self.text(rest)),
+            _ => self.unknown("directive", word, &DIRECTIVES),
+        }
+    }
+
+    fn tools(&mut self, rest: &str) -> Vec<String> {
+        let names: Vec<String> = rest.split(',').map(|name| name.trim().to_owned()).collect();
+        for name in &names {
+            if !TOOLS.iter().any(|(act, _)| act == name) {
+                let known: Vec<&str> = TOOLS.iter().map(|(act, _)| *act).collect();
+                self.unknown("tool", name, &known);
+            }
+        }
+        names
+    }
+
+    /// A sentence, `::` and its condition.
+    fn part(&mut self, rest: &str) -> Option<Part> {
+        let Some((text, goal)) = rest.rsplit_once("::") else {
+            self.flaw(self.line, say!("lesson-no-condition"));
+            return None;
+        };
+        let goal = self.goal(goal)?;
+        Some(Part { line: self.line, text: self.text(text), goal })
+    }
+
+    fn goal(&mut self, text: &str) -> Option<Goal> {
+        self.need(text.trim().parse::<Goal>().map_err(|why| goal_flaw(&why)))
+    }
+
+    fn choice(&mut self, rest: &str) -> Option<Choice> {
+        let stated = [("[x] ", true), ("[ ] ", false)];
+        let stated = stated.into_iter().find_map(|(mark, right)| Some((rest.strip_prefix(mark)?, right)));
+        let (text, right) = match (stated, rest.rsplit_once("::")) {
+            (Some((text, right)), _) => (text, Right::Stated(right)),
+            (None, Some((text, goal))) => (text, Right::If(self.goal(goal)?)),
+            (None, None) => {
+                self.flaw(self.line, say!("lesson-undecided-choice"));
+                return None;
+            }
+        };
+        Some(Choice { line: self.line, text: self.text(text), right, reply: None })
+    }
+
+    // Commands.
+
+    fn block(&mut self, name: &str, step: &mut Step) {
+        let begin = self.line;
+        let mut lines = Vec::new();
+        loop {
+            match self.next() {
+                None => return self.flaw(begin, say!("lesson-open-block")),
+                Some("```") => break,
+                Some(line) => lines.push((self.line, line.trim())),
+            }
+        }
+        lines.retain(|(_, line)| !line.is_empty());
+        if name == "start" {
+            step.opening = Some(self.opening(begin, lines));
+            return;
+        }
+        let script = self.script(begin, &lines);
+        match (name, &mut step.question) {
+            ("then", Some(question)) => question.then = Some(script),
+            ("then", None) => self.flaw(begin, say!("lesson-event-without-question")),
+            ("solution", _) => step.solutions.push(script),
+            ("wrong", _) => step.wrong_ways.push(script),
+            _ => {
+                self.line = begin;
+                self.unknown("block", name, &BLOCKS);
+                self.line += lines.len() + 1;
+            }
+        }
+    }
+
+    fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> Script {
+        let mut moves = Vec::new();
+        for (line, text) in lines {
+            match Move::read(text) {
+                Ok(one) => moves.push((*line, one)),
+                Err(what) => self.flaw(*line, what),
+            }
+        }
+        Script { line, moves }
+    }
+
+    /// The setup and the state come first; what else stands there is done in the run.
+    fn opening(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> Opening {
+        let (mut setup, mut start, mut rest) = (Setup::new(5, 1), Start::Empty, Vec::new());
+        for (line, text) in lines {
+            let (word, value) = text.split_once(' ').unwrap_or((text, ""));
+            let set = match word {
+                "servers" => count(value).map(|servers| setup.servers = servers),
+                "seed" => seed(value).map(|seed| setup.seed = seed),
+                _ if text.starts_with("S1") => state(text).map(|servers| {
+                    setup.servers = servers;
+                    start = Start::State(text.into());
+                }),
+                _ => match console::parse(text) {
+                    Ok(Command::Set(setting)) => setting.put(&mut setup.options),
+                    Ok(Command::Rule(rule, on)) => {
+                        setup.rules_off = setup.rules_off.set(rule, on);
+                        Ok(())
+                    }
+                    _ => {
+                        rest.push((line, text));
+                        Ok(())
+                    }
+                },
+            };
+            if let Err(what) = set {
+                self.flaw(line, what);
+            }
+        }
+        Opening { line: begin, setup, start, script: self.script(begin, &rest) }
+    }
+}
+
+impl Step {
+    pub(super) fn begin(line: usize) -> Step {
+        Step {
+            line,
+            prose: Vec::new(),
+            opening: None,
+            tools: None,
+            searchable: false,
+            missing: Vec::new(),
+            question: None,
+            goals: Vec::new(),
+            hints: Vec::new(),
+            wrong: Vec::new(),
+            otherwise: None,
+            solutions: Vec::new(),
+            wrong_ways: Vec::new(),
+        }
+    }
+}
+
+/// Whether a line belongs to the paragraph above it.
+fn goes_on(line: &str) -> bool {
+    let begins = ["```", "- ", "> "].iter().any(|mark| line.trim_start().starts_with(mark));
+    let directs = line.split_once(": ").is_some_and(|(word, _)| is_word(word));
+    !begins && !directs && !line.trim().is_empty() && line.trim_end() != "---"
+}
+
+/// Whether a colon behind it makes a directive of it, and not a sentence.
+fn is_word(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_lowercase())
+}
+
+fn count(text: &str) -> Result<u8, Said> {
+    let count = text.trim().parse().ok().filter(|count| (1..=MAX_SERVERS).contains(count));
+    count.ok_or_else(|| say!("lesson-no-count", most = u64::from(MAX_SERVERS), found = text))
+}
+
+fn seed(text: &str) -> Result<Seed, Said> {
+    text.trim().parse().map(Seed).map_err(|_| say!("lesson-no-number", name = "seed", found = text))
+}
+
+fn state(text: &str) -> Result<u8, Said> {
+    notation::parse(text).map(|states| states.len() as u8).map_err(|why| say!("lesson-no-state", why))
+}

@@ -1,0 +1,281 @@
+//! What a lesson does to a run: commands of the console, and a few more for messages and time.
+
+use super::Flaw;
+use crate::check::goal::{Goal, Lookout};
+use crate::console::{self, Command, Line, Shell};
+use crate::i18n::{Said, all, say};
+use crate::kv::Op;
+use crate::raft::{ServerId, Timer};
+use crate::sim::{Action, Endpoint, PacketName};
+use crate::timeline::Run;
+
+/// The longest that a goal is waited for, in microseconds.
+const PATIENCE_US: u64 = 60_000_000;
+/// The most events of that.
+const EVENTS_MAX: u64 = 200_000;
+/// The most events of a lesson's run. A lesson may come from anywhere, and has to open at once.
+const RUN_EVENTS_MAX: u64 = 100_000;
+
+/// Commands, one after the other.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Script {
+    /// Each with its line.
+    pub moves: Vec<(usize, Move)>,
+    /// Where it begins.
+    pub line: usize,
+}
+
+/// One command.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Move {
+    /// A command of the console.
+    Typed(String),
+    /// `manual`, `manual off`: time stands still, or no longer does.
+    Manual(bool),
+    /// `wait 300ms`: this many microseconds go by.
+    Wait(u64),
+    /// `wait 3 events`: time goes by until that number of events has happened.
+    Events(u64),
+    /// `until GOAL`: time goes by until that is so.
+    Until(Goal),
+    /// `heartbeat S1`: the leader's heartbeat timer fires.
+    Heartbeat(ServerId),
+    /// `deliver S1 S2`, `drop`, `hold`, `release`: the first message on its way from one to the other.
+    Message(Hand, Endpoint, Endpoint),
+    /// `exchange S1 S2`: the first message arrives, and then the first one back.
+    Exchange(Endpoint, Endpoint),
+    /// `propose S1 x=5`: a write for a leader, from a client that waits for no answer.
+    Propose(ServerId, Op),
+    /// `at S1 put x 5`: the client asks this of that server first.
+    At(ServerId, String),
+    /// `{"crash":{"server":"S1"}}`: any action, as a saved run has it. Some have no command.
+    Saved(Box<Action>),
+}
+
+/// What is done to a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hand {
+    /// It arrives now.
+    Deliver,
+    /// It is lost.
+    Drop,
+    /// It stays where it is.
+    Hold,
+    /// It goes on.
+    Release,
+}
+
+impl Hand {
+    fn action(self, message: PacketName) -> Action {
+        match self {
+            Hand::Deliver => Action::Deliver { message },
+            Hand::Drop => Action::Drop { message },
+            Hand::Hold => Action::Hold { message },
+            Hand::Release => Action::Release { message },
+        }
+    }
+}
+
+impl Move {
+    /// Reads a command.
+    ///
+    /// # Errors
+    /// What is wrong with it, and how it is written.
+    pub(super) fn read(line: &str) -> Result<Move, Said> {
+        let line = line.trim();
+        let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+        let rest = rest.trim();
+        if line.starts_with('{') {
+            let action = serde_json::from_str(line).map(|action| Move::Saved(Box::new(action)));
+            return action.map_err(|why| say!("lesson-no-action", why = why.to_string()));
+        }
+        match word {
+            "manual" if rest.is_empty() || rest == "on" => Ok(Move::Manual(true)),
+            "manual" if rest == "off" => Ok(Move::Manual(false)),
+            "wait" if rest.ends_with(" events") => match rest.trim_end_matches(" events").parse::<u64>() {
+                Ok(events) if events <= EVENTS_MAX => Ok(Move::Events(events)),
+                Ok(_) => Err(say!("lesson-wait-too-long", most = EVENTS_MAX)),
+                Err(_) => Err(say!("lesson-move-usage", usage = "wait 3 events")),
+            },
+            "wait" => console::time(rest)
+                .filter(|us| *us <= PATIENCE_US)
+                .map(Move::Wait)
+                .ok_or_else(|| say!("lesson-no-time", found = rest)),
+            "until" => {
+                rest.parse().map(Move::Until).map_err(|why: crate::check::goal::GoalError| goal_flaw(&why))
+            }
+            "heartbeat" => rest
+                .parse()
+                .map(Move::Heartbeat)
+                .map_err(|_| say!("lesson-move-usage", usage = "heartbeat S1")),
+            "deliver" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Deliver, from, to)),
+            "drop" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Drop, from, to)),
+            "hold" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Hold, from, to)),
+            "release" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Release, from, to)),
+            "exchange" => ends(word, rest).map(|(from, to)| Move::Exchange(from, to)),
+            "at" => match rest.split_once(' ').map(|(server, line)| (server.parse(), line)) {
+                Some((Ok(server), line)) if matches!(console::parse(line)?, Command::Ask(..)) => {
+                    Ok(Move::At(server, line.into()))
+                }
+                _ => Err(say!("lesson-move-usage", usage = "at S1 put x 5")),
+            },
+            "propose" => propose(rest).ok_or_else(|| say!("lesson-move-usage", usage = "propose S1 x=5")),
+            _ => match console::parse(line)? {
+                Command::Nothing | Command::Clear | Command::Open(_) => {
+                    Err(say!("lesson-no-move", found = line))
+                }
+                _ => Ok(Move::Typed(line.into())),
+            },
+        }
+    }
+
+    /// The word by which the command begins.
+    pub(super) fn word(&self) -> &str {
+        match self {
+            Move::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
+            Move::Manual(_) => "manual",
+            Move::Wait(_) | Move::Events(_) => "wait",
+            Move::Until(_) => "until",
+            Move::Heartbeat(_) => "heartbeat",
+            Move::Message(Hand::Deliver, ..) => "deliver",
+            Move::Message(Hand::Drop, ..) => "drop",
+            Move::Message(Hand::Hold, ..) => "hold",
+            Move::Message(Hand::Release, ..) => "release",
+            Move::Exchange(..) => "exchange",
+            Move::Propose(..) => "propose",
+            Move::At(..) => "at",
+            Move::Saved(_) => "{",
+        }
+    }
+
+    /// Does it.
+    pub(super) fn perform(&self, run: &mut Run) -> Result<(), Said> {
+        match self {
+            Move::Typed(line) => {
+                let trouble = |line: Line| if let Line::Error(why) = line { Some(why) } else { None };
+                match Shell::new().execute(line, run).into_iter().find_map(trouble) {
+                    Some(why) => Err(say!("lesson-refused", command = line.as_str(), why)),
+                    None => Ok(()),
+                }
+            }
+            Move::Manual(on) => act(run, Action::Manual { on: *on }),
+            Move::Wait(us) => pass(run, run.world().now_us() + us),
+            Move::Events(events) => {
+                (0..*events).all(|_| run.step().is_some());
+                Ok(())
+            }
+            Move::Until(goal) => wait_for(run, goal),
+            Move::Propose(server, op) => act(run, Action::Propose { server: *server, op: op.clone() }),
+            Move::At(server, line) => match console::parse(line)? {
+                Command::Ask(op, _, mode) => {
+                    act(run, Action::Submit { op, to: Some(*server), mode, client: None })
+                }
+                _ => Ok(()),
+            },
+            Move::Saved(action) => act(run, (**action).clone()),
+            Move::Heartbeat(server) => act(run, Action::Fire { server: *server, timer: Timer::Heartbeat }),
+            Move::Message(hand, from, to) => {
+                first(run, *from, *to, *hand == Hand::Release).and_then(|name| act(run, hand.action(name)))
+            }
+            Move::Exchange(from, to) => {
+                [(*from, *to), (*to, *from)].into_iter().try_for_each(|(from, to)| {
+                    first(run, from, to, false).and_then(|message| act(run, Action::Deliver { message }))
+                })
+            }
+        }
+    }
+}
+
+impl Script {
+    /// Reads commands, one in each line.
+    ///
+    /// # Errors
+    /// The first that is none, and why.
+    pub fn read(lines: &[String]) -> Result<Script, Flaw> {
+        let read = |(line, text): (usize, &String)| match Move::read(text) {
+            Ok(one) => Ok((line, one)),
+            Err(what) => Err(Flaw { line, what }),
+        };
+        Ok(Script { line: 1, moves: (1..).zip(lines).map(read).collect::<Result<_, Flaw>>()? })
+    }
+
+    /// Does all of it.
+    ///
+    /// # Errors
+    /// The first command that did nothing, and why.
+    pub fn perform(&self, run: &mut Run) -> Result<(), Flaw> {
+        self.moves.iter().try_for_each(|(line, one)| {
+            let done = one.perform(run).and_then(|()| is_bounded(run));
+            done.map_err(|what| Flaw { line: *line, what })
+        })
+    }
+}
+
+/// What is wrong with a condition.
+pub(super) fn goal_flaw(why: &crate::check::goal::GoalError) -> Said {
+    say!("lesson-goal", why = why.to_string())
+}
+
+/// The two ends that a command names.
+fn ends(word: &str, rest: &str) -> Result<(Endpoint, Endpoint), Said> {
+    let mut words = rest.split_whitespace().map(str::parse::<Endpoint>);
+    match (words.next(), words.next(), words.next()) {
+        (Some(Ok(from)), Some(Ok(to)), None) => Ok((from, to)),
+        _ => Err(say!("lesson-move-usage", usage = format!("{word} S1 S2"))),
+    }
+}
+
+fn propose(rest: &str) -> Option<Move> {
+    let (server, write) = rest.split_once(' ')?;
+    let (key, value) = write.trim().split_once('=')?;
+    Some(Move::Propose(server.parse().ok()?, Op::Put { key: key.into(), value: value.into() }))
+}
+
+fn is_bounded(run: &Run) -> Result<(), Said> {
+    let most = RUN_EVENTS_MAX;
+    if run.world().events() > most { Err(say!("lesson-too-much", most)) } else { Ok(()) }
+}
+
+/// Lets time go by until then.
+fn pass(run: &mut Run, until_us: u64) -> Result<(), Said> {
+    while run.next_us().is_some_and(|next_us| next_us <= until_us) {
+        is_bounded(run)?;
+        run.step();
+    }
+    run.run_until(until_us);
+    Ok(())
+}
+
+/// Does something. Where time stands still, disks finish their writes at once, as on the page.
+pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
+    let done = run.act(action);
+    if run.world().is_manual() {
+        run.run_until(run.world().now_us());
+    }
+    done.map(drop).map_err(|refusal| refusal.said())
+}
+
+/// The first of the messages on their way between two: of those that are held, if it is one of them that is wanted.
+fn first(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketName, Said> {
+    let network = run.world().network();
+    let between = network.between(from, to);
+    // What is held lets the others pass.
+    let first = between.map(|packet| (packet.held != held, packet.name)).min();
+    first.map(|(_, name)| name).ok_or_else(|| {
+        let ways = network.packets().map(|packet| format!("{}>{}", packet.name.from, packet.name.to));
+        say!("lesson-no-message", from, to, count = network.packets().count(), ways = all(ways))
+    })
+}
+
+fn wait_for(run: &mut Run, goal: &Goal) -> Result<(), Said> {
+    let mut lookout = Lookout::new(goal.clone());
+    let (until_us, events) = (run.world().now_us() + PATIENCE_US, run.world().events() + EVENTS_MAX);
+    while !lookout.look(&(run.world(), run.checker())) {
+        let next_us = run.next_us().filter(|next_us| *next_us <= until_us);
+        if next_us.is_none() || run.world().events() > events {
+            return Err(say!("lesson-never", goal = goal.to_string()));
+        }
+        run.step();
+    }
+    Ok(())
+}

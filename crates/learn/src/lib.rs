@@ -1,0 +1,19 @@
+//! What a learner works with: typed commands ([`console`]), and lessons with their goals and grades ([`learn`]).
+//!
+//! ```
+//! use wavetank_learn::console::Shell;
+//! use wavetank_sim::{sim::Setup, timeline::Run};
+//!
+//! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
+//! Shell::new().execute("crash S2", &mut run);
+//! assert_eq!(run.world().servers().iter().filter(|server| server.up).count(), 2);
+//! ```
+
+pub mod console;
+pub mod learn;
+
+use wavetank_base::{collections, i18n, spelling};
+use wavetank_explain::{explain, questions};
+use wavetank_explore as explore;
+use wavetank_raft as raft;
+use wavetank_sim::{check, kv, sim, timeline};

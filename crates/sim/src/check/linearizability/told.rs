@@ -1,0 +1,88 @@
+//! Why a history is not linearizable, in words.
+
+use super::model::{self, State, only_reads, overwrites, step};
+use crate::check::history::{Answer, Operation};
+use crate::i18n::{Said, say};
+use crate::kv::{Op, Output};
+use crate::spelling::shortened_to;
+
+/// The longest that is told of a key and of what it holds, in letters.
+const TOLD_MAX: usize = 120;
+
+/// Why an operation fits nowhere: what there was before it, or what it saw that nothing makes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Reason {
+    value: Said,
+    impossible: bool,
+}
+
+/// Why the first of the operations that fit nowhere after an order does not; and the operations that this is about: the
+/// one that has left the state before it, if there is one, and itself.
+pub(super) fn reason(
+    order: &[&Operation],
+    nowhere: &[&Operation],
+    impossible: bool,
+) -> (Reason, Vec<Operation>) {
+    let brief = |text: String| shortened_to(TOLD_MAX, text).into();
+    let stuck = nowhere.first().copied();
+    let (wrote, value) = if impossible {
+        let seen = match stuck.and_then(|stuck| stuck.done.as_ref()).map(|done| &done.answer) {
+            Some(Answer::Output(Output::Value(seen) | Output::Cas { was: seen, .. })) => seen.clone(),
+            _ => None,
+        };
+        (None, seen.map(brief))
+    } else {
+        let (wrote, state) = replayed(order);
+        (wrote, state.map(|text| brief(text.to_string())))
+    };
+    let operations = wrote.into_iter().chain(stuck).cloned().collect();
+    (Reason { value: model::told(&value), impossible }, operations)
+}
+
+/// The reason in a sentence, in which `told` says what each operation is called.
+pub(super) fn sentence(
+    key: &str,
+    operations: &[Operation],
+    reason: &Reason,
+    told: &dyn Fn(&Operation) -> String,
+) -> String {
+    let key = shortened_to(TOLD_MAX, key.into());
+    let value = reason.value.clone();
+    let (before, stuck) = match operations {
+        [] => return String::new(),
+        [stuck] => (None, stuck),
+        [wrote, stuck, ..] => (Some(told(wrote)), stuck),
+    };
+    let operation = told(stuck);
+    let sentence = match before {
+        _ if reason.impossible => say!("property-value-impossible", operation, key, value),
+        Some(before) => say!("property-no-place-after", operation, key, before, value),
+        None => say!("property-no-place", operation, key, value),
+    };
+    sentence.into()
+}
+
+/// What an order leads to, and the last operation in it that changed something.
+fn replayed<'a>(order: &[&'a Operation]) -> (Option<&'a Operation>, State) {
+    let mut wrote = None;
+    let mut text: Option<String> = None;
+    for operation in order {
+        match &operation.op {
+            op if only_reads(op) => {}
+            // Many words one behind the other are one text, and not as many.
+            Op::Append { value, .. } => {
+                text.get_or_insert_default().push_str(value);
+                wrote = Some(*operation);
+            }
+            op => {
+                let before: State = text.as_deref().map(Into::into);
+                let (after, _) = step(op, &before);
+                if after != before || overwrites(op) {
+                    wrote = Some(*operation);
+                    text = after.map(|after| after.to_string());
+                }
+            }
+        }
+    }
+    (wrote, text.map(Into::into))
+}

@@ -1,0 +1,22 @@
+//! A Raft cluster in virtual time. [`sim`] has the network, disks, servers and clients, [`kv`] the replicated store, [`check`]
+//! the properties that must hold, and [`timeline`] runs as data that can be stored and replayed.
+//!
+//! ```
+//! use wavetank_sim::{kv::Op, sim::Action, sim::Setup, timeline::Run};
+//!
+//! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
+//! run.act(Action::submit(Op::put("x", "1"))).expect("the client is free");
+//! run.run_until(2_000_000);
+//! assert!(run.world().servers().iter().all(|server| server.store.get("x") == Some("1")));
+//!
+//! let replay = Run::replay(&run.recording()).expect("its own recording is valid");
+//! assert_eq!(replay.digest(), run.digest());
+//! ```
+
+pub mod check;
+pub mod kv;
+pub mod sim;
+pub mod timeline;
+
+use wavetank_base::{collections, file_type, i18n, json, spelling};
+use wavetank_raft as raft;

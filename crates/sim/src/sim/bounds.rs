@@ -1,0 +1,58 @@
+//! Within which bounds a number or a time can be set, and how one that is not is told.
+
+use crate::i18n::{Arg, Said, say};
+use crate::raft::TimerRange;
+
+/// The longest time that can be set for anything, in microseconds: ten minutes.
+pub const SPAN_US_MAX: u64 = 600_000_000;
+
+/// What is wrong with a range of times of that name, of which none may be shorter than `least`.
+pub(super) fn check_range(name: &str, range: TimerRange, least: u64) -> Result<(), Said> {
+    let TimerRange { min_us, max_us } = range;
+    let reversed = min_us > max_us;
+    if !reversed && min_us >= least && max_us <= SPAN_US_MAX {
+        return Ok(());
+    }
+    let [from, to, least, most] = [min_us, max_us, least, SPAN_US_MAX].map(|us| Unit::Time.say(us));
+    Err(match reversed {
+        true => say!("cannot-reversed-range", name, from, to),
+        false => say!("cannot-range-out-of-range", name, from, to, least, most),
+    })
+}
+
+/// What is wrong with a span of time of that name.
+pub(super) fn check_span(name: &str, span_us: u64) -> Result<(), Said> {
+    if (1..=SPAN_US_MAX).contains(&span_us) {
+        return Ok(());
+    }
+    let [span, least, most] = [span_us, 1, SPAN_US_MAX].map(|us| Unit::Time.say(us));
+    Err(say!("cannot-out-of-range", name, value = span, least, most))
+}
+
+/// In what an amount is told: as people type it, and exactly.
+#[derive(Clone, Copy)]
+pub(super) enum Unit {
+    One,
+    /// Kept in microseconds.
+    Time,
+    /// Kept in millionths.
+    Share,
+}
+
+impl Unit {
+    pub(super) fn say(self, amount: u64) -> Arg {
+        let in_units = |per: u64| {
+            let parts = format!("{:06}", amount % per * (1_000_000 / per));
+            let parts = parts.trim_end_matches('0');
+            format!("{}{}{parts}", amount / per, if parts.is_empty() { "" } else { "." })
+        };
+        let said = match (self, amount) {
+            (Unit::One, _) => return amount.into(),
+            (Unit::Share, _) => say!("error-percent", number = in_units(10_000)),
+            (Unit::Time, 1..1000) => say!("time-us", number = amount),
+            (Unit::Time, 0..1_000_000) => say!("time-ms", number = in_units(1000)),
+            (Unit::Time, _) => say!("time-s", number = in_units(1_000_000)),
+        };
+        said.into()
+    }
+}

@@ -1,0 +1,318 @@
+//! Steps of the protocol by hand, one after the other, while time stands still.
+//!
+//! Many mistakes show only where a few things happen in one order, and nothing between them: a leader crashes with an
+//! entry that one other server has, the next leader does not get far, the first one comes back. Chance alone hardly
+//! brings that about, since heartbeats repair everything many times a second. So now and then a hand takes over. It
+//! sees who leads, whose logs are behind and which messages are on their way, and does something that is possible then.
+
+use super::Dice;
+use crate::kv::Op;
+use crate::raft::{Change, Node, ReadMode, ServerId, ServerSet, Timer};
+use crate::sim::action::Action;
+use crate::sim::content::Content;
+use crate::sim::names::{ClientId, Endpoint, PacketName};
+use crate::sim::net::Packet;
+use crate::sim::rng::{Purpose, draw};
+use crate::sim::world::World;
+use rand::SeedableRng;
+use rand::rngs::Xoshiro256PlusPlus;
+
+/// What the hand does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Step {
+    /// A server starts an election, and some of the others hear of it.
+    Elect,
+    /// A leader sends what some of the others lack.
+    Replicate,
+    /// A leader takes a command.
+    Command,
+    /// A server crashes, and restarts.
+    Restart,
+    /// A message that happens to be on its way arrives.
+    Deliver,
+    /// So does a copy of it.
+    Repeat,
+    /// A client asks a leader for something, and is answered if some of the others agree.
+    Serve,
+    /// A leader adds a server, removes one, or replaces several.
+    Reconfigure,
+    /// A leader hands its leadership over.
+    Transfer,
+    /// A server takes a snapshot.
+    Snapshot,
+}
+
+use Step::{Command, Deliver, Elect, Reconfigure, Repeat, Replicate, Restart, Serve, Snapshot, Transfer};
+
+/// What Figure 2 has, as often as it is done.
+const FIGURE2: [Step; 13] = [
+    Elect, Elect, Elect, Elect, Replicate, Replicate, Replicate, Replicate, Command, Restart, Deliver,
+    Repeat, Serve,
+];
+/// What the dissertation adds.
+const MORE: [Step; 6] = [Reconfigure, Reconfigure, Reconfigure, Transfer, Snapshot, Serve];
+
+/// What is to be done next.
+#[derive(Clone, Debug)]
+enum Next {
+    Act(Action),
+    /// The next action follows before any disk has finished a write.
+    AtOnce,
+    /// The latest message on this way arrives, then the latest one back, this many in all.
+    Talk(Endpoint, Endpoint, u8),
+}
+
+/// A hand, and what it still has to do.
+pub struct Hand {
+    dice: Dice,
+    /// Whether it does more than Figure 2 has.
+    more: bool,
+    /// What a client writes and reads: something new each time, of which little is left open.
+    key: String,
+    /// What it does. Each time it leaves out some of what it could do.
+    steps: Vec<Step>,
+    /// Whether disks are slow: then one write is done between two steps, and a crash can lose others.
+    pub slow: bool,
+    left: u64,
+    /// The last one comes first.
+    next: Vec<Next>,
+}
+
+impl Hand {
+    /// A hand that does what Figure 2 has, or more. What it does depends on the run's seed and on how much has happened,
+    /// and on nothing else.
+    #[must_use]
+    pub fn new(world: &World, more: bool) -> Hand {
+        // Not a draw of the world's: a purpose of the world with a subject that no link has.
+        let seed = draw(world.setup().seed, Purpose::Latency, 1 << 17, world.events(), 0);
+        let mut dice = Dice(Xoshiro256PlusPlus::seed_from_u64(seed));
+        let left = dice.between(4, 24);
+        let kinds = dice.between(0, 1023);
+        let all = FIGURE2.into_iter().chain(MORE.into_iter().filter(|_| more));
+        let steps = all.filter(|&step| step == Elect || kinds >> step as u64 & 1 == 0).collect();
+        let slow = dice.one_in(4);
+        let key = format!("by hand {}", world.events());
+        Hand { dice, more, key, steps, slow, left, next: vec![Next::Act(Action::Manual { on: true })] }
+    }
+
+    /// What it does next, as the world is now.
+    pub fn next(&mut self, world: &World) -> Option<Action> {
+        loop {
+            match self.next.pop() {
+                Some(Next::Act(action)) if world.check(&action).is_ok() => return Some(action),
+                Some(Next::Act(_) | Next::AtOnce) => {}
+                Some(Next::Talk(from, to, times)) => {
+                    if let Some(message) = latest(world, from, to) {
+                        if times > 1 {
+                            self.next.push(Next::Talk(to, from, times - 1));
+                        }
+                        return Some(Action::Deliver { message });
+                    }
+                }
+                None if self.left > 0 => {
+                    self.left -= 1;
+                    self.think(world);
+                }
+                None => return world.is_manual().then_some(Action::Manual { on: false }),
+            }
+        }
+    }
+
+    /// Whether the disks must not advance before its next action.
+    #[must_use]
+    pub fn interrupts(&self) -> bool {
+        matches!(self.next.last(), Some(Next::AtOnce))
+    }
+
+    /// Chooses a step. What comes last in it is put down first.
+    fn think(&mut self, world: &World) {
+        let step = self.dice.pick(&self.steps);
+        let server = self.dice.server(world.servers().len() as u8);
+        let leads = world.servers().iter().filter(|server| server.is_active() && server.node.is_leader());
+        let leaders: Vec<ServerId> = leads.map(|server| server.node.id()).collect();
+        let leader = self.dice.below(leaders.len()).map(|at| leaders[at]);
+        match (step, leader) {
+            (Elect, _) => self.elect(world, server),
+            (Restart, _) => self.restart(server),
+            (Deliver | Repeat, _) => self.deliver(world, step == Repeat),
+            (Snapshot, Some(leader)) if leader != server => self.compact(world, leader, server),
+            (Snapshot, _) => self.act(Action::Snapshot { server }),
+            (_, None) => {}
+            (Replicate, Some(leader)) => {
+                let times = self.dice.pick(&[1, 2, 4, 8]);
+                let heard = self.some_but(world, leader);
+                self.send(leader, heard, times);
+            }
+            (Command, Some(leader)) if self.more && self.dice.one_in(2) => self.tear(world, leader, server),
+            (Command, Some(leader)) => self.command(world, leader),
+            (Serve, Some(leader)) => self.serve(world, &leaders, leader),
+            (Reconfigure, Some(leader)) => self.change(world, leader),
+            (Transfer, Some(leader)) => {
+                self.talk(leader, [server].into_iter().collect(), 2);
+                self.act(Action::Transfer { to: server, at: Some(leader) });
+            }
+        }
+    }
+
+    fn act(&mut self, action: Action) {
+        self.next.push(Next::Act(action));
+    }
+
+    fn talk(&mut self, from: ServerId, heard: ServerSet, times: u8) {
+        let talk = |to| Next::Talk(Endpoint::Server(from), Endpoint::Server(to), times);
+        self.next.extend(heard.iter().map(talk));
+    }
+
+    fn send(&mut self, from: ServerId, heard: ServerSet, times: u8) {
+        self.talk(from, heard, times);
+        for to in heard.iter() {
+            let empty = self.dice.one_in(8);
+            self.act(Action::Send { from, to, empty });
+        }
+    }
+
+    fn command(&mut self, world: &World, server: ServerId) {
+        let op = Op::Submit { text: format!("by hand {}", world.events()) };
+        self.act(Action::Propose { server, op });
+    }
+
+    fn change(&mut self, world: &World, leader: ServerId) {
+        let server = self.dice.server(world.servers().len() as u8);
+        let members = world.server(leader).map(|leader| leader.node.configuration().members());
+        let change = match members.is_some_and(|members| members.contains(server)) {
+            _ if self.dice.one_in(4) => {
+                let voters = self.dice.group(world.servers().len() as u8);
+                Change::Joint { voters, learners: ServerSet::EMPTY, manual: false }
+            }
+            true => Change::Remove(server),
+            false => Change::Add(server),
+        };
+        self.act(Action::Change { change, at: Some(leader) });
+    }
+
+    /// A follower crashes while it writes a new entry.
+    fn tear(&mut self, world: &World, leader: ServerId, server: ServerId) {
+        self.act(Action::Restart { server });
+        self.act(Action::Tear { server });
+        self.next.push(Next::AtOnce);
+        self.send(leader, [server].into_iter().collect(), 1);
+        self.command(world, leader);
+    }
+
+    /// A leader commits an entry without one follower, takes a snapshot, and sends it there twice. One copy stays in flight.
+    fn compact(&mut self, world: &World, leader: ServerId, behind: ServerId) {
+        self.send(leader, [behind].into_iter().collect(), 6);
+        self.act(Action::Send { from: leader, to: behind, empty: false });
+        self.act(Action::Snapshot { server: leader });
+        self.send(leader, world.ids().filter(|id| ![leader, behind].contains(id)).collect(), 4);
+        self.command(world, leader);
+    }
+
+    fn restart(&mut self, server: ServerId) {
+        self.act(Action::Restart { server });
+        self.act(Action::Crash { server });
+        if self.more {
+            // In the middle of a write, if there is one; then it has crashed already.
+            self.act(Action::Tear { server });
+        }
+    }
+
+    /// A server stands in the latest term of those who are to hear it, or in the one after.
+    fn elect(&mut self, world: &World, candidate: ServerId) {
+        let Some(node) = world.server(candidate).map(|server| &server.node) else { return };
+        let heard =
+            if self.dice.one_in(3) { self.some_but(world, candidate) } else { self.voters(world, node) };
+        match self.dice.between(0, 5) {
+            0 | 1 => self.command(world, candidate),
+            2 | 3 if self.steps.contains(&Reconfigure) => self.change(world, candidate),
+            _ => {}
+        }
+        let times = if self.dice.one_in(6) { 1 } else { 2 };
+        let rounds = if world.options().pre_vote { 2 } else { 1 };
+        (0..rounds).for_each(|_| self.talk(candidate, heard, times));
+        if self.dice.one_in(6)
+            && let Some(voter) = heard.iter().next()
+        {
+            // It crashes as soon as it has voted.
+            let alone = [voter].into_iter().collect();
+            self.talk(voter, [candidate].into_iter().collect(), 1);
+            self.restart(voter);
+            self.talk(candidate, alone, 1);
+        }
+        let latest = heard.iter().filter_map(|id| world.server(id)).map(|s| s.node.term().0).max();
+        let behind = latest.unwrap_or(0).saturating_sub(node.term().0).min(5);
+        let stands = (behind + u64::from(self.dice.one_in(2))).max(1);
+        (0..stands).for_each(|_| self.act(Action::Fire { server: candidate, timer: Timer::Election }));
+    }
+
+    /// Those that would vote for it. A leader mostly need not hear that there is an election.
+    fn voters(&mut self, world: &World, candidate: &Node) -> ServerSet {
+        let end = |node: &Node| (node.log().last_term(), node.log().last_index());
+        let told = self.dice.one_in(4);
+        let agrees = |node: &&Node| end(node) <= end(candidate) && (told || !node.is_leader());
+        let up = world.servers().iter().filter(|server| server.is_active()).map(|server| &server.node);
+        up.filter(agrees).map(Node::id).filter(|&id| id != candidate.id()).collect()
+    }
+
+    /// One of the messages on their way arrives, and what is said to that.
+    fn deliver(&mut self, world: &World, again: bool) {
+        // Old replies are few, and do more harm than old requests.
+        let replies = self.dice.one_in(2);
+        let fits = |packet: &&Packet| match &packet.content {
+            Content::Raft(message) => !replies || !message.is_request(),
+            _ => !replies,
+        };
+        let mut names: Vec<PacketName> =
+            world.network().packets().filter(fits).map(|packet| packet.name).collect();
+        crate::collections::sort(&mut names);
+        let Some(message) = self.dice.below(names.len()).map(|at| names[at]) else { return };
+        self.next.push(Next::Talk(message.to, message.from, 1));
+        self.act(Action::Deliver { message });
+        if again {
+            self.act(Action::Duplicate { message });
+        }
+    }
+
+    /// A client writes or reads. Where there are two leaders, it writes by the one and reads by the other, who need not
+    /// know of the first.
+    fn serve(&mut self, world: &World, leaders: &[ServerId], leader: ServerId) {
+        let term = |id: &ServerId| world.server(*id).map(|server| server.node.term());
+        let latest = leaders.iter().copied().max_by_key(term).unwrap_or(leader);
+        if latest != leader || self.dice.one_in(2) {
+            let modes = [ReadMode::Log, ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Lease];
+            let mode = if self.more { self.dice.pick(&modes) } else { ReadMode::Log };
+            self.ask(world, leader, Op::Get { key: self.key.clone() }, Some(mode));
+        }
+        if latest != leader || self.dice.one_in(2) {
+            let put = Op::Put { key: self.key.clone(), value: world.events().to_string() };
+            self.ask(world, latest, put, None);
+        }
+    }
+
+    fn ask(&mut self, world: &World, leader: ServerId, op: Op, mode: Option<ReadMode>) {
+        let (client, server) = (Endpoint::Client(ClientId(1)), Endpoint::Server(leader));
+        // Another leader need not hear of it.
+        let follows = world.servers().iter().filter(|server| !server.node.is_leader());
+        let heard: ServerSet = follows.map(|server| server.node.id()).collect();
+        // With sessions, the first request opens one.
+        for _ in 0..if world.options().sessions { 2 } else { 1 } {
+            self.next.push(Next::Talk(server, client, 1));
+            self.send(leader, heard, 6);
+            self.next.push(Next::Talk(client, server, 1));
+        }
+        self.act(Action::Submit { op, to: Some(leader), mode, client: None });
+    }
+
+    /// One of the others, or several.
+    fn some_but(&mut self, world: &World, id: ServerId) -> ServerSet {
+        let servers = world.servers().len() as u8;
+        let one = [self.dice.server(servers)].into_iter().collect();
+        let some = if self.dice.one_in(2) { self.dice.group(servers) } else { one };
+        some.minus([id].into_iter().collect())
+    }
+}
+
+/// The message that was sent last on this way.
+fn latest(world: &World, from: Endpoint, to: Endpoint) -> Option<PacketName> {
+    world.network().between(from, to).map(|packet| packet.name).max()
+}

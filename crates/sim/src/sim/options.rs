@@ -1,0 +1,551 @@
+//! Every option of a run: what it is, what it is by default, and under which name it is set.
+
+#[doc(hidden)]
+pub mod numbers;
+mod text;
+
+#[doc(hidden)]
+pub use text::short;
+
+use super::bootstrap::Bootstrap;
+use super::bounds::{SPAN_US_MAX, Unit, check_range};
+use super::rng::Shape;
+use crate::i18n::{Said, say};
+use crate::raft::{self, Backtracking, ReadMode, TimerRange};
+use serde::{Deserialize, Serialize};
+
+/// The shortest election timeout that can be set, in microseconds. Recordings may have shorter ones.
+pub const ELECTION_US_LEAST: u64 = 1000;
+
+/// How many clients may be busy at once, for the warning about sessions.
+const CLIENTS: u32 = 2;
+
+/// Timings, network, disk, clients, and variants of the protocol. Times are in microseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase", deny_unknown_fields)]
+pub struct Options {
+    /// From which range election timeouts are drawn (§5.2, §5.6).
+    pub election: TimerRange,
+    /// How long a leader may be silent.
+    pub heartbeat_us: u64,
+    /// How messages travel, where a link has no setting of its own.
+    pub link: Link,
+    /// How long a write to the disk takes.
+    pub fsync: TimerRange,
+    /// Whether a leader begins its term with an entry that does nothing (§8).
+    pub noop: bool,
+    /// How a leader finds where a follower's log agrees with its own (§5.3).
+    pub backtracking: Backtracking,
+    /// The most entries in one AppendEntries.
+    pub max_entries: u32,
+    /// How long a client waits for an answer before it asks again, elsewhere.
+    pub client_timeout_us: u64,
+    /// How many times `client_timeout_us` a client keeps asking before it gives up; the outcome of its request is
+    /// then unknown, unless every server that was asked has refused it. It may ask more often than that, since
+    /// a refusal comes before the timeout.
+    pub client_attempts: u32,
+    /// How often the background client sends a `put`; 0: there is none.
+    pub workload_every_us: u64,
+    // What follows is left out of files where it is off.
+    /// How many entries may be under way to a follower (D10.2.2); 0: no pipelining.
+    #[serde(skip_serializing_if = "is_off")]
+    pub window: u32,
+    /// Whether a leader writes to its own disk before it sends (else at the same time, D10.2.1).
+    #[serde(skip_serializing_if = "is_off")]
+    pub write_before_send: bool,
+    /// Whether servers ask whether they would be elected before they stand (D9.6).
+    #[serde(skip_serializing_if = "is_off")]
+    pub pre_vote: bool,
+    /// Whether a leader that hears no majority steps down (D6.2).
+    #[serde(skip_serializing_if = "is_off")]
+    pub check_quorum: bool,
+    /// Whether servers that hear from a leader ignore vote requests (D4.2.3).
+    #[serde(skip_serializing_if = "is_off")]
+    pub stickiness: bool,
+    /// Whether leaders hold leases (D6.4.1).
+    #[serde(skip_serializing_if = "is_off")]
+    pub lease: bool,
+    /// By how much leases allow each clock to run fast or slow, in millionths (D6.4.1).
+    #[serde(skip_serializing_if = "is_off")]
+    pub drift_ppm: u32,
+    /// In at most how many rounds a new server catches up before it votes (D4.2.1); 0: it votes at once.
+    #[serde(skip_serializing_if = "is_off")]
+    pub catch_up_rounds: u32,
+    /// After how many applied entries a server takes a snapshot; 0: only by hand. (§7 and D5 count bytes.)
+    #[serde(skip_serializing_if = "is_off")]
+    pub snapshot_every: u32,
+    /// The most bytes of a snapshot in one message (§7); 0: it is sent whole.
+    #[serde(skip_serializing_if = "is_off")]
+    pub snapshot_chunk: u32,
+    /// Whether clients open sessions, so that no command is applied twice (D6.3).
+    #[serde(skip_serializing_if = "is_off")]
+    pub sessions: bool,
+    /// After how many entries without a command of its client a session ends (D6.3); 0: never.
+    #[serde(skip_serializing_if = "is_off")]
+    pub session_life: u32,
+    /// How a `get` is answered that does not say how (D6.4).
+    #[serde(skip_serializing_if = "is_off")]
+    pub reads: ReadMode,
+    /// Whether a leader that was removed hands its leadership over before it steps down (D3.10).
+    #[serde(skip_serializing_if = "is_off")]
+    pub hand_over_on_removal: bool,
+    /// Whether a leader that steps down for want of a majority starts an election at once, as OVSDB's do.
+    #[serde(skip_serializing_if = "is_off")]
+    pub stand_after_loss: bool,
+    /// Whether a server that refuses its vote says nothing at all, as OVSDB's and PySyncObj's do.
+    #[serde(skip_serializing_if = "is_off")]
+    pub silent_refusal: bool,
+    /// Whether a candidate whose log is empty needs every vote, as in a new NATS cluster.
+    #[serde(skip_serializing_if = "is_off")]
+    pub unanimous_start: bool,
+    /// What the logs begin with. It has no effect on a run that has begun, or that begins in a given state.
+    #[serde(skip_serializing_if = "is_off")]
+    pub bootstrap: Bootstrap,
+    /// Whether the run is restricted to Figure 2 of the paper, with one entry in an AppendEntries: see
+    /// [`Options::paper`].
+    #[serde(skip_serializing_if = "is_off")]
+    pub paper: bool,
+}
+
+pub(super) fn is_off<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+/// How messages travel along one direction of a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase", deny_unknown_fields)]
+pub struct Link {
+    /// How long a message travels. Messages overtake each other when these differ.
+    pub latency: TimerRange,
+    /// How travel times are spread over that range.
+    pub shape: Shape,
+    /// How many messages in a million are lost.
+    pub loss_ppm: u32,
+    /// How many messages in a million arrive twice.
+    pub duplicate_ppm: u32,
+}
+
+/// Milliseconds, for tables of timings.
+pub(super) const fn ms(min: u64, max: u64) -> TimerRange {
+    TimerRange { min_us: min * 1000, max_us: max * 1000 }
+}
+
+impl Default for Link {
+    fn default() -> Link {
+        Link { latency: ms(10, 15), shape: Shape::Uniform, loss_ppm: 0, duplicate_ppm: 0 }
+    }
+}
+
+impl Default for Options {
+    /// The paper's election timeouts (§5.2), with the network of RaftScope.
+    fn default() -> Options {
+        Options {
+            election: ms(150, 300),
+            heartbeat_us: 50_000,
+            link: Link::default(),
+            fsync: TimerRange { min_us: 500, max_us: 1500 },
+            noop: false,
+            backtracking: Backtracking::StepByOne,
+            max_entries: 64,
+            client_timeout_us: 600_000,
+            client_attempts: 10,
+            workload_every_us: 0,
+            window: 0,
+            write_before_send: false,
+            pre_vote: false,
+            check_quorum: false,
+            stickiness: false,
+            lease: false,
+            drift_ppm: 0,
+            catch_up_rounds: 0,
+            snapshot_every: 0,
+            snapshot_chunk: 0,
+            sessions: false,
+            session_life: 0,
+            reads: ReadMode::Log,
+            hand_over_on_removal: false,
+            stand_after_loss: false,
+            silent_refusal: false,
+            unanimous_start: false,
+            bootstrap: Bootstrap::Empty,
+            paper: false,
+        }
+    }
+}
+
+impl Options {
+    /// RaftScope's timings: election timeout 100 to 200 ms, heartbeat 50, latency 10 to 15.
+    #[must_use]
+    pub fn raftscope() -> Options {
+        Options { election: ms(100, 200), ..Options::default() }
+    }
+
+    /// Figure 2 of the paper and nothing else, with one entry in an AppendEntries, so that a trace can be
+    /// held against published specifications. A world with these options refuses actions that ask for
+    /// more ([`crate::sim::Refusal::BeyondPaper`]).
+    #[must_use]
+    pub fn paper() -> Options {
+        Options::default().restricted_to_paper()
+    }
+
+    /// The same timings, network, disks and clients, with [`Options::paper`]'s protocol.
+    #[must_use]
+    pub fn restricted_to_paper(self) -> Options {
+        let paper = Options {
+            max_entries: 1,
+            // To send while writing is the dissertation's (D10.2.1): a leader of the paper has on its disk
+            // what it sends, and counts itself.
+            write_before_send: true,
+            paper: true,
+            ..Options::default()
+        };
+        paper.timed_as(&self)
+    }
+
+    /// The same protocol, with the timings, network, disks and clients of others.
+    pub(super) fn timed_as(&self, timings: &Options) -> Options {
+        let Options { election, heartbeat_us, link, fsync, .. } = *timings;
+        let Options { client_timeout_us, client_attempts, workload_every_us, .. } = *timings;
+        Options {
+            election,
+            heartbeat_us,
+            link,
+            fsync,
+            client_timeout_us,
+            client_attempts,
+            workload_every_us,
+            ..self.clone()
+        }
+    }
+
+    /// What a server is told of these.
+    ///
+    /// They are copied, and not nested as a [`raft::Options`]: files and links list them between the world's
+    /// options, in an order that must not change. A field that is missing here does not compile.
+    #[must_use]
+    pub fn for_server(&self) -> raft::Options {
+        raft::Options {
+            election: self.election,
+            heartbeat_us: self.heartbeat_us,
+            noop: self.noop,
+            backtracking: self.backtracking,
+            max_entries: self.max_entries,
+            window: self.window,
+            write_before_send: self.write_before_send,
+            pre_vote: self.pre_vote,
+            check_quorum: self.check_quorum,
+            stickiness: self.stickiness,
+            lease: self.lease,
+            drift_ppm: self.drift_ppm,
+            catch_up_rounds: self.catch_up_rounds,
+            hand_over_on_removal: self.hand_over_on_removal,
+            stand_after_loss: self.stand_after_loss,
+            silent_refusal: self.silent_refusal,
+            unanimous_start: self.unanimous_start,
+            snapshot_every: self.snapshot_every,
+            snapshot_chunk: self.snapshot_chunk,
+        }
+    }
+
+    /// What makes no run at all, as a sentence that says what to do.
+    ///
+    /// # Errors
+    /// When a range is upside down, a time is zero where time would stand still, or a value is out of
+    /// bounds.
+    pub fn check(&self) -> Result<(), Said> {
+        self.check_with_election_of(1)
+    }
+
+    /// [`Options::check`] for what is set anew. Recordings of earlier versions may hold shorter election
+    /// timeouts, and still open; but a run of less than a millisecond an election is useless, and can
+    /// hold up the page.
+    ///
+    /// # Errors
+    /// As [`Options::check`], and for an election timeout under a millisecond.
+    pub fn check_new(&self) -> Result<(), Said> {
+        self.check_with_election_of(ELECTION_US_LEAST)
+    }
+
+    fn check_with_election_of(&self, election_us_least: u64) -> Result<(), Said> {
+        let ranges = [
+            ("election", self.election, election_us_least),
+            ("latency", self.link.latency, 0),
+            ("fsync", self.fsync, 0),
+        ];
+        ranges.into_iter().try_for_each(|(name, range, least)| check_range(name, range, least))?;
+        let numbers = [
+            ("heartbeat", self.heartbeat_us, 100, SPAN_US_MAX, Unit::Time),
+            ("clientTimeout", self.client_timeout_us, 1000, SPAN_US_MAX, Unit::Time),
+            ("clientAttempts", u64::from(self.client_attempts), 1, 1_000_000, Unit::One),
+            ("maxEntries", u64::from(self.max_entries), 1, 100_000, Unit::One),
+            ("loss", u64::from(self.link.loss_ppm), 0, 1_000_000, Unit::Share),
+            ("duplicate", u64::from(self.link.duplicate_ppm), 0, 1_000_000, Unit::Share),
+            ("window", u64::from(self.window), 0, 1_000_000, Unit::One),
+            ("driftPpm", u64::from(self.drift_ppm), 0, 900_000, Unit::Share),
+            ("catchUpRounds", u64::from(self.catch_up_rounds), 0, 1000, Unit::One),
+            ("snapshotEvery", u64::from(self.snapshot_every), 0, 1_000_000_000, Unit::One),
+            ("snapshotChunk", u64::from(self.snapshot_chunk), 0, 1_000_000_000, Unit::One),
+            ("sessionLife", u64::from(self.session_life), 0, 1_000_000_000, Unit::One),
+        ];
+        for (name, value, least, most, unit) in numbers {
+            if !(least..=most).contains(&value) {
+                let [value, least, most] = [value, least, most].map(|amount| unit.say(amount));
+                return Err(say!("cannot-out-of-range", name, value, least, most));
+            }
+        }
+        if self.paper && *self != self.clone().restricted_to_paper() {
+            return Err(say!("cannot-more-than-paper"));
+        }
+        if self.workload_every_us != 0 && !(100..=SPAN_US_MAX).contains(&self.workload_every_us) {
+            let [value, least, most] =
+                [self.workload_every_us, 100, SPAN_US_MAX].map(|us| Unit::Time.say(us));
+            return Err(say!("cannot-workload-every", value, least, most));
+        }
+        Ok(())
+    }
+
+    /// The warnings that are due because one server's disk has a range of its own.
+    #[must_use]
+    pub fn warnings_of_disk(&self, fsync: TimerRange) -> Vec<String> {
+        let known = self.warnings();
+        let own = Options { fsync, ..self.clone() };
+        own.warnings().into_iter().filter(|warning| !known.contains(warning)).collect()
+    }
+
+    /// What can be set and will not do what one may hope: each a sentence that says what will happen
+    /// (§5.6: broadcast time ≪ election timeout).
+    #[must_use]
+    pub fn warnings(&self) -> Vec<String> {
+        let TimerRange { min_us, max_us } = self.election;
+        let mut warnings: Vec<Said> = Vec::new();
+        if self.heartbeat_us >= min_us {
+            warnings.push(say!("warning-heartbeat"));
+        }
+        if 2 * self.link.latency.max_us + self.fsync.max_us >= min_us {
+            warnings.push(say!("warning-slow-votes"));
+        }
+        if min_us == max_us {
+            warnings.push(say!("warning-equal-timeouts"));
+        }
+        let (pre_vote, stickiness) = (self.pre_vote, self.stickiness);
+        if (pre_vote || stickiness) && !self.check_quorum {
+            warnings.push(say!("warning-no-check-quorum", pre_vote, stickiness));
+        }
+        if self.sessions && (1..2 * CLIENTS).contains(&self.session_life) {
+            warnings.push(say!("warning-short-sessions", clients = CLIENTS, least = 2 * CLIENTS));
+        }
+        if self.lease && !self.stickiness {
+            warnings.push(say!("warning-lease-without-stickiness"));
+        }
+        if self.reads == ReadMode::Lease && !self.lease {
+            warnings.push(say!("warning-reads-without-lease"));
+        }
+        if !self.noop && (self.lease || self.reads != ReadMode::Log || self.catch_up_rounds > 0) {
+            warnings.push(say!("warning-no-noop"));
+        }
+        if self.link.loss_ppm >= 500_000 {
+            warnings.push(say!("warning-loss"));
+        }
+        // A candidate's request waits for its own write, and a vote for the voter's (D3.8).
+        let travels_us = 2 * self.link.latency.max_us;
+        if travels_us < min_us && travels_us + 2 * self.fsync.max_us >= min_us {
+            warnings.push(say!("warning-slow-disk"));
+        }
+        let apart_us = self.heartbeat_us + self.link.latency.max_us;
+        if self.write_before_send && apart_us < min_us && apart_us + self.fsync.max_us >= min_us {
+            warnings.push(say!("warning-heartbeats-wait"));
+        }
+        warnings.into_iter().map(String::from).collect()
+    }
+}
+
+/// Where the value of an option is, and so how it is written.
+#[derive(Clone, Copy, Debug)]
+pub enum Field {
+    /// On or off.
+    Flag(fn(&mut Options) -> &mut bool),
+    /// A whole number.
+    Count(fn(&mut Options) -> &mut u32),
+    /// A time, in microseconds.
+    Time(fn(&mut Options) -> &mut u64),
+    /// A range of times.
+    Range(fn(&mut Options) -> &mut TimerRange),
+    /// Parts in a million.
+    Share(fn(&mut Options) -> &mut u32),
+    /// One of several values that have names.
+    Choice(fn(&mut Options) -> &mut dyn Choice),
+}
+
+/// A value that is chosen by name.
+pub trait Choice {
+    /// The names of all values.
+    fn names(&self) -> Vec<&'static str>;
+    /// The name of this one.
+    fn name(&self) -> &'static str;
+    /// Takes the value of that name, whatever its case. Whether there is one.
+    fn choose(&mut self, name: &str) -> bool;
+}
+
+/// A type whose values have names, the same as in files.
+pub trait Named: Copy + PartialEq + 'static {
+    /// All values with their names.
+    const ALL: &'static [(&'static str, Self)];
+}
+
+impl<T: Named> Choice for T {
+    fn names(&self) -> Vec<&'static str> {
+        T::ALL.iter().map(|(name, _)| *name).collect()
+    }
+
+    fn name(&self) -> &'static str {
+        T::ALL.iter().find(|(_, value)| value == self).map_or("", |(name, _)| name)
+    }
+
+    fn choose(&mut self, name: &str) -> bool {
+        let found = T::ALL.iter().find(|(known, _)| known.eq_ignore_ascii_case(name));
+        found.map(|(_, value)| *self = *value).is_some()
+    }
+}
+
+impl Named for Backtracking {
+    const ALL: &'static [(&'static str, Backtracking)] =
+        &[("stepByOne", Backtracking::StepByOne), ("conflictHints", Backtracking::ConflictHints)];
+}
+
+impl Named for Bootstrap {
+    const ALL: &'static [(&'static str, Bootstrap)] = &[
+        ("empty", Bootstrap::Empty),
+        ("configuration", Bootstrap::Configuration),
+        ("members", Bootstrap::Members),
+    ];
+}
+
+impl Named for Shape {
+    const ALL: &'static [(&'static str, Shape)] =
+        &[("uniform", Shape::Uniform), ("longTail", Shape::LongTail)];
+}
+
+impl Named for ReadMode {
+    const ALL: &'static [(&'static str, ReadMode)] = &[
+        ("log", ReadMode::Log),
+        ("readIndex", ReadMode::ReadIndex),
+        ("lease", ReadMode::Lease),
+        ("local", ReadMode::Local),
+        ("follower", ReadMode::Follower),
+    ];
+}
+
+/// An option as it is set by name. Its label and what it does stand in the catalogue.
+#[derive(Debug)]
+pub struct Row {
+    /// Its name, as in files but without the unit.
+    pub name: &'static str,
+    /// Where that is written: § in the paper, D in the dissertation.
+    pub section: &'static str,
+    /// Its value.
+    pub field: Field,
+}
+
+macro_rules! rows {
+    ($($name:literal, $kind:ident $($field:ident).+, $section:literal;)*) => {
+        &[$(Row { name: $name, section: $section, field: Field::$kind(|options| &mut options.$($field).+) }),*]
+    };
+}
+
+/// Every option, in groups that have a name.
+pub const GROUPS: [(&str, &[Row]); 6] = [
+    (
+        "elections",
+        rows! {
+            "election", Range election, "§5.2";
+            "heartbeat", Time heartbeat_us, "§5.2";
+            "noop", Flag noop, "§8";
+            "preVote", Flag pre_vote, "D9.6";
+            "checkQuorum", Flag check_quorum, "D6.2";
+            "stickiness", Flag stickiness, "D4.2.3";
+            "standAfterLoss", Flag stand_after_loss, "";
+            "silentRefusal", Flag silent_refusal, "";
+            "unanimousStart", Flag unanimous_start, "";
+        },
+    ),
+    (
+        "replication",
+        rows! {
+            "backtracking", Choice backtracking, "§5.3";
+            "maxEntries", Count max_entries, "D10.2.2";
+            "window", Count window, "D10.2.2";
+            "writeBeforeSend", Flag write_before_send, "D10.2.1";
+            "paper", Flag paper, "";
+        },
+    ),
+    (
+        "membership",
+        rows! {
+            "catchUpRounds", Count catch_up_rounds, "D4.2.1, §6";
+            "handOverOnRemoval", Flag hand_over_on_removal, "D3.10";
+            "bootstrap", Choice bootstrap, "D4.4";
+        },
+    ),
+    (
+        "snapshots",
+        rows! {
+            "snapshotEvery", Count snapshot_every, "§7";
+            "snapshotChunk", Count snapshot_chunk, "§7";
+        },
+    ),
+    (
+        "clients",
+        rows! {
+            "reads", Choice reads, "D6.4";
+            "lease", Flag lease, "D6.4.1";
+            "drift", Share drift_ppm, "D6.4.1";
+            "sessions", Flag sessions, "D6.3";
+            "sessionLife", Count session_life, "D6.3";
+            "clientTimeout", Time client_timeout_us, "§8";
+            "clientAttempts", Count client_attempts, "§8";
+            "workloadEvery", Time workload_every_us, "";
+        },
+    ),
+    (
+        "world",
+        rows! {
+            "latency", Range link.latency, "§5.6";
+            "shape", Choice link.shape, "";
+            "loss", Share link.loss_ppm, "§2";
+            "duplicate", Share link.duplicate_ppm, "§2";
+            "fsync", Range fsync, "§5.6";
+        },
+    ),
+];
+
+/// Every option.
+pub fn rows() -> impl Iterator<Item = &'static Row> {
+    GROUPS.iter().flat_map(|(_, rows)| rows.iter())
+}
+
+/// Options are told apart by their names.
+impl PartialEq for Row {
+    fn eq(&self, other: &Row) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for Row {}
+
+impl Row {
+    /// What it does, in a sentence.
+    #[must_use]
+    pub fn about(&self) -> Said {
+        say!("option-about", name = self.name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_world_and_the_protocol_have_the_same_defaults() {
+        assert_eq!(Options::default().for_server(), raft::Options::default());
+    }
+}

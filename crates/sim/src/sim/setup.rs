@@ -1,0 +1,118 @@
+//! What a run starts from: how many servers, which seed, which options, which rules.
+
+use super::options::Options;
+use super::rng::Seed;
+use crate::i18n::{Said, say};
+use crate::raft::{MAX_SERVERS, Rules};
+use serde::{Deserialize, Serialize};
+
+/// What a run starts from.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Setup {
+    /// How many servers, 1 to 9.
+    pub servers: u8,
+    /// What the draws depend on.
+    pub seed: Seed,
+    /// Timings, network, disk, clients, and variants of the protocol.
+    #[serde(default)]
+    pub options: Options,
+    /// The rules that are switched off.
+    #[serde(default)]
+    pub rules_off: Rules,
+}
+
+impl Setup {
+    /// Servers S1 to S`servers`, and everything else as it is by default.
+    #[must_use]
+    pub fn new(servers: u8, seed: u64) -> Setup {
+        Setup { servers, seed: Seed(seed), options: Options::default(), rules_off: Rules::ALL_ON }
+    }
+
+    /// What makes no run at all, as a sentence that says what to do.
+    ///
+    /// # Errors
+    /// When there are too few or too many servers, or by [`Options::check`].
+    pub fn check(&self) -> Result<(), Said> {
+        if !(1..=MAX_SERVERS).contains(&self.servers) {
+            return Err(say!(
+                "cannot-so-many-servers",
+                servers = u64::from(self.servers),
+                most = u64::from(MAX_SERVERS)
+            ));
+        }
+        self.options.check()
+    }
+
+    /// [`Setup::check`] for a setup that is chosen anew, and not read from a recording.
+    ///
+    /// # Errors
+    /// As [`Setup::check`], and by [`Options::check_new`].
+    pub fn check_new(&self) -> Result<(), Said> {
+        self.check().and_then(|()| self.options.check_new())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::{ReadMode, TimerRange};
+    use crate::sim::options::ms;
+
+    #[test]
+    fn the_presets_make_sense_and_draw_no_warning() {
+        for options in [Options::default(), Options::raftscope()] {
+            assert_eq!(options.check(), Ok(()));
+            assert_eq!(options.warnings(), [] as [String; 0]);
+        }
+    }
+
+    #[test]
+    fn what_makes_no_sense_is_refused_or_warned_about_in_a_sentence() {
+        let set = |change: fn(&mut Options)| {
+            let mut options = Options::default();
+            change(&mut options);
+            options
+        };
+        assert!(set(|o| o.heartbeat_us = 400_000).warnings()[0].contains("depose"));
+        assert!(set(|o| o.election = ms(20, 300)).warnings().len() == 2);
+        assert!(set(|o| o.election = ms(150, 150)).warnings()[0].contains("split"));
+        assert!(set(|o| (o.lease, o.noop) = (true, true)).warnings()[0].contains("need stickiness"));
+        assert!(set(|o| o.reads = ReadMode::ReadIndex).warnings()[0].contains("no-op"));
+        assert!(set(|o| o.election = ms(300, 150)).check().unwrap_err().to_string().contains("reversed"));
+        assert!(set(|o| o.election = ms(0, 150)).check().unwrap_err().to_string().contains("out of range"));
+        assert!(set(|o| o.heartbeat_us = 0).check().unwrap_err().to_string().contains("for heartbeat"));
+        let told = |options: Options| options.check().unwrap_err().to_string();
+        assert_eq!(
+            told(set(|o| o.link.loss_ppm = 2_000_000)),
+            "200% is out of range for loss; use 0% to 100%"
+        );
+        assert_eq!(
+            told(set(|o| o.client_timeout_us = 0)),
+            "0 ms is out of range for clientTimeout; use 1 ms to 600 s"
+        );
+        assert_eq!(
+            told(set(|o| o.election = TimerRange { min_us: 1500, max_us: 600_050_000 })),
+            "1.5 ms to 600.05 s is out of range for election; use 1 µs to 600 s"
+        );
+        assert_eq!(
+            told(set(|o| o.workload_every_us = 7)),
+            "7 µs is out of range for workloadEvery; use 0 for none, or 100 µs to 600 s"
+        );
+        assert!(set(|o| o.fsync.max_us = u64::MAX).check().is_err());
+        assert!(Setup::new(0, 1).check().is_err() && Setup::new(10, 1).check().is_err());
+        assert_eq!(Setup::new(9, u64::MAX).check(), Ok(()));
+    }
+
+    #[test]
+    fn a_setup_reads_back_from_json_and_missing_options_are_the_default() {
+        let setup = Setup::new(5, u64::MAX);
+        let json = serde_json::to_string(&setup).unwrap();
+        assert_eq!(serde_json::from_str::<Setup>(&json).unwrap(), setup);
+        assert_eq!(
+            serde_json::from_str::<Setup>(r#"{"servers":5,"seed":"18446744073709551615"}"#).unwrap(),
+            setup
+        );
+        assert!(serde_json::from_str::<Setup>(r#"{"servers":5,"seed":"1","color":1}"#).is_err());
+    }
+}

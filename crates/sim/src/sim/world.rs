@@ -1,0 +1,705 @@
+//! The world itself: what happens next, and what comes of it.
+
+use super::client::Client;
+use super::content::{Answer, Content, DropReason};
+use super::disk::Disk;
+use super::event::{Change, Event, EventId, Stepped, TookEffect, What};
+use super::names::{ClientId, Endpoint, PacketName};
+use super::net::{Network, Packet};
+use super::options::Options;
+use super::rng::Shape;
+use super::schedule::Schedules;
+use super::server::{Request, Running, Server, Waiting};
+use super::setup::Setup;
+use super::workload::Workload;
+use crate::kv::{Command, Output};
+use crate::raft::{
+    Durable, Effect, Guard, Index, Input, Message, Node, Observer, Refused, Role, RoleName, Rules, ServerId,
+    ServerSet, Timer, TimerRange, Token, Unobserved,
+};
+use event_queue::{Agenda, Due, Kind};
+use std::sync::Arc;
+
+mod act;
+mod clients;
+mod event_queue;
+mod machine;
+mod schedules;
+
+/// Someone who looks on. It hears each decision ([`Observer`]), and then what happened.
+pub trait Watch: Observer {
+    /// Something has happened. The event is built only for an observer that watches; its guards are
+    /// empty: the watcher has heard them.
+    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>);
+
+    /// Whether its events need [`Event::change`], which takes a copy of each state that a server passes through.
+    fn compares(&self) -> bool {
+        true
+    }
+}
+
+/// A watcher that is told of what was decided once the event is over. All of them come to the world as one type,
+/// [`Anyone`].
+pub trait Audience {
+    /// Whether it wants events and decisions.
+    fn watches(&self) -> bool;
+
+    /// Something has happened. What was decided meanwhile is its own to take; what it leaves there is gone.
+    fn hear(&mut self, world: &World, step: &Stepped, event: Option<Event>, guards: &mut Vec<Guard>);
+}
+
+impl Audience for Unobserved {
+    fn watches(&self) -> bool {
+        false
+    }
+
+    fn hear(&mut self, _: &World, _: &Stepped, _: Option<Event>, _: &mut Vec<Guard>) {}
+}
+
+/// Any audience, as one type: the code of the world is there once for all that look on through it, for the price
+/// of a call for each event.
+pub struct Anyone<'a> {
+    watches: bool,
+    audience: &'a mut dyn Audience,
+    guards: &'a mut Vec<Guard>,
+}
+
+impl<'a> Anyone<'a> {
+    /// This audience, with room for what is decided in a step.
+    pub fn of(audience: &'a mut dyn Audience, guards: &'a mut Vec<Guard>) -> Anyone<'a> {
+        Anyone { watches: audience.watches(), audience, guards }
+    }
+}
+
+impl Observer for Anyone<'_> {
+    fn watches(&self) -> bool {
+        self.watches
+    }
+
+    fn decided(&mut self, guard: Guard) {
+        self.guards.push(guard);
+    }
+}
+
+impl Watch for Anyone<'_> {
+    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
+        self.audience.hear(world, step, event, self.guards);
+        self.guards.clear();
+    }
+}
+
+impl Watch for Unobserved {
+    fn happened(&mut self, _: &World, _: &Stepped, _: Option<Event>) {}
+}
+
+/// The world of one run.
+#[derive(Clone, Debug)]
+pub struct World {
+    setup: Setup,
+    rules: Rules,
+    options: Options,
+    now_us: u64,
+    /// How many things have happened at this instant, actions not counted.
+    at_instant: u32,
+    events: u64,
+    manual: bool,
+    servers: Vec<Server>,
+    agenda: Agenda,
+    network: Network,
+    clients: Vec<Client>,
+    schedules: Schedules,
+    /// What background clients ask, where it is not what the options say.
+    workload: Option<Workload>,
+    /// Room for effects, so that a step need not allocate. Empty between steps.
+    effects: Vec<Effect>,
+    /// The commands of sessions that were carried out in the event under way.
+    took_effect: Vec<TookEffect>,
+    /// The event under way, as watchers will hear it. None without watchers.
+    told: Option<Event>,
+    /// Whether an event had no [`Change`]: servers may have changed since they were told of last.
+    unseen: bool,
+    /// The command that was applied last, by its bytes: mostly the next server applies the same one.
+    applied: Option<(Arc<[u8]>, Arc<Command>)>,
+}
+
+/// An event under way.
+struct Draft {
+    id: EventId,
+    server: Option<ServerId>,
+    client: Option<ClientId>,
+    acted: bool,
+    log_from: Option<Index>,
+    reborn: bool,
+    /// The client's request that is being proposed.
+    request: Option<(ClientId, u32)>,
+    /// Why a server does not do what it was asked for.
+    refused: Option<(ServerId, Refused)>,
+    /// Whether the server wants a snapshot of its state machine.
+    snapshot_due: bool,
+}
+
+// To look at.
+impl World {
+    /// The setup that the run started from.
+    #[must_use]
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    /// The options in force.
+    #[must_use]
+    pub fn options(&self) -> &Options {
+        &self.options
+    }
+
+    /// The rules in force.
+    #[must_use]
+    pub fn rules(&self) -> Rules {
+        self.rules
+    }
+
+    /// What time it is, in microseconds from the start.
+    #[must_use]
+    pub fn now_us(&self) -> u64 {
+        self.now_us
+    }
+
+    /// How many things have happened at this instant, actions not counted.
+    #[must_use]
+    pub fn at_instant(&self) -> u32 {
+        self.at_instant
+    }
+
+    /// How many events there have been.
+    #[must_use]
+    pub fn events(&self) -> u64 {
+        self.events
+    }
+
+    /// Whether time stands still.
+    #[must_use]
+    pub fn is_manual(&self) -> bool {
+        self.manual
+    }
+
+    /// All servers, S1 first.
+    #[must_use]
+    pub fn servers(&self) -> &[Server] {
+        &self.servers
+    }
+
+    /// One server, if it is there.
+    #[must_use]
+    pub fn server(&self, id: ServerId) -> Option<&Server> {
+        self.servers.get(id.slot())
+    }
+
+    /// The servers that have not crashed and consider themselves the leader, the latest term first.
+    #[must_use]
+    pub fn leaders(&self) -> Vec<&Server> {
+        let leaders = self.servers.iter().filter(|server| server.up && server.node.is_leader());
+        let mut leaders = crate::collections::by_key(leaders, |server| server.node.term());
+        leaders.reverse();
+        leaders
+    }
+
+    /// The first of the [leaders](World::leaders).
+    #[must_use]
+    pub fn leader(&self) -> Option<&Server> {
+        let leaders = self.servers.iter().filter(|server| server.up && server.node.is_leader());
+        leaders.max_by_key(|server| server.node.term())
+    }
+
+    /// The names of all servers.
+    pub fn ids(&self) -> impl Iterator<Item = ServerId> + use<> {
+        ServerId::first(self.servers.len() as u8)
+    }
+
+    /// The network.
+    #[must_use]
+    pub fn network(&self) -> &Network {
+        &self.network
+    }
+
+    /// All clients, C1 first.
+    #[must_use]
+    pub fn clients(&self) -> &[Client] {
+        &self.clients
+    }
+
+    /// What the world does by itself, again and again.
+    #[must_use]
+    pub fn schedules(&self) -> &Schedules {
+        &self.schedules
+    }
+
+    /// What background clients ask, where it is not what the options say.
+    #[must_use]
+    pub fn workload(&self) -> Option<&Workload> {
+        self.workload.as_ref()
+    }
+
+    /// When something happens next, in microseconds; nothing in manual mode, unless a disk works.
+    #[must_use]
+    pub fn next_us(&self) -> Option<u64> {
+        self.next().map(Due::at_us)
+    }
+}
+
+// To run.
+impl World {
+    /// A world at time 0: all servers up, nothing said yet.
+    ///
+    /// # Panics
+    /// When [`Setup::check`] has something to say.
+    #[must_use]
+    pub fn new(setup: &Setup) -> World {
+        let (disk, commit) = setup.options.bootstrap.disk(setup.servers);
+        let disks = ServerId::first(setup.servers).map(|_| disk.clone()).collect();
+        World::with_disks(setup, disks, |_, node| {
+            (node.in_role(Role::Follower { leader: None }, commit), true)
+        })
+    }
+
+    /// A world at time 0 whose servers have these disks. `adjust` has the last word on each node, and
+    /// on whether it is up.
+    pub(super) fn with_disks(
+        setup: &Setup,
+        disks: Vec<Durable>,
+        adjust: impl Fn(ServerId, Node) -> (Node, bool),
+    ) -> World {
+        assert_eq!(setup.check(), Ok(()), "a setup is checked before a world is made of it");
+        let first = ServerId::first(1).next().expect("there is a first server");
+        let mut world = World {
+            rules: setup.rules_off,
+            options: setup.options.clone(),
+            network: Network::new(setup.seed, setup.options.link),
+            setup: setup.clone(),
+            now_us: 0,
+            at_instant: 0,
+            events: 0,
+            manual: false,
+            servers: Vec::new(),
+            agenda: Agenda::new(),
+            clients: vec![Client::new(ClientId(1), first), Client::new(ClientId(2), first)],
+            schedules: Schedules::default(),
+            workload: None,
+            effects: Vec::new(),
+            took_effect: Vec::new(),
+            told: None,
+            unseen: false,
+            applied: None,
+        };
+        let mut up = ServerSet::EMPTY;
+        for (id, durable) in ServerId::first(setup.servers).zip(disks) {
+            let node = Node::new(id, world.options.for_server(), &durable, Rules::ALL_ON, &mut Unobserved);
+            let (node, runs) = adjust(id, node);
+            world.servers.push(Server::new(node, Disk::new(setup.seed, id, durable)));
+            if runs {
+                up.insert(id);
+            }
+        }
+        let (mut nobody, mut nothing) = (Unobserved, Vec::new());
+        let mut nobody = Anyone::of(&mut nobody, &mut nothing);
+        for id in up.iter() {
+            world.servers[id.slot()].up = true;
+            let mut draft = world.draft(Some(id));
+            world.events = 0;
+            // What a new candidate and a new leader do at once is what their heartbeat timer has them
+            // repeat. A leader has no election timer to start.
+            let role = world.servers[id.slot()].node.role().name();
+            if role != RoleName::Leader {
+                world.on_server(id, Input::Started, &mut draft, &mut nobody);
+            }
+            if role != RoleName::Follower {
+                world.on_server(id, Input::Fired(Timer::Heartbeat), &mut draft, &mut nobody);
+            }
+        }
+        (0..world.servers.len()).for_each(|slot| world.plan(slot));
+        world.schedule_workload();
+        world.agenda.put_clients(&world.clients);
+        world
+    }
+
+    /// Lets the next thing happen, whenever that is. Nothing if nothing will ever happen by itself.
+    ///
+    /// At one instant, writes become durable first, then messages arrive in the order in which they
+    /// were sent, then timers fire, then clients act, then
+    /// schedules; each kind in the order of their numbers.
+    pub fn step<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
+        let next = self.next()?;
+        self.happen(next, watch)
+    }
+
+    /// Lets the next thing happen, if it happens before that moment: the time, and how many things happen before it
+    /// at that instant.
+    pub fn step_before<W: Watch>(&mut self, at_us: u64, k: u32, watch: &mut W) -> Option<EventId> {
+        let next = self.next()?;
+        let here = if next.at_us() > self.now_us { 0 } else { self.at_instant };
+        if (next.at_us(), here) < (at_us, k) { self.happen(next, watch) } else { None }
+    }
+
+    /// Lets that happen which is next.
+    fn happen<W: Watch>(&mut self, next: Due, watch: &mut W) -> Option<EventId> {
+        self.pass_to(next.at_us());
+        self.at_instant += 1;
+        match next.what() {
+            (Kind::Write, slot) => self.finish_write(slot, watch),
+            (Kind::Arrival, _) => self.arrive(watch),
+            (Kind::Timer, slot) => {
+                let (_, timer) = self.servers[slot].next_timer()?;
+                Some(self.fire(self.servers[slot].node.id(), timer, None, watch))
+            }
+            (Kind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, watch),
+            (Kind::Client, turn) => Some(self.tick(turn / 2, watch)),
+            (Kind::Schedule, _) => self.do_scheduled(watch),
+        }
+    }
+
+    /// Lets everything happen that happens until then, and makes it that late. In manual mode time
+    /// stands still.
+    pub fn run_until<W: Watch>(&mut self, until_us: u64, watch: &mut W) {
+        while let Some(next) = self.next()
+            && next.at_us() <= until_us
+        {
+            self.happen(next, watch);
+        }
+        if !self.manual {
+            self.pass_to(until_us);
+        }
+    }
+
+    /// Makes it that late, where nothing happens before.
+    pub fn pass_to(&mut self, until_us: u64) {
+        if until_us > self.now_us {
+            self.now_us = until_us;
+            self.at_instant = 0;
+        }
+    }
+
+    #[inline]
+    fn next(&self) -> Option<Due> {
+        if self.manual {
+            let writing = |s: &Server| s.is_active() && s.disk.next_done_us().is_some();
+            return self
+                .servers
+                .iter()
+                .position(writing)
+                .map(|slot| Due::new(self.now_us, Kind::Write, slot));
+        }
+        debug_assert!(
+            self.agenda.is_of(&self.servers, &self.clients),
+            "a change of a server or a client notes what it does next"
+        );
+        let arrives_us = self.network.next_arrival_us().unwrap_or(u64::MAX);
+        let arrival = Due::new(arrives_us, Kind::Arrival, 0);
+        let others = arrival.min(Due::new(self.schedules.next_us(), Kind::Schedule, 0));
+        let next = others.min(self.agenda.first());
+        let next = if next.at_us() < self.now_us { self.next_missed(others) } else { next };
+        (!next.never_comes()).then_some(next)
+    }
+
+    /// A server that was paused catches up now, not in the past. So mail that has waited for it comes before a timer
+    /// that ran out meanwhile, as at any instant.
+    #[cold]
+    fn next_missed(&self, others: Due) -> Due {
+        let timer = event_queue::first_timer(&self.servers).not_before(self.now_us);
+        let next = event_queue::first_write(&self.servers).min(self.agenda.clients()).min(others).min(timer);
+        next.not_before(self.now_us)
+    }
+
+    // What happens by itself.
+
+    fn finish_write<W: Watch>(&mut self, slot: usize, watch: &mut W) -> Option<EventId> {
+        let id = self.servers[slot].node.id();
+        let server = &mut self.servers[slot];
+        let (token, cause, last) = server.disk.finish(self.now_us)?;
+        server.synced = token;
+        self.plan(slot);
+        let what = || What::Synced { token };
+        let mut draft = self.begin(Some(id), [Some(cause), None], what, watch);
+        self.release_waiting(id, token, draft.id);
+        self.on_server(id, Input::Persisted(token, last), &mut draft, watch);
+        Some(self.close(&draft, watch))
+    }
+
+    /// Messages leave that waited for this write or an earlier one.
+    fn release_waiting(&mut self, id: ServerId, token: Token, event: EventId) {
+        if self.servers[id.slot()].waiting.is_empty() {
+            return;
+        }
+        let mut waiting = std::mem::take(&mut self.servers[id.slot()].waiting);
+        for Waiting { message, cause, .. } in waiting.extract_if(.., |waiting| waiting.after <= token) {
+            self.send(message, cause, Some(event));
+        }
+        self.servers[id.slot()].waiting = waiting;
+    }
+
+    fn fire<W: Watch>(
+        &mut self,
+        id: ServerId,
+        timer: Timer,
+        by_hand: Option<EventId>,
+        watch: &mut W,
+    ) -> EventId {
+        let server = &mut self.servers[id.slot()];
+        let running = server.put_timer(timer, None);
+        if timer == Timer::Election {
+            let term = server.node.term();
+            server.fired = if server.fired.0 == term { (term, server.fired.1 + 1) } else { (term, 1) };
+        }
+        let causes = [running.map(|running| running.cause), by_hand];
+        self.plan(id.slot());
+        let mut draft = self.begin(Some(id), causes, || What::Fired { timer }, watch);
+        self.on_server(id, Input::Fired(timer), &mut draft, watch);
+        self.close(&draft, watch)
+    }
+
+    /// A message has come to the end of its way: it is lost, waits in front of a paused server, or is
+    /// received.
+    fn arrive<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
+        let Packet { name: PacketName { from, to, .. }, doomed, .. } = self.network.next_to_arrive()?;
+        let receiver = to.server().map(|id| &self.servers[id.slot()]);
+        let (gone, paused) = receiver.map_or((false, false), |server| (!server.up, server.paused));
+        let cut = self.network.is_cut(*from, *to).then_some(DropReason::Cut);
+        let lost = doomed.or(cut).or(gone.then_some(DropReason::Down));
+        if lost.is_some() || paused {
+            return self.stop(lost, watch);
+        }
+        let Packet { name, content, cause, also, .. } = self.network.take_next()?;
+        Some(self.deliver(name, content, [Some(cause), also], watch))
+    }
+
+    /// The next message is lost, or waits in front of a paused server.
+    fn stop<W: Watch>(&mut self, lost: Option<DropReason>, watch: &mut W) -> Option<EventId> {
+        let packet = self.network.take_next()?;
+        let name = packet.name;
+        let content = || packet.content.clone();
+        let what = || match lost {
+            Some(reason) => What::Dropped { message: name, content: content(), reason },
+            None => What::Queued { message: name, content: content() },
+        };
+        let draft = self.begin(None, [Some(packet.cause), packet.also], what, watch);
+        if let (None, Some(id)) = (lost, name.to.server()) {
+            self.servers[id.slot()].inbox.push(packet);
+        }
+        Some(self.close(&draft, watch))
+    }
+
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn deliver<W: Watch>(
+        &mut self,
+        name: PacketName,
+        content: Content,
+        causes: [Option<EventId>; 2],
+        watch: &mut W,
+    ) -> EventId {
+        let what = || What::Delivered { message: name, content: content.clone() };
+        let mut draft = self.begin(name.to.server(), causes, what, watch);
+        // A client never sees Raft's messages, nor a server an answer; nobody sends such a thing.
+        match content {
+            Content::Raft(message) => {
+                if let Endpoint::Server(id) = name.to {
+                    self.servers[id.slot()].heard = Some((message.from, self.now_us));
+                    self.on_server(id, Input::Received(message), &mut draft, watch);
+                }
+            }
+            Content::Request { serial, op, session, mode } => {
+                if let (Endpoint::Client(client), Endpoint::Server(id)) = (name.from, name.to) {
+                    let command = Command { client: client.0, serial, session, op };
+                    self.receive_request(id, client, command, mode, &mut draft, watch);
+                }
+            }
+            Content::Response { serial, answer } => {
+                if let (Endpoint::Server(from), Endpoint::Client(client)) = (name.from, name.to) {
+                    self.hear(client, from, serial, answer, &mut draft);
+                }
+            }
+        }
+        self.close(&draft, watch)
+    }
+
+    // What a server wants done.
+
+    /// Lets one thing happen to a server, and carries out what it wants done.
+    fn on_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
+        self.step_server(id, input, draft, watch);
+        self.go_on_with_held(id, draft, watch);
+        if std::mem::take(&mut draft.snapshot_due) {
+            self.take_snapshot(id, draft, watch);
+        }
+    }
+
+    fn step_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
+        self.servers[id.slot()].node.step(input, self.rules, watch, &mut self.effects);
+        if self.effects.is_empty() {
+            return;
+        }
+        let mut effects = std::mem::take(&mut self.effects);
+        for effect in effects.drain(..) {
+            self.carry_out(id, effect, draft, watch);
+        }
+        self.effects = effects;
+    }
+
+    /// Notes what a server does next, after one of its timers or writes has begun or ended.
+    #[inline]
+    fn plan(&mut self, slot: usize) {
+        self.agenda.put(slot, &self.servers[slot]);
+    }
+
+    fn carry_out<W: Watch>(&mut self, id: ServerId, effect: Effect, draft: &mut Draft, watch: &mut W) {
+        let server = &mut self.servers[id.slot()];
+        match effect {
+            Effect::Persist(write) => {
+                if let Some(told) = &mut self.told {
+                    told.wrote = Some(write.token);
+                }
+                let new_base = write.snapshot.as_ref().filter(|new| !new.keep);
+                let from = write.log.as_ref().map(|suffix| suffix.from);
+                let from = from.or(new_base.map(|new| new.snapshot.index.next()));
+                draft.log_from = draft.log_from.into_iter().chain(from).min();
+                server.disk.begin(write, self.options.fsync, self.now_us, draft.id);
+                self.plan(id.slot());
+            }
+            Effect::Send(message, Some(after)) if after > server.synced => {
+                if let Some(told) = &mut self.told {
+                    told.waiting += 1;
+                }
+                server.waiting.push(Waiting { message, after, cause: draft.id });
+            }
+            Effect::Send(message, _) => self.send(message, draft.id, None),
+            Effect::SetTimer(timer, range) => self.set_timer(id, timer, range, draft.id),
+            Effect::CancelTimer(timer) => {
+                server.put_timer(timer, None);
+                self.plan(id.slot());
+            }
+            Effect::Apply(upto) => self.apply(id, upto, draft.id, watch),
+            Effect::Restore(snapshot) => self.restore(id, &snapshot, watch),
+            Effect::TakeSnapshot => draft.snapshot_due = true,
+            Effect::Accepted(index, term) => {
+                if let Some((client, serial)) = draft.request {
+                    server.requests.insert(index, Request { client, serial, term });
+                }
+            }
+            Effect::NotLeader(leader) => {
+                if let Some((client, serial)) = draft.request {
+                    self.answer(id, client, serial, Answer::NotLeader(leader), draft.id);
+                }
+            }
+            Effect::Refused(why) => draft.refused = Some((id, why)),
+            Effect::ReadReady(read) => self.answer_read(
+                id,
+                read,
+                |key, store| Answer::Done(Output::Value(store.get(key).map(str::to_string))),
+                draft.id,
+            ),
+            Effect::ReadRefused(read, leader) => {
+                self.answer_read(id, read, |_, _| Answer::NotLeader(leader), draft.id);
+            }
+        }
+    }
+
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn send(&mut self, message: Message, cause: EventId, also: Option<EventId>) {
+        let link = (Endpoint::Server(message.from), Endpoint::Server(message.to));
+        let name = self.network.send(link, Content::Raft(message), self.now_us, cause, also);
+        self.tell_sent(name);
+    }
+
+    #[inline]
+    fn tell_sent(&mut self, name: PacketName) {
+        if let Some(told) = &mut self.told {
+            told.sent.push(name);
+        }
+    }
+
+    fn answer(&mut self, id: ServerId, client: ClientId, serial: u32, answer: Answer, event: EventId) {
+        let link = (Endpoint::Server(id), Endpoint::Client(client));
+        let content = Content::Response { serial, answer };
+        let name = self.network.send(link, content, self.now_us, event, None);
+        self.tell_sent(name);
+    }
+
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn set_timer(&mut self, id: ServerId, timer: Timer, range: TimerRange, cause: EventId) {
+        let TimerRange { min_us, max_us } = range;
+        let server = &mut self.servers[id.slot()];
+        let length_us = if min_us == max_us {
+            min_us
+        } else {
+            Shape::Uniform.within(server.election_draw(self.setup.seed), min_us, max_us)
+        };
+        let fires_us = self.now_us + server.by_its_clock(length_us);
+        server.put_timer(timer, Some(Running { from_us: self.now_us, fires_us, cause }));
+        self.plan(id.slot());
+    }
+
+    // Events.
+
+    /// An event begins. Only watchers need to know its kind.
+    #[inline]
+    fn begin<W: Watch>(
+        &mut self,
+        server: Option<ServerId>,
+        causes: [Option<EventId>; 2],
+        what: impl FnOnce() -> What,
+        watch: &W,
+    ) -> Draft {
+        let draft = self.draft(server);
+        let compares = watch.watches() && watch.compares();
+        self.unseen |= !compares;
+        if watch.watches() {
+            let change = if compares { self.unchanged(server) } else { None };
+            self.told = Some(Event::new(draft.id, self.now_us, what(), server, causes, change));
+        }
+        draft
+    }
+
+    /// The server as it is before an event.
+    fn unchanged(&mut self, server: Option<ServerId>) -> Option<Change> {
+        if std::mem::take(&mut self.unseen) {
+            self.servers.iter_mut().for_each(Server::forget_told);
+        }
+        server.map(|id| Change::none(self.servers[id.slot()].told()))
+    }
+
+    fn draft(&mut self, server: Option<ServerId>) -> Draft {
+        let id = EventId(self.events);
+        self.events += 1;
+        Draft {
+            id,
+            server,
+            client: None,
+            acted: false,
+            log_from: None,
+            reborn: false,
+            request: None,
+            refused: None,
+            snapshot_due: false,
+        }
+    }
+
+    /// The event is over: watchers hear what it was.
+    #[inline]
+    fn close<W: Watch>(&mut self, draft: &Draft, watch: &mut W) -> EventId {
+        let Draft { id, server, client, acted, log_from, reborn, .. } = *draft;
+        let event = if watch.watches() { self.event(draft) } else { None };
+        let took_effect = &self.took_effect[..];
+        let step = Stepped { event: id, server, client, acted, log_from, reborn, took_effect };
+        watch.happened(self, &step, event);
+        self.took_effect.clear();
+        id
+    }
+
+    fn event(&mut self, draft: &Draft) -> Option<Event> {
+        if let (Some(id), Some(Event { change: Some(change), .. })) = (draft.server, &mut self.told) {
+            change.log_from = draft.log_from;
+            let server = &mut self.servers[id.slot()];
+            if *change.after != server.brief() {
+                change.after = server.tell();
+            }
+        }
+        self.told.take()
+    }
+}

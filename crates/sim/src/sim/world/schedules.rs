@@ -1,0 +1,169 @@
+//! What the world does by itself because a schedule is in force.
+
+use super::{Watch, World};
+use crate::i18n::{Said, say};
+use crate::raft::{ServerId, ServerSet};
+use crate::sim::action::{Action, Refusal};
+use crate::sim::bounds::SPAN_US_MAX;
+use crate::sim::event::{EventId, What};
+use crate::sim::fault::Fault;
+use crate::sim::names::Endpoint;
+use crate::sim::rng::{Purpose, draw, within};
+use crate::sim::schedule::{Due, Ending, Schedule};
+use crate::sim::server::Server;
+
+/// How often a schedule can do something at most, in microseconds: each millisecond.
+const EVERY_US_MIN: u64 = 1000;
+
+impl World {
+    /// Whether a schedule can be set so, or ended.
+    pub(super) fn check_schedule(
+        &self,
+        fault: Fault,
+        every_us: u64,
+        for_us: Option<u64>,
+    ) -> Result<(), Refusal> {
+        let nonsense = |why: Said| Err(Refusal::Nonsense { why });
+        let known = self.schedules.of(fault);
+        match (every_us, for_us) {
+            (0, _) if known.is_none() => nonsense(say!("cannot-end-schedule", fault = fault.name())),
+            (0, _) => Ok(()),
+            (every_us, _) if !(EVERY_US_MIN..=SPAN_US_MAX).contains(&every_us) => {
+                nonsense(say!("cannot-schedule-so-often"))
+            }
+            (_, Some(for_us)) if !(1..=SPAN_US_MAX).contains(&for_us) => {
+                nonsense(say!("cannot-schedule-so-long"))
+            }
+            (_, Some(_)) if !fault.ends() => nonsense(say!("cannot-schedule-end-of-transfer")),
+            (_, None) if fault == Fault::StallDisk => nonsense(say!("cannot-schedule-endless-stall")),
+            _ if known.is_some_and(|known| {
+                (known.fault, known.every_us, known.for_us) == (fault, every_us, for_us)
+            }) =>
+            {
+                Err(Refusal::Already)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn set_schedule(&mut self, fault: Fault, every_us: u64, for_us: Option<u64>, cause: EventId) {
+        if every_us == 0 {
+            return self.schedules.end(fault);
+        }
+        let next_us = self.now_us + every_us;
+        self.schedules.begin(Schedule { fault, every_us, for_us, next_us, done: 0, cause });
+    }
+
+    /// Does what is due.
+    pub(super) fn do_scheduled<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
+        match self.schedules.take_due(self.now_us)? {
+            Due::Ending(Ending { action, cause, .. }) => {
+                Some(self.act_because(&action, Some(cause), watch).0)
+            }
+            Due::Schedule(schedule) => Some(self.bring_about(&schedule, watch)),
+        }
+    }
+
+    /// A schedule does what it is for. Where there is nothing to do it to, the event says of the schedule
+    /// itself that nothing came of it.
+    fn bring_about<W: Watch>(&mut self, schedule: &Schedule, watch: &mut W) -> EventId {
+        let action = match self.drawn(schedule) {
+            Ok(action) => action,
+            Err(refusal) => {
+                let what = || What::Acted { action: schedule.action(), refused: Some(refusal) };
+                let draft = self.begin(None, [Some(schedule.cause), None], what, watch);
+                return self.close(&draft, watch);
+            }
+        };
+        let (id, done) = self.act_because(&action, Some(schedule.cause), watch);
+        let undo = undo(&action).filter(|_| done.is_ok());
+        if let Some((for_us, action)) = schedule.for_us.zip(undo) {
+            let at_us = self.now_us + for_us;
+            self.schedules.end_later(Ending { at_us, action, cause: id });
+        }
+        id
+    }
+
+    /// What a schedule does this time.
+    fn drawn(&self, schedule: &Schedule) -> Result<Action, Refusal> {
+        let nothing = |why: Said| Refusal::Nonsense { why };
+        let nobody = || nothing(say!("cannot-no-server-runs"));
+        let word = |k| {
+            let number = schedule.fault.number();
+            draw(self.setup.seed, Purpose::Schedule, number, schedule.done, k)
+        };
+        let one_of = |these: Vec<ServerId>| {
+            let last = these.len().checked_sub(1)?;
+            these.get(within(word(0), 0, last as u64) as usize).copied()
+        };
+        let those = |which: fn(&&Server) -> bool| -> Vec<ServerId> {
+            self.servers.iter().filter(which).map(|server| server.node.id()).collect()
+        };
+        match schedule.fault {
+            Fault::Crash => {
+                let server = one_of(those(|server| server.up)).ok_or_else(nobody)?;
+                Ok(Action::Crash { server })
+            }
+            Fault::CrashLeader => self.asked(None).map(|server| Action::Crash { server }),
+            Fault::Pause => {
+                let server = one_of(those(|server| server.is_active())).ok_or_else(nobody)?;
+                Ok(Action::Pause { server })
+            }
+            Fault::Cut => {
+                let here = those(|server| !server.retired);
+                let pairs = here.iter().flat_map(|from| here.iter().map(move |to| (*from, *to)));
+                let whole = pairs.filter(|&(from, to)| {
+                    from != to && !self.network.is_cut(Endpoint::Server(from), Endpoint::Server(to))
+                });
+                let whole: Vec<(ServerId, ServerId)> = whole.collect();
+                let last = whole.len().checked_sub(1).ok_or_else(|| nothing(say!("cannot-no-link-left")))?;
+                let (from, to) = whole[within(word(0), 0, last as u64) as usize];
+                Ok(Action::Cut { from, to })
+            }
+            Fault::Partition => {
+                let here = those(|server| !server.retired);
+                if here.len() < 2 {
+                    return Err(nothing(say!("cannot-partition-one")));
+                }
+                let mut order = here.clone();
+                crate::collections::sort_by_key(&mut order, |id| (word(u64::from(id.number())), *id));
+                let one: ServerSet = order.drain(..here.len() / 2).collect();
+                Ok(Action::Partition { groups: vec![one, order.into_iter().collect()] })
+            }
+            Fault::Links(preset) => Ok(Action::LinkPreset { preset }),
+            Fault::StallDisk => {
+                let server = one_of(those(|server| server.up)).ok_or_else(nobody)?;
+                Ok(Action::StallDisk { server, for_us: schedule.for_us.unwrap_or_default() })
+            }
+            Fault::Transfer => {
+                let leader = self.asked(None)?;
+                let voters = self.servers[leader.slot()].node.configuration().all_voters();
+                let others = those(|server| server.up).into_iter();
+                let others = others.filter(|&id| id != leader && voters.contains(id)).collect();
+                let to = one_of(others).ok_or_else(|| nothing(say!("cannot-no-other-voter")))?;
+                Ok(Action::Transfer { to, at: None })
+            }
+        }
+    }
+
+    /// What was to end by itself and has ended meanwhile is not ended again.
+    pub(super) fn forget_endings(&mut self) {
+        if self.schedules.endings().is_empty() {
+            return;
+        }
+        let mut schedules = std::mem::take(&mut self.schedules);
+        schedules.keep_endings(|ending| self.check(&ending.action).is_ok());
+        self.schedules = schedules;
+    }
+}
+
+/// What ends a fault.
+fn undo(action: &Action) -> Option<Action> {
+    match *action {
+        Action::Crash { server } => Some(Action::Restart { server }),
+        Action::Pause { server } => Some(Action::Resume { server }),
+        Action::Cut { from, to } => Some(Action::Mend { from, to }),
+        Action::Partition { .. } | Action::LinkPreset { .. } => Some(Action::Heal),
+        _ => None,
+    }
+}

@@ -1,0 +1,445 @@
+//! A document: a run with all its branches, as data. One type for what is kept in the browser, saved as a
+//! file and sent as a link.
+
+use super::EVENTS_MAX;
+use super::link::{self, LINK_JSON_MAX, LinkError, TooLong};
+use super::lists::{Listed, bounded};
+use super::recording::{ACTIONS_MAX, Recording, RecordingError, TEXT_MAX, Version};
+use crate::file_type::{Kind, recognise};
+use crate::i18n::{Said, say};
+use crate::json;
+use crate::sim::Digest;
+use crate::spelling::Unread;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::fmt;
+
+/// The version of documents that this version writes. It reads this one and all before it.
+pub const DOCUMENT: u32 = 1;
+/// The most branches in a document: more than a person tells apart.
+pub const BRANCHES_MAX: usize = 64;
+/// The most actions in all branches of a document together. A branch repeats those before its fork.
+pub const DOCUMENT_ACTIONS_MAX: usize = 2 * ACTIONS_MAX;
+/// The longest name of a run or a branch, in characters.
+pub const NAME_MAX: usize = 120;
+/// The longest caption, in characters.
+pub const CAPTION_MAX: usize = 2000;
+/// The most captions of a branch.
+pub const CAPTIONS_MAX: usize = 1000;
+/// The most digests of a branch.
+pub const MARKS_MAX: usize = 1000;
+/// The most digests in a link: they are chance, which can't be packed.
+const LINK_MARKS_MAX: usize = 16;
+
+/// A run with all its branches.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Document {
+    /// The version, [`DOCUMENT`]. By this field a document is told from a plain recording.
+    pub wavetank: u32,
+    /// What the person calls it; may be empty.
+    #[serde(default)]
+    pub name: String,
+    /// The branches, at least one.
+    #[serde(deserialize_with = "bounded")]
+    pub branches: Vec<BranchData>,
+    /// Which branch is shown: its place in `branches`, from 0.
+    #[serde(default)]
+    pub current: u32,
+    /// What is shown of it at first.
+    #[serde(default)]
+    pub open: Opening,
+}
+
+/// One branch: a whole run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct BranchData {
+    /// What the person calls it; may be empty.
+    #[serde(default)]
+    pub name: String,
+    /// The branch that it left: its place in the document. Without one it stands for itself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub parent: Option<u32>,
+    /// After how many events it left its parent. Until then both are the same.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub fork: u64,
+    /// The run, from its start.
+    pub recording: Recording,
+    /// What its digest was, here and there and at the end: a replay that comes to something else says
+    /// from where on. In order of events.
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "bounded")]
+    pub marks: Vec<DigestMark>,
+    /// What is told meanwhile. In order of events.
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "bounded")]
+    pub captions: Vec<Caption>,
+}
+
+/// The digest at a moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct DigestMark {
+    /// After this many events.
+    pub events: u64,
+    /// The digest then; 16 hexadecimal digits as text, since 64 bits do not survive a JavaScript number.
+    #[serde(serialize_with = "write_digest", deserialize_with = "read_digest")]
+    pub digest: Digest,
+}
+
+/// A sentence about a stretch of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Caption {
+    /// Up to this many events; it begins where the one before ends.
+    pub until: u64,
+    /// What is told. Plain text.
+    pub text: String,
+}
+
+/// What is shown of a run when it is opened.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Opening {
+    /// After how many events; without a number, at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub events: Option<u64>,
+    /// Whether time goes by, or stands still.
+    #[serde(default)]
+    pub playing: bool,
+}
+
+fn is_zero(number: &u64) -> bool {
+    *number == 0
+}
+
+fn write_digest<S: Serializer>(digest: &Digest, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(digest)
+}
+
+fn read_digest<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Digest, D::Error> {
+    let text = String::deserialize(deserializer)?;
+    let digits = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    digits
+        .then(|| u64::from_str_radix(&text, 16).ok())
+        .flatten()
+        .map(Digest)
+        .ok_or_else(|| serde::de::Error::custom(say!("error-no-digest")))
+}
+
+impl Listed for BranchData {
+    fn too_many(list: &[BranchData]) -> Option<Said> {
+        let actions: usize = list.iter().map(|branch| branch.recording.actions.len()).sum();
+        if list.len() > BRANCHES_MAX {
+            Some(say!("error-too-many-branches", most = BRANCHES_MAX))
+        } else {
+            (actions > DOCUMENT_ACTIONS_MAX)
+                .then(|| say!("error-too-many-actions-in-all", most = DOCUMENT_ACTIONS_MAX))
+        }
+    }
+}
+
+impl Listed for DigestMark {
+    fn too_many(list: &[DigestMark]) -> Option<Said> {
+        (list.len() > MARKS_MAX).then(|| say!("error-too-many-digests", most = MARKS_MAX))
+    }
+}
+
+impl Listed for Caption {
+    fn too_many(list: &[Caption]) -> Option<Said> {
+        (list.len() > CAPTIONS_MAX).then(|| say!("error-too-many-captions", most = CAPTIONS_MAX))
+    }
+}
+
+/// Why a text is no run that can be opened. Its text says what was wrong and what to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DocumentError {
+    /// It is longer than [`TEXT_MAX`] bytes.
+    TooLong(usize),
+    /// It is neither a document nor a recording, and nobody can tell more; what it is instead.
+    NotOurs(Kind),
+    /// It is something else that is known.
+    Other(Kind),
+    /// It is no JSON, or something in it is not as it should be; with the parser's own words.
+    Unreadable(Unread),
+    /// It was written by a later version.
+    Newer(u32),
+    /// It has a version number that no version had.
+    NoVersion(u32),
+    /// The recording can't be used.
+    Recording(RecordingError),
+    /// The recording of one branch can't be used; which branch, from 1.
+    Branch(usize, RecordingError),
+    /// Something does not fit together; the sentence says what.
+    Inconsistent(Said),
+    /// The link can't be opened.
+    Link(LinkError),
+}
+
+impl DocumentError {
+    /// What was wrong and what to do, in whole sentences.
+    #[must_use]
+    pub fn said(&self) -> Said {
+        match self {
+            DocumentError::TooLong(bytes) => say!("error-run-too-long", bytes = *bytes, most = TEXT_MAX),
+            DocumentError::NotOurs(kind) => say!("error-not-a-run", kind = kind.to_string()),
+            DocumentError::Other(kind) => {
+                say!("error-other-than-run", kind = kind.to_string(), instead = kind.instead_of_a_run())
+            }
+            DocumentError::Unreadable(why) => why.told("run"),
+            DocumentError::Newer(version) => {
+                say!("error-run-newer", version = *version, known = DOCUMENT)
+            }
+            DocumentError::NoVersion(version) => say!("error-run-no-version", version = *version),
+            DocumentError::Recording(why) => why.said(),
+            DocumentError::Link(why) => why.said(),
+            DocumentError::Branch(number, why) => {
+                say!("error-run-branch", number = *number, why = why.said())
+            }
+            DocumentError::Inconsistent(why) => say!("error-run-inconsistent", why = why.clone()),
+        }
+    }
+}
+
+impl fmt::Display for DocumentError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.said().fmt(f)
+    }
+}
+
+impl std::error::Error for DocumentError {}
+
+impl Document {
+    /// A document of one run, which opens at its end, paused.
+    #[must_use]
+    pub fn of(recording: Recording) -> Document {
+        let branch = BranchData::of(recording);
+        Document {
+            wavetank: DOCUMENT,
+            name: String::new(),
+            branches: vec![branch],
+            current: 0,
+            open: Opening::default(),
+        }
+    }
+
+    /// The branch that is shown. Of a document that passes [`Document::check`] there always is one.
+    #[must_use]
+    pub fn branch(&self) -> Option<&BranchData> {
+        self.branches.get(usize::try_from(self.current).ok()?)
+    }
+
+    /// The document with another branch, which leaves the one that is shown after this many events, has this
+    /// recording up to now, and is shown from now on. Without it, where there are as many as there can be.
+    #[must_use]
+    pub fn forked(mut self, recording: Recording, events: u64) -> Document {
+        if self.branches.len() < BRANCHES_MAX {
+            let branch = BranchData { parent: Some(self.current), fork: events, ..BranchData::of(recording) };
+            self.current = self.branches.len() as u32;
+            self.branches.push(branch);
+            self.open = Opening::default();
+        }
+        self
+    }
+
+    /// Reads a document, a plain recording, or a link to a run.
+    ///
+    /// # Errors
+    /// See [`DocumentError`].
+    pub fn from_text(text: &str) -> Result<Document, DocumentError> {
+        if text.len() > TEXT_MAX {
+            return Err(DocumentError::TooLong(text.len()));
+        }
+        // Some editors put a mark before the text.
+        let text = text.trim_start_matches('\u{feff}');
+        if text.trim_start().starts_with('{') {
+            return Document::from_json(text);
+        }
+        Document::from_link(text).unwrap_or_else(|| Err(not_ours(text)))
+    }
+
+    fn from_json(text: &str) -> Result<Document, DocumentError> {
+        #[derive(Deserialize)]
+        struct Version {
+            wavetank: Option<u32>,
+            format: Option<u32>,
+        }
+
+        // The version first: what else stands in a newer one, this version need not understand.
+        let version: Version = serde_json::from_str(text).map_err(|why| match not_ours(text) {
+            DocumentError::NotOurs(_) => unreadable(why),
+            other => other,
+        })?;
+        match (version.wavetank, version.format) {
+            (Some(0), _) => Err(DocumentError::NoVersion(0)),
+            (Some(newer), _) if newer > DOCUMENT => Err(DocumentError::Newer(newer)),
+            (Some(_), _) => {
+                let document: Document = serde_json::from_str(text)
+                    .map_err(|why| newer_branch(text).unwrap_or(unreadable(why)))?;
+                document.check()?;
+                Ok(document)
+            }
+            (None, Some(_)) => Recording::from_json(text).map(Document::of).map_err(DocumentError::Recording),
+            (None, None) => Err(not_ours(text)),
+        }
+    }
+
+    /// The document as readable JSON.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        json::laid_out(&serde_json::to_string(self).expect("a document is plain data"))
+    }
+
+    /// Whether it can be opened: its branches make runs, and its parts fit together.
+    ///
+    /// # Errors
+    /// See [`DocumentError`].
+    pub fn check(&self) -> Result<(), DocumentError> {
+        match self.wavetank {
+            0 => return Err(DocumentError::NoVersion(0)),
+            newer if newer > DOCUMENT => return Err(DocumentError::Newer(newer)),
+            _ => {}
+        }
+        self.check_shape().map_err(DocumentError::Inconsistent)?;
+        for (number, branch) in (1_usize..).zip(&self.branches) {
+            branch
+                .check_texts()
+                .map_err(|why| DocumentError::Inconsistent(say!("error-in-branch", number, why)))?;
+            branch.recording.check().map_err(|why| DocumentError::Branch(number, why))?;
+        }
+        Ok(())
+    }
+
+    /// Whether the branches are a forest, and no part is too large.
+    fn check_shape(&self) -> Result<(), Said> {
+        let count = self.branches.len();
+        if count == 0 {
+            return Err(say!("error-no-branch"));
+        }
+        if let Some(why) = Listed::too_many(&self.branches) {
+            return Err(why);
+        }
+        if self.branch().is_none() {
+            return Err(say!("error-no-current-branch", current = self.current, count));
+        }
+        within("name", &self.name, NAME_MAX)?;
+        if self.open.events.is_some_and(|events| events > EVENTS_MAX) {
+            return Err(say!("error-opens-too-late", most = EVENTS_MAX));
+        }
+        (0..count).try_for_each(|branch| self.check_parents(branch))
+    }
+
+    /// Whether one comes to an end on the way from a branch to its parent, and to its parent.
+    fn check_parents(&self, branch: usize) -> Result<(), Said> {
+        let mut here = branch;
+        for _ in 0..self.branches.len() {
+            let Some(parent) = self.branches[here].parent else { return Ok(()) };
+            here = usize::try_from(parent)
+                .ok()
+                .filter(|&parent| parent < self.branches.len())
+                .ok_or_else(|| say!("error-no-parent", number = here + 1, parent))?;
+        }
+        Err(say!("error-own-parent", number = branch + 1))
+    }
+}
+
+// As a link.
+impl Document {
+    /// What of it goes into a link: the branch that is shown, as one that stands for itself, with some of its
+    /// digests.
+    #[must_use]
+    pub fn for_link(&self) -> Document {
+        let mut branches: Vec<_> = self.branch().cloned().into_iter().collect();
+        for branch in &mut branches {
+            (branch.parent, branch.fork) = (None, 0);
+            let every = branch.marks.len().div_ceil(LINK_MARKS_MAX).max(1);
+            // The last one stays, since it says whether all went the same way.
+            branch.marks = branch.marks.iter().rev().step_by(every).rev().copied().collect();
+        }
+        Document { branches, current: 0, ..self.clone() }
+    }
+
+    /// What is packed into a link.
+    ///
+    /// # Errors
+    /// When it is too much.
+    pub fn link_json(&self) -> Result<String, TooLong> {
+        let json = serde_json::to_string(&self.for_link()).expect("a document is plain data");
+        if json.len() > LINK_JSON_MAX { Err(TooLong::Bytes(json.len())) } else { Ok(json) }
+    }
+
+    /// The link of the branch that is shown, from the `w` on: what stands behind the `#`. The page has the
+    /// browser do the packing, and calls [`link::link_of`] itself.
+    ///
+    /// # Errors
+    /// When it is too long.
+    pub fn to_link(&self) -> Result<String, TooLong> {
+        link::pack(&self.link_json()?)
+    }
+
+    /// Reads a link. Nothing where the text does not look like one.
+    fn from_link(text: &str) -> Option<Result<Document, DocumentError>> {
+        let json = link::unpack(text)?.map_err(DocumentError::Link);
+        Some(json.and_then(|json| Document::from_json(&json)))
+    }
+}
+
+impl BranchData {
+    /// A branch that stands for itself.
+    fn of(recording: Recording) -> BranchData {
+        let name = String::new();
+        BranchData { name, parent: None, fork: 0, recording, marks: Vec::new(), captions: Vec::new() }
+    }
+
+    /// Whether its texts are short enough, and its lists in order.
+    fn check_texts(&self) -> Result<(), Said> {
+        within("name", &self.name, NAME_MAX)?;
+        if self.fork > EVENTS_MAX {
+            return Err(say!("error-forks-too-late", most = EVENTS_MAX));
+        }
+        if let Some(why) = Listed::too_many(&self.marks).or_else(|| Listed::too_many(&self.captions)) {
+            return Err(why);
+        }
+        if !self.marks.is_sorted_by(|one, next| one.events < next.events) {
+            return Err(say!("error-digests-out-of-order"));
+        }
+        if !self.captions.is_sorted_by_key(|caption| caption.until) {
+            return Err(say!("error-captions-out-of-order"));
+        }
+        self.captions.iter().try_for_each(|caption| within("caption", &caption.text, CAPTION_MAX))
+    }
+}
+
+/// Whether a text has at most `most` characters.
+fn within(what: &str, text: &str, most: usize) -> Result<(), Said> {
+    let count = text.chars().count();
+    if count > most { Err(say!("error-text-too-long", what, count, most)) } else { Ok(()) }
+}
+
+fn unreadable(why: serde_json::Error) -> DocumentError {
+    DocumentError::Unreadable(Unread::from(&why))
+}
+
+/// Why a text that is neither a document nor a recording can't be opened.
+fn not_ours(text: &str) -> DocumentError {
+    match recognise(text) {
+        // It only looks like a run.
+        Kind::Run => DocumentError::NotOurs(Kind::Json),
+        kind @ (Kind::Empty | Kind::Json | Kind::Binary | Kind::Text) => DocumentError::NotOurs(kind),
+        kind => DocumentError::Other(kind),
+    }
+}
+
+/// What can't be read may be the work of another version, which its recordings tell.
+fn newer_branch(text: &str) -> Option<DocumentError> {
+    #[derive(Deserialize)]
+    struct Branches {
+        branches: Vec<Branch>,
+    }
+    #[derive(Deserialize)]
+    struct Branch {
+        recording: Version,
+    }
+    let Branches { branches } = serde_json::from_str(text).ok()?;
+    (1..).zip(branches).find_map(|(number, Branch { recording })| {
+        recording.check().err().map(|why| DocumentError::Branch(number, why))
+    })
+}
