@@ -3,7 +3,7 @@
 use super::kill::{RECORDINGS, index, judge_all};
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// The index that `tests/kill_matrix.rs` makes and compares natively.
+/// The index that `tests/it/learn/kill_matrix.rs` makes and compares natively.
 const INDEX: &str = include_str!("../../static/broken/index.json");
 
 #[wasm_bindgen_test]

@@ -7,9 +7,9 @@ use wavetank::explore::{Grain, Search, fresh, replay, search};
 use wavetank::raft::{Rule, Rules};
 use wavetank::timeline::{Recording, Run};
 
-/// The recordings of storms that `tests/digests.rs` compares natively.
+/// The recordings of storms that `tests/locale/digests.rs` compares natively.
 const STORMS: &str = include_str!("../golden/storms.txt");
-/// The recording that `tests/runs.rs` makes and compares natively.
+/// The recording that `tests/it/sim/runs.rs` makes and compares natively.
 const RUN: &str = include_str!("../golden/run.json");
 
 #[wasm_bindgen_test]

@@ -1,4 +1,4 @@
-//! What `tests/timeline.rs` shows natively holds in a browser as well.
+//! What `tests/it/sim/timeline.rs` shows natively holds in a browser as well.
 
 use super::moments::seek_everywhere;
 use wasm_bindgen_test::wasm_bindgen_test;

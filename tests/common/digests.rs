@@ -1,5 +1,5 @@
 //! Storms of a seed, as [`chaos`] plans them now. What is to stay the same for ever is kept as recordings
-//! (`golden_storms.rs`). This file stands alone, so that any test can take it in by `#[path]`.
+//! (`golden_storms.rs`).
 
 use wavetank::check::Checker;
 use wavetank::explore::weather as weather_by_hand;

@@ -6,11 +6,11 @@ use serde::Serialize;
 use wavetank::check::goal::{Goal, Memory};
 use wavetank::check::{Property, Violation};
 use wavetank::explain::{Scene, because, sentence};
+use wavetank::i18n::Said;
 use wavetank::learn::broken::{Broken, TABLE};
 use wavetank::raft::{Guard, Rule, Rules, ServerId};
 use wavetank::sim::{Event, EventId};
 use wavetank::timeline::{Recording, Run};
-use wavetank::words::Said;
 
 macro_rules! recordings {
     ($($name:literal)+) => {

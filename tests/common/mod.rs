@@ -3,6 +3,15 @@
 #![allow(dead_code)]
 
 pub mod bench;
+pub mod digests;
+pub mod golden_links;
+pub mod golden_storms;
+pub mod kill;
+pub mod lab;
+pub mod node;
+pub mod seeking;
+pub mod sessions;
+pub mod storms;
 
 use wavetank::check::Property;
 use wavetank::kv::Op;
@@ -12,6 +21,11 @@ use wavetank::sim::{
     notation,
 };
 use wavetank::timeline::{Run, Start};
+
+/// How many seeds a campaign runs: `full` in `cargo xtask test --full`, and a tenth of them otherwise.
+pub fn seeds(full: u64) -> u64 {
+    if std::env::var_os("WAVETANK_FULL").is_some() { full } else { full.div_ceil(10) }
+}
 
 /// Server number `n`.
 pub fn s(n: u8) -> ServerId {

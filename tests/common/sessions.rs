@@ -1,5 +1,4 @@
-//! Runs as people leave them behind, for tests of links and documents. This file stands alone, so that
-//! others can take it in by `#[path]`.
+//! Runs as people leave them behind, for tests of links and documents.
 
 use wavetank::raft::ServerId;
 use wavetank::sim::{Action, Seed, Setup, chaos};

@@ -1,4 +1,4 @@
-//! What the campaigns share: what storms find when a rule is off. Each takes it in by `#[path]`.
+//! What the campaigns share: what storms find when a rule is off.
 
 use wavetank::check::{Checker, Property};
 use wavetank::explore::{STORM_US, Script, weather};

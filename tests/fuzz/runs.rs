@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 use wavetank::timeline::link::link_of;
 use wavetank::timeline::{
-    BranchData, Caption, DigestMark, Document, Opening, Recording, Run, Target, Timeline,
+    BranchData, Caption, DigestMark, Document, Opening, Recording, RecordingError, Run, Target, Timeline,
 };
 
 /// How many events of a run that was opened are brought about here.
@@ -306,4 +306,31 @@ fn no_link_panics_or_takes_too_much_and_what_is_none_says_why() {
 fn the_memory_of_a_thread_is_counted() {
     let ((), bytes) = memory_of(|| drop(std::hint::black_box(vec![1_u8; 10 << 20])));
     assert!((10 << 20..11 << 20).contains(&bytes), "{bytes}");
+}
+
+#[test]
+fn ten_million_actions_are_refused_before_they_fill_the_memory() {
+    let refuse = |text: &str, bytes_max: i64| {
+        let (result, bytes) = memory_of(|| Recording::from_json(text));
+        assert!(bytes < bytes_max, "{bytes} bytes");
+        result.unwrap_err()
+    };
+    let around = |actions: String| {
+        format!(
+            "{{\"format\":1,\"semantics\":1,\"setup\":{{\"servers\":3,\"seed\":\"1\"}},\"end\":{{\"atUs\":0}},\"actions\":[{actions}]}}"
+        )
+    };
+    let action = r#"{"when":{"atUs":0},"action":"heal"}"#;
+    assert_eq!(Recording::from_json(&around(action.into())).unwrap().actions.len(), 1);
+    // Ten million of them are too long a text.
+    let many = around(format!("{}{action}", format!("{action},").repeat(9_999_999)));
+    assert_eq!(refuse(&many, 1 << 20), RecordingError::TooLong(many.len()));
+    drop(many);
+    // As many as the text may be long are still too many.
+    let many = around(format!("{}{action}", format!("{action},").repeat(800_000)));
+    let why = refuse(&many, 1 << 20).to_string();
+    assert!(why.contains("more than 100,000 actions"), "{why}");
+    // Ten million of something else are none.
+    let zeros = around(format!("{}0", "0,".repeat(9_999_999)));
+    assert!(matches!(refuse(&zeros, 1 << 20), RecordingError::Unreadable(_)));
 }

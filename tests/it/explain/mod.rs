@@ -1,0 +1,7 @@
+//! Sentences, answers and the layout of pictures.
+
+mod diagram;
+mod questions;
+mod rare_sentences;
+mod sentences;
+mod tape_picture;

@@ -1,0 +1,200 @@
+//! What is said about runs and searches. Most cases are in `runs.txt`.
+
+use super::{check, error, lines};
+use crate::common::{cluster, on_way, put, s, state, submit, wait};
+use wavetank::console::{Line, Shell};
+use wavetank::explain::{Scene, difference, phrase, sentence};
+use wavetank::explore::{Ask, Gesture, Grain, Target, at_rest, goal_of, replay, shrink};
+use wavetank::export::{Form, tell};
+use wavetank::js::reach::reach;
+use wavetank::layout::diagram::Diagram;
+use wavetank::learn::author::proposals;
+use wavetank::learn::lesson::Script;
+use wavetank::questions::{self, AboutServer, Asked, Fate, Meant, Question, arrival, find};
+use wavetank::raft::Index;
+use wavetank::sim::{Action, ClientId, Event, EventId, Setup, World, notation};
+use wavetank::timeline::compare::Comparing;
+use wavetank::timeline::{Recording, Run};
+
+fn read(path: &str) -> String {
+    std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn open(start: &str) -> Run {
+    let Some(rule) = start.strip_prefix("without ") else { return state(start) };
+    Run::replay(&Recording::from_json(&read(&format!("static/broken/{rule}.json"))).unwrap()).unwrap()
+}
+
+fn play(run: &mut Run, commands: &str) -> String {
+    let from = run.world().events();
+    let commands: Vec<String> = commands.split(';').map(String::from).collect();
+    if let Err(flaw) = Script::read(&commands).and_then(|script| script.perform(run)) {
+        return flaw.to_string();
+    }
+    let new = run.events().iter().filter(|event| event.id.0 >= from);
+    lines(new.map(|event| sentence(event, Scene::of(run))))
+}
+
+fn answer(run: &Run, question: impl Into<Asked>) -> String {
+    let asked: Asked = question.into();
+    let answer = asked.answer(run);
+    format!("{} {} {}", asked.label(run), answer.text, lines(answer.line.map(questions::Line::said)))
+}
+
+fn console(output: Vec<Line>) -> String {
+    lines(output.into_iter().map(|line| match line {
+        Line::Text(text) | Line::Error(text) => text,
+        other => format!("{other:?}"),
+    }))
+}
+
+fn export(run: &Run, name: &str) -> String {
+    let form = Form::ALL.into_iter().find(|form| form.file().0 == name).unwrap();
+    if let Some(objection) = form.objection(&run.recording()) {
+        return objection.into();
+    }
+    let mut out = Vec::new();
+    tell(&run.recording(), &mut *form.writer(&mut out, &drop)).unwrap();
+    String::from_utf8(out).unwrap()
+}
+
+fn violations(run: &Run) -> String {
+    lines(run.violations().iter().map(|violation| {
+        let facts = violation.values.iter().map(|fact| format!("{}: {}", fact.label, fact.text));
+        format!("{} {}", violation.sentence, facts.collect::<Vec<_>>().join("; "))
+    }))
+}
+
+fn compare(start: &Run, run: &Run) -> String {
+    let comparison = Comparing::new([&start.recording(), &run.recording()]).unwrap().go_on(100_000).unwrap();
+    lines(comparison.differences.iter().map(|it| difference(it, ["A", "B"])))
+}
+
+/// Plays one paragraph of `runs.txt`, and pairs each expected fragment with what was said.
+fn story(paragraph: &str) -> Vec<(String, &str)> {
+    let mut steps = paragraph.lines().filter(|line| !line.starts_with('#'));
+    let Some(start) = steps.next().map(open) else { return Vec::new() };
+    let (mut run, mut shell, mut said, mut cases) = (start.clone(), Shell::new(), String::new(), Vec::new());
+    for step in steps {
+        match step.split_once(' ').unwrap_or((step, "")) {
+            (">", fragment) => cases.push((said.clone(), fragment)),
+            ("$", command) => said = console(shell.execute(command, &mut run)),
+            ("?", words) => match find(&run, words, []).first() {
+                Some(Meant::Question(asked)) => said = answer(&run, *asked),
+                _ => said = format!("no question matches “{words}”"),
+            },
+            (":replies", _) => said = console(shell.poll(&run)),
+            (":last", _) => said = answer(&run, Question::Event(run.events().back().unwrap().id)),
+            (":actions", _) => said = lines(run.actions().iter().map(|it| phrase(&it.action))),
+            (":goals", _) => said = lines(proposals(&start, &run).iter().map(|it| &it.text)),
+            (":violations", _) => said = violations(&run),
+            (":compare", _) => said = compare(&start, &run),
+            (":export", name) => said = export(&run, name),
+            (":keep", events) => run.keep_events(events.parse().unwrap()),
+            _ => said = play(&mut run, step),
+        }
+    }
+    cases
+}
+
+#[test]
+fn scripted_runs_say_what_the_table_expects() {
+    check(read("tests/rare_sentences/runs.txt").split("\n\n").flat_map(story));
+}
+
+#[test]
+fn questions_about_what_is_not_there_are_answered() {
+    let mut run = state("S1:L1 1 / S2 1 / S3 1");
+    run.keep_events(1);
+    play(&mut run, "manual; send S1 S2");
+    let message = on_way(&run, 1, 2)[0].0;
+    play(&mut run, "drop S1 S2");
+    let cases = [
+        (Question::WhatIf(message, Fate::Late), "not in flight now"),
+        (Question::Event(EventId(0)), "no longer in memory"),
+        (Question::Client(ClientId(7)), "There is no client C7."),
+        (Question::Server(AboutServer::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
+    ];
+    check(cases.map(|(question, fragment)| (answer(&run, question), fragment)));
+}
+
+#[test]
+fn a_diagram_names_its_rows_and_messages() {
+    let mut run = cluster(3, 1);
+    play(&mut run, "cut S1 S2; timeout S1; wait 20ms");
+    let diagram = Diagram::new(run.events().iter().cloned().collect(), 3);
+    check([(lines(diagram.rows()), "all"), (diagram.lines()[0].kind.name().into(), "RequestVote")]);
+}
+
+#[test]
+fn limits_are_named() {
+    let mut busy = cluster(3, 1);
+    for _ in 0..=1000 {
+        submit(&mut busy, put("x", "1"));
+    }
+    let one_more = Action::Submit { op: put("x", "1"), to: None, mode: None, client: None };
+    let long = lines((1..=5).map(|n| format!("S{n} {}", "1".repeat(1000))));
+    check([
+        (error(busy.act(one_more)), "1,000 requests are already waiting"),
+        (error(notation::parse(&format!("{long}1"))), "S5 has 1,001 entries; the maximum is 1,000"),
+        (error(goal_of(&notation::parse(&long).unwrap())), "too long to search for"),
+        (error(World::in_state(&Setup::new(1, 1), &[])), "a cluster has 1 to 9 servers"),
+    ]);
+}
+
+#[test]
+fn an_impossible_leader_with_an_empty_log_is_explained() {
+    let states = notation::parse("S1:L2 / S2:F2 1 / S3:F2 1").unwrap();
+    check([(lines(notation::objections(&states)), "whose log was empty when it was elected")]);
+}
+
+#[test]
+fn the_steps_of_a_search_are_described() {
+    let (start, ask) = (at_rest(&state("S1:L1 11 / S2 1 / S3 1")).unwrap(), Ask::all(s(1), s(2)));
+    let sent = replay(start.clone(), Grain::Message, &[Gesture::Send(ask)], |_| {}).unwrap();
+    let message = on_way(&sent, 1, 2).remove(0).1;
+    let lose = Gesture::Drop(message.clone());
+    check([(error(replay(start, Grain::Message, std::slice::from_ref(&lose), |_| {})), "no such message")]);
+    let cases = [
+        (Gesture::Send(ask), "S1 sends S2 a request"),
+        (lose, "is lost"),
+        (Gesture::HoldRequest(ask), "S1 sends S2 a request, which is held in flight"),
+        (Gesture::Release(message), "held until now, arrives, and the reply comes back"),
+        (Gesture::Mislead(s(1), s(2), Index(1)), "S1's nextIndex for S2 is set to 1"),
+        (Gesture::Beat(s(1)), "S1 sends heartbeats"),
+    ];
+    check(cases.map(|(gesture, fragment)| (gesture.said().into(), fragment)));
+}
+
+#[test]
+fn shrinking_can_be_cancelled_before_it_finds_anything() {
+    let mut run = cluster(5, 1);
+    wait(&mut run, 40_000);
+    check([(error(shrink(&run.recording(), &Target::Any, 1, |_, _| false)), "cancelled before it found")]);
+}
+
+#[test]
+fn a_search_for_a_distant_state_names_its_depth() {
+    let reached = reach("S1:F100", r#"{"restarts":100}"#).unwrap();
+    check([(reached.sentence, "no run of up to 60 steps reaches this state (61 states explored).")]);
+}
+
+#[test]
+fn a_state_with_a_snapshot_is_no_goal() {
+    let mut run = state("S1:L1 11 c2");
+    run.act(Action::Snapshot { server: s(1) }).unwrap();
+    wait(&mut run, 100);
+    check([(error(goal_of(&notation::of_world(run.world()))), "part of S1's log is in a snapshot")]);
+}
+
+#[test]
+fn an_event_without_details_still_has_a_sentence() {
+    let mut run = cluster(3, 1);
+    play(&mut run, "manual; timeout S1");
+    let mut event = Event::clone(run.events().back().unwrap());
+    event.change = None;
+    let told = sentence(&event, Scene::of(&run)).to_string();
+    let message = on_way(&run, 1, 2)[0].0;
+    run.keep_events(0);
+    check([told, error(arrival(&run, message))].map(|text| (text, "no details are known")));
+}

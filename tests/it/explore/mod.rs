@@ -1,0 +1,6 @@
+//! Searching, fuzzing and shrinking.
+
+mod hunt;
+mod reach;
+mod search;
+mod shrink;

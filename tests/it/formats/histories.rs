@@ -1,0 +1,268 @@
+//! Histories of other tools: read as the tools write them, whole, and cut and changed in every way. `tools/real-systems/histories.sh`
+//! does the same with files that the tools themselves have written.
+
+// Of the storms' digests nothing is needed here.
+#[allow(dead_code)]
+use crate::common::digests as storms;
+
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::{Rng, SeedableRng};
+use wavetank::check::history::{Answer, History};
+use wavetank::check::linearizability::{Bounds, STEPS, Verdict, check, judge};
+use wavetank::export::Form;
+use wavetank::export::tell;
+use wavetank::import::history::{Account, read};
+use wavetank::kv::{Op, Output};
+use wavetank::layout::history::{picture, svg};
+use wavetank::timeline::{Document, Recording};
+
+/// A compare-and-set register under a partition, as `history.edn` has it.
+const EDN: &str = r#"{:index 0, :time 1000000, :type :invoke, :process 0, :f :write, :value 3}
+{:index 1, :time 2000000, :type :info, :process :nemesis, :f :start-partition, :value :majority}
+{:index 2, :time 3000000, :type :ok, :process 0, :f :write, :value 3}
+{:index 3, :time 4000000, :type :invoke, :process 1, :f :cas, :value [3 4]}
+{:index 4, :time 5000000, :type :invoke, :process 2, :f :cas, :value [0 1]}
+{:index 5, :time 6000000, :type :info, :process 1, :f :cas, :value [3 4], :error :timeout}
+{:index 6, :time 7000000, :type :fail, :process 2, :f :cas, :value [0 1]}
+{:index 7, :time 8000000, :type :info, :process :nemesis, :f :stop-partition, :value nil}
+{:index 8, :time 9000000, :type :invoke, :process 2, :f :read, :value nil}
+{:index 9, :time 9500000, :type :ok, :process 2, :f :read, :value 4}
+"#;
+
+/// The same in `jepsen.log`, between lines about other things.
+const LOG: &str = "2021-03-04 10:00:00,000{GMT}\tINFO\t[main] jepsen.core: Running test {:name \"x\"}\n\
+2021-03-04 10:00:01,000{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:invoke\t:write\t3\n\
+2021-03-04 10:00:01,002{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:ok\t:write\t3\n\
+2021-03-04 10:00:01,003{GMT}\tINFO\t[jepsen worker 1] jepsen.util: 1\t:invoke\t:cas\t[3 4]\n\
+2021-03-04 10:00:01,005{GMT}\tINFO\t[jepsen worker 1] jepsen.util: 1\t:info\t:cas\t[3 4]\t:timeout\n\
+2021-03-04 10:00:01,008{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:invoke\t:read\tnil\n\
+2021-03-04 10:00:01,009{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:ok\t:read\t4\n";
+
+/// What Porcupine's page holds, of a store with versions, with the notes of MIT's tester.
+const PAGE: &str = r#"<!doctype html>
+<html lang="en"><head><title>Porcupine</title></head><body><script>
+      const data = {"Partitions":[{"History":[
+{"ClientId":0,"Start":0,"OriginalStart":"5000","End":200,"OriginalEnd":"9000","Description":"put('x', 'a', '0') -\u003e ('OK')","Metadata":""},
+{"ClientId":1,"Start":300,"OriginalStart":"12000","End":400,"OriginalEnd":"14000","Description":"get('x') -\u003e ('a', '1', 'OK')","Metadata":""},
+{"ClientId":1,"Start":600,"OriginalStart":"21000","End":700,"OriginalEnd":"25000","Description":"put('x', 'b', '1') -\u003e ('ErrMaybe')","Metadata":""}
+],"PartialLinearizations":[],"Largest":{}}],
+"Annotations":[{"ClientId":0,"Tag":"Partition","Start":100,"End":500,"Description":"partition = [[0 1] [2]]","Details":"","Annotation":true,"TextColor":"","BackgroundColor":""}]}
+
+      render(data)
+</script></body></html>
+"#;
+
+/// `[]Operation` as Go writes it, on the course's key-value model.
+const OPERATIONS: &str = r#"[{"ClientId":0,"Input":{"Op":1,"Key":"x","Value":"a"},"Call":0,"Output":{"Value":""},"Return":10000,"Metadata":null},
+{"ClientId":1,"Input":{"Op":2,"Key":"x","Value":"b"},"Call":5000,"Output":{"Value":""},"Return":30000,"Metadata":null},
+{"ClientId":0,"Input":{"Op":0,"Key":"x","Value":""},"Call":40000,"Output":{"Value":"ab"},"Return":50000,"Metadata":null}]"#;
+
+/// One operation a line, with names and numbers as they come, and a field of somebody's own.
+const LINES: &str = r#"{"client":"alice","op":"write","key":7,"value":1,"call":0,"ret":5,"node":"n1"}
+{"client":"bob","op":"READ","key":7,"out":1,"call":6,"ret":9}
+{"client":"bob","op":"write","key":7,"value":2,"ok":false,"call":10,"ret":12}
+"#;
+
+const ALL: [&str; 6] =
+    [EDN, LOG, PAGE, OPERATIONS, LINES, r#"[{"process":0,"type":"invoke","f":"write","value":1,"time":5}]"#];
+
+/// Its operations, each in a line.
+fn lines(account: &Account) -> Vec<String> {
+    account.history.0.iter().map(|operation| account.told(operation)).collect()
+}
+
+fn verdict(text: &str) -> Verdict {
+    check(&read(text).unwrap().history, STEPS)
+}
+
+#[test]
+fn jepsens_history_is_read_with_its_faults_and_without_what_failed() {
+    let account = read(EDN).unwrap();
+    assert_eq!(account.clients, ["process 0", "process 1", "process 2"]);
+    assert_eq!(account.places, [0, 3, 8], "the places are those of the invocations");
+    let [write, cas, get] = &account.history.0[..] else { panic!("{account:?}") };
+    assert_eq!((write.call_us, write.done.as_ref().unwrap().at_us), (0, 2000), "times begin with the test");
+    assert_eq!(cas.op, Op::Cas { key: "x".into(), expect: Some("3".into()), value: "4".into() });
+    assert_eq!(cas.done, None, "nobody knows what became of it");
+    assert_eq!(get.done.as_ref().unwrap().answer, Answer::Output(Output::Value(Some("4".into()))));
+    let [partition] = &account.annotations[..] else { panic!("{:?}", account.annotations) };
+    assert_eq!(
+        (partition.from_us, partition.to_us, partition.text.as_str()),
+        (1000, 7000, "start-partition majority")
+    );
+    assert_eq!(
+        account.remarks[0].to_string(),
+        "One operation failed and was left out, since it never took effect."
+    );
+    assert_eq!(check(&account.history, STEPS), Verdict::Yes);
+    assert!(matches!(verdict(&EDN.replace(":read, :value 4", ":read, :value 5")), Verdict::No(_)));
+}
+
+#[test]
+fn a_log_of_jepsens_holds_the_same_history() {
+    let (log, edn) = (read(LOG).unwrap(), read(EDN).unwrap());
+    assert_eq!(lines(&log).len(), 3);
+    let operations =
+        |account: &Account| -> Vec<Op> { account.history.0.iter().map(|it| it.op.clone()).collect() };
+    assert_eq!(operations(&log), operations(&edn));
+    let times: Vec<u64> = log.history.0.iter().map(|operation| operation.call_us).collect();
+    assert_eq!(times, [0, 3000, 8000]);
+}
+
+#[test]
+fn porcupines_page_is_read_with_the_testers_notes() {
+    let account = read(PAGE).unwrap();
+    assert_eq!(account.clients, ["client 0", "client 1"]);
+    // A version that somebody has read stands for its value.
+    let [put, _, maybe] = &account.history.0[..] else { panic!("{account:?}") };
+    assert_eq!(put.op, Op::Cas { key: "x".into(), expect: None, value: "a (version 1)".into() });
+    assert_eq!((&maybe.done, put.call_us, put.done.as_ref().unwrap().at_us), (&None, 0, 4));
+    let [partition] = &account.annotations[..] else { panic!("{:?}", account.annotations) };
+    assert_eq!(partition.text, "partition = [[0 1] [2]]");
+    assert!(partition.from_us < 4 && partition.to_us > 9, "{partition:?}");
+    assert_eq!(check(&account.history, STEPS), Verdict::Yes);
+    // A version is given once.
+    assert!(matches!(verdict(&PAGE.replace("('a', '1', 'OK')", "('a', '2', 'OK')")), Verdict::No(_)));
+}
+
+#[test]
+fn operations_for_porcupine_and_lines_of_ones_own_are_read() {
+    assert_eq!(verdict(OPERATIONS), Verdict::Yes);
+    assert!(matches!(verdict(&OPERATIONS.replace("\"ab\"", "\"b\"")), Verdict::No(_)));
+    let account = read(LINES).unwrap();
+    assert_eq!(account.clients, ["alice", "bob"]);
+    assert_eq!(lines(&account)[1], "bob's 7? (called at 6 µs, returned ‘1’ at 9 µs)");
+    assert_eq!((account.history.0.len(), account.remarks.len()), (2, 1));
+    assert_eq!(verdict(LINES), Verdict::Yes);
+}
+
+#[test]
+fn an_unknown_operation_for_porcupine_is_refused_with_those_that_its_format_has() {
+    let why = read(&OPERATIONS.replace("\"Op\":2", "\"Op\":7")).unwrap_err();
+    assert!(why.starts_with("‘Op 7’ is not") && why.ends_with("0 (get), 1 (put) and 2 (append)"), "{why}");
+    let described = |words: &str| read(&PAGE.replace("put('x', 'a', '0') -\\u003e ('OK')", words));
+    let why = described("enqueue(1)").unwrap_err();
+    assert!(why.starts_with("‘enqueue(1)’ is not"), "{why}");
+    for example in
+        ["get('x') -> 'a'", "put('x', 'a')", "append('x', 'a')", "read() -> 1", "write(1)", "cas(1, 2) -> ok"]
+    {
+        assert!(why.contains(example) && described(example).is_ok(), "{example}: {why}");
+    }
+}
+
+#[test]
+fn what_cannot_be_judged_is_refused_and_the_place_is_named() {
+    let table = [
+        ("{:process 0, :type :invoke, :f :enqueue, :value 1}", "line 1: ‘enqueue’ is not an operation"),
+        (
+            "{:process 0, :type :ok, :f :read, :value 1}",
+            "line 1: process 0 completes an operation that it never invoked",
+        ),
+        (
+            "{:process 0, :type :invoke, :f :read}\n{:process 1",
+            "line 2: the file ends in the middle of a value",
+        ),
+        ("<!doctype html><title>Porcupine</title>\n<script>", "this Porcupine page has no data"),
+        ("Dear reader,", "this is not a history but some other text"),
+        (
+            r#"{"client":"a","op":"write","key":1,"call":0,"ret":5}"#,
+            "the history cannot be read: line 1: put needs a ‘value’",
+        ),
+    ];
+    for (text, expected) in table {
+        let why = read(text).unwrap_err();
+        assert!(why.starts_with(expected), "{text}: {why}");
+    }
+}
+
+/// Storms, whose histories are in order, and the runs of the page's broken rules, of which some are not.
+fn recordings() -> Vec<Recording> {
+    let broken = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken")).unwrap();
+    let broken = broken.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    // One of the files lists the others.
+    let broken =
+        broken.filter_map(|text| Document::from_text(&text).ok()).flat_map(|document| document.branches);
+    let storms = (0..8).map(|seed| storms::storm_of_all(seed).recording());
+    storms.chain(broken.map(|branch| branch.recording)).collect()
+}
+
+fn written(recording: &Recording, form: Form) -> String {
+    let mut text = Vec::new();
+    tell(recording, &mut form.writer(&mut text, &|_| ())).unwrap();
+    String::from_utf8(text).expect("it is text")
+}
+
+#[test]
+fn our_own_runs_are_judged_alike_in_every_format() {
+    let (mut operations, mut wrong) = (0, 0);
+    for recording in recordings() {
+        let ours = History::parse(&written(&recording, Form::History)).unwrap();
+        for form in [Form::Jepsen, Form::Porcupine] {
+            let text = written(&recording, form);
+            if !text.contains(['"', ':']) || text.lines().all(|line| line.starts_with(';')) {
+                // Nothing is left of it, so it could be anything.
+                continue;
+            }
+            let account = read(&text).unwrap();
+            // Without the keys of which the format can't say everything.
+            let keys: Vec<&str> = account.history.0.iter().filter_map(|it| it.op.key()).collect();
+            let same = ours.0.iter().filter(|it| it.op.key().is_some_and(|key| keys.contains(&key)));
+            let same = History(same.cloned().collect());
+            let (theirs, ours) = (check(&account.history, STEPS), check(&same, STEPS));
+            assert_eq!(matches!(theirs, Verdict::No(_)), matches!(ours, Verdict::No(_)), "{form:?}\n{text}");
+            operations += account.history.0.len();
+            wrong += usize::from(matches!(ours, Verdict::No(_)));
+        }
+    }
+    assert!(wrong > 1 && operations > 200, "{operations} operations, {wrong} histories are wrong");
+}
+
+#[test]
+fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
+    let long = if std::env::var_os("WAVETANK_LONG").is_some() { 200_000 } else { 3000 };
+    let mut dice = Xoshiro256PlusPlus::seed_from_u64(17);
+    let (mut histories, mut refused) = (0, 0);
+    for text in ALL {
+        for _ in 0..long {
+            let mut bytes = text.as_bytes().to_vec();
+            for _ in 0..=dice.next_u64() % 3 {
+                let mut place = || (dice.next_u64() % bytes.len().max(1) as u64) as usize;
+                let (at, other) = (place(), place());
+                match dice.next_u64() % 5 {
+                    0 => bytes.truncate(at),
+                    1 => bytes.insert(at.min(bytes.len()), b"[]{}()\"':,;#\\-0919\n"[other % 19]),
+                    2 if at < bytes.len() => drop(bytes.remove(at)),
+                    3 if at < bytes.len() => bytes[at] = (dice.next_u64() % 256) as u8,
+                    _ => {
+                        let (from, to) = (at.min(other), at.max(other).min(bytes.len()));
+                        let piece = bytes[from.min(to)..to].to_vec();
+                        bytes.extend(piece);
+                    }
+                }
+            }
+            let text = String::from_utf8_lossy(&bytes);
+            match read(&text) {
+                Err(why) => {
+                    assert!(!why.is_empty() && why.chars().count() < 800, "{why}");
+                    refused += 1;
+                }
+                Ok(account) => {
+                    let judgement =
+                        judge(&account.history, Bounds { steps: 2000, ..Bounds::default() }, |_| true);
+                    let drawn = svg(&picture(&account, &judgement));
+                    assert!(!drawn.contains("NaN") && !drawn.contains("inf"), "{text}");
+                    histories += 1;
+                }
+            }
+        }
+    }
+    assert!(histories > 100 && refused > 1000, "{histories} were read, {refused} refused");
+}
+
+#[test]
+fn a_page_that_mits_tester_wrote_gets_the_testers_verdict() {
+    let page = include_str!("../../foreign/mit-6.5840/stale-read.html");
+    assert!(matches!(verdict(page), Verdict::No(_)));
+    let notes = read(page).unwrap().annotations;
+    assert!(notes.iter().any(|note| note.text == "partition = [1 3] [0 2 4]" && note.from_us < note.to_us));
+}

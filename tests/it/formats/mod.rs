@@ -1,0 +1,8 @@
+//! Files of other programs, imported and exported.
+
+mod export;
+mod foreign;
+mod foreign_goals;
+mod foreign_view;
+mod histories;
+mod round_trip;

@@ -1,0 +1,185 @@
+//! Our own runs, out in the formats of others and in again as if they had been a real cluster's. In the trace that etcd's raft writes,
+//! the account finds every leader, every vote, and where each server ends; in a log for ShiViz, each event after all that can have had
+//! an effect on it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use wavetank::export::Form;
+use wavetank::export::{Listener, Moment, tell};
+use wavetank::import::account::{Account, Fact, Role, What};
+use wavetank::import::{Intake, Verdict, judge, standings, together};
+use wavetank::raft::RoleName;
+use wavetank::sim::{Seed, World, chaos};
+use wavetank::timeline::{Recording, Run};
+
+/// So long each of the runs is, in microseconds.
+const LENGTH_US: u64 = 1_500_000;
+
+/// Who led and who voted in which term, by the numbers of servers.
+#[derive(Debug, Default)]
+struct Seen {
+    /// Term and leader.
+    leaders: BTreeSet<(u64, String)>,
+    /// Those of them who had everything on disk at some moment. Before that, etcd would not have said that they lead.
+    settled: BTreeSet<(u64, String)>,
+    /// Term, voter and candidate.
+    votes: BTreeSet<(u64, String, String)>,
+}
+
+impl Listener for Seen {
+    fn remembers(&self) -> usize {
+        0
+    }
+
+    fn begin(&mut self, _: &Recording, _: &World) -> io::Result<()> {
+        Ok(())
+    }
+
+    fn hear(&mut self, Moment { world, .. }: Moment) -> io::Result<()> {
+        for server in world.servers() {
+            let (brief, id) = (server.brief(), server.node.id().number().to_string());
+            if brief.up && brief.role == RoleName::Leader {
+                self.leaders.insert((brief.term.0, id.clone()));
+                if server.disk.queue.is_empty() {
+                    self.settled.insert((brief.term.0, id.clone()));
+                }
+            }
+            // Nobody learns of a vote that is not on disk.
+            let hard = &server.disk.durable.hard;
+            if let Some(candidate) = hard.voted_for {
+                self.votes.insert((hard.term.0, id, candidate.number().to_string()));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Holds an account against the run.
+fn compare(account: &Account, was: &Seen, seed: u64) {
+    let id = |server: u32| account.servers[server as usize].id.clone();
+    let leaders = account.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect();
+    assert!(
+        was.settled.is_subset(&leaders) && leaders.is_subset(&was.leaders),
+        "seed {seed}: {leaders:?}, {was:?}"
+    );
+    let vote = |fact: &Fact| match fact.what {
+        What::Vote { term, candidate, .. } => Some((term, id(fact.server), id(candidate))),
+        _ => None,
+    };
+    assert_eq!(account.facts.iter().filter_map(vote).collect::<BTreeSet<_>>(), was.votes, "seed {seed}");
+}
+
+#[test]
+fn a_run_that_is_read_again_is_the_same() {
+    let runs = if std::env::var_os("WAVETANK_LONG").is_some() { 1000 } else { 40 };
+    let (mut compared, mut led) = (0, 0);
+    for seed in 0..runs {
+        let (setup, actions) = chaos::plan(Seed(seed), 0, LENGTH_US);
+        let mut run = Run::new(&setup).unwrap();
+        run.keep_events(0);
+        for (at_us, action) in actions {
+            run.run_until(at_us);
+            // What misses is an event too.
+            let _ = run.act(action);
+        }
+        let mut text = Vec::new();
+        let was = {
+            let mut listeners = (Seen::default(), Form::Etcd.writer(&mut text, &|_| ()));
+            tell(&run.recording(), &mut listeners).unwrap();
+            listeners.0
+        };
+        let mut intake = Intake::new("run.ndjson");
+        intake.take(&text).unwrap();
+        let account = together(vec![intake.finish().unwrap()]).remove(0);
+        let violated = judge(&account).into_iter().find(|judgement| judgement.verdict == Verdict::Violated);
+        assert!(violated.is_none(), "seed {seed}: {violated:?}");
+        compare(&account, &was, seed);
+        for standing in standings(&account) {
+            let named = &account.servers[standing.server as usize];
+            let Some(server) =
+                run.world().servers().iter().find(|it| it.node.id().number().to_string() == named.id)
+            else {
+                panic!("seed {seed}: who is {named:?}?")
+            };
+            let brief = server.brief();
+            // One that is down, or whose disk still writes, has not said its last.
+            if !brief.up || !server.disk.queue.is_empty() {
+                continue;
+            }
+            let leads = standing.role == Some(Role::Leader);
+            assert_eq!(
+                (standing.term, standing.last.unwrap_or(0), leads),
+                (brief.term.0, brief.last_index.0, brief.role == RoleName::Leader),
+                "seed {seed}, {}",
+                server.node.id()
+            );
+            // etcd's followers keep commitIndex in a restart, and pass over the one in a request that begins before their own.
+            let commit = standing.commit.unwrap_or(0);
+            assert!(commit <= run.checker().committed().0, "seed {seed}: {standing:?}");
+            assert!(!leads || commit >= brief.commit.0, "seed {seed}: {standing:?}");
+            let vote = standing.vote.map(|vote| account.servers[vote as usize].id.clone());
+            assert_eq!(vote, brief.voted_for.map(|id| id.number().to_string()), "seed {seed}: {standing:?}");
+            compared += 1;
+            led += u64::from(leads);
+        }
+    }
+    assert!(compared > runs && led > runs / 4, "{compared} servers were compared, {led} of them lead");
+}
+
+#[test]
+fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
+    for seed in 0..10 {
+        let (setup, actions) = chaos::plan(Seed(seed), 0, LENGTH_US);
+        let mut run = Run::new(&setup).unwrap();
+        for (at_us, action) in actions {
+            run.run_until(at_us);
+            let _ = run.act(action);
+        }
+        let mut text = Vec::new();
+        tell(&run.recording(), &mut Form::Shiviz.writer(&mut text, &|_| ())).unwrap();
+        let mut intake = Intake::new("run.log");
+        intake.take(&text).unwrap();
+        let account = together(vec![intake.finish().unwrap()]).remove(0);
+        // An expression and an empty line, then two lines for each event.
+        assert_eq!(
+            account.facts.len(),
+            (String::from_utf8(text).unwrap().lines().count() - 2) / 2,
+            "seed {seed}"
+        );
+        let mut seen = BTreeMap::new();
+        for fact in &account.facts {
+            let What::Event { clock, .. } = &fact.what else { panic!("seed {seed}: {fact:?}") };
+            *seen.entry(fact.server).or_insert(0) += 1;
+            for (server, events) in clock {
+                let known = seen.get(server).copied().unwrap_or(0);
+                assert!(
+                    known >= *events && (*server != fact.server || known == *events),
+                    "seed {seed}: {fact:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn events_for_shiviz_are_read_before_after_and_beside_their_clocks() {
+    let told = |text: &str| {
+        let mut intake = Intake::new("any.log");
+        intake.take(text.as_bytes()).unwrap();
+        let account = together(vec![intake.finish().unwrap()]).remove(0);
+        let event = |fact: &Fact| match &fact.what {
+            What::Event { text, .. } => (account.servers[fact.server as usize].id.clone(), text.to_string()),
+            other => panic!("{other:?}"),
+        };
+        account.facts.iter().map(event).collect::<Vec<_>>()
+    };
+    let expected = [("a".to_string(), "sends".to_string()), ("b".into(), "receives".into())];
+    let logs = [
+        "a {\"a\":1}\nsends\nb {\"a\":1,\"b\":1}\nreceives\n",
+        "sends\na {\"a\":1}\nreceives\nb {\"a\":1,\"b\":1}\n",
+        "a {\"a\":1} sends\nb {\"a\":1,\"b\":1} receives\n",
+    ];
+    for log in logs {
+        assert_eq!(told(log), expected, "{log}");
+    }
+}

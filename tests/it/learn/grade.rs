@@ -1,0 +1,194 @@
+//! Grading: what learners hand in, honest and tampered with, gets the verdict that it deserves.
+
+use std::sync::Arc;
+use wavetank::learn::grade::{Assignment, Grade, Outcome};
+use wavetank::learn::lesson::{Script, parse};
+use wavetank::learn::record::{Answer, Progress, Record, Seal, Work};
+use wavetank::timeline::{Recording, Run};
+
+const VOTES: &str = include_str!("../../../static/lessons/en/votes.md");
+
+/// What a learner hands in who takes the first way that the lesson shows, and predicts what `choose` says.
+fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> Progress {
+    let lesson = parse(text).unwrap();
+    let mut progress = Progress { lesson: "votes".into(), ..Progress::default() };
+    for (number, step) in lesson.steps.iter().enumerate() {
+        let mut run = lesson.opening(number).unwrap();
+        step.happen(&mut run).unwrap();
+        if let Some(question) = &step.question {
+            let right = question.right(&run).unwrap();
+            progress.answers.push((number, Answer { chosen: choose(number, right), right }));
+        }
+        let from = run.world().events();
+        if let Some(solution) = step.solutions.first() {
+            solution.perform(&mut run).unwrap();
+            let goals = (0..step.goals.len()).collect();
+            progress.works.push(Work { step: number, goals, from, run: Arc::new(run.recording()) });
+        }
+    }
+    progress
+}
+
+fn assignment() -> Assignment {
+    Assignment::new(parse(VOTES).unwrap()).unwrap()
+}
+
+#[test]
+fn honest_work_is_graded_by_what_it_does() {
+    let assignment = assignment();
+    let all = assignment.grade(&done(VOTES, |_, right| right));
+    assert_eq!(assignment.right(&all), assignment.questions.len());
+    assert!(all.tasks.iter().all(|outcome| *outcome == Outcome::Reached), "{all:?}");
+    let none = assignment.grade(&done(VOTES, |_, right| usize::from(right == 0)));
+    assert_eq!(assignment.right(&none), 0);
+    let nothing = assignment.grade(&Progress::default());
+    assert_eq!(nothing.answers, vec![None; assignment.questions.len()]);
+    assert!(nothing.tasks.iter().all(|outcome| *outcome == Outcome::Missing));
+}
+
+/// Every solution of every lesson is handed in as it is, and then tampered with in each of these ways.
+#[test]
+fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
+    let mut exports = 0;
+    for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
+        let lesson = parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
+        let assignment = Assignment::new(lesson.clone()).unwrap();
+        for (place, number) in assignment.tasks().enumerate() {
+            let (step, mut begun) = (&lesson.steps[number], lesson.opening(number).unwrap());
+            step.happen(&mut begun).unwrap();
+            let mut verdict = |run: Recording| {
+                let (goals, from) = ((0..step.goals.len()).collect(), begun.world().events());
+                let works = vec![Work { step: number, goals, from, run: Arc::new(run) }];
+                let record =
+                    Record { lessons: vec![Progress { works, ..Progress::default() }], ..Record::default() };
+                exports += 1;
+                assignment
+                    .grade(&Record::from_file(&record.to_file()).unwrap().0.lessons[0])
+                    .tasks
+                    .remove(place)
+            };
+            assert_eq!(verdict(begun.recording()), Outcome::NotReached, "{path:?}: cut short");
+            for solution in &step.solutions {
+                let (mut run, at) = (begun.clone(), (&path, solution.line));
+                solution.perform(&mut run).unwrap();
+                assert_eq!(verdict(run.recording()), Outcome::Reached, "{at:?}");
+                let later = verdict(Recording { semantics: 99, ..run.recording() });
+                assert!(matches!(later, Outcome::Broken { .. }), "{at:?}");
+                let mut other = run.recording();
+                other.setup.seed.0 += 1;
+                assert_eq!(verdict(other), Outcome::Elsewhere, "{at:?}");
+            }
+        }
+    }
+    println!("{exports} exports");
+    assert!(exports >= 200);
+}
+
+#[test]
+fn a_run_earns_nothing_without_the_opening_commands_or_with_other_rules_or_tools() {
+    let text = "# Elect\nminutes: 1\n\nS3 is down.\n\n```start\nservers 3\nmanual\nkill S3\n```\n\
+                tools: fire, deliver, drop\ngoal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\nexchange S1 S2\n```\n";
+    let lesson = parse(text).unwrap();
+    let (task, assignment) = (lesson.task(0).unwrap(), Assignment::new(lesson.clone()).unwrap());
+    let cases = [
+        ("manual; kill S3; timeout S1; exchange S1 S2", Outcome::Reached, Some(2)),
+        ("manual; kill S3; timeout S1; drop S1 S3; exchange S1 S2", Outcome::Reached, Some(2)),
+        ("manual; kill S3; restart S3; timeout S1; exchange S1 S3", Outcome::OtherTools, None),
+        ("manual; kill S3; timeout S1; manual off; wait 100ms", Outcome::OtherTools, None),
+        ("manual; kill S3; timeout S1", Outcome::NotReached, None),
+        ("manual; timeout S1; exchange S1 S3", Outcome::Elsewhere, None),
+        (
+            r#"manual; kill S3; {"setRules":{"off":["quorumOfAll"]}}; timeout S1; exchange S1 S2"#,
+            Outcome::OtherRules,
+            None,
+        ),
+    ];
+    for (commands, outcome, score) in cases {
+        let mut run = Run::new(lesson.opening(0).unwrap().world().setup()).unwrap();
+        let lines: Vec<String> = commands.split("; ").map(String::from).collect();
+        Script::read(&lines).unwrap().perform(&mut run).unwrap();
+        let works = vec![Work { step: 0, goals: vec![0], from: 0, run: Arc::new(run.recording()) }];
+        assert_eq!(
+            assignment.grade(&Progress { works, ..Progress::default() }).tasks,
+            [outcome],
+            "{commands}"
+        );
+        assert_eq!(task.score(&run), score, "{commands}");
+    }
+}
+
+#[test]
+fn a_saved_step_beyond_the_end_means_the_last_one() {
+    let lesson = parse(VOTES).unwrap();
+    let last = lesson.opening(lesson.steps.len() - 1).unwrap();
+    assert!(lesson.task(99).unwrap().begins(&last.recording()));
+}
+
+#[test]
+fn a_file_says_whether_it_was_edited() {
+    let record = Record { lessons: vec![done(VOTES, |_, _| 0)], ..Record::default() };
+    let file = record.to_file();
+    assert_eq!(Record::from_file(&file), Some((record.clone(), Seal::Whole)));
+    let edited = file.replacen("\"chosen\":0", "\"chosen\":1", 1);
+    assert_ne!(edited, file);
+    assert_eq!(Record::from_file(&edited).unwrap().1, Seal::Changed);
+    // As an earlier version saved it.
+    let bare = serde_json::to_string(&record).unwrap();
+    assert_eq!(Record::from_file(&bare), Some((record, Seal::None)));
+    for wrong in ["", "{}", "{\"lessons\":3}", "[1]", "\"lessons\"", &file[..file.len() / 2]] {
+        assert_eq!(Record::from_file(wrong), None, "{wrong}");
+    }
+}
+
+#[test]
+fn a_question_tells_the_strong_from_the_weak() {
+    let assignment = assignment();
+    let first = assignment.questions[0].0;
+    // Half of the class is always right and half is always wrong; the first question can be the other way round.
+    let class = |turned: bool| -> Vec<Grade> {
+        let learner = |strong: bool| {
+            let wrong = |right: usize| usize::from(right == 0);
+            done(
+                VOTES,
+                move |step, right| {
+                    if strong != (turned && step == first) { right } else { wrong(right) }
+                },
+            )
+        };
+        (0..10).map(|n| assignment.grade(&learner(n % 2 == 0))).collect()
+    };
+    let items = assignment.items(&class(false));
+    assert_eq!(items.len(), assignment.questions.len());
+    for item in &items {
+        assert_eq!((item.answered, item.right), (10, 5));
+        assert_eq!(item.favourite.map(|(_, times)| times), Some(5));
+        assert!(item.tells.unwrap() > 0.99, "{item:?}");
+    }
+    assert!(assignment.items(&class(true))[0].tells.unwrap() < -0.99);
+}
+
+/// The example of docs/teaching.md is what the command prints.
+#[cfg(feature = "cli")]
+#[test]
+fn the_docs_show_what_a_class_looks_like() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("class");
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    let write = |name: &str, progress: Progress, edit: &dyn Fn(String) -> String| {
+        let record = Record { lessons: vec![progress], ..Record::default() };
+        std::fs::write(folder.join(format!("{name}.json")), edit(record.to_file())).unwrap();
+    };
+    let wrong = |step, right| if step == 3 { right } else { usize::from(right == 0) };
+    write("ada", done(VOTES, |_, right| right), &|text| text);
+    write("bob", done(VOTES, wrong), &|text| text.replacen("\"asked\":0", "\"asked\":9", 1));
+    write("carl", Progress { lesson: "commit".into(), ..Progress::default() }, &|text| text);
+    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_wavetank"));
+    let votes = concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en/votes.md");
+    let output = command.arg("grade").arg(&folder).args(["--assignment", votes]).output().unwrap();
+    let printed = String::from_utf8(output.stdout).unwrap();
+    assert!(
+        include_str!("../../../docs/teaching.md").contains(&format!("```text\n{printed}```")),
+        "{printed}"
+    );
+}

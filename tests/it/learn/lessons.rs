@@ -1,0 +1,309 @@
+//! Every lesson does what it says, in every language, and the index lists them all. `WAVETANK_GOLDEN=write` writes the index.
+
+use std::fs;
+use std::path::PathBuf;
+use wavetank::check::goal::Lookout;
+use wavetank::explore::{Grain, arrive, fresh, search, way};
+use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
+use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, parse, question, shorten};
+use wavetank::raft::Rules;
+use wavetank::sim::notation::{self, Shorthand};
+use wavetank::timeline::{Run, Start};
+
+/// The course: its parts, and their lessons in order.
+const COURSE: &[(&str, &[&str])] = &[
+    ("basics", &["order", "majority", "votes", "split"]),
+    ("log", &["commit", "consistency", "repair"]),
+    ("safety", &["winners", "safe", "figure-8", "disk"]),
+    ("clients", &["once", "reads"]),
+    ("cluster", &["disruption", "snapshots", "membership", "transfer", "pipelining"]),
+    (
+        "challenges",
+        &[
+            "two-kings",
+            "three-kings",
+            "deadlock",
+            "missing-and-extra",
+            "honest-loss",
+            "decree",
+            "late-justice",
+            "replaced",
+            "same-index",
+            "only-one",
+            "lost-write",
+            "stale-read",
+            "twice",
+            "sabotage",
+            "old-bug",
+            "figure-7",
+        ],
+    ),
+    (STUDY, &["study-before", "study-after"]),
+];
+/// Questions only: the topics of the study of 2014, before the course and after it.
+const STUDY: &str = "study";
+const LANGUAGES: [&str; 2] = ["en", "zh"];
+
+fn folder(language: &str) -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("static/lessons").join(language)
+}
+
+fn text(language: &str, name: &str) -> String {
+    fs::read_to_string(folder(language).join(format!("{name}.md"))).expect(name)
+}
+
+fn lesson(language: &str, name: &str) -> Lesson {
+    parse(&text(language, name)).unwrap_or_else(|flaws| panic!("{language}/{name}: {}", flaws[0]))
+}
+
+/// Everything in a lesson that is not said to the reader: commands, conditions, marks.
+fn bones(text: &str) -> Vec<&str> {
+    let mut inside = false;
+    let mut bones = Vec::new();
+    for line in text.lines().map(str::trim_end) {
+        if line.starts_with("```") {
+            inside = !inside;
+            bones.push(line);
+        } else if inside
+            || line == "---"
+            || ["minutes:", "source:", "par:", "tools:", "hint: search"]
+                .iter()
+                .any(|word| line.starts_with(word))
+        {
+            bones.push(line);
+        } else if let Some((_, condition)) = line.rsplit_once(" :: ") {
+            bones.push(condition);
+        } else if let Some(mark) = line.get(..5).filter(|mark| mark.starts_with("- [")) {
+            bones.push(mark);
+        }
+    }
+    bones
+}
+
+fn names() -> impl Iterator<Item = &'static str> {
+    COURSE.iter().flat_map(|(_, lessons)| lessons.iter().copied())
+}
+
+/// What is wrong with a lesson, a line each.
+fn flaws(lesson: &Lesson) -> Vec<String> {
+    judge(lesson).iter().map(ToString::to_string).collect()
+}
+
+#[test]
+fn every_lesson_can_be_solved_as_it_says() {
+    for name in names() {
+        assert_eq!(flaws(&lesson("en", name)), [""; 0], "{name}");
+    }
+}
+
+#[test]
+fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
+    let only_asks = |group: &str| group == STUDY;
+    for name in COURSE.iter().filter(|(group, _)| !only_asks(group)).flat_map(|(_, names)| names.iter()) {
+        let lesson = lesson("en", name);
+        let count =
+            |ways: fn(&wavetank::learn::lesson::Step) -> usize| lesson.steps.iter().map(ways).sum::<usize>();
+        assert!(count(|step| step.solutions.len().saturating_sub(1)) >= 2, "{name}: other solutions");
+        assert!(count(|step| step.wrong_ways.len()) >= 2, "{name}: wrong ways");
+    }
+}
+
+/// Roles, terms, logs and commit indexes are compared. `tests/lesson_starts` has the runs that can't be constructed.
+#[test]
+fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
+    let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lesson_starts")).unwrap();
+    let texts = files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
+    let written: Vec<Run> = texts.map(|text| parse(&text).unwrap().opening(0).unwrap()).collect();
+    for name in names() {
+        for Opening { setup, start, line, .. } in
+            lesson("en", name).steps.into_iter().filter_map(|step| step.opening)
+        {
+            let Start::State(state) = &start else { continue };
+            let states = notation::parse(state).unwrap();
+            let empty = fresh(setup.servers, Rules::ALL_ON).unwrap();
+            let constructed =
+                way(&states).map(|way| arrive(empty, &states, Grain::Gesture, &way, |_, _| {}).unwrap());
+            let wanted = Run::from_start(&setup, start).unwrap().shorthand();
+            let reaches = |run: &Run| {
+                *run.start() == Start::Empty && Run::replay(&run.recording()).unwrap().shorthand() == wanted
+            };
+            assert!(constructed.iter().chain(&written).any(reaches), "{name}:{line}: {wanted}");
+        }
+    }
+}
+
+/// The page shows the answers beside the published results, topic by topic.
+#[test]
+fn the_study_has_a_question_for_each_of_its_eight_topics() {
+    for name in COURSE.iter().filter(|(group, _)| *group == STUDY).flat_map(|(_, names)| names.iter()) {
+        let steps = lesson("en", name).steps;
+        let asks: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].question.is_some()).collect();
+        assert_eq!(asks, Vec::from_iter(1..=8), "{name}");
+    }
+}
+
+#[test]
+fn the_lesson_on_split_votes_quotes_the_measured_rates() {
+    for (longest, line_start) in [(155, "ask:"), (300, "- [x]")] {
+        let splits = |seed: &u32| {
+            let start = format!("servers 4\nseed {seed}\noption election 150-{longest}ms\nwait 1s");
+            let lesson = parse(&format!("# Split\nminutes: 1\n\nWait.\n\n```start\n{start}\n```\n")).unwrap();
+            let run = lesson.opening(0).unwrap();
+            Lookout::new("leaderOf(1) = none".parse().unwrap()).look(&(run.world(), run.checker()))
+        };
+        let count = (1..=200).filter(splits).count();
+        let quotes = [format!(" {count} of 200 runs"), format!("200 次中有 {count} 次")];
+        for (language, quote) in LANGUAGES.into_iter().zip(quotes) {
+            let says = |line: &str| line.starts_with(line_start) && line.contains(&quote);
+            assert!(text(language, "split").lines().any(says), "{language}: {quote}");
+        }
+    }
+}
+
+#[test]
+fn a_translation_changes_the_words_and_nothing_else() {
+    for language in LANGUAGES {
+        for name in names() {
+            assert_eq!(bones(&text(language, name)), bones(&text("en", name)), "{language}/{name}");
+        }
+    }
+}
+
+#[test]
+fn every_challenge_has_the_par_that_a_search_finds() {
+    let cheap = |name: &str| !["deadlock", "figure-7"].contains(&name);
+    for name in COURSE.iter().filter(|(group, _)| *group == "challenges").flat_map(|(_, names)| names.iter())
+    {
+        let lesson = lesson("en", name);
+        let par = lesson.par.expect(name);
+        if !cheap(name) && std::env::var_os("WAVETANK_LONG").is_none() {
+            continue;
+        }
+        let found = if par.proven {
+            search(&lesson.quest().unwrap().1, |_| true).run.map(|run| run.len() as u32)
+        } else {
+            let (task, step) =
+                (lesson.task(lesson.first_task()).unwrap(), &lesson.steps[lesson.first_task()]);
+            step.solutions.iter().map(|solution| shorten(&task, solution).unwrap().0.gestures).min()
+        };
+        assert_eq!(found, Some(par.gestures), "{name}");
+    }
+}
+
+#[test]
+fn the_example_of_the_documentation_is_a_good_lesson() {
+    let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/lessons.md")).unwrap();
+    let example = text.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).unwrap();
+    assert_eq!(flaws(&parse(example).unwrap()), [""; 0]);
+}
+
+#[test]
+fn the_index_lists_every_lesson() {
+    for language in LANGUAGES {
+        let mut files: Vec<String> = fs::read_dir(folder(language))
+            .unwrap()
+            .filter_map(|file| Some(file.unwrap().file_name().to_str()?.strip_suffix(".md")?.to_owned()))
+            .collect();
+        files.sort();
+        let mut known: Vec<&str> = names().collect();
+        known.sort_unstable();
+        assert_eq!(files, known, "{language}");
+        let row = |group: &str, name: &str| {
+            let Lesson { title, minutes, source, par, .. } = lesson(language, name);
+            serde_json::json!({ "lesson": name, "group": group, "title": title, "minutes": minutes, "source": source, "par": par.map(|par| par.gestures) })
+        };
+        let rows = COURSE.iter().flat_map(|(group, names)| names.iter().map(move |name| row(group, name)));
+        let rows: Vec<String> = rows.map(|row| row.to_string()).collect();
+        let index = format!("[\n{}\n]\n", rows.join(",\n"));
+        let path = folder(language).join("index.json");
+        if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
+            fs::write(&path, &index).unwrap();
+        }
+        assert_eq!(fs::read_to_string(&path).unwrap_or_default(), index, "{language}");
+    }
+}
+
+#[test]
+fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_gives() {
+    let (mut asked, mut counted) = (0, 0);
+    for seed in 0..180 {
+        let Some(Quiz { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else { continue };
+        assert_eq!(flaws(&lesson), [""; 0], "{seed}");
+        asked += 1;
+        let step = &lesson.steps[0];
+        let (Some(Opening { start: Start::State(state), .. }), Some(asks)) = (&step.opening, &step.question)
+        else {
+            panic!("{seed}: no state, or no question")
+        };
+        if asks.then.is_some() {
+            let shown = Run::replay(&evidence[0].as_ref().unwrap().run).unwrap();
+            assert!(asks.right(&shown).is_some(), "{seed}: the evidence settles the question");
+        }
+        if asks.then.is_some() || asks.choices.len() == 2 {
+            continue;
+        }
+        // Who can win, by the paper alone: a majority of all servers has logs that are no better.
+        let servers = notation::parse(state).unwrap();
+        let rank = |server: &Shorthand| (server.entries.last().copied(), server.entries.len());
+        let up = || servers.iter().filter(|server| server.role.is_some());
+        let wins = |server: &&Shorthand| {
+            2 * up().filter(|voter| rank(voter) <= rank(server)).count() > servers.len()
+        };
+        let winners: Vec<String> = up().filter(wins).map(|server| server.server.to_string()).collect();
+        let right = asks.right(&lesson.opening(0).unwrap()).unwrap();
+        let [Span::Plain(answer)] = asks.choices[right].text.as_slice() else {
+            panic!("{seed}: an answer with marks")
+        };
+        let named: Vec<&str> = answer.split([',', ' ']).filter(|word| word.starts_with('S')).collect();
+        assert_eq!(named, winners, "{seed}: {state}");
+        counted += 1;
+    }
+    assert!(asked > 170 && counted > 20, "{asked} questions, {counted} of them about winners");
+}
+
+#[test]
+fn every_line_of_figure_2_has_a_whole_function_with_its_decision_marked() {
+    let read = |path: &str| fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let paths = SOURCES.map(|file| format!("crates/raft/src/{file}"));
+    assert!(paths.iter().all(|path| read("index.html").contains(path)), "the page ships them");
+    for rule in PARTS.iter().flat_map(|(_, rules)| *rules) {
+        let found: Vec<_> = paths.iter().flat_map(|path| excerpts(&read(path), *rule)).collect();
+        assert!(!found.is_empty(), "{rule:?}");
+        for excerpt in found {
+            let text: String = excerpt.lines.iter().map(|(line, _)| line.as_str()).collect();
+            assert_eq!(text.matches("fn ").count(), 1, "{text}");
+            assert_eq!(text.matches('{').count(), text.matches('}').count(), "{text}");
+            assert!(excerpt.lines.iter().any(|(_, marked)| *marked), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_reason_must_point_at_a_rule_that_is_applied() {
+    let with = |rule: &str| {
+        let text = format!(
+            "# Vote\nminutes: 1\n\nS1 asks.\n\n```start\nservers 3\nmanual\n```\nask: Does S2 vote?\n- [x] Yes\n- [ ] No\n\
+             ```then\ntimeout S1\ndeliver S1 S2\n```\nbecause: See [the rule]({rule}).\n"
+        );
+        flaws(&parse(&text).unwrap()).concat()
+    };
+    assert_eq!(with("oneVotePerTerm"), "");
+    assert!(with("deleteConflicts").contains("no server applies it"));
+}
+
+/// The search knows neither a step's tools nor the messages in flight, so its hint is right only for some steps.
+#[test]
+fn a_hint_from_the_search_agrees_with_the_shortest_solution() {
+    let mut hints = 0;
+    for name in names() {
+        let lesson = lesson("en", name);
+        for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.searchable) {
+            let task = lesson.task(at).unwrap();
+            let shortest = step.solutions.iter().filter_map(|solution| task.play(solution)).min();
+            let found = search(&lesson.quest_of(at).unwrap().1, |_| true).run;
+            assert_eq!(found.map(|run| run.len() as u32), shortest, "{name}, step {}", at + 1);
+            hints += 1;
+        }
+    }
+    assert!(hints > 0);
+}

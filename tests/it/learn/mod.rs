@@ -1,0 +1,12 @@
+//! The console, lessons and examples.
+
+mod author;
+mod beliefs;
+mod broken_rules;
+mod console;
+mod figures;
+mod generated;
+mod grade;
+mod kill_matrix;
+mod lessons;
+mod pars;

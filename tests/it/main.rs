@@ -1,0 +1,12 @@
+//! Integration tests of the engine, in a folder for each crate.
+
+#[path = "../common/mod.rs"]
+mod common;
+
+mod explain;
+mod explore;
+mod formats;
+mod learn;
+mod project;
+mod raft;
+mod sim;

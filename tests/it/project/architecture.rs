@@ -1,0 +1,42 @@
+//! What the documents say about the code, held against its text.
+
+use std::path::{Path, PathBuf};
+
+/// Every Rust file below a folder.
+fn sources(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let files = entries.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] });
+    files.filter(|path| path.extension().is_some_and(|extension| extension == "rs")).collect()
+}
+
+/// The tank defines `apply_action` and `apply_actions`, and the door calls them. Any other caller would bypass the open lesson.
+#[test]
+fn actions_reach_the_tank_only_through_the_door() {
+    let ui = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/ui");
+    let mut naming = sources(&ui);
+    naming.retain(|path| std::fs::read_to_string(path).unwrap().contains("apply_action"));
+    naming.sort();
+    assert_eq!(naming, [ui.join("acts/door.rs"), ui.join("tank.rs")], "call `acts::act` instead");
+}
+
+/// crates/raft/README.md says where the paper's sentences are.
+#[test]
+fn every_function_that_the_table_of_sections_names_exists() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let text = std::fs::read_to_string(root.join("crates/raft/README.md")).unwrap();
+    let mut named = 0;
+    let table = text.split("## Where the paper's sentences are").nth(1).unwrap();
+    let table = table.split("\n## ").next().unwrap();
+    let is_row = |line: &&str| line.starts_with("| §") || line.starts_with("| D");
+    for row in table.lines().filter(is_row) {
+        let columns: Vec<&str> = row.split('|').map(str::trim).collect();
+        let file = columns[2].trim_matches('`');
+        let source = std::fs::read_to_string(root.join("crates/raft/src").join(file)).unwrap();
+        for function in columns[3].split(", ").map(|name| name.trim_matches('`')) {
+            let defined = ["(", "<"].iter().any(|next| source.contains(&format!("fn {function}{next}")));
+            assert!(defined, "{file} has no function {function}, which crates/raft/README.md names");
+            named += 1;
+        }
+    }
+    assert!(named > 80, "only {named} functions are named");
+}

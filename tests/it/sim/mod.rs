@@ -1,0 +1,32 @@
+//! The simulated world, its checks, and runs as data.
+
+mod availability;
+mod broken_digests;
+mod checks;
+mod compare;
+mod disks;
+mod documents;
+mod endings;
+mod goals;
+mod golden_links;
+mod kept;
+mod linearizability;
+mod linearizability_bounds;
+mod linearizability_random;
+mod linearizability_runs;
+mod links;
+mod liveness;
+mod meanings;
+mod new_clusters;
+mod presets;
+mod redirects;
+mod runs;
+mod scenarios;
+mod scenarios_changes;
+mod scenarios_snapshots;
+mod schedules;
+mod schema;
+mod sessions;
+mod stories;
+mod tape;
+mod timeline;
