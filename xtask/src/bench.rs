@@ -43,7 +43,7 @@ fn native() -> Outcome {
 
 fn page() -> Outcome {
     let tools = setup::site()?;
-    setup::node_tests("page")?;
+    setup::node_modules("tests/page")?;
     let chrome = browser::chrome()?;
     dist::build(&tools, Way::default())?;
     run(command("node").args(["tests/page/bench.mjs", "dist"]).env("CHROME", chrome))
@@ -61,7 +61,7 @@ fn peers() -> Outcome {
 /// The page in dist/ and another build of it, in turn.
 fn beside(other: &str, rounds: u32) -> Outcome {
     let pages = [page_in("dist")?, page_in(other)?];
-    setup::node_tests("page")?;
+    setup::node_modules("tests/page")?;
     let mut measure = command("node");
     measure.arg("tests/page/against.mjs").args(pages).arg(rounds.to_string());
     run(measure.env("CHROME", browser::chrome()?))
@@ -75,7 +75,7 @@ fn rounds(text: &str) -> Outcome<u32> {
 /// Lighthouse on one page, or on two in turn.
 fn lighthouse(folder: &str, against: Option<&str>) -> Outcome {
     let pages = [folder].into_iter().chain(against).map(page_in).collect::<Outcome<Vec<_>>>()?;
-    setup::node_tests("page")?;
+    setup::node_modules("tests/page")?;
     let mut measure = command("node");
     measure.arg("tests/page/lighthouse.mjs").arg(setup::lighthouse()?).args(pages);
     run(measure.env("CHROME", browser::chrome()?))

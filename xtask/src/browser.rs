@@ -2,6 +2,7 @@
 
 use crate::run::{Outcome, command, output, run, step};
 use std::env;
+use std::io::{BufRead, IsTerminal, empty, stdin};
 use std::path::{Path, PathBuf};
 
 /// Names under which a browser is found on PATH.
@@ -55,7 +56,7 @@ const OTHERS: [(&str, &str); 3] =
 pub fn others() {
     let there = |program: &str| crate::setup::on_path(Path::new(program)).is_some();
     let missing = absent(there);
-    if missing.is_empty() || env::var("CI").as_deref() != Ok("true") || !may_install() {
+    if missing.is_empty() || !is_ci() || !may_install() {
         return;
     }
     let what = format!("installing {} from the distribution", missing.join(", "));
@@ -125,8 +126,28 @@ pub fn may_install() -> bool {
         && crate::setup::on_path(Path::new("apt-get")).is_some()
 }
 
-/// Installs packages of the distribution.
+fn is_ci() -> bool {
+    env::var("CI").as_deref() == Ok("true")
+}
+
+/// Asks before system packages are installed. Only a yes allows it.
+fn ask(packages: &[&str], mut answers: impl BufRead) -> Outcome {
+    let command = format!("apt-get install {}", packages.join(" "));
+    println!("xtask: may I run `{command}`? [y/N]");
+    let mut answer = String::new();
+    answers.read_line(&mut answer).map_err(|error| format!("the answer cannot be read: {error}."))?;
+    match answer.trim().to_lowercase().as_str() {
+        "y" | "yes" => Ok(()),
+        _ => Err(format!("nothing was installed: run `{command}`, and try again.")),
+    }
+}
+
+/// Installs packages of the distribution. Outside CI it asks first.
 pub fn install(packages: &[&str]) -> Outcome {
+    if !is_ci() {
+        // Input that is no terminal may never end, and nobody is there to answer.
+        if stdin().is_terminal() { ask(packages, stdin().lock())? } else { ask(packages, empty())? }
+    }
     let apt =
         |arguments: &[&str]| run(command("apt-get").args(arguments).env("DEBIAN_FRONTEND", "noninteractive"));
     apt(&["update", "-qq"])?;
@@ -162,6 +183,16 @@ mod tests {
         assert_eq!(browser.chrome, Path::new("google-chrome"));
         assert!(pair(&chromes[..1], &drivers).is_none());
         assert!(missing(&chromes[..1], &drivers).contains("version 155 and chromedriver of 156"));
+    }
+
+    #[test]
+    fn only_a_yes_allows_an_installation() {
+        assert_eq!(ask(&["chromium"], &b"Y\n"[..]), Ok(()));
+        for answer in ["", "\n", "no\n"] {
+            assert!(
+                ask(&["chromium"], answer.as_bytes()).unwrap_err().contains("run `apt-get install chromium`")
+            );
+        }
     }
 
     #[test]

@@ -7,8 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Recordings that the other build makes. Only those count that both builds replay to the same digest:
-/// with commit 5460f26, about one in twenty.
+/// Recordings that the other build makes. Only those count that both builds replay to the same digest.
 const STORMS: &str = "1000";
 
 /// What is measured: the argument, what it is, and whether less is better.
@@ -63,13 +62,20 @@ pub fn beside(other: &str, rounds: u32) -> Outcome {
 fn build(name: &str, checkout: &Path) -> Outcome<PathBuf> {
     let folder = project::target().join("builds").join(name);
     let source = project::root().join("peers/builds/src/main.rs");
+    // Here the checkout's crates are dependencies, which would be built for size.
+    let crates = fs::read_dir(checkout.join("crates")).into_iter().flatten().flatten();
+    let crates = crates.map(|folder| format!("wavetank-{}", folder.file_name().display()));
+    let fast: String = crates
+        .chain(["wavetank".into()])
+        .map(|name| format!("[profile.release.package.{name}]\nopt-level = 3\n\n"))
+        .collect();
     let manifest = format!(
         "[package]\nname = \"{name}\"\nversion = \"0.0.0\"\nedition = \"2024\"\n\n\
          [[bin]]\nname = \"{name}\"\npath = {source:?}\n\n\
          [dependencies]\nwavetank = {{ path = {checkout:?}, default-features = false }}\n\n\
          [profile.release]\nopt-level = 3\nlto = true\ncodegen-units = 1\npanic = \"abort\"\n\n\
          [profile.release.package.\"*\"]\nopt-level = \"s\"\n\n\
-         [profile.release.package.wavetank]\nopt-level = 3\n\n[workspace]\n"
+         {fast}[workspace]\n"
     );
     let path = folder.join("Cargo.toml");
     project::write(&path, &manifest)?;

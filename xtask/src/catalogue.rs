@@ -1,4 +1,4 @@
-//! The words of the published page (`src/words`), in two files: what its first half can say, and the rest.
+//! The words of the published page (`crates/base/src/i18n`), in two files: what its first half can say, and the rest.
 
 use crate::project;
 use crate::run::Outcome;

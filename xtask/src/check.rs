@@ -1,9 +1,9 @@
 //! `cargo xtask check`: what can be said about the code without running it.
 
 use crate::options::Options;
-use crate::run::{Outcome, Part, cargo, command, lasted, output, run};
+use crate::run::{Outcome, Part, cargo, command, lasted, npm, output, run};
 use crate::setup::{self, WASM};
-use crate::{floors, hygiene, links, project, rooms, versions, views, walks, words};
+use crate::{cycles, hygiene, layers, links, versions, views, words};
 use std::path::Path;
 use std::time::Instant;
 
@@ -14,21 +14,31 @@ pub fn check(options: &Options) -> Outcome {
         setup::components()?;
         setup::wasm_target()?;
     }
-    let checks: [Part; 13] = [
+    let checks: [Part; 14] = [
         ("versions agree", versions_agree),
         ("lock files", locks),
-        ("floors", floors::check),
-        ("rooms", rooms::check),
+        ("layers", layers::check),
+        ("cycles", cycles::check),
         ("views", views::check),
-        ("walks", walks::check),
         ("links", links::check),
         ("words", words::check),
         ("no machine paths, no registry addresses", hygiene::check),
         ("fmt", fmt),
+        ("javascript lint", || javascript("lint")),
+        ("javascript types", || javascript("types")),
         ("clippy, native", clippy_native),
         ("clippy, wasm32", clippy_wasm),
         ("docs", docs),
     ];
+    // Names that earlier releases had.
+    let only = only.map(|name| match name {
+        "floors" | "walks" => "layers",
+        "rooms" => "cycles",
+        name => name,
+    });
+    if only.is_some_and(|only| checks.iter().all(|(name, _)| *name != only)) {
+        return Err(format!("`--only` takes one of: {}.", checks.map(|(name, _)| name).join("; ")));
+    }
     let mut failed = Vec::new();
     for (name, check) in checks.into_iter().filter(|(name, _)| only.is_none_or(|only| only == *name)) {
         println!("xtask: checking {name} …");
@@ -61,7 +71,8 @@ fn versions_agree() -> Outcome {
 /// refuse where it may not.
 fn locks() -> Outcome {
     let listed = output(command("git").args(["ls-files", "--", "Cargo.lock", "*/Cargo.lock"]));
-    let listed = listed.ok_or("`git ls-files` has not listed the lock files.")?;
+    let listed =
+        listed.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed the lock files.")?;
     let is_old = |lock: &&str| {
         let manifest = Path::new(lock).with_file_name("Cargo.toml");
         let mut metadata = cargo();
@@ -81,32 +92,31 @@ fn locks() -> Outcome {
 /// Both workspaces.
 fn fmt() -> Outcome {
     run(cargo().args(["fmt", "--all", "--check"]))?;
-    let peers = "peers/Cargo.toml";
-    if project::root().join(peers).exists() {
-        run(cargo().args(["fmt", "--manifest-path", peers, "--check"]))?;
-    }
-    Ok(())
+    run(cargo().args(["fmt", "--manifest-path", "peers/Cargo.toml", "--check"]))
+}
+
+/// Runs a script of tools/lint.
+fn javascript(script: &str) -> Outcome {
+    setup::node_modules("tools/lint")?;
+    run(npm().args(["--prefix", "tools/lint", "run", "--silent", script]))
 }
 
 fn clippy_native() -> Outcome {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet", "--workspace", "--all-targets", "--features", "cli,page"]);
+    clippy.args(["clippy", "--quiet", "--workspace", "--all-targets", "--features", "cli,page,npm"]);
     run(clippy.args(["--", "-D", "warnings"]))
 }
 
 /// The page, the package and the tests in the browser; the other tests are native only.
 fn clippy_wasm() -> Outcome {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet", "--target", WASM, "--features", "page,npm", "--lib", "--bin", "page"]);
-    if project::root().join("tests/browser/main.rs").exists() {
-        clippy.args(["--test", "browser"]);
-    }
-    run(clippy.args(["--", "-D", "warnings"]))
+    clippy.args(["clippy", "--quiet", "--target", WASM, "--features", "page,npm"]);
+    run(clippy.args(["--lib", "--bin", "page", "--test", "browser", "--", "-D", "warnings"]))
 }
 
-/// For wasm32 with the page and the package, so that every module is documented.
+/// With the page and the package, so that every module is documented.
 fn docs() -> Outcome {
     let mut doc = cargo();
     doc.args(["doc", "--quiet", "--no-deps", "--lib", "--features", "page,npm", "--target", WASM]);
-    run(doc.env("RUSTDOCFLAGS", "-D warnings"))
+    run(doc.args(["--package", "wavetank*"]).env("RUSTDOCFLAGS", "-D warnings"))
 }

@@ -96,7 +96,7 @@ impl<'a> Work<'a> {
             "--profile",
             "page",
             "--features",
-            "beside",
+            "external-catalog",
             "--bin",
             "page",
             "--target",
@@ -122,14 +122,14 @@ impl<'a> Work<'a> {
     /// Our own tool, on files in the folder.
     fn cut(&self, words: &[&str], flag: Option<&str>) -> Outcome {
         let mut cut = cargo();
-        cut.args(["run", "--quiet", "--package", "cut", "--", words[0]]);
+        cut.args(["run", "--quiet", "--package", "wasm-split", "--", words[0]]);
         cut.args(words[1..].iter().map(|name| self.path(name))).args(flag);
         run(&mut cut)
     }
 
     /// Runs the page to see what its first minute needs, and cuts it accordingly.
     fn halves(&self, whole: &Site, chrome: &Path) -> Outcome<Pieces> {
-        setup::node_tests("page")?;
+        setup::node_modules("tests/page")?;
         self.cut(&["instrument", "whole.named.wasm", "told.wasm"], None)?;
         let mut profile = command("node");
         profile.arg("tests/page/profile.mjs").arg(whole.folder());

@@ -8,11 +8,8 @@ const CRATES_IO: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 /// Reads every file that git knows or would take, and says where something must go.
 pub fn check() -> Outcome {
-    let Some(list) = output(command("git").args(["ls-files", "--cached", "--others", "--exclude-standard"]))
-    else {
-        println!("xtask: not a git repository, so there are no files to look through.");
-        return Ok(());
-    };
+    let list = output(command("git").args(["ls-files", "--cached", "--others", "--exclude-standard"]));
+    let list = list.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed any file.")?;
     let machine = machine_paths();
     let mut count = 0;
     for file in list.lines() {

@@ -8,10 +8,14 @@ use std::path::Path;
 pub fn check() -> Outcome {
     let listed =
         output(command("git").args(["ls-files", "--cached", "--others", "--exclude-standard", "--", "*.md"]));
-    let listed = listed.ok_or("`git ls-files` has not listed the documents.")?;
+    let listed =
+        listed.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed the documents.")?;
     let mut dead = 0;
     // In a lesson, brackets point at servers and rules. The parser of lessons checks those.
-    for file in listed.lines().filter(|file| !file.starts_with("static/lessons/")) {
+    let is_lesson = |file: &str| {
+        ["static/lessons/", "tests/released/53864b0/data/"].iter().any(|at| file.starts_with(at))
+    };
+    for file in listed.lines().filter(|file| !is_lesson(file)) {
         // One that has just been removed has no links.
         let Ok(text) = project::read(file) else { continue };
         for (line, link) in links_in(&text).filter(|(_, link)| !leads_somewhere(file, link)) {
@@ -82,8 +86,8 @@ mod tests {
             ("README.md", "ARCHITECTURE.md", true),
             ("README.md", "ARCHITECTURE.md#where-to-change-what", true),
             ("README.md", "ARCHITECTURE.md#where-nothing-is", false),
-            ("src/raft/README.md", "../../ARCHITECTURE.md", true),
-            ("src/raft/README.md", "ARCHITECTURE.md", false),
+            ("crates/raft/README.md", "../../ARCHITECTURE.md", true),
+            ("crates/raft/README.md", "ARCHITECTURE.md", false),
             ("README.md", "#nothing", false),
         ];
         for (from, link, leads) in table {

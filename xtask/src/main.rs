@@ -8,16 +8,17 @@ mod browser;
 mod builds;
 mod catalogue;
 mod check;
+mod cycles;
 mod dist;
 mod engines;
-mod floors;
 mod hygiene;
+mod imports;
+mod layers;
 mod links;
 mod npm;
 mod options;
 mod pars;
 mod project;
-mod rooms;
 mod run;
 mod serve;
 mod setup;
@@ -27,7 +28,6 @@ mod testing;
 mod tokens;
 mod versions;
 mod views;
-mod walks;
 mod web;
 mod weigh;
 mod words;
@@ -40,13 +40,16 @@ const USAGE: &str = "\
 Usage: cargo xtask <command>
 
   serve [--open] [--port N] [--release]   build the page and serve it on http://127.0.0.1:8080
-  test [--long]                           every test: native, wasm in a browser, the page, the package
-  check [--only WHAT]                     fmt, clippy, floors, words, versions, docs
+  test [FILTER]                           the quick tier: native, wasm, package, journeys through the page
+       [--full | --long]                  also the published page and all seeds; also more seeds and other programs
+       [--only PHASE,…] [--shard K/N]     some phases; a part of the published page's test files
+  test --rest MINUTES                     the published page, and as much of what --full adds as fits
+  check [--only WHAT]                     formatting, lints, types, layers, words, links, versions, docs
   pars                                    the fewest gestures of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL] [--rubbish]     the optimised page in dist/, with its sizes
-  weigh                                   what the page in dist/ consists of: by file, floor, family, function
+  weigh                                   what the page in dist/ consists of: by file, layer, family, function
   npm                                     the package for JavaScript programs, with its sizes
   bench                                   measurements: native, in the browser, against peers
   bench --against DIR [--rounds N]        the page in dist/ beside another build of it, in turn
@@ -77,7 +80,7 @@ fn dispatch(arguments: &[String]) -> Outcome {
     };
     match command.as_str() {
         "serve" => serve::serve(&Options::parse(rest, &["--open", "--release"], &["--port"])?),
-        "test" => testing::test(&Options::parse(rest, &["--long"], &[])?),
+        "test" => testing::test(rest),
         "check" => Options::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
         "pars" => Options::parse(rest, &[], &[]).and_then(|_| pars::pars()),
         "words" => match rest {

@@ -6,7 +6,9 @@ use crate::{project, versions};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What is written by hand, in npm/.
+/// Where the JavaScript of the package is.
+const SOURCE: &str = "crates/js/npm";
+/// The files there.
 const WRITTEN: [&str; 5] = ["simulation.js", "simulation.d.ts", "node.js", "browser.js", "package.json"];
 /// What comes from elsewhere in the repository, and its name in the package.
 const TAKEN: [(&str, &str); 3] =
@@ -14,7 +16,7 @@ const TAKEN: [(&str, &str); 3] =
 
 /// Builds the package and prints what is in it, with the bytes that go over the wire.
 pub fn npm() -> Outcome {
-    build(&setup::package()?)?;
+    build(Profile::Release)?;
     setup::node()?;
     println!("xtask: the package is in {}; `npm install` takes that folder.", folder().display());
     run(command("node").arg("tests/page/sizes.mjs").arg(folder()))
@@ -25,33 +27,53 @@ pub fn folder() -> PathBuf {
     project::target().join("npm").join("wavetank")
 }
 
-/// Builds the package.
-pub fn build(tools: &Tools) -> Outcome {
-    step("building the package for JavaScript into target/npm", "2 minutes", || {
-        let folder = folder();
+/// How the package is compiled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Profile {
+    /// For tests: shares its crates with the development page.
+    Dev,
+    /// As it is published.
+    Release,
+}
+
+/// Builds the package, and returns its folder.
+pub fn build(profile: Profile) -> Outcome<PathBuf> {
+    let (tools, folder, about) = match profile {
+        Profile::Dev => (setup::wasm_bindgen()?, folder().with_file_name("dev"), "20 seconds"),
+        Profile::Release => (setup::package()?, folder(), "3 minutes"),
+    };
+    step("building the package for JavaScript into target/npm", about, || {
         // What an earlier build has left there would be published with it.
         let _ = fs::remove_dir_all(&folder);
-        module(tools, &folder)?;
+        module(&tools, profile, &folder)?;
         let manifest = project::read("Cargo.toml")?;
         for name in WRITTEN {
-            let text = project::read(Path::new("npm").join(name))?;
+            let text = project::read(Path::new(SOURCE).join(name))?;
             project::write(&folder.join(name), &filled(&text, &manifest)?)?;
         }
         TAKEN.iter().try_for_each(|(from, to)| project::write(&folder.join(to), &project::read(from)?))
-    })
+    })?;
+    Ok(folder)
 }
 
 /// The WebAssembly and what binds it to JavaScript: core.js, core_bg.wasm.
-fn module(tools: &Tools, folder: &Path) -> Outcome {
+fn module(tools: &Tools, profile: Profile, folder: &Path) -> Outcome {
     // A library of this kind is built for this package alone: Cargo.toml names no such kind, since with it
     // every other build would make one too.
     let mut build = cargo();
     build.args(["rustc", "--quiet", "--lib", "--crate-type", "cdylib", "--features", "npm"]);
-    run(setup::nameless(build.args(["--target", WASM, "--release"]), ""))?;
-    let built = project::target().join(WASM).join("release").join("wavetank.wasm");
+    build.args(["--target", WASM]);
+    let built = match profile {
+        Profile::Dev => run(&mut build).map(|()| "debug")?,
+        Profile::Release => run(setup::nameless(build.arg("--release"), "")).map(|()| "release")?,
+    };
+    let built = project::target().join(WASM).join(built).join("wavetank.wasm");
     let mut bind = command(tools.find("wasm-bindgen")?);
     bind.args(["--target", "web", "--no-typescript", "--out-name", "core", "--out-dir"]);
     run(bind.arg(folder).arg(built))?;
+    if profile == Profile::Dev {
+        return Ok(());
+    }
     let wasm = folder.join("core_bg.wasm");
     run(command(tools.find("wasm-opt")?).arg("-O3").arg(&wasm).arg("-o").arg(&wasm).env("PATH", tools.path()))
 }

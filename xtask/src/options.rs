@@ -8,12 +8,22 @@ use std::collections::BTreeMap;
 pub struct Options {
     flags: Vec<String>,
     values: BTreeMap<String, String>,
+    word: Option<String>,
 }
 
 impl Options {
     /// Reads `arguments`; `flags` stand alone, `values` take one word, as `--port 80` or `--port=80`. What is both may
     /// stand alone.
     pub fn parse(arguments: &[String], flags: &[&str], values: &[&str]) -> Outcome<Options> {
+        let options = Options::parse_with_word(arguments, flags, values)?;
+        match options.word() {
+            Some(word) => Err(unknown(word, flags, values)),
+            None => Ok(options),
+        }
+    }
+
+    /// The same for a command that also takes one word that is no option.
+    pub fn parse_with_word(arguments: &[String], flags: &[&str], values: &[&str]) -> Outcome<Options> {
         let mut options = Options::default();
         let mut words = arguments.iter();
         while let Some(word) = words.next() {
@@ -30,10 +40,10 @@ impl Options {
                 options.values.insert(name.to_string(), value);
             } else if alone {
                 options.flags.push(name.to_string());
+            } else if !word.starts_with('-') && options.word.is_none() {
+                options.word = Some(word.clone());
             } else {
-                let known = [flags, values].concat().join(", ");
-                let known = if known.is_empty() { "none".to_string() } else { known };
-                return Err(format!("`{word}` is not an option here; there are: {known}."));
+                return Err(unknown(word, flags, values));
             }
         }
         Ok(options)
@@ -48,6 +58,16 @@ impl Options {
     pub fn value(&self, name: &str) -> Option<&str> {
         self.values.get(name).map(String::as_str)
     }
+
+    /// The word that is no option, if one was given.
+    pub fn word(&self) -> Option<&str> {
+        self.word.as_deref()
+    }
+}
+
+fn unknown(word: &str, flags: &[&str], values: &[&str]) -> String {
+    let known = [flags, values].concat().join(", ");
+    format!("`{word}` is not an option here; there are: {}.", if known.is_empty() { "none" } else { &known })
 }
 
 #[cfg(test)]
@@ -89,6 +109,14 @@ mod tests {
         let sentence = parse("--prot 80").unwrap_err();
         assert!(sentence.contains("`--prot`") && sentence.contains("--open, --port"));
         assert!(parse("--open=yes").is_err());
+    }
+
+    #[test]
+    fn one_word_is_taken_only_where_the_command_has_one() {
+        let words = ["votes", "--open", "terms"].map(String::from);
+        assert_eq!(Options::parse_with_word(&words[..2], &["--open"], &[]).unwrap().word(), Some("votes"));
+        assert!(Options::parse_with_word(&words, &["--open"], &[]).unwrap_err().contains("`terms`"));
+        assert!(parse("votes").unwrap_err().contains("`votes` is not an option"));
     }
 
     #[test]

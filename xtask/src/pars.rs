@@ -1,5 +1,5 @@
 //! `cargo xtask pars`: the fewest gestures of each challenge and experiment, found by the search. Those of challenges are written into their
-//! lessons, in every language, those of the laboratory into a file of their own (`tests/pars.rs`).
+//! lessons, in every language, those of the laboratory into a file of their own (`tests/it/learn/pars.rs`).
 //!
 //! The line `par:` of a lesson is the only place where a par stands: the index, the page and the tests read it there.
 
@@ -15,7 +15,7 @@ const PAR: &str = "par: ";
 /// Searches for every par. A lesson that says something else is corrected.
 pub fn pars() -> Outcome {
     // A test brings the program along, and is needed itself below.
-    let test = ["test", "--quiet", "--features", "cli", "--test", "pars"];
+    let test = ["test", "--quiet", "--features", "cli", "--test", "it", "learn::pars::"];
     run(cargo().args(test).arg("--no-run"))?;
     let program = project::target().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX));
     let folder = project::root().join(LESSONS);
@@ -41,7 +41,7 @@ pub fn pars() -> Outcome {
         println!(
             "The first solution of a challenge takes as many gestures as its par: see `wavetank lesson check`."
         );
-        println!("`WAVETANK_GOLDEN=write cargo test --test lessons` renews the index.");
+        println!("`WAVETANK_GOLDEN=write cargo test --test it learn::lessons::` renews the index.");
     }
     run(cargo().args(test).env("WAVETANK_GOLDEN", "write"))
 }

@@ -40,6 +40,24 @@ pub fn write(path: &Path, text: &str) -> Outcome {
         .map_err(|error| format!("{} cannot be written: {error}.", path.display()))
 }
 
+/// Every Rust file of the product, with its path from the root and its text.
+pub fn sources() -> Outcome<Vec<(PathBuf, String)>> {
+    Ok([rust_files("src")?, rust_files("crates")?].concat())
+}
+
+/// The Rust files below a folder, each with its path from the root and its text.
+///
+/// # Errors
+/// If there are none: a check that reads nothing would pass.
+pub fn rust_files(folder: &str) -> Outcome<Vec<(PathBuf, String)>> {
+    let root = root();
+    let found = files(&root.join(folder), ".rs");
+    if found.is_empty() {
+        return Err(format!("there are no Rust files in {folder}."));
+    }
+    found.iter().map(|path| Ok((path.strip_prefix(&root).unwrap_or(path).into(), read(path)?))).collect()
+}
+
 /// All files below `folder` whose name ends in `ending`, in a fixed order.
 pub fn files(folder: &Path, ending: &str) -> Vec<PathBuf> {
     let below = entries(folder).into_iter().filter(|path| path.is_dir());
@@ -60,4 +78,15 @@ pub fn files_in(folder: &Path, ending: &str) -> Vec<PathBuf> {
 /// What lies in a folder; nothing if there is no such folder.
 fn entries(folder: &Path) -> Vec<PathBuf> {
     fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_without_sources_is_an_error() {
+        assert_eq!(rust_files("static").unwrap_err(), "there are no Rust files in static.");
+        assert!(sources().unwrap().iter().any(|(path, _)| path == Path::new("crates/raft/src/node.rs")));
+    }
 }

@@ -14,7 +14,7 @@ use std::thread;
 use std::time::{Duration, SystemTime};
 
 /// What the page is made of, as Trunk.toml has it under `[watch]`.
-const SOURCES: [&str; 4] = ["index.html", "Cargo.toml", "src", "static"];
+const SOURCES: [&str; 5] = ["index.html", "Cargo.toml", "crates", "src", "static"];
 
 /// How often the sources are looked at.
 const PAUSE: Duration = Duration::from_millis(300);
@@ -61,7 +61,7 @@ fn listen(text: &str) -> Outcome<TcpListener> {
 }
 
 /// Builds the page for one who works on it: quickly, with all names, nothing made small. The folder that it is in.
-fn plain(tools: &Tools) -> Outcome<PathBuf> {
+pub fn plain(tools: &Tools) -> Outcome<PathBuf> {
     run(cargo().args(["build", "--features", "page", "--bin", "page", "--target", WASM]))?;
     let folder = project::target().join("serve");
     let bound = folder.join("bound");

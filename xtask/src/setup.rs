@@ -1,4 +1,4 @@
-//! Setting up what is missing, inside the repository and nowhere else.
+//! Setting up the tools that are missing. System packages are left to `browser`.
 //!
 //! A tool that is there in the right version is used; else it goes to target/tools/, in a folder
 //! named after its version. Nothing outside is upgraded or replaced.
@@ -212,17 +212,17 @@ pub fn node() -> Outcome {
     }
 }
 
-/// What the tests in a folder of tests/ need from npm, as their lock file says.
-pub fn node_tests(kind: &str) -> Outcome {
+/// Installs what a folder needs from npm, as its lock file says.
+pub fn node_modules(name: &str) -> Outcome {
     node()?;
-    let folder = project::root().join("tests").join(kind);
+    let folder = project::root().join(name);
     let lock = project::read(folder.join("package-lock.json"))?;
     // What was installed is noted beside it, so that a second run has nothing to do.
     let note = folder.join("node_modules").join(".installed-lock.json");
     if fs::read_to_string(&note).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    step(&format!("installing what tests need into tests/{kind}/node_modules"), "10 seconds", || {
+    step(&format!("installing {name}/node_modules"), "10 seconds", || {
         let mut install = npm();
         install.args(["ci", "--no-audit", "--no-fund", "--loglevel=error"]);
         run(install.current_dir(&folder))?;

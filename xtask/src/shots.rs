@@ -8,7 +8,7 @@ use crate::{browser, dist};
 /// Builds the page and takes the pictures that tests/page/moments.mjs lists.
 pub fn shots() -> Outcome {
     let tools = setup::site()?;
-    setup::node_tests("page")?;
+    setup::node_modules("tests/page")?;
     let chrome = browser::chrome()?;
     dist::build(&tools, Way::default())?;
     run(command("node").args(["tests/page/shots.mjs", "dist", "shots"]).env("CHROME", chrome))

@@ -1,272 +1,146 @@
-//! `cargo xtask test`: everything that can fail, in four kinds, and one sum at the end.
+//! `cargo xtask test`: the tests in phases, each with its time, and one sum at the end.
+//!
+//! Without a flag it runs the quick tier. `CONTRIBUTING.md` says what the other tiers add.
 
-use crate::browser::{self, Browser};
-use crate::dist::Way;
+mod node;
+mod page;
+mod rust;
+mod tally;
+mod turns;
+
 use crate::options::Options;
-use crate::run::{Outcome, cargo, command, lasted, line, watch};
-use crate::setup::{self, Tools, WASM};
-use crate::{dist, engines, npm, project};
-use std::ops::AddAssign;
+use crate::run::{Outcome, lasted};
 use std::process::Command;
-use std::time::Instant;
+use std::time::{Duration, Instant};
+use tally::Tally;
 
-/// A browser that draws in software on a busy machine can stand still for longer than a page test waits. So page tests that
-/// fail are run once more by themselves, unless there are more of them than that.
-const AGAIN_MAX: usize = 5;
-
-/// A file of tests that runs longer than this, in milliseconds, is taken to hang. It fails, and the other files still run.
-const FILE_LIMIT_MS: u32 = 15 * 60 * 1000;
-
-/// Programs that make books, from conda-forge.
-const BOOKS: [&str; 2] = ["mdbook=0.5.2", "quarto=1.9.37"];
-
-/// How many tests passed and failed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Tally {
-    passed: u64,
-    failed: u64,
+/// How much is tested.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Tier {
+    Quick,
+    Full,
+    Long,
 }
 
-impl AddAssign for Tally {
-    fn add_assign(&mut self, other: Tally) {
-        self.passed += other.passed;
-        self.failed += other.failed;
+/// Which tests were asked for.
+#[derive(Clone, Copy, Debug)]
+struct Selection<'a> {
+    tier: Tier,
+    /// Only tests with this in their name.
+    filter: Option<&'a str>,
+    /// The index, from 0, and the number of parts into which the page's test files are divided.
+    shard: (usize, usize),
+}
+
+impl Selection<'_> {
+    /// Tells the tests their tier.
+    fn announce<'a>(&self, tests: &'a mut Command) -> &'a mut Command {
+        let tiers = [("WAVETANK_FULL", Tier::Full), ("WAVETANK_LONG", Tier::Long)];
+        tests.envs(tiers.into_iter().filter(|(_, tier)| self.tier >= *tier).map(|(name, _)| (name, "1")))
     }
 }
 
-/// Sets up, runs every kind of test even if one before it failed, and ends with a line
-/// `N passed, N failed`. With `--long` the tests find `WAVETANK_LONG` in their environment, and the core,
-/// the search and the judge of histories are compared with others.
-pub fn test(options: &Options) -> Outcome {
-    let long = options.has("--long");
+/// A name, the first tier that has it, and how it is run.
+type Phase = (&'static str, Tier, fn(Selection) -> Outcome<Tally>);
+
+const PHASES: [Phase; 6] = [
+    ("native", Tier::Quick, rust::native),
+    ("wasm", Tier::Quick, rust::wasm),
+    ("package", Tier::Quick, node::package),
+    ("journeys", Tier::Quick, page::journeys),
+    ("page", Tier::Full, page::published),
+    ("peers", Tier::Long, rust::peers),
+];
+
+/// Runs every phase, even if one before it failed, and ends with the line `N passed, N failed, N skipped`.
+pub fn test(arguments: &[String]) -> Outcome {
+    let options =
+        Options::parse_with_word(arguments, &["--full", "--long"], &["--only", "--shard", "--rest"])?;
     let mut total = Tally::default();
-    let mut count = |name: &str, tests: &dyn Fn() -> Outcome<Tally>| {
-        println!("\n== {name}");
-        let start = Instant::now();
-        let tally = tests().unwrap_or_else(|sentence| {
-            eprintln!("xtask: {sentence}");
-            // What could not run has failed, and must be seen in the sum.
-            Tally { passed: 0, failed: 1 }
-        });
-        println!(
-            "xtask: {name}: {} passed, {} failed in {}.",
-            tally.passed,
-            tally.failed,
-            lasted(start.elapsed())
-        );
-        total += tally;
-    };
-    count("native tests", &|| native(long));
-    count("wasm tests in a browser", &|| wasm(long));
-    if long {
-        // First, so that what is left in dist/ can be published.
-        count("tests of the page whose second half is rubbish until it comes", &|| page(long, true));
+    if let Some(minutes) = options.value("--rest") {
+        if arguments.len() > 2 {
+            return Err("`--rest` takes no other option and no filter.".into());
+        }
+        let minutes: u32 = minutes.parse().map_err(|_| format!("`{minutes}` is no number of minutes."))?;
+        let deadline = Instant::now() + Duration::from_secs(u64::from(minutes) * 60);
+        total += timed("the rest of --full", || turns::rest(deadline));
+    } else {
+        let selection = selection(&options)?;
+        for (name, _, run) in phases(selection.tier, options.value("--only"))? {
+            total += timed(name, || run(selection));
+        }
     }
-    count("tests of the whole page", &|| page(long, false));
-    count("tests of the package for JavaScript", &|| package(long));
-    if long {
-        count("a differential run beside the raft crate", &|| beside("differential"));
-        count("the search beside a second program", &|| beside("figure2"));
-        count("verdicts on histories beside porcupine's", &|| beside("histories"));
-        count("campaigns by job engines", &|| {
-            engines::test().map(|(passed, failed)| Tally { passed, failed })
-        });
+    if total.passed + total.failed == 0 {
+        return Err("no test was run: check the filter.".into());
     }
-    println!("\n{} passed, {} failed", total.passed, total.failed);
+    println!("\n{total}");
     // The sum is the last line, so nothing more is said.
     if total.failed == 0 { Ok(()) } else { Err(String::new()) }
 }
 
-fn native(long: bool) -> Outcome<Tally> {
-    let mut test = cargo();
-    // With the command line and the page, which have tests of their own that need no browser.
-    test.args(["test", "--workspace", "--features", "cli,page", "--no-fail-fast"]);
-    tally(lengthen(&mut test, long), rust_result)
-}
-
-/// Ours and somebody else's do the same, and every difference counts. It takes a build of theirs.
-fn beside(mode: &str) -> Outcome<Tally> {
-    let mut run = cargo();
-    run.args(["run", "--release", "--manifest-path", "peers/Cargo.toml", "--", mode]);
-    println!("xtask: {}", line(&run));
-    let same = watch(&mut run, |_| ())?;
-    Ok(Tally { passed: u64::from(same), failed: u64::from(!same) })
-}
-
-/// The tests of tests/browser, which Rust's own harness cannot run: wasm-bindgen's opens a browser.
-fn wasm(long: bool) -> Outcome<Tally> {
-    if !project::root().join("tests/browser/main.rs").exists() {
-        return Err("tests/browser/main.rs is missing.".into());
-    }
-    let browser = browser::set_up()?;
-    let tools = setup::wasm_bindgen()?;
-    let mut test = cargo();
-    test.args(["test", "--no-fail-fast", "--target", WASM, "--features", "page", "--test", "browser"]);
-    test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tools.find("wasm-bindgen-test-runner")?)
-        .env("CHROMEDRIVER", &browser.driver)
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(&browser)?)
-        // Seconds; the default of 20 is short of hundreds of seeds on a slow machine.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
-    tally(lengthen(&mut test, long), rust_result)
-}
-
-/// Tells chromedriver which browser to open, and how.
-fn capabilities(browser: &Browser) -> Outcome<std::path::PathBuf> {
-    let file = project::target().join("xtask").join("webdriver.json");
-    // Quoted as Rust quotes, which for paths is as JSON does.
-    let text = format!(
-        r#"{{ "goog:chromeOptions": {{ "binary": {:?}, "args": ["disable-gpu", "no-first-run", "disable-background-networking"] }} }}"#,
-        browser.chrome.display().to_string()
-    );
-    project::write(&file, &text).map(|()| file)
-}
-
-/// The optimised page as it will be published, driven as a person would.
-fn page(long: bool, rubbish: bool) -> Outcome<Tally> {
-    let tools: Tools = setup::site()?;
-    setup::node_tests("page")?;
-    browser::others();
-    dist::build(&tools, Way { rubbish, ..Way::default() })?;
-    // Books with runs in them; without these programs their tests are passed over.
-    let books =
-        if long { setup::conda("books", &BOOKS).map_err(|why| println!("xtask: {why}")).ok() } else { None };
-    let run = |only: &[String]| {
-        let mut node = node_tests("page", only)?;
-        node.envs(books.iter().map(|folder| ("WAVETANK_BOOKS", folder)));
-        if rubbish {
-            // It is heavier than the page may be.
-            node.env("WAVETANK_RUBBISH", "1");
-        }
-        let mut failed = Vec::new();
-        let sum = tally(lengthen(&mut node, long), |line| {
-            failed.extend(node_failure(line).filter(|name| !failed.contains(name)));
-            node_result(line)
-        })?;
-        Ok::<_, String>((sum, failed))
+fn selection(options: &Options) -> Outcome<Selection<'_>> {
+    let tier = match (options.has("--long"), options.has("--full")) {
+        (true, _) => Tier::Long,
+        (false, true) => Tier::Full,
+        (false, false) => Tier::Quick,
     };
-    let (sum, failed) = run(&[])?;
-    if failed.is_empty() || failed.len() > AGAIN_MAX || failed.len() as u64 != sum.failed {
-        return Ok(sum);
-    }
-    println!("xtask: failed, and run once more by themselves: {}", failed.join("; "));
-    let (again, still) = run(&failed)?;
-    if still.is_empty() && again.failed == 0 {
-        println!("xtask: they passed this time.");
-    }
-    Ok(Tally { passed: sum.passed + again.passed, failed: again.failed })
+    Ok(Selection { tier, filter: options.word(), shard: shard(options.value("--shard").unwrap_or("1/1"))? })
 }
 
-/// The package as it would be published: in Node, in a browser, and its types.
-fn package(long: bool) -> Outcome<Tally> {
-    // Its test in a browser needs what those of the page need.
-    setup::node_tests("page")?;
-    setup::node_tests("npm")?;
-    npm::build(&setup::package()?)?;
-    let mut node = node_tests("npm", &[])?;
-    tally(lengthen(node.env("WAVETANK_PACKAGE", npm::folder()), long), node_result)
-}
-
-/// The tests in a folder of tests/ that Node runs: all, or those of these names.
-fn node_tests(kind: &str, only: &[String]) -> Outcome<Command> {
-    let mut node = command("node");
-    node.args(["--test", "--test-reporter=spec"]).env("CHROME", browser::chrome()?);
-    node.arg(format!("--test-timeout={FILE_LIMIT_MS}"));
-    // Tests mostly wait for the page, so even two cores have room for two files. Those that run again are by themselves.
-    node.arg(format!("--test-concurrency={}", if only.is_empty() { 2 } else { 1 }));
-    node.args(only.iter().map(|name| format!("--test-name-pattern=^{}$", literally(name))));
-    let root = project::root();
-    for file in project::files_in(&root.join("tests").join(kind), ".test.mjs") {
-        node.arg(file.strip_prefix(&root).unwrap_or(&file));
-    }
-    Ok(node)
-}
-
-fn lengthen(command: &mut Command, long: bool) -> &mut Command {
-    if long { command.env("WAVETANK_LONG", "1") } else { command }
-}
-
-/// Runs tests and adds up the results that `read` finds in what they print.
-fn tally(tests: &mut Command, mut read: impl FnMut(&str) -> Option<Tally>) -> Outcome<Tally> {
-    println!("xtask: {}", line(tests));
-    let mut sum = Tally::default();
-    let succeeded = watch(tests, |line| sum += read(line).unwrap_or_default())?;
-    // Tests that do not compile, or end without a result, count as one that failed.
-    if !succeeded && sum.failed == 0 {
-        sum.failed = 1;
-    }
-    Ok(sum)
-}
-
-/// The line with which Rust's harness and wasm-bindgen's end:
-/// `test result: ok. 3 passed; 0 failed; 0 ignored; …`.
-fn rust_result(line: &str) -> Option<Tally> {
-    let counts = line.trim().strip_prefix("test result: ")?.split_once(". ")?.1;
-    let count =
-        |what: &str| counts.split(';').find_map(|part| part.trim().strip_suffix(what)?.trim().parse().ok());
-    Some(Tally { passed: count("passed")?, failed: count("failed")? })
-}
-
-/// The lines with which Node's runner ends: `ℹ pass 3`, `ℹ fail 0`, `ℹ cancelled 0`.
-fn node_result(line: &str) -> Option<Tally> {
-    let mut words = line.strip_prefix('ℹ')?.split_whitespace();
-    let (what, number) = (words.next()?, words.next()?.parse().ok()?);
-    match what {
-        "pass" => Some(Tally { passed: number, failed: 0 }),
-        "fail" | "cancelled" => Some(Tally { passed: 0, failed: number }),
-        _ => None,
+fn shard(text: &str) -> Outcome<(usize, usize)> {
+    let numbers = text.split_once('/').and_then(|(part, of)| Some((part.parse().ok()?, of.parse().ok()?)));
+    match numbers {
+        Some((part, of)) if (1..=of).contains(&part) => Ok((part - 1, of)),
+        _ => Err(format!("`{text}` is no shard: write `1/2` for the first of two.")),
     }
 }
 
-/// The name of a test that Node's runner says has failed: `✖ the name (123.4ms)`.
-fn node_failure(line: &str) -> Option<String> {
-    let (name, time) = line.strip_prefix("✖ ")?.rsplit_once(" (")?;
-    time.ends_with("ms)").then(|| name.to_string())
+/// The phases of a tier: all, or those in a list with commas.
+fn phases(tier: Tier, only: Option<&str>) -> Outcome<Vec<Phase>> {
+    let all: Vec<Phase> = PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect();
+    let Some(only) = only else { return Ok(all) };
+    let find = |name: &str| {
+        all.iter().copied().find(|phase| phase.0 == name).ok_or_else(|| {
+            let names: Vec<&str> = all.iter().map(|phase| phase.0).collect();
+            format!(
+                "this tier has no phase `{name}`, only {}. `--full` and `--long` have more.",
+                names.join(", ")
+            )
+        })
+    };
+    only.split(',').map(find).collect()
 }
 
-/// A text as a regular expression that fits it alone.
-fn literally(text: &str) -> String {
-    let special = |letter: char| !letter.is_alphanumeric() && letter.is_ascii() && letter != ' ';
-    text.chars().flat_map(|letter| special(letter).then_some('\\').into_iter().chain([letter])).collect()
+/// Runs a phase, and prints its result and time.
+fn timed(name: &str, tests: impl FnOnce() -> Outcome<Tally>) -> Tally {
+    println!("\n== {name}");
+    let start = Instant::now();
+    let tally = Tally::or_failure(tests());
+    println!("xtask: {name}: {tally} in {}.", lasted(start.elapsed()));
+    tally
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn results_of_rusts_harness_are_read() {
-        let ok =
-            "test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out; finished in 0.0s";
-        assert_eq!(rust_result(ok), Some(Tally { passed: 12, failed: 0 }));
-        let failed = "test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 filtered out";
-        assert_eq!(rust_result(failed), Some(Tally { passed: 3, failed: 2 }));
-        assert_eq!(rust_result("test raft::log ... ok"), None);
+    fn names(tier: Tier, only: Option<&str>) -> Outcome<String> {
+        phases(tier, only).map(|phases| phases.iter().map(|phase| phase.0).collect::<Vec<_>>().join(" "))
     }
 
     #[test]
-    fn results_of_nodes_runner_are_read() {
-        assert_eq!(node_result("ℹ pass 7"), Some(Tally { passed: 7, failed: 0 }));
-        assert_eq!(node_result("ℹ fail 2"), Some(Tally { passed: 0, failed: 2 }));
-        assert_eq!(node_result("ℹ cancelled 1"), Some(Tally { passed: 0, failed: 1 }));
-        assert_eq!(node_result("ℹ duration_ms 123.4"), None);
-        assert_eq!(node_result("✔ passes 3"), None);
+    fn each_tier_adds_phases() {
+        assert_eq!(names(Tier::Quick, None).unwrap(), "native wasm package journeys");
+        assert_eq!(names(Tier::Full, None).unwrap(), "native wasm package journeys page");
+        assert_eq!(names(Tier::Long, Some("peers,wasm")).unwrap(), "peers wasm");
+        assert!(names(Tier::Quick, Some("page")).unwrap_err().contains("no phase `page`"));
     }
 
     #[test]
-    fn tests_that_failed_are_named_so_that_they_can_be_run_again() {
-        let name = node_failure("✖ it's a page (1440 pixels) (31281.750744ms)").unwrap();
-        assert_eq!(name, "it's a page (1440 pixels)");
-        assert_eq!(literally(&name), r"it\'s a page \(1440 pixels\)");
-        assert_eq!(node_failure("✖ failing tests:"), None);
-        assert_eq!(node_failure("✔ it passes (1.2ms)"), None);
-    }
-
-    #[test]
-    #[cfg(unix)]
-    fn tests_that_end_without_a_result_count_as_failed() {
-        assert_eq!(tally(&mut command("false"), rust_result), Ok(Tally { passed: 0, failed: 1 }));
-        let mut prints = command("echo");
-        prints.arg("test result: ok. 2 passed; 0 failed; 0 ignored");
-        assert_eq!(tally(&mut prints, rust_result), Ok(Tally { passed: 2, failed: 0 }));
+    fn a_shard_is_one_of_its_parts() {
+        assert_eq!(shard("2/2"), Ok((1, 2)));
+        for text in ["0/2", "3/2", "1/0", "1", "a/b"] {
+            assert!(shard(text).unwrap_err().contains("is no shard"), "{text}");
+        }
     }
 }

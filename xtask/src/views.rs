@@ -12,12 +12,10 @@ const FOLDERS: [&str; 2] = ["src/ui/picture", "src/ui/panels"];
 
 /// Reads every file of the pictures and panels, and says where one looks at the run, or where a source draws.
 pub fn check() -> Outcome {
-    let root = project::root();
+    let files = FOLDERS.into_iter().map(project::rust_files).collect::<Outcome<Vec<_>>>()?;
     let mut count = 0;
-    for path in FOLDERS.iter().flat_map(|folder| project::files(&root.join(folder), ".rs")) {
-        let file = path.strip_prefix(&root).unwrap_or(&path);
-        let text = project::read(&path)?;
-        let (found, what) = if path.ends_with("source.rs") {
+    for (file, text) in files.concat() {
+        let (found, what) = if file.ends_with("source.rs") {
             (lines(&text, is_drawing), "draws: return plain data, and leave the drawing to the component")
         } else {
             (lines(&text, is_look), "looks at the run: move that to a source.rs")

@@ -24,7 +24,7 @@ pub fn weigh() -> Outcome {
 
 fn cut(word: &str) -> Command {
     let mut cut = cargo();
-    cut.args(["run", "--quiet", "--package", "cut", "--", word]);
+    cut.args(["run", "--quiet", "--package", "wasm-split", "--", word]);
     cut
 }
 

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Where the catalogues are, a folder for each language; English is what the others are held against.
 const FOLDER: &str = "static/words";
 /// Where the lists are of the files that a program brings along, one for each language.
-const BUILT_IN: &str = "src/words";
+const BUILT_IN: &str = "crates/base/src/i18n";
 
 /// The arguments of messages, by the messages' names.
 type Messages = BTreeMap<String, BTreeSet<String>>;
@@ -21,15 +21,13 @@ pub fn check() -> Outcome {
     let root = project::root();
     let mut faults = Vec::new();
     let mut said: Vec<(String, Call)> = Vec::new();
-    for path in project::files(&root.join("src"), ".rs") {
-        let file = path.strip_prefix(&root).unwrap_or(&path).display().to_string();
-        let calls = calls(&tokens(&project::read(&path)?));
+    for (path, text) in project::sources()? {
+        let (file, calls) = (path.display(), calls(&tokens(&text)));
         said.extend(calls.into_iter().map(|call| (format!("{file}:{}", call.line), call)));
     }
     let english = language(ENGLISH, &mut faults)?;
     faults.extend(differences(&said, &english));
-    let built_in = project::files(&root.join(BUILT_IN), ".rs").into_iter().map(project::read);
-    let built_in = built_in.collect::<Outcome<Vec<String>>>()?.concat();
+    let built_in: String = project::rust_files(BUILT_IN)?.into_iter().map(|(_, text)| text).collect();
     for code in catalogue::languages()? {
         for path in project::files_in(&root.join(FOLDER).join(&code), ".ftl") {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -86,13 +84,11 @@ pub fn unsaid(file: &str) -> Outcome {
     Ok(())
 }
 
-/// The messages that a record lacks. Two test programs do not count, because they write every message directly.
+/// The messages that a record lacks. The test program `locale` does not count, because it writes every message directly.
 fn not_in<'a>(record: &str, all: &'a Messages) -> Vec<&'a str> {
     let lines = record.lines().filter_map(|line| line.split_once(' '));
-    let said: BTreeSet<&str> = lines
-        .filter(|(_, by)| !by.starts_with("words-") && !by.starts_with("plurals-"))
-        .map(|(name, _)| name)
-        .collect();
+    let said: BTreeSet<&str> =
+        lines.filter(|(_, by)| !by.starts_with("locale-")).map(|(name, _)| name).collect();
     all.keys().map(String::as_str).filter(|name| !said.contains(name)).collect()
 }
 
@@ -242,7 +238,7 @@ mod tests {
     #[test]
     fn a_message_that_only_the_test_of_the_catalogue_writes_is_unsaid() {
         let all = messages("a = A\nb = B\nc = C\n");
-        assert_eq!(not_in("a page\na words-12\nb words-12\n", &all), ["b", "c"]);
+        assert_eq!(not_in("a page\na locale-12\nb locale-12\n", &all), ["b", "c"]);
     }
 
     fn said(source: &str, file: &str) -> Vec<String> {

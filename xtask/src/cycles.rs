@@ -1,9 +1,9 @@
-//! No rings within a floor: of two modules of one folder at most one imports the other, directly or through others.
+//! No import cycles within a layer: of two modules of one folder at most one imports the other, directly or through others.
 //!
 //! A folder's own file (`mod.rs`) is the idea that the folder is: it may define what its modules share, and say how they
 //! work together. So it is no member of a ring. What it only hands on is looked up where it comes from.
 
-use crate::floors::{self, Import};
+use crate::imports::{Module, imports, module_of};
 use crate::project;
 use crate::run::Outcome;
 use crate::tokens::{Kind, Token, tokens};
@@ -12,22 +12,21 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Folders whose modules may import each other, each with the reason.
 const ONE_TEXT: [(&str, &str); 1] = [("raft", "the protocol is one text about one state, in chapters")];
 
-/// A module's full name, from the root of the crate.
-pub type Module = Vec<String>;
-
 /// One file.
-pub struct Source {
+struct Source {
     /// The module that it is.
-    pub module: Module,
+    module: Module,
     /// What it imports.
-    pub imports: Vec<Module>,
+    imports: Vec<Module>,
     /// What it hands on: under which name, and where it comes from.
     hands_on: BTreeMap<String, Module>,
 }
 
-/// Reads every source below src/ and says which modules form rings.
+/// Reads every source and says which modules form rings.
 pub fn check() -> Outcome {
-    let rings = rings(&sources()?);
+    let files: Vec<_> =
+        project::sources()?.into_iter().map(|(path, text)| (module_of(&path), text)).collect();
+    let rings = rings(&read_all(&files));
     rings.iter().for_each(|ring| eprintln!("{ring}"));
     match rings.len() {
         0 => Ok(()),
@@ -35,21 +34,8 @@ pub fn check() -> Outcome {
     }
 }
 
-/// Every source below src/.
-///
-/// # Errors
-/// When one can't be read.
-pub fn sources() -> Outcome<Vec<Source>> {
-    let root = project::root();
-    let mut files = Vec::new();
-    for path in project::files(&root.join("src"), ".rs") {
-        files.push((floors::module_of(path.strip_prefix(&root).unwrap_or(&path)), project::read(&path)?));
-    }
-    Ok(read_all(&files))
-}
-
 /// Sources, given by the modules that they are and their texts.
-pub fn read_all(files: &[(Module, String)]) -> Vec<Source> {
+fn read_all(files: &[(Module, String)]) -> Vec<Source> {
     let modules: BTreeSet<&Module> = files.iter().map(|(module, _)| module).collect();
     files.iter().map(|(module, text)| read(module, text, &children(module, &modules))).collect()
 }
@@ -61,19 +47,6 @@ fn rings(sources: &[Source]) -> Vec<String> {
         .flat_map(|source| (1..source.module.len()).map(|depth| &source.module[..depth]))
         .collect();
     folders.into_iter().flat_map(|folder| rings_of(folder, sources)).collect()
-}
-
-/// The module in which a path's item is defined, through all that hand it on.
-pub fn origin(path: &[String], sources: &[Source]) -> Module {
-    let is_module = |depth: &usize| sources.iter().any(|source| source.module == path[..*depth]);
-    let Some(depth) = (1..=path.len()).rev().find(is_module) else { return Vec::new() };
-    let module = &path[..depth];
-    let Some(name) = path.get(depth) else { return module.to_vec() };
-    let face = sources.iter().find(|source| source.module == module);
-    match face.and_then(|face| face.hands_on.get(name)) {
-        Some(from) if from != path => origin(from, sources),
-        _ => module.to_vec(),
-    }
 }
 
 /// The names of the modules in a folder.
@@ -89,9 +62,7 @@ fn children(folder: &[String], modules: &BTreeSet<&Module>) -> Vec<String> {
 fn read(module: &Module, text: &str, children: &[String]) -> Source {
     let (kept, handed) = split(tokens(text));
     let paths = |tokens: &[Token]| {
-        let all = floors::imports(tokens, module, children).into_iter();
-        all.filter_map(|(_, import)| if let Import::Ours(path) = import { Some(path) } else { None })
-            .collect::<Vec<Module>>()
+        imports(tokens, module, children).into_iter().map(|(_, path)| path).collect::<Vec<Module>>()
     };
     let hands_on = paths(&handed).into_iter().filter_map(|path| Some((path.last()?.clone(), path))).collect();
     Source { module: module.clone(), imports: paths(&kept), hands_on }
@@ -190,11 +161,8 @@ mod tests {
 
     #[test]
     fn two_files_that_import_each_other_are_a_ring() {
-        let files = [
-            ("sim", ""),
-            ("sim::net", "use super::event::Event;"),
-            ("sim::event", "use crate::sim::net::Net;"),
-        ];
+        let files =
+            [("sim", ""), ("sim::net", "use super::event::Event;"), ("sim::event", "use crate::net::Net;")];
         assert_eq!(said(&files), ["`sim`: event, net import each other: event -> net; net -> event"]);
     }
 
@@ -204,8 +172,8 @@ mod tests {
             ("ui", ""),
             ("ui::tank", "use super::kept::Record;"),
             ("ui::kept", ""),
-            ("ui::kept::store", "fn f() { crate::ui::export::write(); }"),
-            ("ui::export", "use crate::ui::{tank::Tank, other::Other};"),
+            ("ui::kept::store", "fn f() { crate::export::write(); }"),
+            ("ui::export", "use crate::{tank::Tank, other::Other};"),
             ("ui::other", ""),
         ];
         assert_eq!(

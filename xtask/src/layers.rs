@@ -1,0 +1,161 @@
+//! Within a crate, and within the page, a layer imports only from the layers below it. Cargo orders the crates.
+
+use crate::imports::{imports, module_of};
+use crate::project;
+use crate::run::Outcome;
+use crate::tokens::tokens;
+use std::path::Path;
+
+/// Modules that consist of layers, each with its layers from the bottom up.
+const LAYERS: [(&str, &str); 6] = [
+    ("base", "collections i18n json spelling file_type"),
+    ("sim", "kv sim check timeline"),
+    ("explain", "layout explain questions"),
+    ("formats", "import export"),
+    ("learn", "console learn"),
+    (PAGE, "browser words setup tank runs work pieces acts picture panels export page"),
+];
+
+const PAGE: &str = "wavetank::ui";
+
+/// Reads every source and lists the imports that point upwards.
+pub fn check() -> Outcome {
+    let sources = project::sources()?;
+    for (parent, layers) in LAYERS {
+        for layer in layers.split(' ').map(|layer| format!("{parent}::{layer}")) {
+            if !sources.iter().any(|(path, _)| module_of(path).join("::") == layer) {
+                return Err(format!("there is no layer `{layer}`: update xtask/src/layers.rs."));
+            }
+        }
+    }
+    let breaches: Vec<String> = sources.iter().flat_map(|(path, text)| breaches_in(path, text)).collect();
+    breaches.iter().for_each(|breach| eprintln!("{breach}"));
+    match breaches.len() {
+        0 => Ok(()),
+        n => Err(format!("{n} imports point upwards: move what is shared to a lower layer.")),
+    }
+}
+
+/// What breaks the rule in the file at `path`, as `file:line: sentence`.
+fn breaches_in(path: &Path, source: &str) -> Vec<String> {
+    let module = module_of(path);
+    let mut breaches: Vec<String> = imports(&tokens(source), &module, &[])
+        .into_iter()
+        .filter_map(|(line, import)| Some((line, objection(&module, &import)?)))
+        .map(|(line, sentence)| format!("{}:{line}: {sentence}", path.display()))
+        .collect();
+    // One line that names a layer twice is one breach.
+    breaches.dedup();
+    breaches
+}
+
+/// Why `module` may not import `path`, or `None` if it may.
+fn objection(module: &[String], path: &[String]) -> Option<String> {
+    LAYERS.iter().find_map(|(parent, layers)| {
+        let prefix: Vec<String> = parent.split("::").map(String::from).collect();
+        // The parent's own file is above all of its layers.
+        let own = module.strip_prefix(&prefix[..])?.first()?;
+        let name = path.strip_prefix(&prefix[..])?.first().map_or("*", String::as_str);
+        let height = |layer: &str| layers.split(' ').position(|other| other == layer);
+        match (height(own), height(name)) {
+            (None, _) => Some(format!("`{own}` is no layer of `{parent}`: add it to xtask/src/layers.rs.")),
+            (Some(here), Some(there)) => {
+                (there > here).then(|| format!("`{own}` imports from `{name}`, which is not below it."))
+            }
+            // Any other name at the root of a crate comes from a crate below it.
+            (Some(_), None) if *parent != PAGE && name != "*" => None,
+            (Some(_), None) => Some(format!("`{own}` names `{parent}::{name}`: name it by its layer.")),
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// What the rule says of `source` in the file `path`, without the place.
+    fn said(path: &str, source: &str) -> Vec<String> {
+        breaches_in(Path::new(path), source)
+            .into_iter()
+            .map(|breach| breach.splitn(3, ':').nth(2).unwrap().trim().to_string())
+            .collect()
+    }
+
+    #[test]
+    fn an_import_from_above_is_named_with_file_and_line() {
+        let source = "//! The store.\nuse crate::raft::Term;\nuse crate::sim::World;\n";
+        assert_eq!(
+            breaches_in(Path::new("crates/sim/src/kv/store.rs"), source),
+            ["crates/sim/src/kv/store.rs:3: `kv` imports from `sim`, which is not below it."]
+        );
+    }
+
+    /// One case a line: file in the crate `sim`, source, how many breaches.
+    #[test]
+    fn every_way_to_write_a_path_is_followed() {
+        let cases = [
+            ("kv/mod.rs", "use crate::raft::Index;", 0),
+            ("kv/mod.rs", "use crate::sim::World;", 1),
+            ("sim/mod.rs", "use crate::{kv::Store, raft::{self, Node}};", 0),
+            ("sim/mod.rs", "use crate::{kv::Store, check::{Check, Goal as G}, raft};", 1),
+            ("sim/net.rs", "use crate::{check, kv, timeline};", 2),
+            ("check.rs", "fn f() -> crate::timeline::Run { crate::timeline::Run::new() }", 1),
+            ("sim/mod.rs", "use crate::check as checks;", 1),
+            // Relative paths.
+            ("kv/store.rs", "use super::Op;", 0),
+            ("kv/store.rs", "use super::super::sim::World;", 1),
+            ("kv/mod.rs", "use super::sim;", 1),
+            ("kv/store/segment.rs", "use super::super::Op;", 0),
+            ("kv/mod.rs", "use self::sessions::Session;", 0),
+            ("kv/store.rs", "mod tests { use super::*; use super::super::Op; }", 0),
+            ("kv/store.rs", "mod tests { use super::super::super::sim::World; }", 1),
+            ("kv/store.rs", "mod a { fn f() {} } use super::super::sim;", 1),
+            // In macros, and through a glob.
+            ("kv/mod.rs", "macro_rules! m { () => { $crate::sim::now() } }", 1),
+            ("kv/mod.rs", "use crate::*;", 1),
+            ("kv/mod.rs", "use super::*;", 1),
+            // What is no path of ours.
+            ("kv/mod.rs", "// use crate::sim;\n/* crate::sim */ const A: &str = \"crate::sim\";", 0),
+            ("kv/mod.rs", "pub(crate) fn f() {} pub(in crate::kv) fn g() {} use std::sim::X;", 0),
+            // The root is above all; a new folder has to be given its place.
+            ("lib.rs", "pub mod kv; pub use crate::sim::World;", 0),
+            ("attic/mod.rs", "use crate::raft::Node;", 1),
+        ];
+        for (path, source, expected) in cases {
+            let breaches = said(&format!("crates/sim/src/{path}"), source);
+            assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
+        }
+    }
+
+    #[test]
+    fn the_page_has_layers_of_its_own() {
+        let cases = [
+            ("src/ui/panels/feed.rs", "use crate::ui::{tank::Tank, pieces::context, words};", 0),
+            ("src/ui/panels/feed/view.rs", "use super::super::members::Members;", 0),
+            ("src/ui/tank/moments.rs", "use crate::ui::runs::kept;", 1),
+            ("src/ui/browser/pack.rs", "use super::super::export::file;", 1),
+            ("src/ui/picture/stage/view.rs", "use crate::ui::{panels::members, tank::Tank};", 1),
+            ("src/ui/tank.rs", "use super::{browser::prefs, pieces};", 1),
+            ("src/ui/panels/feed.rs", "use crate::ui::Tank;", 1),
+            ("src/ui/attic.rs", "use crate::ui::tank::Tank;", 1),
+            ("src/ui/mod.rs", "pub use self::page::start::start; use crate::ui::tank;", 0),
+        ];
+        for (path, source, expected) in cases {
+            let breaches = said(path, source);
+            assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
+        }
+        let source = "use crate::ui::runs::kept;";
+        assert_eq!(said("src/ui/tank.rs", source), ["`tank` imports from `runs`, which is not below it."]);
+    }
+
+    #[test]
+    fn a_breach_says_what_is_wrong() {
+        assert_eq!(
+            said("src/ui/tank.rs", "use crate::ui::{runs, Tank};"),
+            [
+                "`tank` imports from `runs`, which is not below it.",
+                "`tank` names `wavetank::ui::Tank`: name it by its layer.",
+            ]
+        );
+    }
+}

@@ -1,0 +1,127 @@
+//! Test files that Node runs, and the phase of the npm package.
+
+use super::tally::{Tally, node_result};
+use super::{Selection, Tier, rust};
+use crate::npm::{self, Profile};
+use crate::run::{Outcome, command, lasted};
+use crate::{browser, project, setup};
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
+use std::thread;
+use std::time::Instant;
+
+/// A file of tests that runs longer than this, in milliseconds, is taken to hang. It fails, and the other files still run.
+const FILE_LIMIT_MS: u32 = 15 * 60 * 1000;
+
+/// How many files run at a time. Tests mostly wait for the page, so even two cores have room for two.
+const WORKERS: usize = 2;
+
+/// The variables that tell a test file what it tests.
+pub type Environment = Vec<(&'static str, OsString)>;
+
+/// The package in Node and in a browser, its types, the frozen client of the last release, and the JavaScript linter.
+pub fn package(selection: Selection) -> Outcome<Tally> {
+    let files = selected(selection, [files("tests/npm")?, files("tests/lint")?].concat());
+    if files.is_empty() {
+        return Ok(Tally::default());
+    }
+    // Its test in a browser needs what those of the page need.
+    ["tests/page", "tests/npm", "tools/lint"].into_iter().try_for_each(setup::node_modules)?;
+    let package = npm::build(if selection.tier == Tier::Quick { Profile::Dev } else { Profile::Release })?;
+    let environment = vec![
+        ("CHROME", browser::chrome()?.into()),
+        ("WAVETANK_PACKAGE", package.into()),
+        ("WAVETANK_PROGRAM", rust::program()?.into()),
+    ];
+    Ok(run_files(selection, &files, &environment))
+}
+
+/// The test files of a folder, by their paths from the root.
+pub fn files(folder: &str) -> Outcome<Vec<PathBuf>> {
+    let found = project::files_in(&project::root().join(folder), ".test.mjs");
+    if found.is_empty() {
+        return Err(format!("there are no test files in {folder}."));
+    }
+    Ok(found.iter().filter_map(|file| file.file_name()).map(|name| Path::new(folder).join(name)).collect())
+}
+
+/// The files that have the filter in their path or their text.
+pub fn selected(selection: Selection, mut files: Vec<PathBuf>) -> Vec<PathBuf> {
+    if let Some(filter) = selection.filter {
+        files.retain(|file| {
+            is_named(file, filter) || project::read(file).is_ok_and(|text| text.contains(filter))
+        });
+    }
+    files
+}
+
+fn is_named(file: &Path, filter: &str) -> bool {
+    file.to_string_lossy().contains(filter)
+}
+
+pub fn run_files(selection: Selection, files: &[PathBuf], environment: &Environment) -> Tally {
+    in_parallel(files.iter(), |file| run_file(selection, file, environment))
+}
+
+/// Hands the jobs out in order to `WORKERS` threads.
+pub fn in_parallel<J>(
+    jobs: impl Iterator<Item = J> + Send,
+    run: impl Fn(J) -> Outcome<Tally> + Sync,
+) -> Tally {
+    let jobs = Mutex::new(jobs);
+    let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let work = || std::iter::from_fn(next).map(&run).map(Tally::or_failure).sum();
+    thread::scope(|scope| {
+        let workers = [(); WORKERS].map(|()| scope.spawn(work));
+        workers.into_iter().map(|worker| worker.join().unwrap_or(Tally::of(false))).sum()
+    })
+}
+
+/// Runs one file, once. Its output is printed at its end, so that two files do not mix.
+pub fn run_file(selection: Selection, file: &Path, environment: &Environment) -> Outcome<Tally> {
+    let mut node = command("node");
+    node.args(["--test", "--test-reporter=spec", &format!("--test-timeout={FILE_LIMIT_MS}")]);
+    let pattern = selection.filter.filter(|filter| !is_named(file, filter));
+    node.args(pattern.map(|filter| format!("--test-name-pattern={}", literally(filter))));
+    let start = Instant::now();
+    let output = selection.announce(node.arg(file).envs(environment.iter().cloned())).output();
+    let output = output.map_err(|error| format!("Node cannot be run: {error}."))?;
+    let text = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
+    let tally = text.lines().filter_map(node_result).sum::<Tally>().with_status(output.status.success());
+    println!("{text}xtask: {}: {tally} in {}.", file.display(), lasted(start.elapsed()));
+    Ok(tally)
+}
+
+/// A text as a regular expression that matches it literally.
+fn literally(text: &str) -> String {
+    let special = |letter: char| !letter.is_alphanumeric() && letter.is_ascii() && letter != ' ';
+    text.chars().flat_map(|letter| special(letter).then_some('\\').into_iter().chain([letter])).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_without_test_files_is_an_error() {
+        assert_eq!(files("docs").unwrap_err(), "there are no test files in docs.");
+    }
+
+    #[test]
+    fn a_filter_selects_files_by_their_path_or_their_text() {
+        let select = |filter| {
+            let selection = Selection { tier: Tier::Quick, filter: Some(filter), shard: (0, 1) };
+            selected(selection, vec!["Trunk.toml".into(), "rustfmt.toml".into()])
+        };
+        assert_eq!(select("rustfmt"), [Path::new("rustfmt.toml")]);
+        assert_eq!(select("public_url"), [Path::new("Trunk.toml")]);
+        assert_eq!(literally("a page (1440 pixels)"), r"a page \(1440 pixels\)");
+    }
+
+    #[test]
+    fn every_job_runs_once_and_an_error_is_a_failure() {
+        let tally = in_parallel(0..7, |job| if job == 3 { Err("no.".into()) } else { Ok(Tally::of(true)) });
+        assert_eq!(tally, Tally { passed: 6, failed: 1, skipped: 0 });
+    }
+}

@@ -1,0 +1,75 @@
+//! The phases whose tests are written in Rust.
+
+use super::Selection;
+use super::tally::{Tally, run_rust};
+use crate::browser::{self, Browser};
+use crate::run::{Outcome, cargo, line, output, watch};
+use crate::setup::{self, WASM};
+use crate::{engines, project};
+use std::path::PathBuf;
+
+/// The same for every native build of the tests, so that no crate is built again with other features.
+const NATIVE: [&str; 3] = ["--workspace", "--features", "cli,page"];
+
+/// Every crate, the command line, and the parts of the page that need no browser.
+pub fn native(selection: Selection) -> Outcome<Tally> {
+    native_targets(selection, &[])
+}
+
+/// The same for some of Cargo's targets.
+pub fn native_targets(selection: Selection, targets: &[&str]) -> Outcome<Tally> {
+    let mut test = cargo();
+    test.args(["test", "--no-fail-fast"]).args(NATIVE).args(targets).args(selection.filter);
+    run_rust(selection.announce(&mut test))
+}
+
+/// Builds the command line as the native tests do, and returns its path.
+pub fn program() -> Outcome<PathBuf> {
+    let built = output(cargo().args(["test", "--no-run", "--test", "cli"]).args(NATIVE));
+    built.ok_or("the command line does not compile: `cargo build --features cli` says why.")?;
+    Ok(project::target().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX)))
+}
+
+/// The tests of tests/browser, which Rust's own harness cannot run: wasm-bindgen's opens a browser.
+pub fn wasm(selection: Selection) -> Outcome<Tally> {
+    let browser = browser::set_up()?;
+    let tools = setup::wasm_bindgen()?;
+    let mut test = cargo();
+    test.args(["test", "--no-fail-fast", "--target", WASM, "--features", "page", "--test", "browser"]);
+    test.args(selection.filter)
+        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tools.find("wasm-bindgen-test-runner")?)
+        .env("CHROMEDRIVER", &browser.driver)
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(&browser)?)
+        // Seconds; the default of 20 is short of hundreds of seeds on a slow machine.
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
+    run_rust(&mut test)
+}
+
+/// Tells chromedriver which browser to open, and how.
+fn capabilities(browser: &Browser) -> Outcome<PathBuf> {
+    let file = project::target().join("xtask").join("webdriver.json");
+    // Quoted as Rust quotes, which for paths is as JSON does.
+    let text = format!(
+        r#"{{ "goog:chromeOptions": {{ "binary": {:?}, "args": ["disable-gpu", "no-first-run", "disable-background-networking"] }} }}"#,
+        browser.chrome.display().to_string()
+    );
+    project::write(&file, &text).map(|()| file)
+}
+
+/// Compares the core, the search and the judge of histories with other programs, and runs campaigns by job engines.
+pub fn peers(selection: Selection) -> Outcome<Tally> {
+    let wanted = |name: &&str| selection.filter.is_none_or(|filter| name.contains(filter));
+    let run = |name: &str| match name {
+        "engines" => engines::test().map(|(passed, failed)| Tally { passed, failed, skipped: 0 }),
+        mode => compare(mode),
+    };
+    let names = ["differential", "figure2", "histories", "engines"];
+    Ok(names.into_iter().filter(wanted).map(run).map(Tally::or_failure).sum())
+}
+
+fn compare(mode: &str) -> Outcome<Tally> {
+    let mut run = cargo();
+    run.args(["run", "--release", "--manifest-path", "peers/Cargo.toml", "--", mode]);
+    println!("xtask: {}", line(&run));
+    watch(&mut run, |_| ()).map(Tally::of)
+}

@@ -1,0 +1,124 @@
+//! Counts tests from what their runners print.
+
+use crate::run::{Outcome, line, watch};
+use std::fmt;
+use std::iter::Sum;
+use std::ops::AddAssign;
+use std::process::Command;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Tally {
+    pub passed: u64,
+    pub failed: u64,
+    pub skipped: u64,
+}
+
+impl Tally {
+    /// One test.
+    pub fn of(passed: bool) -> Tally {
+        Tally { passed: passed.into(), failed: (!passed).into(), skipped: 0 }
+    }
+
+    /// What could not run has failed, and must show in the sum.
+    pub fn or_failure(outcome: Outcome<Tally>) -> Tally {
+        outcome.unwrap_or_else(|sentence| {
+            eprintln!("xtask: {sentence}");
+            Tally::of(false)
+        })
+    }
+
+    /// Tests that do not compile, or end without a result, count as one that failed.
+    pub fn with_status(self, succeeded: bool) -> Tally {
+        Tally { failed: self.failed.max((!succeeded).into()), ..self }
+    }
+}
+
+impl AddAssign for Tally {
+    fn add_assign(&mut self, other: Tally) {
+        self.passed += other.passed;
+        self.failed += other.failed;
+        self.skipped += other.skipped;
+    }
+}
+
+impl Sum for Tally {
+    fn sum<I: Iterator<Item = Tally>>(all: I) -> Tally {
+        let mut sum = Tally::default();
+        all.for_each(|tally| sum += tally);
+        sum
+    }
+}
+
+impl fmt::Display for Tally {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        write!(f, "{} passed, {} failed, {} skipped", self.passed, self.failed, self.skipped)
+    }
+}
+
+/// Runs Rust tests, shows what they print, and adds up their results.
+pub fn run_rust(tests: &mut Command) -> Outcome<Tally> {
+    println!("xtask: {}", line(tests));
+    let mut sum = Tally::default();
+    let succeeded = watch(tests, |line| sum += rust_result(line).unwrap_or_default())?;
+    Ok(sum.with_status(succeeded))
+}
+
+/// The line with which Rust's harness and wasm-bindgen's end:
+/// `test result: ok. 3 passed; 0 failed; 0 ignored; …`.
+fn rust_result(line: &str) -> Option<Tally> {
+    let counts = line.trim().strip_prefix("test result: ")?.split_once(". ")?.1;
+    let count =
+        |what: &str| counts.split(';').find_map(|part| part.trim().strip_suffix(what)?.trim().parse().ok());
+    Some(Tally { passed: count("passed")?, failed: count("failed")?, skipped: count("ignored")? })
+}
+
+/// The lines with which Node's runner ends: `ℹ pass 3`, `ℹ fail 0`, `ℹ skipped 0`.
+pub fn node_result(line: &str) -> Option<Tally> {
+    let mut words = line.strip_prefix('ℹ')?.split_whitespace();
+    let (what, number) = (words.next()?, words.next()?.parse().ok()?);
+    match what {
+        "pass" => Some(Tally { passed: number, ..Tally::default() }),
+        "fail" | "cancelled" => Some(Tally { failed: number, ..Tally::default() }),
+        "skipped" | "todo" => Some(Tally { skipped: number, ..Tally::default() }),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::command;
+
+    fn tally(passed: u64, failed: u64, skipped: u64) -> Tally {
+        Tally { passed, failed, skipped }
+    }
+
+    #[test]
+    fn results_of_rusts_harness_are_read() {
+        let ok =
+            "test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out; finished in 0.0s";
+        assert_eq!(rust_result(ok), Some(tally(12, 0, 1)));
+        let failed = "test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 filtered out";
+        assert_eq!(rust_result(failed), Some(tally(3, 2, 0)));
+        assert_eq!(rust_result("test raft::log ... ok"), None);
+    }
+
+    #[test]
+    fn results_of_nodes_runner_are_read() {
+        assert_eq!(node_result("ℹ pass 7"), Some(tally(7, 0, 0)));
+        assert_eq!(node_result("ℹ fail 2"), Some(tally(0, 2, 0)));
+        assert_eq!(node_result("ℹ cancelled 1"), Some(tally(0, 1, 0)));
+        assert_eq!(node_result("ℹ skipped 3"), Some(tally(0, 0, 3)));
+        assert_eq!(node_result("ℹ duration_ms 123.4"), None);
+        assert_eq!(node_result("✔ passes 3"), None);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn tests_that_end_without_a_result_count_as_failed() {
+        assert_eq!(run_rust(&mut command("false")), Ok(tally(0, 1, 0)));
+        let mut prints = command("echo");
+        prints.arg("test result: ok. 2 passed; 0 failed; 0 ignored");
+        assert_eq!(run_rust(&mut prints), Ok(tally(2, 0, 0)));
+    }
+}
