@@ -5,7 +5,8 @@ import assert from "node:assert/strict";
 
 /** Fails if axe finds anything within these selectors, or without any on the whole page. */
 export async function accessible(page, ...within) {
-  const axe = new AxeBuilder({ page });
+  // Otherwise axe opens a tab for each check, which only frames of other origins need.
+  const axe = new AxeBuilder({ page }).setLegacyMode();
   for (const selector of within) axe.include(selector);
   const say = ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ target }) => target).join(" | ")}`;
   assert.deepEqual((await axe.analyze()).violations.map(say), []);

@@ -8,10 +8,10 @@ import { accessible } from "./axe.mjs";
 import { DIST, SIZES, THEMES, harness, running } from "./lib.mjs";
 import { BETWEEN_BUILDS, inGroup, readBounds, sizes, tooHeavy, total } from "./sizes.mjs";
 
-const { open, server } = harness();
+const { open, server } = harness({ newTabs: true });
 
 test("the page loads and shows something", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { query: "" });
   assert.match(await page.title(), /Wavetank/);
   assert.ok(await page.locator("#app > *").count(), "the page has mounted");
   assert.equal(await page.locator("#boot-failure").count(), 0);
@@ -57,7 +57,7 @@ test("a cluster runs once the first load is there, and nothing else was sent by 
 for (const theme of THEMES) {
   for (const [name, size] of Object.entries(SIZES)) {
     test(`axe finds nothing, ${theme}, ${name}`, async (t) => {
-      const page = await open(t, { theme, size });
+      const page = await open(t, { theme, size, newTab: false });
       await accessible(page);
     });
   }
@@ -65,7 +65,7 @@ for (const theme of THEMES) {
 
 for (const [name, size] of Object.entries(SIZES)) {
   test(`nothing has to be scrolled sideways, ${name}`, async (t) => {
-    const page = await open(t, { size });
+    const page = await open(t, { size, newTab: false });
     const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(beyond <= 0, `${beyond} px stand out`);
   });

@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { DIST, SIZES, call, harness, mounted, running, showPanel, started } from "./lib.mjs";
+import { DIST, SIZES, UNLESS_LONG, call, harness, mounted, poll, running, showPanel, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
-const { open } = harness();
+const { open } = harness({ newTabs: true });
 const LATE = "**/late-*.wasm";
 const whole = !(await readdir(DIST)).some((name) => /^late-\w+\.wasm$/.test(name));
 const options = { skip: whole && "this page ships whole" };
@@ -93,7 +93,7 @@ test("a window of a size that the profile has not seen needs no second half", op
 });
 
 // Time is fast here, so the code that runs depends on the frames, and a busy machine can make a profile that misses some.
-test("a first election that ends in a split vote needs no second half", { skip: options.skip || !process.env.WAVETANK_LONG }, async (t) => {
+test("a first election that ends in a split vote needs no second half", { skip: options.skip || UNLESS_LONG }, async (t) => {
   const { page } = await early(t, { query: "?seed=63" });
   await page.locator(".caption-text", { hasText: "becomes leader in term 2" }).waitFor({ timeout: 30_000 });
   assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
@@ -214,7 +214,7 @@ test("leaving the page before its second half came stores the run, without waiti
     dispatchEvent(new PageTransitionEvent("pagehide", { persisted: false }));
     const settled = (request) => new Promise((resolve, reject) => Object.assign(request, { onsuccess: () => resolve(request.result), onerror: reject }));
     const database = await settled(indexedDB.open("wavetank"));
-    for (let tries = 0; tries < 50; tries += 1) {
+    for (let tries = 0; tries < 300; tries += 1) {
       const texts = await settled(database.transaction("texts").objectStore("texts").getAll());
       if (texts.length) return texts;
       await new Promise((resolve) => setTimeout(resolve, 100));
@@ -315,7 +315,7 @@ test("a tab that is open across a new deployment is told to reload, and its run 
   await page.getByRole("alert").filter({ hasText: "A new version of Wavetank has been published" }).waitFor();
   await runs(page);
   await notice(page).getByRole("button", { name: "Reload" }).click();
-  await page.waitForFunction(() => window.wavetankLate?.state === "here", null, { timeout: 20_000 });
+  await page.waitForFunction(() => window.wavetankLate?.state === "here");
   await started(page);
   // A moment is sought for a part of each frame; a program sees it found.
   assert.ok((await call(page, "state")).nowUs / 1e6 >= before, "the run goes on");
@@ -378,7 +378,7 @@ test("with a network a new version is shown at once, and nothing of the old one 
     const names = keys.map(({ url }) => url.split("/").pop()).filter((name) => /-[0-9a-f]{16}\./.test(name));
     return names.length > 5 && names.every((name) => published.includes(name));
   };
-  await again.waitForFunction(tidy, published);
+  await poll(again, tidy, published);
 });
 
 test("on a first visit the stage comes first, and the other parts are drawn one at a time", options, async (t) => {

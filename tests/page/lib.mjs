@@ -2,13 +2,16 @@
 // never happen whatever the test is about.
 
 import { appendFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { after, before } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { serve } from "./serve.mjs";
+import { TabPool } from "./tabs.mjs";
 
-/** The published page. */
-export const DIST = fileURLToPath(new URL("../../dist", import.meta.url));
+/** The site under test: the folder that WAVETANK_SITE names, or the published page. */
+export const DIST = resolve(process.env.WAVETANK_SITE || fileURLToPath(new URL("../../dist", import.meta.url)));
 
 /** The sizes at which the page must work, in CSS pixels. */
 export const SIZES = {
@@ -44,44 +47,43 @@ const FLAGS = [
 /** Starts the browser that CHROME names; as root it runs only without its sandbox. */
 export async function launch(flags = []) {
   const root = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
-  const options = { executablePath: process.env.CHROME ?? "/usr/bin/chromium", args: [...FLAGS, ...root, ...flags] };
-  // A browser that dies while it starts says nothing about the page.
-  for (const wait of [500, 2000]) {
-    try {
-      return await chromium.launch(options);
-    } catch {
-      await new Promise((done) => setTimeout(done, wait));
-    }
-  }
-  return chromium.launch(options);
+  return chromium.launch({ executablePath: process.env.CHROME ?? "/usr/bin/chromium", args: [...FLAGS, ...root, ...flags] });
 }
 
 /**
  * Prepares a file of tests: one browser and one server for all of them. Gives `open`, to be called
  * in each test as `const page = await open(t, options)`.
  *
- * Options: `query` (as "?seed=7"), `size` (of SIZES), `theme`, `reducedMotion`, `touch`, `base` (a
+ * Options: `query` ("?seed=7" unless given; "" draws a seed), `size` (of SIZES), `theme`, `reducedMotion`, `touch`, `base` (a
  * sub-path to serve from), `stands` (the page may stand still for its second half), `prepare(page, context)` before the page loads, `expected` (patterns of
  * console errors and failed requests that this test provokes), `kept` (the page may be kept for a visit without a
  * network; otherwise each request can be seen), `javaScript: false`, and `ready: false` not to wait until the page has
  * started.
+ *
+ * Each call loads the page anew with nothing stored, in a tab that an earlier test may have used. With `newTabs`, each call
+ * gets a tab with an empty cache instead, and files come compressed, as tests of loading need; the option `newTab` decides
+ * for one call. `close(page)` frees a tab before its test is over.
  */
-export function harness() {
+export function harness({ newTabs = false } = {}) {
   const shared = { servers: new Map() };
   before(async () => {
     shared.browser = await launch();
+    shared.tabs = new TabPool(shared.browser);
   });
   after(async () => {
     await shared.browser?.close();
     await Promise.all([...shared.servers.values()].map(async (server) => (await server).close()));
   });
   const server = (base = "/") => {
-    if (!shared.servers.has(base)) shared.servers.set(base, serve(DIST, { base }));
+    if (!shared.servers.has(base)) shared.servers.set(base, serve(DIST, { base, compress: newTabs }));
     return shared.servers.get(base);
   };
-  const open = async (t, options = {}) => openPage(t, shared.browser, await server(options.base), options);
-  return { open, server };
+  const open = async (t, options = {}) => openPage(t, shared.tabs, await server(options.base), { newTab: newTabs, ...options });
+  return { open, server, close: (page) => closers.get(page)() };
 }
+
+/** For each open page, the function that ends its use. */
+const closers = new WeakMap();
 
 /** Records a message of the catalogue that the page has written (src/words/coverage.rs). */
 function recordMessage(line) {
@@ -90,8 +92,8 @@ function recordMessage(line) {
 }
 
 /** Opens the page and watches it until the test is over. */
-async function openPage(t, browser, server, options) {
-  const context = await browser.newContext({
+async function openPage(t, tabs, server, options) {
+  const settings = {
     viewport: options.size ?? SIZES.wide,
     colorScheme: options.theme ?? "dark",
     reducedMotion: options.reducedMotion ? "reduce" : "no-preference",
@@ -100,29 +102,50 @@ async function openPage(t, browser, server, options) {
     javaScriptEnabled: options.javaScript ?? true,
     serviceWorkers: options.kept ? "allow" : "block",
     permissions: options.permissions ?? [],
-  });
+  };
+  const ready = options.ready ?? true;
+  const reuse = ready && !(options.newTab || options.base || options.kept);
+  const tab = await tabs.take(settings, reuse);
+  const { context, page } = tab;
   if (process.env.WAVETANK_SAID) context.on("console", recordMessage);
-  const page = await context.newPage();
   drawAfterInput(page);
-  const troubles = watch(page, server.url, options.expected ?? []);
-  t.after(async () => {
+  const watching = new AbortController();
+  const troubles = watch(page, server.url, options.expected ?? [], watching.signal);
+  const close = async () => {
+    if (watching.signal.aborted) return;
     // The tests of late.test.mjs hold that this does not happen; a machine that is very busy can still bring it about.
     const asked = await page.evaluate(() => window.wavetankLate?.asked.length ?? 0).catch(() => 0);
     if (asked && !options.stands) t.diagnostic(`the page stood still for its second half ${asked} times`);
-    await context.close();
-    if (troubles.length) throw new Error(`behind the test's back: ${troubles.join("; ")}`);
-  });
+    watching.abort();
+    context.off("console", recordMessage);
+    await tabs.release(tab, server.url);
+  };
+  closers.set(page, close);
+  // Node runs no further hook after one that throws, so one hook closes all pages of a test before it judges them.
+  if (!opened.has(t)) {
+    opened.set(t, []);
+    t.after(async () => {
+      for (const one of opened.get(t)) await one.close();
+      const all = opened.get(t).flatMap((one) => one.troubles);
+      if (all.length) throw new Error(`behind the test's back: ${all.join("; ")}`);
+    });
+  }
+  opened.get(t).push({ close, troubles });
   await options.prepare?.(page, context);
-  await page.goto(server.url + (options.query ?? ""));
-  if (options.ready ?? true) await started(page);
+  await page.goto(server.url + (options.query ?? "?seed=7"));
+  if (ready) await started(page);
   return page;
 }
 
+/** For each test, the pages that it has opened. */
+const opened = new WeakMap();
+
 /** What a person does to the page, by what Playwright does it with. */
 const INPUTS = {
-  locator: ["check", "clear", "click", "dblclick", "dispatchEvent", "dragTo", "fill", "press", "selectOption", "setChecked", "tap", "uncheck"],
+  locator: ["check", "clear", "click", "dblclick", "dispatchEvent", "dragTo", "fill", "hover", "press", "selectOption", "setChecked", "tap", "uncheck"],
   keyboard: ["press", "type"],
-  mouse: ["click", "dblclick", "up", "wheel"],
+  mouse: ["click", "dblclick", "move", "up", "wheel"],
+  touchscreen: ["tap"],
 };
 
 /**
@@ -145,30 +168,62 @@ export function drawAfterInput(page) {
   patch(Object.getPrototypeOf(page.locator("body")), INPUTS.locator, (locator) => locator.page());
   patch(page.keyboard, INPUTS.keyboard, () => page);
   patch(page.mouse, INPUTS.mouse, () => page);
+  patch(page.touchscreen, INPUTS.touchscreen, () => page);
 }
 
 /** Waits for two frames: in the first one the page's parts are told, in the second one all of them are drawn. */
 export async function drawn(page) {
-  const frames = () =>
-    new Promise((done) => {
-      // A hidden page has no frames.
-      setTimeout(done, 300);
-      requestAnimationFrame(() => requestAnimationFrame(() => done()));
-    });
+  const frames = async () => {
+    const frame = () =>
+      new Promise((done) => {
+        // A hidden page has no frames.
+        if (document.hidden) return done();
+        document.addEventListener("visibilitychange", done, { once: true });
+        requestAnimationFrame(() => done(document.removeEventListener("visibilitychange", done)));
+      });
+    await frame();
+    // After 16 ms of work Yew leaves the rest to a timer. If a later timer takes less than that, Yew has finished.
+    for (let tries = 0; tries < 5; tries += 1) {
+      const start = performance.now();
+      await new Promise((done) => setTimeout(done, 4));
+      if (performance.now() - start < 16) break;
+    }
+    await frame();
+  };
   // An input may leave the page or close it.
   await page.evaluate(frames).catch(() => {});
+}
+
+/**
+ * Waits until `question(argument)` is true in the page. Unlike `page.waitForFunction`, which takes any promise for
+ * true, this awaits the answer.
+ */
+export function poll(page, question, argument) {
+  return eventually(() => page.evaluate(question, argument), String(question));
+}
+
+/** Asks until the answer is true, and returns it. Fails after 30 seconds. */
+export async function eventually(question, what) {
+  const end = Date.now() + 30_000;
+  for (;;) {
+    const answer = await question();
+    if (answer) return answer;
+    if (Date.now() > end) throw new Error(`not within 30 seconds: ${what}`);
+    await sleep(50);
+  }
 }
 
 /** Waits until the page runs, and all of it is there: what it showed while loading is gone. */
 export async function started(page) {
   await mounted(page);
   const whole = () => (window.wavetankLate?.state ?? "here") === "here" && !document.querySelector(".tape-room, .is-early, [data-drawing]");
-  await page.waitForFunction(whole, null, { timeout: 15_000 });
+  await page.waitForFunction(whole);
+  await drawn(page);
 }
 
 /** Waits until the page runs, with its second half or without. */
 export async function mounted(page) {
-  await page.waitForSelector("#boot, .boot-top, .boot-rest, .rail > .feed-begin", { state: "detached", timeout: 15_000 });
+  await page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector("#boot, .boot-top, .boot-rest, .rail > .feed-begin"));
 }
 
 /**
@@ -185,36 +240,72 @@ export async function running(page) {
 
 /**
  * Collects what must never happen: an error on the console, an exception, a request that fails or
- * goes to another host.
+ * goes to another host. An abort `signal` ends the watch.
  */
-export function watch(page, url, expected = []) {
+export function watch(page, url, expected = [], signal = null) {
+  const on = (event, listener) => {
+    page.on(event, listener);
+    signal?.addEventListener("abort", () => page.off(event, listener));
+  };
   const troubles = [];
   const note = (trouble) => {
     if (!expected.some((pattern) => pattern.test(trouble))) troubles.push(trouble);
   };
   const origin = new URL(url).origin;
-  page.on("console", (message) => {
+  on("console", (message) => {
     // The tests themselves allow none, so that they see every request.
     if (message.text() === "Service Worker registration blocked by Playwright") return;
     if (["error", "warning"].includes(message.type())) note(`console: ${message.text()}`);
   });
-  page.on("pageerror", (error) => note(`exception: ${error.message}`));
-  page.on("requestfailed", (request) => {
+  on("pageerror", (error) => note(`exception: ${error.message}`));
+  on("requestfailed", (request) => {
     const failed = `failed: ${request.url()} ${request.failure()?.errorText}`;
     // A worker that is ended early takes with it what it was fetching; a page that is left does as well.
     if (!/late-\w+\.(wasm|css|ftl) net::ERR_ABORTED/.test(failed)) note(failed);
   });
-  page.on("request", (request) => {
+  on("request", (request) => {
     const address = new URL(request.url());
     if (address.origin !== origin && !["data:", "blob:"].includes(address.protocol)) {
       note(`another host: ${address.href}`);
     }
   });
-  page.on("response", (response) => {
+  on("response", (response) => {
     if (response.status() >= 400) note(`${response.status()}: ${response.url()}`);
   });
   return troubles;
 }
+
+/** Pauses a run without actions at this virtual time, however far it has played since the page opened. */
+export async function pauseAt(page, ms) {
+  await page.evaluate((ms) => {
+    const { wavetank } = window;
+    wavetank.pause();
+    if (wavetank.state().nowUs > ms * 1000) wavetank.load({ ...wavetank.recording(), end: { atUs: 0, k: 0 } });
+    // Half a microsecond more, since the page rounds down.
+    wavetank.runFor((ms * 1000 - wavetank.state().nowUs + 0.5) / 1000);
+  }, ms);
+  await drawn(page);
+}
+
+/** For `prepare`: the page sees 60 frames a second, however slow the machine is. */
+export function steadyFrames(page) {
+  return page.addInitScript(() => {
+    const request = requestAnimationFrame;
+    let [frame, last] = [0, null];
+    window.requestAnimationFrame = (callback) => request((now) => {
+      if (now !== last) [frame, last] = [frame + 1, now];
+      callback((frame * 1000) / 60);
+    });
+  });
+}
+
+/** Waits until the page has no worker. The browser reports the end of one a little later than the page ends it. */
+export function workersGone(page) {
+  return eventually(() => page.workers().length === 0, "no worker stays");
+}
+
+/** Skips a test that only `cargo xtask test --long` runs. */
+export const UNLESS_LONG = !process.env.WAVETANK_LONG && "only with WAVETANK_LONG";
 
 /** Has the feed tell every event, and not only what matters. */
 export async function everything(page) {

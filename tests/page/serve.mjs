@@ -26,15 +26,15 @@ const TYPES = {
 /**
  * Serves `folder` at http://127.0.0.1:PORT and `base` (which starts and ends with `/`).
  * Gives the address, the list of answers so far ({ path, status, bytes } each, bytes as sent), and
- * `close()`.
+ * `close()`. Without `compress`, files are sent as they are.
  */
-export async function serve(folder, { base = "/", port = 0 } = {}) {
+export async function serve(folder, { base = "/", port = 0, compress = true } = {}) {
   const root = resolve(folder);
   const answers = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
     const file = await find(root, base, path);
-    const zip = /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");
+    const zip = compress && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");
     const { status, headers, body } = file ? await found(file, zip) : missing();
     answers.push({ path, status, bytes: body.length });
     response.writeHead(status, headers).end(body);
