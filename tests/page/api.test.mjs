@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, started } from "./lib.mjs";
+import { call, harness, pauseAt, started } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -24,8 +24,7 @@ function failure(page, name, ...values) {
 
 /** Pauses the page and lets a leader be elected. */
 async function elect(page) {
-  await call(page, "pause");
-  await call(page, "runFor", 3000);
+  await pauseAt(page, 3000);
   const { leaders, servers } = await call(page, "state");
   assert.equal(leaders.length, 1);
   return { leader: leaders[0], servers };

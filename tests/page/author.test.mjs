@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, call, drawn, harness, pauseAt, showPanel, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -178,13 +178,16 @@ test("a lesson is recorded by playing it; the checker finds it good, and a learn
   assert.match(text, /^# Two of three\nminutes: 5\npar: 2 or fewer\n/);
   assert.match(text, /^goal: S1 leads with two votes :: role\(S1\) = leader$/m);
   if (process.env.KEEP_LESSON) await download.saveAs(process.env.KEEP_LESSON);
+  const checked = page.waitForEvent("worker");
   await press(page, "studio-try");
+  await checked;
   await sheet(page).getByRole("heading", { name: "Two of three" }).waitFor();
   await onServer(page, "S1", "fire");
   await deliver(page, "S1", "S2");
   await deliver(page, "S2", "S1");
   await sheet(page).locator("[data-reached=true]").waitFor();
-  await page.waitForTimeout(1500);
+  await workersGone(page);
+  await drawn(page);
   assert.equal(await page.locator(".flaws").count(), 0, "the worker finds nothing wrong");
   await sheet(page).locator("[data-do=lesson-close]").click();
   await studio(page).waitFor();
@@ -246,8 +249,7 @@ for (const theme of THEMES) {
 
 test("a handout has the diagram, blank logs, and the key on a page of its own", async (t) => {
   const page = await open(t, { query: "?seed=7&workload=300" });
-  await call(page, "pause");
-  await call(page, "runFor", 800);
+  await pauseAt(page, 800);
   await page.locator("[data-do=files]").click();
   await page.locator("#file-menu [data-do=export]").click();
   await page.locator("[data-do=handout]").click();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, call, harness, pauseAt, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -15,9 +15,7 @@ const heading = (row) => row.locator(".branch-name");
 /** A page whose run has played for a second, paused, with its list of branches in sight. */
 async function played(t, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
-  page.setDefaultTimeout(20_000);
-  await call(page, "pause");
-  await call(page, "runFor", 1000);
+  await pauseAt(page, 1000);
   await showPanel(page, "Branches");
   await rows(page).first().waitFor();
   return page;

@@ -22,7 +22,11 @@ async function found(...names) {
   return null;
 }
 
+/** Why a test is skipped, if its browser is `missing`. With WAVETANK_BROWSERS=all it runs all the same, and fails. */
+const skipIf = (missing) => process.env.WAVETANK_BROWSERS !== "all" && missing;
+
 const firefox = process.env.FIREFOX ?? (await found("firefox-esr", "firefox"));
+const noFirefox = !firefox && "there is no Firefox here";
 
 /** The page's state, once it is as it should be. */
 async function until(page, question, what) {
@@ -34,9 +38,10 @@ async function until(page, question, what) {
 const here = () => (window.wavetankLate?.state ?? "here") === "here" && Boolean(window.wavetank);
 const led = () => window.wavetank.state().servers.some(({ up, role }) => up && role === "leader");
 
-test("in Firefox: open, elect, write, crash, share, reload", { skip: !firefox && "there is no Firefox here", timeout: 180_000 }, async (t) => {
-  const server = await serve(DIST, { base: "/wavetank/" });
+test("in Firefox: open, elect, write, crash, share, reload", { skip: skipIf(noFirefox), timeout: 180_000 }, async (t) => {
+  assert.ok(!noFirefox, noFirefox);
   const browser = await puppeteer.launch({ browser: "firefox", executablePath: firefox, headless: true });
+  const server = await serve(DIST, { base: "/wavetank/" });
   t.after(async () => {
     await browser.close();
     await server.close();
@@ -104,7 +109,8 @@ async function patiently(what, question) {
   }
 }
 
-test("in WebKitGTK: the page opens, elects and runs, without an error", { skip: noWebKit, timeout: 180_000 }, async (t) => {
+test("in WebKitGTK: the page opens, elects and runs, without an error", { skip: skipIf(noWebKit), timeout: 180_000 }, async (t) => {
+  assert.ok(!noWebKit, noWebKit);
   const server = await serve(DIST, { base: "/wavetank/" });
   // In this order: a driver that ends before its window leaves that standing.
   const ends = [() => server.close()];

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, call, harness, pauseAt, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -28,7 +28,7 @@ const voters = async (page) => (await state(page)).servers[0].configuration.vote
 async function elected(t, { query = "", ...options } = {}) {
   const page = await open(t, { query: `?seed=7&noop=yes${query}`, ...options });
   await button(page, "Pause").first().click();
-  await runFor(page, 2000);
+  await pauseAt(page, 2000);
   const { leaders } = await state(page);
   assert.equal(leaders.length, 1);
   return { page, leader: leaders[0] };

@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { call, harness } from "./lib.mjs";
+import { call, harness, pauseAt } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
 const { open, server } = harness();
@@ -46,8 +46,7 @@ test("an example at one of its steps is shown inside another page, also when tha
 /** A run with two actions, as the page saves it. */
 async function saved(t) {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   await call(page, "act", { crash: { server: "S2" } });
   await call(page, "runFor", 400);
   await call(page, "act", { restart: { server: "S2" } });

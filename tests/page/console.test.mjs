@@ -27,7 +27,7 @@ const output = (page) => page.locator(".console-output");
 const typed = (page) => page.locator("#console-input").inputValue();
 
 /** Waits until a line of the console contains the text. */
-const says = (page, text) => output(page).getByText(text).first().waitFor({ timeout: 10_000 });
+const says = (page, text) => output(page).getByText(text).first().waitFor();
 
 test("the key / goes to the console, and help shows every command", async (t) => {
   const page = await open(t);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, harness } from "./lib.mjs";
+import { SIZES, call, drawn, harness, pauseAt } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -15,8 +15,7 @@ const number = async (page, name) => Number(await panel(page).getAttribute(`data
 /** A run of a second with one request in it, and the diagram of it. */
 async function opened(t, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
-  await call(page, "pause");
-  await call(page, "runFor", 500);
+  await pauseAt(page, 500);
   await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
   await call(page, "runFor", 2500);
   await page.locator('[data-do="diagram"]').click();
@@ -31,7 +30,7 @@ async function at(page) {
   // The picture may still be moving to it.
   let [before, now] = [null, await canvas(page).getAttribute("data-at")];
   while (before !== now) {
-    await page.waitForTimeout(200);
+    await drawn(page);
     [before, now] = [now, await canvas(page).getAttribute("data-at")];
   }
   const [x, y] = now.split(" ").map(Number);
@@ -151,7 +150,6 @@ test("wheel and drag move what is in sight", async (t) => {
   for (let times = 0; times < 6; times += 1) await page.keyboard.press("+");
   // Half a sheet to the left, so that there is room on both sides.
   await page.locator('[data-do="diagram-back"]').click();
-  await page.waitForTimeout(100);
   const start = await at(page);
   const box = await canvas(page).boundingBox();
   await page.mouse.move(box.x + 300, box.y + 60);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { THEMES, call, harness, running } from "./lib.mjs";
+import { THEMES, UNLESS_LONG, call, harness, pauseAt, running } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -15,16 +15,14 @@ test("even a minor finding of axe fails a test", async (t) => {
 });
 
 /** Each pair takes half a minute, so only the long tests have all six. */
-const PAIRS = process.env.WAVETANK_LONG
-  ? [...THEMES, "contrast"].flatMap((theme) => [[theme, "en"], [theme, "zh"]])
-  : [["dark", "en"], ["light", "zh"], ["contrast", "en"]];
+const ALWAYS = ["dark en", "light zh", "contrast en"];
 
-for (const [theme, language] of PAIRS) {
-  test(`axe finds nothing at all in any panel, ${theme}, ${language}`, async (t) => {
+for (const [theme, language] of [...THEMES, "contrast"].flatMap((theme) => [[theme, "en"], [theme, "zh"]])) {
+  const skip = !ALWAYS.includes(`${theme} ${language}`) && UNLESS_LONG;
+  test(`axe finds nothing at all in any panel, ${theme}, ${language}`, { skip }, async (t) => {
     const prepare = (page) => page.addInitScript((theme) => localStorage.setItem("wavetank.theme", theme), theme);
     const page = await open(t, { query: `?seed=7&lang=${language}`, prepare });
-    await call(page, "pause");
-    await call(page, "runFor", 400);
+    await pauseAt(page, 400);
     for (const place of await page.locator(".places .tab").all()) {
       await place.click();
       const tabs = await page.locator(".panels .tab").all();
@@ -74,8 +72,7 @@ test("a printed example has the short link to its step", async (t) => {
 
 test("the caption names a slow disk as the reason for failing elections", async (t) => {
   const page = await open(t, { query: "?seed=7&fsync=175-175" });
-  await call(page, "pause");
-  await call(page, "runFor", 300);
+  await pauseAt(page, 300);
   assert.match(await page.locator(".caption").innerText(), /disk is slow enough/);
 });
 

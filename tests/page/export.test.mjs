@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, file, everything, harness } from "./lib.mjs";
+import { SIZES, THEMES, call, everything, file, harness, pauseAt, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -21,7 +21,6 @@ const NAUGHTY = '</text><script>alert("&")</script>';
 /** A page with a leader, a crashed server, a cut link, messages on their way, and markup as a value. */
 async function busy(t, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
-  page.setDefaultTimeout(15_000);
   await page.getByRole("button", { name: "Pause" }).first().click();
   await page.evaluate((value) => {
     const { wavetank } = window;
@@ -323,7 +322,7 @@ test("a run is written in a worker: its end can be waited for or cancelled, and 
   await dialog(page).getByText("Cancelled. Nothing was written.").waitFor();
   letGo();
   assert.match((await save(page)).name, /trace\.ndjson$/);
-  assert.equal(page.workers().length, 0, "no worker stays");
+  await workersGone(page);
 });
 
 test("a worker that can't be had is told of in a sentence", async (t) => {
@@ -411,8 +410,7 @@ for (const theme of THEMES) {
 
 test("Escape closes the dialog after a file was saved as well", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   await page.keyboard.press("1");
   await saved(page, "Stage", { form: "svg" });
   await page.keyboard.press("Escape");

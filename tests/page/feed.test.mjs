@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, everything, harness } from "./lib.mjs";
+import { call, everything, harness, pauseAt } from "./lib.mjs";
 
 const opened = harness();
 
@@ -25,8 +25,7 @@ const away = (page) =>
 
 test("an election is told in sentences with their sections, and unfolds into what was decided", async (t) => {
   const page = await open(t);
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   const vote = line(page, " votes for S").first();
   assert.match(await vote.innerText(), /S\d votes for S\d in term 1.*\(§5\.2, §5\.4\.1\)\./);
   await vote.focus();
@@ -43,8 +42,7 @@ test("an election is told in sentences with their sections, and unfolds into wha
 
 test("the feed stays at its end until the reader scrolls up, and goes back there when asked", async (t) => {
   const page = await open(t);
-  await call(page, "pause");
-  await call(page, "runFor", 1000);
+  await pauseAt(page, 1000);
   await rows(page).nth(100).waitFor();
   await page.waitForFunction(() => document.querySelector(".feed-newest") === null);
   assert.ok((await away(page)) < 40);
@@ -64,8 +62,7 @@ test("the feed stays at its end until the reader scrolls up, and goes back there
 
 test("of thousands of events at most 200 are in the page, and earlier ones can be gone back to", async (t) => {
   const page = await open(t);
-  await call(page, "pause");
-  await call(page, "runFor", 60_000);
+  await pauseAt(page, 60_000);
   await rows(page).nth(199).waitFor();
   assert.equal(await rows(page).count(), 200);
   const first = await rows(page).first().innerText();
@@ -87,8 +84,7 @@ test("a single vote belongs to the story once it has violated a property", async
 
 test("the story has each refusal of a vote once, however often the candidate asks", async (t) => {
   const page = await opened.open(t, { query: "?seed=1&servers=9&latency=80-140" });
-  await call(page, "pause");
-  await call(page, "runFor", 1000);
+  await pauseAt(page, 1000);
   const refusals = line(page, "refuses to vote");
   await refusals.nth(10).waitFor();
   const who = (await refusals.allInnerTexts()).map((text) => /(S\d) .*(refuses to vote for S\d in term \d+)/.exec(text).slice(1).join(" "));
@@ -97,8 +93,7 @@ test("the story has each refusal of a vote once, however often the candidate ask
 
 test("kinds and servers are filtered", async (t) => {
   const page = await open(t, { query: "?seed=1" });
-  await call(page, "pause");
-  await call(page, "runFor", 2000);
+  await pauseAt(page, 2000);
   for (const kind of ["replication", "disk", "client", "network", "action", "fault", "commit"]) {
     await page.getByRole("button", { name: kind, exact: true }).click();
   }

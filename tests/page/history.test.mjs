@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, harness } from "./lib.mjs";
+import { SIZES, drawn, harness } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -60,7 +60,11 @@ test("a history in order shows the order, on a phone too", async (t) => {
 });
 
 test("100,000 operations are judged in the worker while the page goes on, and can be cancelled", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  // The first worker is held back, so that it cannot finish before it is cancelled.
+  let letGo;
+  const held = new Promise((resolve) => (letGo = resolve));
+  const prepare = (page) => page.route("**/worker*.js", (route) => held.then(() => route.continue()));
+  const page = await open(t, { query: "?seed=7", prepare, expected: [/worker-\w+\.js/] });
   page.setDefaultTimeout(120_000);
   const operations = Array.from({ length: 100_000 }, (_, at) => {
     const [key, time] = [at % 1000, 10 * at];
@@ -69,11 +73,11 @@ test("100,000 operations are judged in the worker while the page goes on, and ca
   const text = operations.join("");
   await drop(page, "large.ndjson", text);
   await dialog(page).getByRole("progressbar").waitFor();
-  const before = await page.evaluate(() => performance.now());
-  await page.evaluate(() => new Promise(requestAnimationFrame));
-  assert.ok((await page.evaluate(() => performance.now())) > before, "the page paints while the worker works");
+  await drawn(page);
+  assert.ok(await dialog(page).getByRole("progressbar").isVisible(), "the page paints, and leaves the verdict to the worker");
   await page.locator("[data-do=history-cancel]").click();
   await dialog(page).waitFor({ state: "hidden" });
+  letGo();
   await drop(page, "large.ndjson", text);
   await dialog(page).getByText("The check was run on 100,000 operations.").waitFor();
   await dialog(page).getByText("The picture shows 80 of 100,000 operations.").waitFor();

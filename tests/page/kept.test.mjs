@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, file, harness, started, watch } from "./lib.mjs";
+import { SIZES, THEMES, call, eventually, file, harness, poll, started, watch } from "./lib.mjs";
 
 const { open, server } = harness();
 
@@ -61,17 +61,14 @@ function rows(page) {
 
 /** Waits until the list has rows for which `holds`, a function of their texts, is true. */
 async function until(page, holds, what) {
-  for (let tries = 0; tries < 100; tries += 1) {
-    const texts = await rows(page);
-    if (holds(texts)) return texts;
-    await page.waitForTimeout(50);
-  }
-  throw new Error(`${what}: ${JSON.stringify(await rows(page))}`);
+  let texts;
+  await eventually(async () => holds((texts = await rows(page))), what).catch((error) => assert.fail(`${error.message}: ${JSON.stringify(texts)}`));
+  return texts;
 }
 
 /** Waits until the run on the page is stored as it is now. */
 async function stored(page) {
-  await page.waitForFunction(async () => {
+  await poll(page, async () => {
     const id = sessionStorage.getItem("wavetank.tab")?.split(" ")[0];
     const wanted = window.wavetank.recording().actions.length;
     const all = await window.wavetankKept.records();
@@ -128,7 +125,7 @@ test("a run that was playing goes on from the second in which the page was left"
 });
 
 test("an address without a seed gives the same run again; another address gives another one", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { query: "" });
   await act(page);
   const [before, { seed }] = [await digest(page), await call(page, "state")];
   await reload(page);
@@ -163,29 +160,32 @@ test("a tab that crashes in the very moment of an action loses nothing", async (
   const page = await open(t, { query: "?seed=7" });
   await act(page);
   await stored(page);
-  const session = await page.context().newCDPSession(page);
-  // After these the page does nothing any more: what is not written yet never will be.
-  const last = page.evaluate(() => {
-    for (const server of ["S3", "S4"]) window.wavetank.act({ crash: { server } });
-    for (;;);
-  });
-  last.catch(() => {});
-  await new Promise((done) => setTimeout(done, 300));
-  session.send("Page.crash").catch(() => {});
-  await page.waitForEvent("crash");
+  const session = await crashTab(page, "S3", "S4");
   assert.deepEqual(await afterReload(session), [crash("S2"), crash("S3"), crash("S4")]);
 });
+
+/** Crashes these servers, and then the tab. Returns a session with the tab. */
+async function crashTab(page, ...servers) {
+  const session = await page.context().newCDPSession(page);
+  const acted = page.waitForEvent("console", (message) => message.text() === "acted");
+  // After these the page does nothing any more: what is not written yet never will be.
+  page.evaluate((servers) => {
+    for (const server of servers) window.wavetank.act({ crash: { server } });
+    console.log("acted");
+    for (;;);
+  }, servers).catch(() => {});
+  await acted;
+  session.send("Page.crash").catch(() => {});
+  await page.waitForEvent("crash");
+  return session;
+}
 
 /** Loads the page of a crashed tab again, and gives the actions that it then shows. */
 async function afterReload(session) {
   await session.send("Page.reload");
   const expression = "window.wavetank && JSON.stringify(window.wavetank.recording().actions.map((it) => it.action))";
-  for (let tries = 0; tries < 100; tries += 1) {
-    await new Promise((done) => setTimeout(done, 100));
-    const { result } = await session.send("Runtime.evaluate", { expression, returnByValue: true }).catch(() => ({ result: {} }));
-    if (result.value) return JSON.parse(result.value);
-  }
-  throw new Error("the page did not come back");
+  const ask = () => session.send("Runtime.evaluate", { expression, returnByValue: true }).then(({ result }) => result.value, () => null);
+  return JSON.parse(await eventually(ask, "the page comes back"));
 }
 
 test("a tab that crashes in the moment of an action in the past has the branch, and what followed before", async (t) => {
@@ -196,14 +196,7 @@ test("a tab that crashes in the moment of an action in the past has the branch, 
   await page.bringToFront();
   await page.keyboard.press("Control+z");
   await page.waitForFunction(() => window.wavetank.recording().actions.length === 0);
-  const session = await page.context().newCDPSession(page);
-  page.evaluate(() => {
-    window.wavetank.act({ crash: { server: "S5" } });
-    for (;;);
-  }).catch(() => {});
-  await new Promise((done) => setTimeout(done, 300));
-  session.send("Page.crash").catch(() => {});
-  await page.waitForEvent("crash");
+  const session = await crashTab(page, "S5");
   assert.deepEqual(await afterReload(session), [crash("S5")]);
   await list(other);
   await until(other, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("2 branches")), "both branches are there");
@@ -259,14 +252,7 @@ test("the run of a tab that crashed and was closed is in the list of the next on
   const other = await tab(t, page, { query: "?seed=9" });
   await act(page);
   await stored(page);
-  const session = await page.context().newCDPSession(page);
-  page.evaluate(() => {
-    window.wavetank.act({ crash: { server: "S3" } });
-    for (;;);
-  }).catch(() => {});
-  await new Promise((done) => setTimeout(done, 300));
-  session.send("Page.crash").catch(() => {});
-  await page.waitForEvent("crash");
+  await crashTab(page, "S3");
   // What it did last stands in its journal; a tab that begins takes that in.
   await reload(other);
   await list(other);
@@ -630,17 +616,12 @@ test("a run of a version that this page does not know is in the list, with the r
 });
 
 /** The text of the run of that name, once it is in the storage. */
-async function textOf(page, name) {
-  for (let tries = 0; tries < 200; tries += 1) {
-    const text = await page.evaluate(async (name) => {
-      const all = await window.wavetankKept.records();
-      const found = all.find(([, record]) => JSON.parse(record).name === name);
-      return found && window.wavetankKept.text(found[0]);
-    }, name);
-    if (text) return text;
-    await page.waitForTimeout(50);
-  }
-  throw new Error(`${name} is not in the storage`);
+function textOf(page, name) {
+  return poll(page, async (name) => {
+    const all = await window.wavetankKept.records();
+    const found = all.find(([, record]) => JSON.parse(record).name === name);
+    return found && window.wavetankKept.text(found[0]);
+  }, name);
 }
 
 test("a run that an earlier version made and that runs differently stays as it was; going on makes a copy", async (t) => {
@@ -656,7 +637,7 @@ test("a run that an earlier version made and that runs differently stays as it w
 
   await page.evaluate((link) => { location.hash = link; }, same);
   await stored(page);
-  await page.waitForFunction(async () => {
+  await poll(page, async () => {
     const all = await window.wavetankKept.records();
     const texts = await Promise.all(all.map(([id]) => window.wavetankKept.text(id)));
     return texts.some((text) => text && JSON.parse(text).name === "Same" && JSON.parse(text).branches[0].recording.semantics === 2);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, everything, file, harness, lamps, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, call, everything, file, harness, lamps, showPanel, started, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -33,7 +33,6 @@ const twoElected = async (page) => (await state(page)).violations.some(({ proper
 /** A page on which Election Safety was just broken, while it played; that a server voted twice was let pass. */
 async function broken(t, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
-  page.setDefaultTimeout(15_000);
   const setup = await page.evaluate(() => window.wavetank.recording().setup);
   await call(page, "load", { ...TWO_LEADERS, setup: { ...setup, rulesOff: ["oneVotePerTerm"] } });
   await call(page, "speed", 1);
@@ -73,7 +72,7 @@ test("with the preference off a broken promise does not stop the run; it stays o
   await button(page, /^Election Safety holds/).click();
   await page.getByLabel("Pause when a property is violated").click();
   await page.reload();
-  await page.waitForFunction(() => window.wavetank);
+  await started(page);
   const setup = await page.evaluate(() => window.wavetank.recording().setup);
   await call(page, "load", { ...TWO_LEADERS, setup: { ...setup, rulesOff: ["oneVotePerTerm"] } });
   await call(page, "speed", 1);
@@ -167,8 +166,7 @@ test("shrinking is cancelled at once", async (t) => {
   await button(page, "Find a shorter example").click();
   await page.getByRole("region", { name: "Search for a shorter example" }).getByRole("button").last().click();
   await page.getByRole("region", { name: "Search for a shorter example" }).waitFor({ state: "detached" });
-  for (let n = 0; page.workers().length && n < 100; n += 1) await page.waitForTimeout(20);
-  assert.equal(page.workers().length, 0);
+  await workersGone(page);
 });
 
 for (const [name, size] of Object.entries(SIZES)) {
@@ -258,11 +256,12 @@ test("a recording or a list that can't be fetched is told of in a sentence, and 
   await button(page, "Try again").click();
   await page.getByRole("group", { name: "Election Safety" }).waitFor();
   gone = true;
-  const digest = await call(page, "digest");
   await button(page, "Pause").first().click();
+  const digest = await call(page, "digest");
   await button(page, "Show me logUpToDate").click();
   await page.getByText(/Could not fetch broken\/logUpToDate.json/).waitFor();
   assert.equal(await page.getByRole("region", { name: "Recording" }).count(), 0, "what ran is there still");
+  assert.equal(await call(page, "digest"), digest);
 });
 
 test("the panel of rules asks for its list only when it is opened, and once", async (t) => {

@@ -367,11 +367,11 @@ test("with a network a new version is shown at once, and nothing of the old one 
   await started(page);
   const wasm = await page.locator("meta[name=page-wasm]").getAttribute("content");
   assert.ok((await readdir(folder)).includes(wasm.replace("./", "")), "the new one");
-  // The old version goes when no tab shows it any more.
+  await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
+  // The old version goes when no tab shows it any more. A tab that opened the page too early would keep it in use.
   const again = await page.context().newPage();
+  await again.goto(new URL("/", server.url).href);
   await page.close();
-  await again.goto(server.url);
-  await started(again);
   const published = await readdir(folder);
   const tidy = async (published) => {
     const keys = await (await caches.open("wavetank")).keys();
@@ -379,6 +379,9 @@ test("with a network a new version is shown at once, and nothing of the old one 
     return names.length > 5 && names.every((name) => published.includes(name));
   };
   await poll(again, tidy, published);
+  await again.goto(server.url);
+  await started(again);
+  assert.ok(await again.evaluate(tidy, published));
 });
 
 test("on a first visit the stage comes first, and the other parts are drawn one at a time", options, async (t) => {

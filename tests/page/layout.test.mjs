@@ -2,19 +2,16 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, drawn, harness, running, showPanel, started } from "./lib.mjs";
+import { call, drawn, harness, pauseAt, running, showPanel, started, steadyFrames } from "./lib.mjs";
 
-const { open } = harness();
+const { open, close } = harness();
 
 const DESKS = [[1024, 768], [1280, 720], [1440, 900], [1920, 1080], [2560, 1440]];
 /** Phones, upright and on their side. 720 × 450 is also a desktop at 200 % zoom. */
 const PHONES = [[320, 640], [390, 844], [720, 450], [844, 390]];
 
 /** Stops at the same moment on every machine, with a leader. */
-async function elect(page) {
-  await call(page, "pause");
-  await call(page, "runFor", 560 - (await call(page, "state")).nowUs / 1000);
-}
+const elect = (page) => pauseAt(page, 560);
 
 async function violate(page) {
   await call(page, "act", { setRules: { off: ["oneVotePerTerm"] } });
@@ -109,7 +106,7 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
       const share = (await page.locator(".scene").boundingBox()).height / height;
       if (share < (phone ? 0.22 : 0.45)) found.push(`the stage has ${share} of the height`);
       faults.push(...found.map((fault) => `${name}: ${fault}`));
-      await page.close();
+      await close(page);
     }
     assert.deepEqual(faults, []);
   });
@@ -132,7 +129,7 @@ for (const [width, height] of [[1440, 900], [2560, 1440]]) {
     // It has the layout of a window half as large.
     const half = await open(t, { query: "?seed=7", size: { width: width / 2, height: height / 2 } });
     const doubled = (await sizes(half)).map((size) => 2 * size);
-    await half.close();
+    await close(half);
     const page = await open(t, { query: "?seed=7", size: { width, height } });
     const session = await page.context().newCDPSession(page);
     await session.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
@@ -201,16 +198,7 @@ test("a violation does not take the console away from a user who is typing", asy
 
 // WCAG 2.3.1. A flash is a change and its reversal, so six changes a second are the limit.
 test("no server flashes more than three times a second, at any speed", async (t) => {
-  // The page sees 60 frames a second, however slow the machine is.
-  const prepare = (page) => page.addInitScript(() => {
-    const request = requestAnimationFrame;
-    let [frame, last] = [0, null];
-    window.requestAnimationFrame = (callback) => request((now) => {
-      if (now !== last) [frame, last] = [frame + 1, now];
-      callback((frame * 1000) / 60);
-    });
-  });
-  const page = await open(t, { query: "?seed=7", reducedMotion: true, prepare });
+  const page = await open(t, { query: "?seed=7", reducedMotion: true, prepare: steadyFrames });
   // Isolated servers start one term after another, and each term has another colour.
   await call(page, "act", { partition: { groups: [["S1"], ["S2"], ["S3"], ["S4"], ["S5"]] } });
   if (await page.getByRole("button", { name: "Play", exact: true }).isVisible()) await page.locator("[data-do=play]").click();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, drawn, harness, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, UNLESS_LONG, call, drawn, harness, pauseAt, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -118,7 +118,6 @@ async function solve(page, solution) {
 for (const { lesson } of LESSONS) {
   test(`${lesson} is solved from start to finish`, async (t) => {
     const page = await open(t);
-    page.setDefaultTimeout(20_000);
     await begin(page, lesson);
     const all = steps(lesson);
     for (const [n, step] of all.entries()) {
@@ -143,13 +142,12 @@ for (const { lesson } of LESSONS) {
 }
 
 // tests/lessons.rs plays the same ways in the engine every time.
-for (const { lesson } of process.env.WAVETANK_LONG ? LESSONS : []) {
+for (const { lesson } of LESSONS) {
   for (const [n, { asks, goals, others, wrong }] of steps(lesson).entries()) {
     for (const [nth, way] of [...others, ...wrong].entries()) {
       const good = others.includes(way);
-      test(`${lesson}, step ${n + 1}: other way ${nth + 1} is ${good ? "accepted" : "refused"}`, async (t) => {
+      test(`${lesson}, step ${n + 1}: other way ${nth + 1} is ${good ? "accepted" : "refused"}`, { skip: UNLESS_LONG }, async (t) => {
         const page = await open(t, { query: `?lesson=${lesson}&step=${n + 1}`, reducedMotion: true });
-        page.setDefaultTimeout(15_000);
         await sheet(page).waitFor();
         if (asks) {
           await sheet(page).locator("[data-choice]").last().click();
@@ -202,7 +200,6 @@ test("a foreseen wrong way gets its reply; hints, the demonstration and going ba
 
 test("an experiment names only the property; with the rule on, the run is refused where the rule decides", async (t) => {
   const page = await open(t);
-  page.setDefaultTimeout(20_000);
   await begin(page, "lab:oneVotePerTerm.json");
   assert.doesNotMatch(await sheet(page).innerText(), /votes for/);
   await press(page, "lesson-show");
@@ -215,7 +212,6 @@ test("an experiment names only the property; with the rule on, the run is refuse
 
 test("without two rules, the run is refused as well, and the experiment has a par", async (t) => {
   const page = await open(t);
-  page.setDefaultTimeout(20_000);
   await begin(page, "pair:prevLogIndex.matchFromRequest.json");
   await sheet(page).getByText("Two rules of Raft are off").waitFor();
   await sheet(page).getByText("Par: 6").waitFor();
@@ -231,7 +227,6 @@ const permutations = (all) =>
 
 test("events are put in order with the keyboard; the engine says what can't happen, and shows it", async (t) => {
   const page = await open(t);
-  page.setDefaultTimeout(20_000);
   await begin(page, "sort");
   const lines = sheet(page).locator(".sorting ol li");
   assert.equal(await lines.count(), 7);
@@ -323,8 +318,7 @@ test("an address opens a lesson at its step, and the lesson follows the page's l
 
 test("who closes a lesson before its end is back at the run before; at its end the cluster is the learner's", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 700);
+  await pauseAt(page, 700);
   const digest = await call(page, "digest");
   await begin(page, "two-kings");
   await page.waitForFunction((digest) => window.wavetank.digest() !== digest, digest);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, drawn, harness, showPanel } from "./lib.mjs";
+import { SIZES, call, drawn, harness, pauseAt, showPanel, steadyFrames } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -16,7 +16,7 @@ const button = (page, name) => page.getByRole("button", { name });
 async function elected(t, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
   await button(page, "Pause").first().click();
-  await runFor(page, 2000);
+  await pauseAt(page, 2000);
   const { leaders } = await state(page);
   assert.equal(leaders.length, 1);
   return { page, leader: leaders[0] };
@@ -295,19 +295,18 @@ test("on a phone, a finger drags a server away", async (t) => {
 });
 
 test("with reduced motion nothing travels: messages stand at steps of their way", async (t) => {
-  const page = await open(t, { query: "?seed=7", reducedMotion: true });
+  const page = await open(t, { query: "?seed=7", reducedMotion: true, prepare: steadyFrames });
   await page.waitForFunction(() => window.wavetank.state().messages.length > 0);
   const places = await page.evaluate(async () => {
     const seen = new Set();
-    const until = performance.now() + 1500;
-    while (performance.now() < until) {
+    for (let frame = 0; frame < 90; frame += 1) {
       const message = document.querySelector('[aria-label^="AppendEntries"], [aria-label^="RequestVote"]');
       if (message) seen.add(message.closest("[transform]")?.getAttribute("transform"));
       await new Promise((done) => requestAnimationFrame(done));
     }
     return [...seen].length;
   });
-  assert.ok(places < 45, `${places} different places in 1.5 s: that is travel, not steps`);
+  assert.ok(places < 45, `${places} different places in 90 frames: that is travel, not steps`);
 });
 
 test("L opens RaftScope's log replication scenario, and the list of keys says which of its keys differ", async (t) => {

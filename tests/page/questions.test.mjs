@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness, showPanel } from "./lib.mjs";
+import { SIZES, THEMES, call, harness, pauseAt, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -35,7 +35,6 @@ const palette = (page) => page.getByRole("combobox", { name: "Search or ask a qu
 /** A page that stands at the end of a recorded state. */
 async function at(t, name, options = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
-  page.setDefaultTimeout(20_000);
   await call(page, "pause");
   await call(page, "load", runs[name]);
   await call(page, "pause");
@@ -327,8 +326,7 @@ for (const theme of THEMES) {
 
 test("a question can name an entry by its command", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   await call(page, "act", { submit: { op: { put: { key: "x", value: "7" } } } });
   await call(page, "runFor", 400);
   assert.equal(await ask(page, "why is x=7 committed"), "Why is entry 1 committed?");
@@ -354,8 +352,7 @@ test("a server's sessions are listed under its memory, and its snapshot under it
 
 test("a follower's timer drains, and each heartbeat fills it again", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 2000);
+  await pauseAt(page, 2000);
   const drained = [];
   for (let step = 0; step < 12; step += 1) {
     await call(page, "runFor", 10);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, everything, harness, showPanel } from "./lib.mjs";
+import { SIZES, call, everything, harness, showPanel, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -12,7 +12,6 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 /** The panel, with a rule switched off in the run. */
 async function panel(t, { off = [], ...options } = {}) {
   const page = await open(t, { query: `?seed=7&off=${off.join(",")}`, ...options });
-  page.setDefaultTimeout(15_000);
   await button(page, "Pause").first().click();
   await showPanel(page, "Search");
   return page;
@@ -81,13 +80,11 @@ test("a search is cancelled at once, and the next one begins afresh", async (t) 
   assert.equal(workers, 1);
   await button(page, "Cancel").click();
   await page.locator("[data-progress]").waitFor({ state: "detached" });
-  for (let n = 0; page.workers().length && n < 100; n += 1) await page.waitForTimeout(20);
-  assert.equal(page.workers().length, 0, "the worker is gone");
+  await workersGone(page);
   await goal(page, "leaders >= 1");
   await search(page);
   await page.getByText("Yes. The shortest run has 2 steps").waitFor({ timeout: 60_000 });
-  for (let n = 0; page.workers().length && n < 100; n += 1) await page.waitForTimeout(20);
-  assert.equal(page.workers().length, 0, "no worker stays when its work is done");
+  await workersGone(page);
 });
 
 test("the page goes on while the worker searches, also behind another tab", async (t) => {

@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { call, file, harness, started } from "./lib.mjs";
+import { call, file, harness, pauseAt } from "./lib.mjs";
 
-const { open, server } = harness();
+const { open, server, close } = harness();
 const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")
@@ -28,8 +28,7 @@ const shownEvents = (page) => page.evaluate(() => window.wavetank.state().events
 
 /** A run with something in it, paused. */
 async function busy(page) {
-  await call(page, "pause");
-  await call(page, "runFor", 1500);
+  await pauseAt(page, 1500);
   await call(page, "act", { submit: { op: { put: { key: "x", value: "<b>1</b>" } } } });
   await call(page, "runFor", 300);
   await call(page, "act", { crash: { server: "S2" } });
@@ -40,16 +39,20 @@ async function busy(page) {
 /** Opens the dialog and gives the link that stands in it. */
 async function shared(page, ...choices) {
   await page.click('[data-do="share"]');
-  for (const choice of choices) await page.getByLabel(choice).check();
   await page.waitForSelector(".share-link input");
-  // Another choice is packed anew.
-  await page.waitForTimeout(150);
+  for (const choice of choices) {
+    if (await page.getByLabel(choice).isChecked()) continue;
+    const before = await page.inputValue(".share-link input");
+    await page.getByLabel(choice).check();
+    // Another choice is packed anew.
+    await page.waitForFunction((before) => document.querySelector(".share-link input").value !== before, before);
+  }
   return page.inputValue(".share-link input");
 }
 
 /** Waits until the run is where it was to be opened. */
 const arrived = (page, events) =>
-  page.waitForFunction((events) => window.wavetank.state().events === events, events, { timeout: 15_000 });
+  page.waitForFunction((events) => window.wavetank.state().events === events, events);
 
 test("a copied link opens the same run in a browser that has never seen it", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3", permissions: ["clipboard-read", "clipboard-write"] });
@@ -99,7 +102,7 @@ test("a link opens where it was said, and plays if it was said", async (t) => {
   await atStart.waitForTimeout(400);
   assert.equal(await shownEvents(atStart), 0, "it is paused");
   const playing = await fresh("at the start", "playing");
-  await playing.waitForFunction(() => window.wavetank.state().events > 0, null, { timeout: 10_000 });
+  await playing.waitForFunction(() => window.wavetank.state().events > 0);
   // Somewhere in the middle: what comes after is in the link as well.
   const before = await page.evaluate(() => window.wavetank.events(0).find(({ what }) => what.acted)?.id);
   assert.ok(before > 0 && before < events);
@@ -179,12 +182,13 @@ test("a broken link says what is wrong, and the run of the address begins", asyn
   ];
   for (const [text, words] of broken) {
     const page = await open(t, { query: `?seed=11&servers=3#${text}` });
+    await page.locator(".notice").first().waitFor();
     assert.match(await notices(page).textContent(), words, text.slice(0, 60));
     const { seed, servers } = await call(page, "state");
     assert.equal(seed, "11");
     assert.equal(servers.length, 3);
     assert.equal(await page.evaluate(() => location.hash), `#${text}`, "it can still be mended");
-    await page.context().close();
+    await close(page);
   }
 });
 
@@ -273,7 +277,7 @@ test("a wrong file says what is wrong, and what runs goes on", async (t) => {
   ];
   for (const [name, buffer, words] of wrong) {
     await page.setInputFiles('input[type="file"]', { name, mimeType: "application/octet-stream", buffer });
-    await page.waitForFunction((words) => new RegExp(words).test(document.querySelector(".notices").textContent), words.source, { timeout: 3000 }).catch(async () => assert.match(await notices(page).textContent(), words, name));
+    await page.waitForFunction((words) => new RegExp(words).test(document.querySelector(".notices").textContent), words.source).catch(async () => assert.match(await notices(page).textContent(), words, name));
     assert.equal(await page.locator(".notices img").count(), 0);
     assert.equal(await call(page, "digest"), digest);
   }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness } from "./lib.mjs";
+import { SIZES, THEMES, call, harness, started, steadyFrames } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -277,7 +277,7 @@ test("a hidden tape stays hidden, and comes back", async (t) => {
   await does(page, "tape").click();
   assert.equal(await tape(page).count(), 0);
   await page.reload();
-  await page.waitForSelector("#boot", { state: "detached" });
+  await started(page);
   assert.equal(await tape(page).count(), 0);
   await does(page, "tape").click();
   assert.equal(await tape(page).count(), 1);
@@ -303,7 +303,8 @@ for (const theme of THEMES) {
 }
 
 test("in a crowd of messages, clock, tape and arcs take turns, and a pause brings all of them up to date", async (t) => {
-  const page = await ran(t, 10_000, { query: "?servers=9&seed=3&latency=450-550&election=3000-6000&heartbeat=40" });
+  // Where frames are slow, the text does not wait for its turn.
+  const page = await ran(t, 10_000, { query: "?servers=9&seed=3&latency=450-550&election=3000-6000&heartbeat=40", prepare: steadyFrames });
   assert.ok((await state(page)).messages.length > 150);
   await call(page, "speed", 0.05);
   await call(page, "play");

@@ -3,16 +3,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness, showPanel, started } from "./lib.mjs";
+import { SIZES, THEMES, call, harness, pauseAt, showPanel, started } from "./lib.mjs";
 
-const { open } = harness();
+const { open, close } = harness();
 
 const caption = (page) => page.locator(".caption-text");
 
 test("the caption tells who was elected by whom, and why", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   await caption(page).getByText(/^S\d becomes leader in term 1 with the votes of .*, 3 of 5 servers\.$/).waitFor();
   await page.getByRole("button", { name: "Why?" }).click();
   await page.locator(".details .feed-guards li").first().waitFor();
@@ -31,8 +30,7 @@ test("a time stays on one line in the caption and in the story", async (t) => {
 
 test("heartbeats are no news, a crash is", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   await caption(page).getByText(/becomes leader/).waitFor();
   const before = await caption(page).innerText();
   await call(page, "runFor", 500);
@@ -44,8 +42,7 @@ test("heartbeats are no news, a crash is", async (t) => {
 
 test("the story folds the heartbeats since its last row into one line", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 600);
+  await pauseAt(page, 600);
   const line = page.getByText("Since then, only routine events such as heartbeats.");
   await line.waitFor();
   await call(page, "do", "crash-leader");
@@ -58,8 +55,7 @@ test("the story folds the heartbeats since its last row into one line", async (t
 
 test("two leaders are said to be allowed", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   const [leader] = await page.evaluate(() => window.wavetank.state().leaders);
   const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
   await call(page, "act", { partition: { groups: [[leader, others[0]], others.slice(1)] } });
@@ -69,6 +65,8 @@ test("two leaders are said to be allowed", async (t) => {
 
 test("every example opens, and says nothing of trouble", async (t) => {
   const page = await open(t, { query: "?seed=7" });
+  // A run that plays changes by itself, as if the first example had opened.
+  await call(page, "pause");
   await showPanel(page, "Examples");
   const names = await page.locator("[data-example]").evaluateAll((all) => all.map((it) => it.dataset.example));
   assert.ok(names.length >= 16);
@@ -94,8 +92,7 @@ for (const theme of THEMES) {
 
 test("the invitation begins with three offers on one line, and each takes one click", async (t) => {
   const page = await open(t, { query: "?seed=7", size: SIZES.tablet });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   const invitation = page.locator(".invitation");
   const offer = (name) => invitation.getByRole("button", { name });
   assert.ok((await invitation.boundingBox()).height <= 26);
@@ -112,8 +109,7 @@ test("an invitation leads from one thing to the next, and is gone for good once 
   const page = await open(t, { query: "?seed=7" });
   const offer = (name) => page.locator(`.invitation[data-offer=${name}]`).waitFor();
   await offer("write");
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   await page.getByRole("textbox", { name: /^Client request/ }).fill("x=1");
   await page.keyboard.press("Enter");
   await call(page, "runFor", 300);
@@ -175,8 +171,7 @@ const stands = (page, stop) =>
 for (const size of [{ width: 320, height: 568 }, { width: 390, height: 844 }, { width: 768, height: 1024 }]) {
   test(`on a phone the page does not scroll, and a sheet has three heights, at ${size.width} × ${size.height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size, touch: true });
-    await call(page, "pause");
-    await call(page, "runFor", 400);
+    await pauseAt(page, 400);
     const scrolls = () => page.evaluate(() => {
       const { scrollHeight, scrollWidth } = document.documentElement;
       return [scrollWidth - innerWidth, scrollHeight - innerHeight];
@@ -238,8 +233,7 @@ test("what concerns files is in one menu, which closes once something is chosen"
 
 test("a message can be chosen while it moves", async (t) => {
   const page = await open(t, { query: "?seed=7&latency=100" });
-  await call(page, "pause");
-  await call(page, "runFor", 500);
+  await pauseAt(page, 500);
   const slowest = await page.getByLabel("speed").getAttribute("min");
   await page.getByLabel("speed").fill(slowest);
   const message = page.locator(".packet").first();
@@ -329,8 +323,7 @@ test("while the sides of a partition are chosen, only one button says that it cu
 
 test("a right click offers what can be done to a server, a link or a message, beside the pointer", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   const menu = page.locator(".at-pointer");
   const { x, y, width, height } = await page.locator(".server[data-server=S3]").boundingBox();
   const at = { x: x + width / 2, y: y + height / 3 };
@@ -355,6 +348,8 @@ test("a right click offers what can be done to a server, a link or a message, be
 
 test("a term in the details explains itself in full, over everything", async (t) => {
   const page = await open(t, { query: "?seed=7" });
+  // An election would move the term from under the pointer.
+  await pauseAt(page, 400);
   await page.locator(".server[data-server=S3]").click();
   const term = page.locator(".details .term").first();
   await term.hover();
@@ -370,8 +365,7 @@ test("a term in the details explains itself in full, over everything", async (t)
 
 test("what stands under the stage stays while somebody points at it, and votes that are split are announced", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   const caption = page.locator(".caption-text");
   const before = await caption.innerText();
   await caption.hover();
@@ -386,8 +380,7 @@ test("what stands under the stage stays while somebody points at it, and votes t
 /** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */
 async function lost(t, { off = [], ...options } = {}) {
   const page = await open(t, { query: "?seed=7", ...options });
-  await call(page, "pause");
-  await call(page, "runFor", 1000);
+  await pauseAt(page, 1000);
   const [leader] = (await call(page, "state")).leaders;
   const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
   await call(page, "act", { partition: { groups: [[leader, others[0]], others.slice(1)] } });
@@ -573,9 +566,12 @@ test("a run begun anew opens as the first one did, and to undo nothing leads bac
   await page.waitForFunction(() => /^1\/50/.test(document.querySelector(".speed-text").textContent));
   await call(page, "act", { submit: { op: { put: { key: "mine", value: "1" } } } });
   // Until a server stands for election it is faster, which is soon over.
-  const faster = page.waitForFunction(() => !/^1\/50/.test(document.querySelector(".speed-text").textContent), null, { polling: "raf" });
+  await page.locator(".speed-text").evaluate((speed) => {
+    const note = () => (window.faster ||= !/^1\/50/.test(speed.textContent));
+    new MutationObserver(note).observe(speed, { subtree: true, childList: true, characterData: true });
+  });
   await page.keyboard.press("0");
-  await faster;
+  await page.waitForFunction(() => window.faster);
   await page.keyboard.press("Control+z");
   await page.waitForFunction(() => window.wavetank.recording().actions.length === 1);
 });
@@ -646,8 +642,7 @@ test("a rule that is turned off is named in words, with the ways to see why it i
 for (const reducedMotion of [false, true]) {
   test(`a commit is emphasised ${reducedMotion ? "nowhere under reduced motion" : "once, in the leader's log"}`, async (t) => {
     const page = await open(t, { query: "?seed=7", reducedMotion });
-    await call(page, "pause");
-    await call(page, "runFor", 400);
+    await pauseAt(page, 400);
     const { id } = (await call(page, "state")).servers.find(({ role }) => role === "leader");
     await page.locator(".log-scroller").evaluate((logs) => {
       window.emphasised = [];
@@ -670,7 +665,7 @@ test("on tall phones the sheet leaves the input field free", async (t) => {
     const page = await open(t, { size: { width, height }, touch: true, query: "?seed=7" });
     const [field, sheet] = await Promise.all([".ask input", ".rail"].map((it) => page.locator(it).boundingBox()));
     assert.ok(field.y + field.height <= sheet.y, JSON.stringify({ height, field, sheet }));
-    await page.close();
+    await close(page);
   }
 });
 
@@ -684,8 +679,7 @@ test("the export dialog offers the reference of its formats, also under a sub-pa
 
 test("caption and story tell of an election that lies a minute of heartbeats back", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 400);
+  await pauseAt(page, 400);
   const [first] = (await call(page, "state")).leaders;
   await call(page, "act", { crash: { server: first } });
   await call(page, "runFor", 60_000);
