@@ -367,6 +367,8 @@ test("with a network a new version is shown at once, and nothing of the old one 
   await started(page);
   const wasm = await page.locator("meta[name=page-wasm]").getAttribute("content");
   assert.ok((await readdir(folder)).includes(wasm.replace("./", "")), "the new one");
+  // Chromium looks for a new service worker only once the page is idle.
+  await call(page, "pause");
   await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
   // The old version goes when no tab shows it any more. A tab that opened the page too early would keep it in use.
   const again = await page.context().newPage();

@@ -296,16 +296,23 @@ test("on a phone, a finger drags a server away", async (t) => {
 
 test("with reduced motion nothing travels: messages stand at steps of their way", async (t) => {
   const page = await open(t, { query: "?seed=7", reducedMotion: true, prepare: steadyFrames });
+  await pauseAt(page, 160);
+  await call(page, "speed", 0.02);
+  await call(page, "play");
   await page.waitForFunction(() => window.wavetank.state().messages.length > 0);
   const places = await page.evaluate(async () => {
     const seen = new Set();
-    for (let frame = 0; frame < 90; frame += 1) {
-      const message = document.querySelector('[aria-label^="AppendEntries"], [aria-label^="RequestVote"]');
-      if (message) seen.add(message.closest("[transform]")?.getAttribute("transform"));
-      await new Promise((done) => requestAnimationFrame(done));
-    }
+    // While time goes by, messages are painted onto the canvas beside the stage.
+    const context = document.querySelector(".stage + canvas").getContext("2d");
+    const drawImage = context.drawImage.bind(context);
+    context.drawImage = (image, x, y, width, height) => {
+      seen.add(`${Math.round(x + width / 2)} ${Math.round(y + height / 2)}`);
+      drawImage(image, x, y, width, height);
+    };
+    for (let frame = 0; frame < 90; frame += 1) await new Promise((done) => requestAnimationFrame(done));
     return [...seen].length;
   });
+  assert.ok(places > 0, "messages are painted");
   assert.ok(places < 45, `${places} different places in 90 frames: that is travel, not steps`);
 });
 
