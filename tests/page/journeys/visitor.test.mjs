@@ -41,7 +41,7 @@ test("examples and lessons: Figure 8 is stepped through, and a challenge is solv
     }
   }
   await lesson.getByText("Done in 4").waitFor();
-  assert.deepEqual((await state(page)).leaders.sort(), ["S1", "S2"]);
+  assert.deepEqual((await state(page)).leaders.toSorted(), ["S1", "S2"]);
 });
 
 test("share: a link opens the same run where nothing is stored", async (t) => {
