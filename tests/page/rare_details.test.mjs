@@ -1,4 +1,5 @@
-// What the details, the state table and the stage say in states that a run seldom stops in.
+// What the details, the state table and the stage say in states that a run seldom stops in. Wording that needs no
+// browser is tested in src/ui/panels/details/tests.rs.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -68,136 +69,50 @@ async function selectMessage(page, pattern) {
   await page.locator(".table-wrap .messages button").nth(row).click();
 }
 
-const MOMENT = /^\d+\.\d+ ms$/;
-
-test("the details follow a read: its mode, the heartbeat round, the lease and a follower's ReadIndex", async (t) => {
-  const page = await atStart(t, "&lease=yes&stickiness=yes&checkQuorum=yes");
-  // With these options, servers that have just started refuse their votes for the shortest election timeout.
-  await runFor(page, 151);
-  await act(page, timeOut("S1"));
-  await runFor(page, 149);
+test("the clients' lanes show a read that waits, and the details the rule by which a leader stepped down", async (t) => {
+  const page = await elected(t, "&checkQuorum=yes");
   await act(page, get("readIndex"), put("1"));
   await turnTo(page, "Clients");
   await says(page.locator(".lanes"), "1 queued");
   await says(page.locator(".lane-text"), "x? (ReadIndex): waiting, attempt 1");
   await page.locator(".lanes").getByRole("button", { name: "C1", exact: true }).click();
-  await shows(page, { Since: "300.00 ms", Attempts: "1" });
+  await shows(page, { Since: "150.00 ms", Attempts: "1" });
   await selectMessage(page, /"get"/);
   await shows(page, { "Read mode": "ReadIndex" });
-  await runFor(page, 16);
-  await server(page, "S1").click();
-  await shows(page, { "Pending reads": /^1 \(heartbeat round \d+ of \d+ confirmed\)$/, "Lease until": MOMENT, "CheckQuorum timer": /\d ms/ });
-  await selectMessage(page, /"appendEntries"/);
-  await shows(page, { "Heartbeat round": /^[1-9]\d*$/ });
-  await server(page, "S2").click();
-  await shows(page, { "Leader presumed alive": /^until [\d.]+ ms \(D4\.2\.3, D9\.6\)$/ });
 
   await runFor(page, 200);
-  await act(page, get("follower", "S2"));
-  await selectMessage(page, /"readIndex":/);
-  await shows(page, { Request: "how far must I apply my log before I answer a read?" });
-  await selectMessage(page, /"readIndexReply"/);
-  await shows(page, { Reply: "apply the log up to index 2 first" });
-  await runFor(page, 100);
-  await act(page, get("follower", "S2"), { stepDown: { server: "S1" } });
-  await selectMessage(page, /"readIndexReply"/);
-  await shows(page, { Reply: "not the leader in the request's term" });
-});
-
-test("the details follow a PreVote, a leadership transfer, and a leader that loses its quorum", async (t) => {
-  const page = await atStart(t, "&preVote=yes&checkQuorum=yes");
-  await act(page, timeOut("S1"));
-  await server(page, "S1").click();
-  await says(details(page), /^PreVotes/);
-  await selectMessage(page, /"preVote"/);
-  await shows(page, { "Election term": "1" });
-  await runFor(page, 150);
-
-  await act(page, { transfer: { to: "S2" } });
-  await server(page, "S1").click();
-  await shows(page, { "Transferring leadership to": "S2, which was told to start an election (D3.10)", "Transfer timeout": /450\.00 ms/ });
-  await selectMessage(page, /"timeoutNow"/);
-  await shows(page, { Request: "S2 should start an election at once" });
-  await selectMessage(page, /"requestVote"/);
-  await shows(page, { "Leadership transfer": "yes, requested by the leader" });
-
-  await runFor(page, 100);
-  await act(page, { crash: { server: "S1" } }, { crash: { server: "S3" } });
+  await act(page, { crash: { server: "S2" } }, { crash: { server: "S3" } });
   await runFor(page, 700);
-  await server(page, "S2").click();
-  await details(page).getByRole("button", { name: "Why did S2 stop being leader?" }).click();
+  await server(page, "S1").click();
+  await details(page).getByRole("button", { name: "Why did S1 stop being leader?" }).click();
   await says(details(page), /^Rule: .+ \(D6\.2\)\.$/);
 });
 
-test("the details follow a new server that catches up, and its snapshot", async (t) => {
-  const page = await elected(t, "&catchUpRounds=10&snapshotChunk=4");
-  await act(page, put("1"));
-  await runFor(page, 150);
-  await act(page, { snapshot: { server: "S1" } });
-  await runFor(page, 10);
-  await turnTo(page, "State");
-  await says(page.locator(".state-table"), /^1 to 2$/);
+test("the details say when an entry is acknowledged nowhere, and when an entry or a server is not there", async (t) => {
+  const page = await elected(t, "&election=20000-30000");
+  await act(page, { partition: { groups: [["S1"], ["S2", "S3"]] } }, put("1", "S1"), timeOut("S2"));
+  await runFor(page, 100);
+  await page.locator('[data-log=S1] [data-index="2"]').click();
+  await says(details(page), "none at the moment");
+  await call(page, "seek", { ms: 100 });
+  await says(details(page), "This entry is not in the log at this moment.");
 
-  // Without its followers S1 cannot commit that S4 is a learner, so the change waits although S4 has caught up.
-  await act(page, { crash: { server: "S2" } }, { crash: { server: "S3" } }, { boot: { server: "S4" } }, { change: { change: { add: "S4" } } });
-  await server(page, "S1").click();
-  await shows(page, { "Catching up": /^\{?S4\}?: round 1, up to index 3$/, "Catch-up round timeout": /460\.00 ms/ });
-  await selectMessage(page, /"more"/);
-  await shows(page, { Reply: "send more, from byte 4" });
-  await runFor(page, 1000);
-  await server(page, "S1").click();
-  await shows(page, { "Catching up": /S4\}?: done; the change ‘.*S4.*’ is next$/ });
-
+  await call(page, "seek", "end");
+  await act(page, { boot: { server: "S4" } });
   await server(page, "S4").click();
   await call(page, "seek", { ms: 100 });
   await says(details(page), "This server does not exist at this moment.");
 });
 
-test("the details say why a client's request was refused, and that it failed", async (t) => {
-  const page = await atStart(t, "&election=20000-30000&backtrack=hints&clientAttempts=1");
-  await act(page, put("1"));
-  await selectMessage(page, /"notLeader"/);
-  await shows(page, { Reply: "not the leader; no leader is known" });
-  await runFor(page, 1000);
-  await turnTo(page, "Clients");
-  await page.locator(".lanes").getByRole("button", { name: "C1", exact: true }).click();
-  await says(details(page), /: ✕ failed$/);
-
-  await act(page, timeOut("S1"));
+test("the page shows the register, a snapshot, and a disk's faults", async (t) => {
+  const page = await elected(t);
+  await act(page, { propose: { server: "S1", op: { set: { value: "3" } } } });
   await runFor(page, 150);
-  await act(page, put("2", "S2"));
-  await selectMessage(page, /"notLeader"/);
-  await shows(page, { Reply: "not the leader; try S1" });
-
-  // S1 appends the request as entry 2 while it is cut off; two later leaders have other entries from there on.
-  await act(page, { partition: { groups: [["S1"], ["S2", "S3"]] } }, timeOut("S2"));
-  await runFor(page, 100);
-  await page.locator('[data-log=S1] [data-index="2"]').click();
-  await says(details(page), "none at the moment");
-  await act(page, timeOut("S3"));
-  await runFor(page, 100);
-  await act(page, "heal");
-  await selectMessage(page, /"mismatch"/);
-  await says(details(page), "conflict: term 1 starts at index 1");
-  await selectMessage(page, /"erased"/);
-  await shows(page, { Reply: "another entry was committed in its place" });
-
-  await page.locator('[data-log=S1] [data-index="2"]').click();
-  await call(page, "seek", { ms: 100 });
-  await says(details(page), "This entry is not in the log at this moment.");
-});
-
-test("a server's details show a session until it expires, the register, and the disk's faults", async (t) => {
-  const page = await elected(t, "&sessions=yes&sessionLife=2");
-  await act(page, put("1"));
-  await selectMessage(page, /"session":true/);
-  await says(details(page), "yes; should take effect at most once");
-  await runFor(page, 100);
+  await act(page, { snapshot: { server: "S1" } });
+  await runFor(page, 10);
+  await turnTo(page, "State");
+  await says(page.locator(".state-table"), /^1 to 2$/);
   await server(page, "S1").click();
-  await says(details(page), "last command: no. 2; expires after 2 entries without a new command");
-  await act(page, ...["1", "2", "3"].map((value) => ({ propose: { server: "S1", op: { set: { value } } } })));
-  await runFor(page, 100);
-  await says(details(page), "expired; last command: no. 2");
   await shows(page, { "(register)": "3" });
 
   await details(page).getByText("Snapshot, disk and clock").click();

@@ -14,7 +14,7 @@ const FOLDERS: [&str; 2] = ["src/ui/picture", "src/ui/panels"];
 pub fn check() -> Outcome {
     let files = FOLDERS.into_iter().map(project::rust_files).collect::<Outcome<Vec<_>>>()?;
     let mut count = 0;
-    for (file, text) in files.concat() {
+    for (file, text) in files.concat().into_iter().filter(|(file, _)| !file.ends_with("tests.rs")) {
         let (found, what) = if file.ends_with("source.rs") {
             (lines(&text, is_drawing), "draws: return plain data, and leave the drawing to the component")
         } else {

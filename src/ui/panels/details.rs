@@ -6,6 +6,8 @@ mod message;
 mod send;
 mod server;
 mod source;
+#[cfg(test)]
+mod tests;
 
 use crate::i18n::{Arg, say};
 use crate::raft::ServerId;

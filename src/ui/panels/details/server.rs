@@ -1,7 +1,7 @@
 //! A server in full: its state, its faults, its place in the cluster, what it knows of the others.
 
 mod disk;
-mod source;
+pub(super) mod source;
 
 use super::lines_html;
 use super::send::sends;

@@ -98,24 +98,26 @@ pub fn delivery(tank: &Tank, name: PacketName) -> Option<(EventId, Option<Packet
 
 /// What a client knows, and its requests.
 pub fn client_lines(tank: &Tank, id: ClientId) -> Option<Vec<Line>> {
-    tank.with(|run| {
-        let client = run.world().clients().iter().find(|client| client.id == id)?;
-        let mut lines: Vec<Line> = vec![
-            line(say!("panel-line-believed"), client.target),
-            line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),
-        ];
-        if let Some(call) = &client.call {
-            lines.push(line(say!("panel-line-operation"), clip(&call.op.to_string(), 60)));
-            lines.push(line(say!("panel-line-since"), Arg::Moment(call.called_us)));
-            lines.push(line(say!("panel-line-attempts"), call.attempts));
-        }
-        lines.push(line(say!("panel-line-queue"), client.queue.len()));
-        for done in client.finished.iter().rev() {
-            let text = format!("{}: {}", clip(&done.op.to_string(), 40), outcome_text(&done.outcome));
-            lines.push(line(say!("panel-line-request-number", number = done.serial), text));
-        }
-        Some(lines)
-    })
+    tank.with(|run| client_lines_in(run, id))
+}
+
+pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<Line>> {
+    let client = run.world().clients().iter().find(|client| client.id == id)?;
+    let mut lines: Vec<Line> = vec![
+        line(say!("panel-line-believed"), client.target),
+        line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),
+    ];
+    if let Some(call) = &client.call {
+        lines.push(line(say!("panel-line-operation"), clip(&call.op.to_string(), 60)));
+        lines.push(line(say!("panel-line-since"), Arg::Moment(call.called_us)));
+        lines.push(line(say!("panel-line-attempts"), call.attempts));
+    }
+    lines.push(line(say!("panel-line-queue"), client.queue.len()));
+    for done in client.finished.iter().rev() {
+        let text = format!("{}: {}", clip(&done.op.to_string(), 40), outcome_text(&done.outcome));
+        lines.push(line(say!("panel-line-request-number", number = done.serial), text));
+    }
+    Some(lines)
 }
 
 /// How far a client's last request has got. It is cheap to read; the life of the request is not.

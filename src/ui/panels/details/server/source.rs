@@ -37,63 +37,65 @@ pub struct Peer {
 
 /// A server as it is now, if there is one of this id.
 pub fn facts(tank: &Tank, id: ServerId) -> Option<ServerFacts> {
-    tank.with(|run| {
-        let world = run.world();
-        let server = world.server(id)?;
-        let node = &server.node;
-        let brief = server.brief();
-        let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), Arg::from);
-        let mut lines: Vec<Line> = vec![line(say!("panel-line-state"), state_words(server))];
-        let (mut kept, mut memory): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
-        // What it knew went with its disk.
-        if !server.retired {
-            lines.push(line(say!("panel-line-believed"), some(brief.leader)));
-            lines.extend(timer_lines(run, server));
-            let disk = &server.disk.durable;
-            let end = |index, term| Arg::from(say!("panel-log-end", index, term));
-            let both = |disk: Arg, memory: Arg| {
-                let same = disk == memory || !server.up;
-                if same { disk } else { say!("panel-on-disk", disk, memory).into() }
-            };
-            kept.push(line("currentTerm", both(disk.hard.term.into(), brief.term.into())));
-            kept.push(line("votedFor", both(some(disk.hard.voted_for), some(brief.voted_for))));
-            let on_disk = end(disk.log.last_index(), disk.log.last_term());
-            kept.push(line(say!("panel-line-last"), both(on_disk, end(brief.last_index, brief.last_term))));
-            kept.extend(snapshot_line(server));
-            if server.up {
-                memory.push(line("commitIndex", brief.commit));
-                memory.push(line("lastApplied", brief.applied));
-                memory.extend(leader_lines(server));
-                memory.extend(membership_lines(server));
-                memory.extend(machine_lines(server));
-            }
+    tank.with(|run| facts_in(run, id))
+}
+
+pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
+    let world = run.world();
+    let server = world.server(id)?;
+    let node = &server.node;
+    let brief = server.brief();
+    let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), Arg::from);
+    let mut lines: Vec<Line> = vec![line(say!("panel-line-state"), state_words(server))];
+    let (mut kept, mut memory): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
+    // What it knew went with its disk.
+    if !server.retired {
+        lines.push(line(say!("panel-line-believed"), some(brief.leader)));
+        lines.extend(timer_lines(run, server));
+        let disk = &server.disk.durable;
+        let end = |index, term| Arg::from(say!("panel-log-end", index, term));
+        let both = |disk: Arg, memory: Arg| {
+            let same = disk == memory || !server.up;
+            if same { disk } else { say!("panel-on-disk", disk, memory).into() }
+        };
+        kept.push(line("currentTerm", both(disk.hard.term.into(), brief.term.into())));
+        kept.push(line("votedFor", both(some(disk.hard.voted_for), some(brief.voted_for))));
+        let on_disk = end(disk.log.last_index(), disk.log.last_term());
+        kept.push(line(say!("panel-line-last"), both(on_disk, end(brief.last_index, brief.last_term))));
+        kept.extend(snapshot_line(server));
+        if server.up {
+            memory.push(line("commitIndex", brief.commit));
+            memory.push(line("lastApplied", brief.applied));
+            memory.extend(leader_lines(server));
+            memory.extend(membership_lines(server));
+            memory.extend(machine_lines(server));
         }
-        if let Some((from, at_us)) = server.heard {
-            lines.push(line(say!("panel-line-heard"), say!("panel-heard", from, at = Arg::Moment(at_us))));
-        }
-        lines.extend(disk_lines(world, server));
-        if !server.waiting.is_empty() {
-            lines.push(line(say!("panel-line-waiting"), say!("panel-waiting", count = server.waiting.len())));
-        }
-        let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
-        let peers = world.ids().filter(|peer| *peer != id).map(|peer| Peer {
-            id: peer,
-            progress: node
-                .progress(peer)
-                .filter(|_| node.configuration().members().contains(peer))
-                .map(|p| (p.next, p.matched, mode_text(server, peer, p.mode))),
-            cut_to: cut(id, peer),
-            cut_from: cut(peer, id),
-        });
-        Some(ServerFacts {
-            lines,
-            kept,
-            memory,
-            peers: peers.collect(),
-            disk: DiskFacts::of(world, server),
-            store: server.store.iter().map(|(k, v)| (clip(k, 24), clip(v, 48))).take(12).collect(),
-            leads: server.up && brief.role == RoleName::Leader,
-        })
+    }
+    if let Some((from, at_us)) = server.heard {
+        lines.push(line(say!("panel-line-heard"), say!("panel-heard", from, at = Arg::Moment(at_us))));
+    }
+    lines.extend(disk_lines(world, server));
+    if !server.waiting.is_empty() {
+        lines.push(line(say!("panel-line-waiting"), say!("panel-waiting", count = server.waiting.len())));
+    }
+    let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
+    let peers = world.ids().filter(|peer| *peer != id).map(|peer| Peer {
+        id: peer,
+        progress: node
+            .progress(peer)
+            .filter(|_| node.configuration().members().contains(peer))
+            .map(|p| (p.next, p.matched, mode_text(server, peer, p.mode))),
+        cut_to: cut(id, peer),
+        cut_from: cut(peer, id),
+    });
+    Some(ServerFacts {
+        lines,
+        kept,
+        memory,
+        peers: peers.collect(),
+        disk: DiskFacts::of(world, server),
+        store: server.store.iter().map(|(k, v)| (clip(k, 24), clip(v, 48))).take(12).collect(),
+        leads: server.up && brief.role == RoleName::Leader,
     })
 }
 
