@@ -4,9 +4,9 @@
 //! transforms of what moves, as a function of virtual time. A view is a function of the world at a
 //! moment, the trace and the selection.
 //!
-//! Its floors, from the ground up; each imports only from those below it (`cargo xtask check`):
+//! Its layers, from the bottom up; each imports only from those below it (`cargo xtask check`):
 //!
-//! | floor | what it is |
+//! | layer | what it is |
 //! |---|---|
 //! | `browser` | what the browser can do: no run, no component |
 //! | `words` | names and short texts for what is shown |

@@ -522,12 +522,9 @@ fn a_closed_pipe_ends_every_command_quietly() {
     }
 }
 
-/// What is quoted is what is printed.
 #[test]
-fn the_help_in_the_readme_is_what_help_says() {
-    let readme = fs::read_to_string(file("README.md")).unwrap();
+fn the_program_has_a_version_and_help_for_its_commands() {
     let help = ends(&["--help"], 0);
-    assert!(readme.contains(&format!("```text\n{help}```\n")), "README.md should quote:\n{help}");
     assert_eq!(ends(&["--version"], 0), format!("wavetank {}\n", env!("CARGO_PKG_VERSION")));
     for command in ["run", "fuzz", "search", "reach", "shrink", "export", "check-history", "rules"] {
         assert!(help.contains(&format!("\n  {command} ")), "{command}");

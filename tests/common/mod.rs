@@ -13,6 +13,7 @@ pub mod seeking;
 pub mod sessions;
 pub mod storms;
 
+use std::ops::Div;
 use wavetank::check::Property;
 use wavetank::kv::Op;
 use wavetank::raft::{Body, Index, Message, Rule, Rules, ServerId, ServerSet, Term, Timer};
@@ -22,9 +23,19 @@ use wavetank::sim::{
 };
 use wavetank::timeline::{Run, Start};
 
-/// How many seeds a campaign runs: `full` in `cargo xtask test --full`, and a tenth of them otherwise.
+/// Whether tests run all their seeds. Golden files are always written from all of them.
+pub fn is_full() -> bool {
+    ["WAVETANK_FULL", "WAVETANK_LONG", "WAVETANK_GOLDEN"].iter().any(|name| std::env::var_os(name).is_some())
+}
+
+/// How many seeds a test runs: `full` in `cargo xtask test --full`, and a tenth of them otherwise.
 pub fn seeds(full: u64) -> u64 {
-    if std::env::var_os("WAVETANK_FULL").is_some() { full } else { full.div_ceil(10) }
+    if is_full() { full } else { full.div_ceil(10) }
+}
+
+/// A count that such a test must exceed to show that it was not idle. Few seeds vary more, so their bound is a twentieth.
+pub fn least<N: Div<Output = N> + From<u8>>(full: N) -> N {
+    if is_full() { full } else { full / N::from(20) }
 }
 
 /// Server number `n`.

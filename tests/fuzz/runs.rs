@@ -328,7 +328,8 @@ fn ten_million_actions_are_refused_before_they_fill_the_memory() {
     drop(many);
     // As many as the text may be long are still too many.
     let many = around(format!("{}{action}", format!("{action},").repeat(800_000)));
-    let why = refuse(&many, 1 << 20).to_string();
+    // The 100,000 that are allowed take 18 MiB.
+    let why = refuse(&many, 32 << 20).to_string();
     assert!(why.contains("more than 100,000 actions"), "{why}");
     // Ten million of something else are none.
     let zeros = around(format!("{}0", "0,".repeat(9_999_999)));

@@ -4,7 +4,6 @@
 mod common;
 
 mod explain;
-mod explore;
 mod formats;
 mod learn;
 mod project;

@@ -2,6 +2,7 @@
 //! one would be noticed. Half of them end for everyone, half for a random majority alone.
 
 use crate::common::storms;
+use crate::common::{least, seeds};
 
 use std::time::Instant;
 use storms::for_seeds;
@@ -142,7 +143,7 @@ fn survive<J: Judge>(seed: u64, make: impl Fn(Checker) -> J) -> (Counts, J) {
 
 #[test]
 fn no_promise_falls_in_two_thousand_storms_and_every_cluster_recovers() {
-    let (begun, seeds) = (Instant::now(), crate::common::seeds(SEEDS));
+    let (begun, seeds) = (Instant::now(), seeds(SEEDS));
     let each = for_seeds(seeds, |seed| {
         if seed % TALLY_EVERY == 0 {
             let (mut counts, judge) = survive(seed, |checker| Tally { checker, counts: Counts::default() });
@@ -244,7 +245,7 @@ impl Watch for Customs {
 
 #[test]
 fn nothing_leaves_a_server_before_what_it_promises_is_on_its_disk() {
-    let counts = for_seeds(400, |seed| {
+    let counts = for_seeds(seeds(400), |seed| {
         let (mut setup, mut actions) = chaos::plan(Seed(seed), 3 + (seed % 3) as u8, STORM_US);
         // Disks so slow that elections overtake them.
         let slow = TimerRange { min_us: 0, max_us: 400_000 + 400_000 * (seed % 4) };
@@ -264,5 +265,5 @@ fn nothing_leaves_a_server_before_what_it_promises_is_on_its_disk() {
     });
     let (looked, waited) = counts.iter().fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
     println!("{looked} messages looked at, {waited} had to wait");
-    assert!(looked > 100_000 && waited > 10_000, "{looked} messages, {waited} waited");
+    assert!(looked > least(100_000) && waited > least(10_000), "{looked} messages, {waited} waited");
 }

@@ -4,7 +4,7 @@
 //! left of the cluster comes together again. Every other storm ends for a random majority only, and for that
 //! Liveness holds.
 //!
-//! `WAVETANK_SEEDS=100000 cargo test --release --test storms campaign_all::` looks at more, and
+//! `WAVETANK_SEEDS=100000 cargo test --release -p storms campaign_all::` looks at more, and
 //! `WAVETANK_SEED=17` at that one alone.
 
 use crate::common::storms;

@@ -8,6 +8,7 @@
 mod judge;
 mod witness;
 
+use crate::common::seeds;
 use wavetank::explore::{Ending, Plan, Script, subside, weather};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::World;
@@ -36,7 +37,7 @@ fn storm(plan: Plan, seed: u64, off: Rules) -> Witness {
 
 /// Storms for these rules off, each with seeds of its own.
 fn holds(cases: &[(Option<Rule>, u64)]) {
-    let usual = if std::env::var_os("WAVETANK_LONG").is_some() { 20 } else { 2 };
+    let usual = if std::env::var_os("WAVETANK_LONG").is_some() { 20 } else { seeds(2) };
     let seeds = asked("WAVETANK_CLAIMS_SEEDS", usual);
     let (mut wrong, mut claims) = (Vec::new(), 0);
     for &(rule, first) in cases {
@@ -81,7 +82,7 @@ fn what_is_said_is_so_with_each_rule_off_second_half() {
 fn two_leaders_of_a_term_are_said_to_be_elected_only_where_they_were() {
     let (mut found, mut wrong) = (0, Vec::new());
     for (seed, rule) in
-        (0..40).flat_map(|seed| [(seed, Rule::StepDownOnHigherTerm), (seed, Rule::OneVotePerTerm)])
+        (0..seeds(40)).flat_map(|seed| [(seed, Rule::StepDownOnHigherTerm), (seed, Rule::OneVotePerTerm)])
     {
         let witness = storm(Plan::Figure2, seed, Rules::without(&[rule]));
         found += witness.two_leaders;

@@ -113,7 +113,8 @@ fn every_two_features_work_together() {
     for (cell, row) in cells.iter().zip(&rows) {
         println!("{cell}: {} storms, {} failed; {}", row.storms, row.failed.len(), row.held);
         wrong.extend(row.failed.iter().map(|(storm, told)| format!("{cell}, storm {storm}: {told}")));
-        if number("WAVETANK_STORM").is_none() {
+        // Fewer storms may miss a premise by chance.
+        if each >= STORMS {
             wrong.extend(row.never_held(*cell).iter().map(|premise| format!("{cell}: never {premise}")));
         }
     }

@@ -22,7 +22,7 @@ fn plain() -> Search {
 }
 
 fn recording(row: &Row) -> Recording {
-    let path = format!("{}/static/together/{}.json", env!("CARGO_MANIFEST_DIR"), row.name());
+    let path = format!("{}/../../static/together/{}.json", env!("CARGO_MANIFEST_DIR"), row.name());
     let text = std::fs::read_to_string(&path).unwrap_or_else(|why| panic!("{path}: {why}"));
     Recording::from_json(&text).unwrap_or_else(|why| panic!("{path}: {why}"))
 }
@@ -36,7 +36,7 @@ fn violates(recording: &Recording, off: &[Rule], property: Property) -> bool {
 
 #[test]
 fn the_document_is_what_the_facts_say() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/together.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/together.md");
     assert_eq!(
         std::fs::read_to_string(path).unwrap(),
         document(&facts()),
@@ -55,7 +55,7 @@ fn every_row_has_a_run_and_needs_both_rules_off() {
             assert!(!violates(&recording, &[rule], row.property), "{}: {rule} alone", row.name());
         }
     }
-    let kept = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/together")).unwrap();
+    let kept = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/together")).unwrap();
     let mut kept: BTreeSet<String> =
         kept.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     assert!(kept.remove("index.json"));
@@ -71,7 +71,7 @@ fn the_index_has_every_row_with_its_par() {
             .to_string()
     };
     let index = format!("[\n{}\n]\n", rows(&facts()).iter().map(line).collect::<Vec<_>>().join(",\n"));
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/static/together/index.json");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/together/index.json");
     if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
         std::fs::write(path, &index).unwrap();
     }

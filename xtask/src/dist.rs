@@ -32,7 +32,7 @@ pub fn dist(options: &Options) -> Outcome {
 
 /// Builds the optimised page into dist/.
 pub fn build(tools: &Tools, way: Way) -> Outcome {
-    step("building the optimised page into dist/", "4 minutes", || {
+    step("building the optimised page into dist/", "10 minutes", || {
         let work = Work::new(tools, way)?;
         work.module()?;
         let whole = work.site("whole", &Pieces::whole(&work))?;

@@ -24,7 +24,7 @@ pub fn serve(options: &Options) -> Outcome {
     let listener = listen(options.value("--port").unwrap_or("8080"))?;
     let release = options.has("--release");
     let tools = if release { setup::site()? } else { setup::wasm_bindgen()? };
-    let about = if release { "2 minutes" } else { "1 minute" };
+    let about = if release { "7 minutes" } else { "3 minutes" };
     let address = listener.local_addr().map_err(|error| format!("the port is lost: {error}."))?;
     println!("xtask: building the page (the first time about {about}) …");
     let build = || if release { dist::whole(&tools) } else { plain(&tools) };

@@ -92,7 +92,7 @@ pub fn wasm_bindgen() -> Outcome<Tools> {
     let folder = project::tools().join(format!("wasm-bindgen-{version}"));
     let bin = folder.join("bin");
     if tool_version(&bin.join("wasm-bindgen")).is_none() {
-        step(&format!("building wasm-bindgen {version} into target/tools"), "1 minute", || {
+        step(&format!("building wasm-bindgen {version} into target/tools"), "2 minutes", || {
             let mut install = cargo();
             // Without `--locked`: its lock file names crates that are not in every registry any more. Without
             // encryption: the only connection that it opens is to a browser on this machine.
@@ -145,9 +145,10 @@ fn fetch() -> Outcome {
     step("fetching the crates of Cargo.lock", "30 seconds", || run(cargo().args(["fetch", "--quiet"])))
 }
 
-/// Tools are built once and run for seconds: what counts is how long building them takes.
+/// Builds wasm-bindgen quickly. Only the crates that read the module are optimised: it runs after every edit.
 fn quick(install: &mut Command) -> &mut Command {
     install
+        .args(["walrus", "wasmparser"].map(|name| format!("--config=profile.release.package.{name}.opt-level=1")))
         .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "64")

@@ -1,27 +1,5 @@
-//! `window.wavetank`: the page for programs. It looks at the same run that the page shows, and acts on
-//! it by the same actions.
-//!
-//! | call | what it does |
-//! |---|---|
-//! | `state()` | the run at this moment, as plain data ([`State`]) |
-//! | `act(action)` | does an [`Action`](crate::sim::Action), as in a recording or in short ([`args`]); returns the number of the event |
-//! | `do(text)` | what a button or key does, by the name of its act: `"play"`, `"crash S1"` |
-//! | `acts()` | everything that can be done: name, what it acts on, key, command of the console, why it would do nothing now |
-//! | `runFor(ms)` | lets so much virtual time go by at once, at most until a promise is broken; returns the time then, in ms |
-//! | `play()`, `pause()` | lets time go by, or stops it |
-//! | `speed(factor)` | sets the speed, in virtual seconds per real second |
-//! | `recording()` | the run so far as data ([`Recording`](crate::timeline::Recording)) |
-//! | `document()` | the run with all its branches ([`Document`](crate::timeline::Document)), as a file has it |
-//! | `seek(to)` | stops time and goes to a moment at once: `"start"`, `"end"`, `{event: 12}` (right after it), `{ms: 1500}`; returns the time there, in ms |
-//! | `load(recording)` | does a recording again; takes an object, or its JSON text |
-//! | `digest()` | the digest of everything that has happened, as 16 hexadecimal digits |
-//! | `events(from)` | the events from that number on, as far as they are kept, at most 1,000 |
-//! | `bench(seconds, {trace, requests})` | runs five servers aside, without showing them; returns simulated seconds per second |
-//!
-//! Errors are JavaScript errors with a `message`, which says what was wrong and what to do, and a
-//! `code`: [`bridge::CODES`].
-//!
-//! [`args`]: crate::js::args
+//! `window.wavetank`, the page's interface for scripts. It reads the run that the page shows, and changes it
+//! by the same actions. `docs/page-api.md` documents every call.
 
 use crate::i18n::{Arg, say};
 use crate::js::bridge::{self, Answer, EVENTS_MAX, error, number, plain};

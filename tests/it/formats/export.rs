@@ -2,8 +2,9 @@
 //! knows no more than `docs/formats.md` says.
 
 // Of the storms' digests nothing is needed here.
-#[allow(dead_code)]
 use crate::common::digests as storms;
+#[allow(dead_code)]
+use crate::common::{least, seeds};
 
 mod golden;
 mod history;
@@ -26,8 +27,8 @@ use wavetank::timeline::{Recording, Run, Start};
 /// The recordings that are exported: storms in Figure 2's world and over all of Raft.
 fn recordings() -> &'static [Recording] {
     static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| {
-        let plain = (0..6).map(|seed| storms::storm(seed).recording());
-        let whole = plain.chain((0..28).map(|seed| storms::storm_of_all(seed).recording()));
+        let plain = (0..seeds(6)).map(|seed| storms::storm(seed).recording());
+        let whole = plain.chain((0..seeds(28)).map(|seed| storms::storm_of_all(seed).recording()));
         let storms = whole.map(|recording| cut(recording, 6_000_000));
         storms.chain([figure_7(Backtracking::StepByOne), figure_7(Backtracking::ConflictHints)]).collect()
     });
@@ -93,7 +94,7 @@ fn an_export_does_exactly_what_the_recording_says() {
         assert!(times.is_sorted());
         events += times.len();
     }
-    assert!(events > 20_000, "the storms are not idle: {events} events");
+    assert!(events > least(20_000), "the storms are not idle: {events} events");
 }
 
 /// A pipe that is closed after so many bytes.

@@ -37,7 +37,7 @@ const SAFE_ALONE: [Rule; 10] = [
 #[test]
 fn what_only_costs_time_is_safe() {
     for rule in SAFE_ALONE {
-        for seed in 0..60 {
+        for seed in 0..common::seeds(60) {
             let plan = if seed % 2 == 0 { chaos::plan } else { chaos::plan_of_all };
             let (mut setup, actions) = plan(Seed(seed), 0, 20_000_000);
             setup.rules_off = Rules::without(&[rule]);

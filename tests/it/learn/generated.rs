@@ -3,6 +3,7 @@
 //!
 //! `WAVETANK_LONG` looks at ten thousand.
 
+use crate::common::seeds;
 use std::collections::HashSet;
 use wavetank::explain::{Scene, sentence};
 use wavetank::explore::Local;
@@ -191,7 +192,7 @@ fn right(quiz: &Quiz, run: &Run) -> Vec<usize> {
 
 #[test]
 fn the_right_answer_is_the_one_that_trying_everything_finds() {
-    let wanted = if long() { 10_000 } else { 150 };
+    let wanted = if long() { 10_000 } else { seeds(150) };
     let (mut asked, mut seed) = (0, 0);
     while asked < wanted {
         seed += 1;

@@ -159,7 +159,7 @@ const INTRODUCTION: &str = "\
 
 Made by `WAVETANK_GOLDEN=write cargo test --test it learn::kill_matrix::`; the same test compares it.
 
-Every rule can be switched off. For each rule there is a recording (`static/broken`) in which a property is violated
+Every rule can be switched off. For each rule but `refuseStaleVoteRequest`, which is harmless, there is a recording (`static/broken`) in which a property is violated
 without it. With the rule on, the same recording reaches a step that the rule refuses, and no property is violated.
 
 The numbers give the order in which properties are violated. The property that the rule protects is in bold.
@@ -178,7 +178,7 @@ fn page(judged: &[Judged]) -> String {
 
 /// Where that a rule is harmless is shown.
 const HARMLESS: &str = "An exhaustive search within small bounds finds no violation, see \
-    `tests/it/explore/search.rs`: `a_vote_for_an_old_term_does_no_harm_within_small_bounds`.";
+    `tests/storms/search.rs`: `a_vote_for_an_old_term_does_no_harm_within_small_bounds`.";
 
 /// Rule × property.
 fn matrix(page: &mut String, judged: &[Judged]) -> std::fmt::Result {

@@ -1,6 +1,7 @@
 //! The judge of histories beside one that goes through everything that can have happened, over thousands of
 //! small random histories with many operations that nobody answered; and the orders that it tells.
 
+use crate::common::seeds;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, HashSet};
@@ -282,7 +283,7 @@ const KINDS: &[(&str, Kind)] = &[
 
 #[test]
 fn verdicts_are_those_of_going_through_everything_and_the_orders_prove_them() {
-    let many = if std::env::var_os("WAVETANK_LONG").is_some() { 50_000 } else { 1500 };
+    let many = if std::env::var_os("WAVETANK_LONG").is_some() { 50_000 } else { seeds(1500) };
     for (name, kind) in KINDS {
         let (mut good, mut bad) = (0, 0);
         for seed in 0..many {

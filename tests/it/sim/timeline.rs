@@ -1,5 +1,6 @@
 //! A run that one goes back and forth in is, at every moment, what a straight replay shows.
 
+use crate::common::seeds;
 use crate::common::seeking;
 
 use seeking::{Compared, seek_everywhere};
@@ -13,7 +14,8 @@ use wavetank::timeline::{
 
 #[test]
 fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
-    let seeds = std::env::var("WAVETANK_SEEDS").ok().and_then(|seeds| seeds.parse().ok()).unwrap_or(400);
+    let seeds =
+        std::env::var("WAVETANK_SEEDS").ok().and_then(|seeds| seeds.parse().ok()).unwrap_or(seeds(400));
     let workers: Vec<_> = (0..2)
         .map(|worker| {
             std::thread::spawn(move || {

@@ -140,7 +140,7 @@ fn agenda(cell: Cell, late: Options, end_us: u64, dice: &mut Dice) -> Agenda {
 fn kept(cell: Cell, storm: u64, recording: &Recording) -> String {
     let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
     let name: String = cell.to_string().replace(" × ", "-").chars().map(plain).collect();
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("target/seams");
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/seams");
     let file = folder.join(format!("{name}-{storm}.json"));
     match std::fs::create_dir_all(&folder).and_then(|()| std::fs::write(&file, recording.to_json())) {
         Ok(()) => format!("the recording: {}", file.display()),

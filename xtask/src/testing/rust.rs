@@ -1,7 +1,7 @@
 //! The phases whose tests are written in Rust.
 
-use super::Selection;
 use super::tally::{Tally, run_rust};
+use super::{Selection, Tier};
 use crate::browser::{self, Browser};
 use crate::run::{Outcome, cargo, line, output, watch};
 use crate::setup::{self, WASM};
@@ -20,6 +20,10 @@ pub fn native(selection: Selection) -> Outcome<Tally> {
 pub fn native_targets(selection: Selection, targets: &[&str]) -> Outcome<Tally> {
     let mut test = cargo();
     test.args(["test", "--no-fail-fast"]).args(NATIVE).args(targets).args(selection.filter);
+    if selection.tier == Tier::Long {
+        // With so many seeds, optimising the tests themselves pays.
+        test.args(["--config", "profile.dev.opt-level=1"]);
+    }
     run_rust(selection.announce(&mut test))
 }
 

@@ -12,12 +12,28 @@ use std::time::Instant;
 /// The page's test files that never wait for their turn.
 const ALWAYS: [&str; 3] = ["late.test.mjs", "released.test.mjs", "sizes.test.mjs"];
 
+/// The native tests that have more seeds in `--full`, in parts of a few minutes.
+const SEEDED: [&str; 11] = [
+    "sim::",
+    "formats::",
+    "learn::",
+    "campaign::",
+    "campaign_all::",
+    "claims::",
+    "endings::",
+    "reach::",
+    "seams::",
+    "random::",
+    "tape::",
+];
+
 const FULL: Selection = Selection { tier: Tier::Full, filter: None, shard: (0, 1) };
 
 #[derive(Debug)]
 enum Job {
     PageFile(PathBuf),
-    AllSeeds,
+    /// The native tests with this in their name, with all their seeds.
+    AllSeeds(&'static str),
     PublishedPackage,
 }
 
@@ -31,7 +47,8 @@ pub fn rest(deadline: Instant) -> Outcome<Tally> {
     let mut tally = node::run_files(FULL, &always, &environment);
 
     let mut jobs: Vec<Job> = others.into_iter().map(Job::PageFile).collect();
-    jobs.extend([Job::AllSeeds, Job::PublishedPackage]);
+    jobs.extend(SEEDED.map(Job::AllSeeds));
+    jobs.push(Job::PublishedPackage);
     let commit = output(command("git").args(["rev-parse", "HEAD"])).unwrap_or_default();
     let first = first_turn(&commit, jobs.len());
     jobs.rotate_left(first);
@@ -40,7 +57,7 @@ pub fn rest(deadline: Instant) -> Outcome<Tally> {
     let in_time = std::iter::from_fn(|| if Instant::now() < deadline { waiting.next() } else { None });
     tally += node::in_parallel(in_time, |job| match job {
         Job::PageFile(file) => node::run_file(FULL, file, &environment),
-        Job::AllSeeds => rust::native_targets(FULL, &["--test", "storms"]),
+        Job::AllSeeds(name) => rust::native_targets(Selection { filter: Some(name), ..FULL }, &["--tests"]),
         Job::PublishedPackage => node::package(FULL),
     });
     // How many tests a job has is known only once it has run, so each counts as one.

@@ -1,6 +1,7 @@
 //! The history of a run: what its clients saw, all of it and nothing else.
 
 use super::recordings;
+use crate::common::{least, seeds};
 use wavetank::check::Property;
 use wavetank::check::history::{Answer, History as Operations};
 use wavetank::check::linearizability::{STEPS, Verdict, check};
@@ -65,7 +66,7 @@ fn every_operation_of_a_client_is_in_the_history_once() {
         nobodys += mine;
     }
     println!("{answered} answered, {unknown} not, {nobodys} of nobody");
-    assert!(answered > 200 && unknown > 5 && nobodys > 0, "{answered} {unknown} {nobodys}");
+    assert!(answered > least(200) && unknown > least(5) && nobodys > 0, "{answered} {unknown} {nobodys}");
 }
 
 /// A storm in which two clients use the same keys; with sessions, each command once.
@@ -106,7 +107,7 @@ fn a_judge_of_histories_tells_good_runs_from_bad_ones_by_what_is_written() {
 #[test]
 fn what_is_written_is_judged_as_the_run_was() {
     let (mut same, mut broken, mut unseen, mut undecided) = (0, 0, 0, 0);
-    for seed in 0..100 {
+    for seed in 0..seeds(100) {
         let off: &[Rule] = match seed % 4 {
             0 => &[Rule::CommitAfterQuorum, Rule::Sessions],
             1 => &[Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit],
@@ -139,5 +140,5 @@ fn what_is_written_is_judged_as_the_run_was() {
         "{same} verdicts are the same, {broken} of them that it is broken; {unseen} only afterwards; \
               {undecided} undecided"
     );
-    assert!(same > 180 && broken > 10 && unseen < 5, "{same} {broken} {unseen} {undecided}");
+    assert!(same > least(180) && broken > least(10) && unseen < 5, "{same} {broken} {unseen} {undecided}");
 }

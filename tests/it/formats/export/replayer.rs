@@ -3,6 +3,7 @@
 //! world.
 
 use super::{recordings, trace_of};
+use crate::common::least;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io;
@@ -214,7 +215,10 @@ fn each_server_can_be_rebuilt_from_what_it_wrote() {
         }
     }
     println!("{crashes} crashes, {lost} writes lost, {compacted} events after a snapshot");
-    assert!(crashes > 20 && lost > 2 && compacted > 1000, "{crashes} {lost} {compacted}");
+    assert!(
+        crashes > least(20) && lost >= least(3) && compacted > least(1000),
+        "{crashes} {lost} {compacted}"
+    );
 }
 
 #[test]
@@ -250,5 +254,5 @@ fn what_arrives_has_been_sent_and_says_what_it_said_then() {
         }
     }
     println!("{arrived} messages arrived or were dropped, {copies} of them copies");
-    assert!(arrived > 10_000 && copies > 100, "{arrived} {copies}");
+    assert!(arrived > least(10_000) && copies > least(100), "{arrived} {copies}");
 }

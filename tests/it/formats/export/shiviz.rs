@@ -1,6 +1,7 @@
 //! ShiViz's log, read back: whatever its clocks say of two events is what happened before what.
 
 use super::{recordings, storms};
+use crate::common::least;
 use std::collections::BTreeMap;
 use wavetank::export::{shiviz::Shiviz, tell};
 use wavetank::sim::{Action, Endpoint, Event, PacketName, What};
@@ -57,7 +58,7 @@ fn each_host_counts_its_events_from_one_and_knows_nothing_of_the_future() {
             latest.insert(host, clock);
         }
     }
-    assert!(events > 20_000, "{events}");
+    assert!(events > least(20_000), "{events}");
 }
 
 /// Whose event it is, by a reading of the trace that is not the exporter's.

@@ -2,6 +2,7 @@
 //! `tools/real-systems/exports.sh` gives the same files to the tools themselves.
 
 use super::{figure_7, nobody, recordings, trace_of};
+use crate::common::least;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::export::Form;
@@ -52,7 +53,7 @@ fn the_trace_for_etcds_specification_ends_where_the_run_ends() {
             assert_eq!(event["role"] == "StateLeader", brief.role == RoleName::Leader, "{id}");
         }
     }
-    assert!(count > 20_000, "{count} lines");
+    assert!(count > least(20_000), "{count} lines");
 }
 
 #[test]

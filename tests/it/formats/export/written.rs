@@ -1,6 +1,7 @@
 //! When a message was written that waits for the disk, and what causes that it is received or lost.
 
 use super::{nobody, recordings, trace_of};
+use crate::common::least;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -47,7 +48,10 @@ fn a_message_that_waited_for_the_disk_names_the_event_that_wrote_it() {
             assert!(count <= number(&lines[written as usize]["waiting"]), "event {written}");
         }
     }
-    assert!(waited > 1000 && older > 1000 && moved_on > 0, "{waited} {older} {moved_on}");
+    assert!(
+        waited > least(1000) && older > least(1000) && moved_on >= least(1),
+        "{waited} {older} {moved_on}"
+    );
 }
 
 #[test]
@@ -81,5 +85,5 @@ fn what_causes_that_a_message_is_received_or_lost_is_what_wrote_it_and_what_let_
             by_hand += usize::from(acted.is_some());
         }
     }
-    assert!(by_itself > 1000 && by_hand > 10, "{by_itself} {by_hand}");
+    assert!(by_itself > least(1000) && by_hand > least(10), "{by_itself} {by_hand}");
 }

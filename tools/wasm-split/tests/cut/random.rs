@@ -9,9 +9,13 @@ use wasm_split::module::Module;
 use wasm_split::profile::Profile;
 use wasmparser::RefType;
 
-/// How many modules: more where somebody asks for them.
-fn times(usual: u64) -> u64 {
-    if std::env::var_os("WAVETANK_LONG").is_some() { usual * 30 } else { usual }
+/// How many modules this tier of tests makes.
+fn times(full: u64) -> u64 {
+    match ["WAVETANK_LONG", "WAVETANK_FULL"].map(|name| std::env::var_os(name).is_some()) {
+        [true, _] => full * 30,
+        [_, true] => full,
+        _ => full / 10,
+    }
 }
 
 /// Stretches of which each has run with the same probability.

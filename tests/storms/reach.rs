@@ -1,6 +1,7 @@
 //! What is said against a state: nothing against one that a run comes to, be it in the search or in a
 //! storm; and something against most of the others.
 
+use crate::common::{least, seeds};
 use std::collections::{BTreeSet, HashSet};
 use wavetank::check::Checker;
 use wavetank::explore::{Grain, Judge, Local, Model, Plan, crashed, fresh, replay, way, weather};
@@ -230,7 +231,7 @@ impl Judge for Doubter {
 #[test]
 fn nothing_is_said_against_a_state_of_a_storm() {
     let mut states = 0;
-    for seed in 0..90 {
+    for seed in 0..seeds(90) {
         let (setup, actions) =
             Plan::Figure2.draw(seed, (seed % 9) as u8 + 1, 10_000_000, Rules::ALL_ON, |options| {
                 options.pre_vote = seed % 2 == 0;
@@ -243,12 +244,12 @@ fn nothing_is_said_against_a_state_of_a_storm() {
         states += doubter.states;
     }
     println!("{states} states");
-    assert!(states > 10_000, "{states}");
+    assert!(states > least(10_000), "{states}");
 }
 
 #[test]
 fn what_is_said_against_a_state() {
-    let text = include_str!("../../tables/unreachable.txt");
+    let text = include_str!("../tables/unreachable.txt");
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     let (mut failed, mut cases) = (Vec::new(), 0);
     for (number, line) in lines {
@@ -289,7 +290,7 @@ fn written(states: &[Shorthand]) -> String {
 
 #[test]
 fn ways_that_are_put_together_lead_to_their_states() {
-    let text = include_str!("../../tables/ways.txt");
+    let text = include_str!("../tables/ways.txt");
     for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let states = notation::parse(line).unwrap_or_else(|why| panic!("{line}: {why}"));
         assert_eq!(objections(&states), [], "{line}");

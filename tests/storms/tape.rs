@@ -1,6 +1,7 @@
 //! The term tape beside the world itself, over random storms.
 
 use crate::common;
+use crate::common::{least, seeds};
 
 use common::{cluster, groups, s, state, submit};
 use wavetank::check::Checker;
@@ -154,7 +155,7 @@ fn storm(plan: Plan, seed: u64, off: Rules) -> (World, Beside, usize) {
 #[test]
 fn the_tape_says_what_the_world_says_after_every_event_of_random_storms() {
     let mut seen = [0; Class::ALL.len()];
-    for seed in 0..60 {
+    for seed in 0..seeds(60) {
         let plan = if seed % 2 == 0 { Plan::All } else { Plan::Figure2 };
         let (_, Beside { tape, plain, .. }, done) = storm(plan, seed, Rules::ALL_ON);
         let of = |class| tape.marks(class).iter().map(|mark| (mark.after, mark.what)).collect::<Vec<_>>();
@@ -171,14 +172,20 @@ fn the_tape_says_what_the_world_says_after_every_event_of_random_storms() {
         let others = tape.cuts().iter().count() + tape.configurations().iter().count();
         assert_eq!(tape.changes(), points + marks + others, "seed {seed}");
     }
-    assert!(seen[Class::Leader as usize] > 100 && seen[Class::Commit as usize] > 1000, "{seen:?}");
-    assert!(seen[Class::Deleted as usize] > 20, "{seen:?}");
-    assert!(seen[Class::Snapshot as usize] > 20 && seen[Class::Unserved as usize] > 20, "{seen:?}");
+    assert!(
+        seen[Class::Leader as usize] > least(100) && seen[Class::Commit as usize] > least(1000),
+        "{seen:?}"
+    );
+    assert!(seen[Class::Deleted as usize] > least(20), "{seen:?}");
+    assert!(
+        seen[Class::Snapshot as usize] > least(20) && seen[Class::Unserved as usize] > least(20),
+        "{seen:?}"
+    );
 }
 
 #[test]
 fn until_is_the_tape_that_was_fed_only_so_far() {
-    for seed in 0..60 {
+    for seed in 0..seeds(60) {
         let plan = if seed % 2 == 0 { Plan::All } else { Plan::Figure2 };
         let off = if seed % 3 == 0 { Rules::without(&[Rule::LogUpToDate]) } else { Rules::ALL_ON };
         let (world, beside, _) = storm(plan, seed, off);

@@ -1,6 +1,7 @@
 //! Storms end in two ways: for everyone, or for a random majority, while all other faults stay. Liveness holds
 //! in both; and where a rule is off, it is violated for the majority while the others stay as they are.
 
+use crate::common::{least, seeds};
 use wavetank::check::{Checker, Property};
 use wavetank::explore::{Ending, Hunt, Plan, Report, Target, hunt, weather};
 use wavetank::raft::{Configuration, Rule, Rules, ServerId, ServerSet, quorum};
@@ -28,9 +29,9 @@ fn go(what: &Hunt, adjust: fn(&mut Options)) -> Report {
 fn liveness_holds_for_those_for_whom_a_storm_has_ended() {
     let nothing: fn(&mut Options) = |_| {};
     let table = [
-        ("Figure 2", Plan::Figure2, nothing, 500),
-        ("all of Raft", Plan::All, nothing, 500),
-        ("all of Raft, with others heard", Plan::All, ignoring, 1200),
+        ("Figure 2", Plan::Figure2, nothing, seeds(500)),
+        ("all of Raft", Plan::All, nothing, seeds(500)),
+        ("all of Raft, with others heard", Plan::All, ignoring, seeds(1200)),
     ];
     for (what, plan, adjust, seeds) in table {
         let report = go(&endings(seeds, plan, Ending::Majority, &[]), adjust);
@@ -99,7 +100,7 @@ impl Outside {
 fn a_majority_heals_and_all_other_faults_stay() {
     let nothing: fn(&mut Options) = |_| {};
     let (mut seen, mut heard, mut crashed, mut faulty) = (0, 0, 0, 0);
-    for seed in 0..240 {
+    for seed in 0..seeds(240) {
         let adjust = if seed % 3 == 0 { ignoring } else { nothing };
         let plan = if seed % 2 == 0 { Plan::All } else { Plan::Figure2 };
         let mut world = after_the_storm(seed, plan, adjust);
@@ -133,7 +134,7 @@ fn a_majority_heals_and_all_other_faults_stay() {
         );
     }
     println!("{seen} majorities, {heard} hear others, {crashed} crashes, {faulty} with faults that stay");
-    assert!(seen > 150 && heard > 30 && crashed > 30 && faulty > 60);
+    assert!(seen > least(150) && heard > least(30) && crashed > least(30) && faulty > least(60));
 }
 
 fn assert_majority_is_well(world: &World, majority: ServerSet, seed: u64) {

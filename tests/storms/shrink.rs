@@ -179,7 +179,7 @@ fn what_does_not_happen_can_not_be_shrunk() {
 /// The recordings of broken rules are scripted, in manual mode, with messages named one by one.
 #[test]
 fn every_recording_of_a_broken_rule_shrinks_to_one_in_which_the_same_promise_falls() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/broken");
     let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let mut paths: Vec<_> = files.filter(|path| !path.ends_with("index.json")).collect();
     paths.sort();

@@ -1,6 +1,0 @@
-//! Searching, fuzzing and shrinking.
-
-mod hunt;
-mod reach;
-mod search;
-mod shrink;
