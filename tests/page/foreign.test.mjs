@@ -122,7 +122,7 @@ test("journals of PySyncObj have entries, but no roles", async (t) => {
 
 test("without times, messages and entries, the pictures show what is known and nothing else", async (t) => {
   const page = await open(t);
-  // Written by hand. Of b it tells only a term, and of c only the name.
+  // A synthetic file. Of b it tells only a term, and of c only the name.
   const text = String.raw`State 1: <Initial predicate>
 /\ currentTerm = (a :> 1 @@ b :> 0 @@ c :> 0)
 /\ state = (a :> "Candidate")

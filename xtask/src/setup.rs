@@ -148,7 +148,10 @@ fn fetch() -> Outcome {
 /// Builds wasm-bindgen quickly. Only the crates that read the module are optimised: it runs after every edit.
 fn quick(install: &mut Command) -> &mut Command {
     install
-        .args(["walrus", "wasmparser"].map(|name| format!("--config=profile.release.package.{name}.opt-level=1")))
+        .args(
+            ["walrus", "wasmparser"]
+                .map(|name| format!("--config=profile.release.package.{name}.opt-level=1")),
+        )
         .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "64")

@@ -192,7 +192,10 @@ fn the_shape_of_a_trace_is_what_it_was_and_the_docs_name_every_field() {
     let gone: Vec<_> = golden.difference(&now).collect();
     let new: Vec<_> = now.difference(&golden).collect();
     // A share of the storms lacks the rare fields.
-    assert!((gone.is_empty() || !crate::common::is_full()) && new.is_empty(), "gone: {gone:#?}\nnew: {new:#?}");
+    assert!(
+        (gone.is_empty() || !crate::common::is_full()) && new.is_empty(),
+        "gone: {gone:#?}\nnew: {new:#?}"
+    );
     let docs = std::fs::read_to_string(DOCS).unwrap();
     for line in &shapes {
         let path = line.rsplit_once(": ").unwrap().0;
