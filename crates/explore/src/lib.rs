@@ -1,6 +1,6 @@
 //! Search: is there a run in which this happens, and what is the shortest one?
 //!
-//! The search runs over a small model ([`Model`]) made of the same [`raft::Node`](crate::raft::Node) as the
+//! The search runs over a small model ([`Model`]) made of the same [`raft::Node`] as the
 //! timed world, without clocks and links: servers, the messages on their way, and what has to be remembered
 //! of the past. Its steps are single messages, or *gestures* ([`Grain`]): one timeout, one request with its
 //! reply, one command, one crash and restart, one message held or released. What it finds is done again in

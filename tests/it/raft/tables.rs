@@ -70,7 +70,7 @@ fn a_candidate_leads_exactly_where_the_vote_is_won() {
 }
 
 fn is_elected(id: ServerId, configuration: &Configuration, granted: ServerSet, refused: ServerSet) -> bool {
-    let disk = Durable::new(configuration.clone());
+    let disk = Durable::new(*configuration);
     let node = Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved);
     let mut bench = Bench { node, disk, queue: Default::default(), rules: Rules::ALL_ON };
     bench.fire(Timer::Election);
