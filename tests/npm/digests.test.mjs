@@ -1,4 +1,4 @@
-// What is recorded runs here as it does natively: tests/broken_digests.rs holds the same list against the
+// What is recorded runs here as it does natively: tests/it/sim/broken_digests.rs holds the same list against the
 // native program.
 
 import assert from "node:assert/strict";

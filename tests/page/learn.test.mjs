@@ -141,7 +141,7 @@ for (const { lesson } of LESSONS) {
   });
 }
 
-// tests/lessons.rs plays the same ways in the engine every time.
+// tests/it/learn/lessons.rs plays the same ways in the engine every time.
 for (const { lesson } of LESSONS) {
   for (const [n, { asks, goals, others, wrong }] of steps(lesson).entries()) {
     for (const [nth, way] of [...others, ...wrong].entries()) {

@@ -85,7 +85,7 @@ export function harness({ newTabs = false } = {}) {
 /** For each open page, the function that ends its use. */
 const closers = new WeakMap();
 
-/** Records a message of the catalogue that the page has written (src/words/coverage.rs). */
+/** Records a message of the catalogue that the page has written (crates/base/src/i18n/coverage.rs). */
 function recordMessage(line) {
   const name = /^said (.+)/.exec(line.text())?.[1];
   if (name) appendFileSync(process.env.WAVETANK_SAID, `${name} page\n`);

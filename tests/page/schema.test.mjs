@@ -1,5 +1,5 @@
 // The published schema of runs, held against what the program accepts and refuses (a list that
-// tests/schema.rs makes) and against every run that lies in this repository. No browser is needed.
+// tests/it/sim/schema.rs makes) and against every run that lies in this repository. No browser is needed.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -14,7 +14,7 @@ const ajv = new Ajv({ strict: true, allErrors: false, allowUnionTypes: true });
 const isRun = ajv.compile(schema);
 const isAction = ajv.compile({ ...schema, oneOf: undefined, $ref: "#/$defs/action" });
 
-/** The value with one change, as tests/schema.rs writes it. */
+/** The value with one change, as tests/it/sim/schema.rs writes it. */
 function changed(base, { at, put, rename }) {
   const value = structuredClone(base);
   const steps = at.split("/").slice(1);

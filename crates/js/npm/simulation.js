@@ -1,5 +1,5 @@
 // The package's class. What everything does stands in simulation.d.ts; the work is done in WebAssembly
-// (src/simulation/class.rs). Here is what has to outlive a failure there.
+// (crates/js/src/class.rs). Here is what has to outlive a failure there.
 
 import { Core, underWay } from "./core.js";
 
