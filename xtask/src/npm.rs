@@ -40,7 +40,7 @@ pub enum Profile {
 pub fn build(profile: Profile) -> Outcome<PathBuf> {
     let (tools, folder, about) = match profile {
         Profile::Dev => (setup::wasm_bindgen()?, folder().with_file_name("dev"), "20 seconds"),
-        Profile::Release => (setup::package()?, folder(), "3 minutes"),
+        Profile::Release => (setup::package()?, folder(), "2 minutes"),
     };
     step("building the package for JavaScript into target/npm", about, || {
         // What an earlier build has left there would be published with it.

@@ -9,6 +9,14 @@
 //! run.run_until(2_000_000);
 //! assert!(run.world().servers().iter().all(|server| server.store.get("x") == Some("1")));
 //!
+//! let leader = run.world().leader().expect("a leader is elected").node.id();
+//! run.act(Action::crash(leader)).expect("it is up");
+//! run.act(Action::restart(leader)).expect("it is down");
+//! run.act(Action::submit(Op::get("x"))).expect("the client is free");
+//! run.run_until(4_000_000);
+//! let read = run.world().clients()[0].finished.back().expect("the read has ended");
+//! assert_eq!(read.op, Op::Get { key: "x".into() });
+//!
 //! let replay = Run::replay(&run.recording()).expect("its own recording is valid");
 //! assert_eq!(replay.digest(), run.digest());
 //! ```
