@@ -31,6 +31,14 @@ pypi() {
     export PATH=$PWD/python/bin:$PATH
 }
 
+# conda PACKAGE=VERSION…: installs programs of conda-forge into the folder, and sets programs to where they are. PROGRAMS names a
+# folder that has them already.
+conda() {
+    programs=${PROGRAMS:-$PWD/conda/bin}
+    [ -n "${PROGRAMS:-}" ] || micromamba create --quiet --yes --prefix "$PWD/conda" --override-channels --channel conda-forge "$@"
+    export PATH=$programs:$PATH
+}
+
 # checkout FOLDER REPOSITORY COMMIT PATH…: these paths of a public repository, as they were then.
 checkout() {
     git init --quiet "$1"
@@ -67,6 +75,14 @@ kill_hard() {
     while kill -0 "$pid" 2> /dev/null; do sleep 0.05; done
     rm -f "$1.pid"
 }
+
+# stop NAME SIGNAL: asks it to end, and waits until it has.
+stop() {
+    kill "-$2" "$(cat "$1.pid")"
+    until_true has_ended "$1"
+    rm -f "$1.pid"
+}
+has_ended() { ! kill -0 "$(cat "$1.pid")"; }
 
 # pause NAME, resume NAME: stops a process, and lets it continue. Messages sent to it meanwhile wait in its sockets.
 pause() { kill -STOP "$(cat "$1.pid")"; }
@@ -122,3 +138,76 @@ for one in sockets: one.bind(("127.0.0.1", 0))
 print(*(one.getsockname()[1] for one in sockets))
 PY
 }
+
+# failovers FOLDER: takes a cluster through two failovers and two changes of members, in the current folder. What the servers printed is
+# kept in FOLDER, unless that is empty, with status.tsv. The script defines these functions:
+#   found                  starts n1, n2 and n3 as a new cluster
+#   serve SERVER           starts a server again
+#   leads SERVER           prints term, name, ID and Raft address, with tabs, if the system says that this server leads
+#   voters LEADER          prints how many servers vote
+#   follows SERVER LEADER  succeeds if the server knows this leader
+#   put LEADER KEY         writes
+#   retire LEADER          ends its leadership in an orderly way
+#   add LEADER             adds and starts n4
+#   remove LEADER SERVER   removes and stops a follower
+failovers() {
+    local to=$1 up=(n1 n2 n3) chief old n
+    printf 'phase\tterm\tleader\tleader_id\tleader_address\n' > status.tsv
+    found
+    phase elected 3
+    for n in a b c; do until_true put "$chief" "$n"; done
+    phase written 3
+
+    old=$chief
+    kill_hard "$old"
+    mapfile -t up < <(without "$old" n1 n2 n3)
+    phase leader-killed 3
+    until_true put "$chief" d
+    serve "$old"; up=(n1 n2 n3)
+    phase restarted 3
+
+    old=$chief
+    retire "$old"
+    mapfile -t up < <(without "$old" n1 n2 n3)
+    phase leader-retired 3
+    until_true put "$chief" e
+    [ -e "$old.pid" ] || serve "$old"
+    up=(n1 n2 n3)
+    phase rejoined 3
+
+    add "$chief"; up=(n1 n2 n3 n4)
+    phase added 4
+    until_true put "$chief" f
+    old=$(without "$chief" n1 n2 n3 | sed -n 1p)
+    remove "$chief" "$old"
+    mapfile -t up < <(without "$old" n1 n2 n3 n4)
+    phase "removed-$old" 3
+
+    if [ -n "$to" ]; then
+        mkdir -p "$to"
+        cp status.tsv "$to"
+        for n in n1 n2 n3 n4; do
+            sed "s#$folder#/srv#g; s#\b$(uname -n)\b#host#g" "$n.out" | gzip -9n > "$to/$n.log.gz"
+        done
+    fi
+    for n in "${up[@]}"; do kill_hard "$n"; done
+}
+
+# phase NAME VOTERS: waits until the servers that are up follow one of them, sets chief to it, and adds a row to status.tsv.
+phase() {
+    local row
+    until_true steady "$2"
+    printf '%s\t%s\n' "$1" "$row" | tee -a status.tsv
+}
+steady() {
+    local n
+    row=$(for n in "${up[@]}"; do leads "$n" || true; done)
+    chief=$(cut -f2 <<< "$row")
+    [ "$(wc -w <<< "$chief")" = 1 ] && [ "$(voters "$chief")" = "$1" ] || return 1
+    for n in "${up[@]}"; do follows "$n" "$chief" || return 1; done
+    sleep 2
+    [ "$(leads "$chief")" = "$row" ]
+}
+
+# lines PATTERN: how many lines that the servers printed match it.
+lines() { cat n?.out | grep -cE -- "$1" || true; }
