@@ -255,7 +255,10 @@ fn logs() {
     let packed = std::fs::read(FILE).expect("the file is there");
     // `gzip -n` writes 10 bytes before the data and 8 after it.
     let log = miniz_oxide::inflate::decompress_to_vec(&packed[10..packed.len() - 8]).expect("it is packed");
-    let log = log.repeat(BYTES / log.len());
+    // Each copy gets a year of its own: lines that are repeated exactly would be read once.
+    let log = String::from_utf8_lossy(&log);
+    let copies = (2026..).take(BYTES / log.len()).map(|year| log.replace("2026-", &format!("{year}-")));
+    let log = copies.collect::<String>().into_bytes();
     let seconds: Vec<f64> = (0..ROUNDS)
         .map(|_| {
             timed(|| {

@@ -56,7 +56,7 @@ struct Inner {
     /// Where to go once that is found.
     then: Cell<Option<Target>>,
     /// Whether it was said that the branch replays differently from its file.
-    warned: Cell<bool>,
+    warned: Cell<Option<u64>>,
     /// How many of the broken promises the person has let pass.
     heeded: Cell<usize>,
     /// Whether a broken promise stops the run.
@@ -111,7 +111,7 @@ impl Tank {
             earlier: RefCell::new(VecDeque::new()),
             sought: Cell::new(None),
             then: Cell::new(None),
-            warned: Cell::new(false),
+            warned: Cell::new(None),
             heeded: Cell::new(0),
             stops: Cell::new(prefs::read("stop").as_deref() != Some("off")),
             view_us: Cell::new(0.0),
@@ -417,7 +417,9 @@ impl Tank {
     fn show(&self) {
         self.0.telling.replace(None);
         self.0.sought.set(None);
-        self.0.warned.set(false);
+        if let Some(notice) = self.0.warned.take() {
+            self.dismiss(notice);
+        }
         self.0.view_us.set(self.with(|run| run.world().now_us() as f64));
         self.0.heeded.set(0);
         self.0.selected.set(None);

@@ -6,7 +6,7 @@ use std::fmt;
 /// So much of a text is looked at, in bytes.
 const HEAD: usize = 8192;
 /// How many of its lines are read.
-const LINES: usize = 20;
+const LINES: usize = 200;
 
 /// What a text is, as far as its beginning tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,13 +97,17 @@ pub fn recognise(text: &str) -> Kind {
     if head.starts_with("OVSDB CLUSTER ") {
         return Kind::Ovsdb;
     }
-    if head.contains("TLC2 Version") || lines().any(|line| line.starts_with("State 1: <")) {
+    if head.contains("TLC2 Version")
+        || lines().any(|line| line.trim_start_matches("State ").starts_with("1: <"))
+    {
         return Kind::Tlc;
     }
     if lines().any(|line| level(line).is_some_and(|level| NATS.contains(&level))) {
         return Kind::Nats;
     }
-    if head.starts_with(['{', '[']) {
+    // Many logs begin with a bracket, too.
+    let is_array = |rest: &str| rest.trim_start().chars().next().is_none_or(|next| "{[]\"".contains(next));
+    if head.starts_with('{') || head.strip_prefix('[').is_some_and(is_array) {
         return json(head);
     }
     if head.starts_with('<') && head.contains("<title>Porcupine") {
@@ -147,7 +151,7 @@ fn json(head: &str) -> Kind {
 const TLC: [&str; 2] = ["{\"action\":", "{\"counterexample\":"];
 
 /// The levels in the lines of a NATS server, and of a program that uses hashicorp/go-hclog.
-const NATS: [&str; 6] = ["INF", "DBG", "TRC", "WRN", "ERR", "FTL"];
+const NATS: [&str; 5] = ["INF", "DBG", "TRC", "WRN", "FTL"];
 const HASHICORP: [&str; 5] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 
 /// What stands in brackets behind the time of a line: `[1234] 2026/12/18 18:48:03.496114 [INF] Starting nats-server`.
@@ -220,6 +224,8 @@ mod tests {
         ("{\"#meta\":{\"format\":\"ITF\"},\"vars\":[\"log\"],\"states\":[]}", Kind::Itf),
         ("{\"name\":\"x\",\"version\":\"1.0.0\"}", Kind::Json),
         ("[]", Kind::Json),
+        ("[2026-03-09 09:00:01,004] INFO started", Kind::Text),
+        ("[main] starts\nmain {\"main\":1}\n", Kind::Shiviz),
         ("PNG\u{fffd}\0\u{1}", Kind::Binary),
         ("Dear reader,\n", Kind::Text),
         ("<html>", Kind::Text),

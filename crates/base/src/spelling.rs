@@ -1,6 +1,7 @@
 //! What a misspelled word was probably meant to be, and how much of a wrong text is repeated.
 
 use crate::i18n::{Said, say};
+use std::borrow::Cow;
 
 /// Nobody means a word of their own by something longer.
 const WORD_MAX: usize = 30;
@@ -56,6 +57,20 @@ pub fn shortened_to(most: usize, text: String) -> String {
     let begin = text.chars().take(most / 2);
     let end = text.chars().skip(count - most / 2);
     begin.chain(['…']).chain(end).collect()
+}
+
+/// A text from a file on one line, with escapes such as `\u001b` for the characters that steer a terminal or reorder what it shows.
+#[must_use]
+pub fn printable(text: &str) -> Cow<'_, str> {
+    let steers = |letter: char| {
+        letter.is_control() || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    };
+    if !text.contains(steers) {
+        return text.into();
+    }
+    let shown =
+        |letter: char| if steers(letter) { format!("\\u{:04x}", u32::from(letter)) } else { letter.into() };
+    text.chars().map(shown).collect::<String>().into()
 }
 
 /// Why a text could not be read as what it should be.

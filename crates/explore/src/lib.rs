@@ -29,6 +29,7 @@
 //! ```
 
 mod advice;
+mod answer;
 mod bound;
 mod canonical;
 mod fault_run;
@@ -40,6 +41,7 @@ mod model;
 mod moves;
 mod names;
 mod past;
+mod plan;
 mod pool;
 mod replay;
 mod route;
@@ -49,6 +51,7 @@ mod seen;
 mod shrink;
 mod space;
 mod step;
+mod steps;
 mod summaries;
 mod tally;
 mod target;
@@ -57,6 +60,7 @@ mod view;
 mod way;
 
 pub use advice::advice;
+pub use answer::{Answer, answer};
 pub use bound::{Bound, BoundSet};
 pub use fault_run::{Calmed, ENDING_US, Ending, Judge, Plan, STORM_US, Script, subside, weather};
 pub use fingerprint::Fingerprint;

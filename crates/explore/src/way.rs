@@ -6,18 +6,16 @@
 //! what that server needs of them. Who led is tried out. What comes out is held against the state, so a
 //! way that is found is one; where none is found there may be one all the same.
 
-use super::gesture::{Ask, Gesture};
-use super::local::Local;
-use super::model::Model;
+use super::gesture::Gesture;
+use super::steps::Steps;
 use crate::collections::Map;
-use crate::raft::{Message, RoleName, Rules, ServerId, Term, quorum};
+use crate::raft::{RoleName, ServerId, Term, quorum};
 use crate::sim::notation::{Shorthand, objections};
 
 /// How many ways to share out the leaderships are tried.
 const TRIES: usize = 500;
 /// The longest log for which a way is put together: each entry is a step or more.
 const ENTRIES_MAX: usize = 60;
-const RULES: Rules = Rules::ALL_ON;
 
 /// A run from servers that have never run to this state, if one can be put together. Servers that are down
 /// are still up at its end.
@@ -111,14 +109,12 @@ struct Maker<'a> {
     leaders: &'a [ServerId],
     /// Whether servers get their logs as late as they can: who has less may vote for more.
     late: bool,
-    servers: Vec<Local>,
-    done: Vec<Gesture>,
+    steps: Steps,
 }
 
 impl<'a> Maker<'a> {
     fn new(states: &'a [Shorthand], reigns: &'a [Reign], leaders: &'a [ServerId], late: bool) -> Maker<'a> {
-        let servers = Model::new(states.len() as u8).servers;
-        Maker { states, reigns, leaders, late, servers, done: Vec::new() }
+        Maker { states, reigns, leaders, late, steps: Steps::new(states.len()) }
     }
 
     fn make(mut self) -> Option<Vec<Gesture>> {
@@ -129,80 +125,64 @@ impl<'a> Maker<'a> {
         for state in self.states {
             self.settle(state)?;
         }
-        self.states.iter().all(|state| self.is_there(state)).then_some(self.done)
+        self.states.iter().all(|state| self.is_there(state)).then_some(self.steps.done)
     }
 
     fn is_there(&self, state: &Shorthand) -> bool {
-        let node = &self.servers[state.server.slot()].node;
-        let stays = node.term() == state.term && self.log(state.server) == state.entries;
+        let node = &self.steps.servers[state.server.slot()].node;
+        let stays = node.term() == state.term && self.steps.log(state.server) == state.entries;
         stays && state.role.is_none_or(|role| node.role().name() == role && node.commit() == state.commit)
-    }
-
-    fn log(&self, id: ServerId) -> Vec<Term> {
-        self.servers[id.slot()].node.log().iter().map(|entry| entry.term).collect()
-    }
-
-    fn role(&self, id: ServerId) -> RoleName {
-        self.servers[id.slot()].node.role().name()
-    }
-
-    fn term(&self, id: ServerId) -> Term {
-        self.servers[id.slot()].node.term()
-    }
-
-    fn commit(&self, id: ServerId) -> u64 {
-        self.servers[id.slot()].node.commit().0
     }
 }
 
 // Terms.
 impl Maker<'_> {
     fn elect(&mut self, reign: &Reign, leader: ServerId) -> Option<()> {
-        if self.log(leader) != reign.before || self.term(leader) >= reign.term {
+        if self.steps.log(leader) != reign.before || self.steps.term(leader) >= reign.term {
             return None;
         }
         let target = &self.states[leader.slot()];
         // Who leads cannot stand; and what it is not to know at the end it forgets now.
-        let knows_much = target.term == reign.term && self.commit(leader) > target.commit.0;
-        if self.role(leader) == RoleName::Leader || knows_much {
-            self.restart(leader);
+        let knows_much = target.term == reign.term && self.steps.commit(leader) > target.commit.0;
+        if self.steps.role(leader) == RoleName::Leader || knows_much {
+            self.steps.restart(leader);
         }
-        self.stand(leader, reign.term);
+        self.steps.stand(leader, reign.term);
         let stood = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == reign.term;
         let others = self.states.iter().filter(|state| state.server != leader && state.term >= reign.term);
         let mut voters: Vec<ServerId> =
             others.filter(|state| !stood(state)).map(|state| state.server).collect();
         // Who led before steps down when it is asked, and keeps its commitIndex; a restart forgets it.
         let steps_down =
-            |id: &ServerId| self.role(*id) == RoleName::Leader && self.states[id.slot()].commit.0 > 0;
+            |id: &ServerId| self.steps.role(*id) == RoleName::Leader && self.states[id.slot()].commit.0 > 0;
         crate::collections::sort_by_key(&mut voters, |id| !steps_down(id));
         for voter in voters {
-            if self.role(leader) == RoleName::Leader {
+            if self.steps.role(leader) == RoleName::Leader {
                 break;
             }
-            if self.term(voter) < reign.term {
-                self.ask(leader, voter);
+            if self.steps.term(voter) < reign.term {
+                self.steps.ask(leader, voter);
             }
         }
-        (self.role(leader) == RoleName::Leader).then_some(())
+        (self.steps.role(leader) == RoleName::Leader).then_some(())
     }
 
     /// The leader makes its entries one by one, and gives each server what it needs.
     fn rule(&mut self, reign: &Reign, leader: ServerId) -> Option<()> {
         for length in reign.before.len()..=reign.whole.len() {
             if length > reign.before.len() {
-                self.request(leader);
+                self.steps.request(leader);
             }
             let learners = self.learners(reign, length);
             if !learners.is_empty() {
                 self.commit_on_majority(reign, leader, length)?;
             }
             for server in self.needing(reign, length) {
-                self.give(leader, server, false)?;
+                self.steps.give(leader, server, false)?;
             }
             for server in learners.into_iter().filter(|server| *server != leader) {
-                self.give(leader, server, false)?;
-                self.ask(leader, server);
+                self.steps.give(leader, server, false)?;
+                self.steps.ask(leader, server);
             }
         }
         Some(())
@@ -219,7 +199,8 @@ impl Maker<'_> {
         let ends =
             |state: &Shorthand| state.entries.len() == length && self.ends_in(state) == Some(reign.term);
         let needs = |state: &&Shorthand| ends(state) || elected(state.server);
-        let leads = |id: ServerId| self.role(id) == RoleName::Leader && self.term(id) == reign.term;
+        let leads =
+            |id: ServerId| self.steps.role(id) == RoleName::Leader && self.steps.term(id) == reign.term;
         let needing = self.states.iter().filter(needs).map(|state| state.server);
         needing.filter(|id| !leads(*id)).collect()
     }
@@ -265,28 +246,28 @@ impl Maker<'_> {
         let others: Vec<ServerId> =
             holders.iter().map(|state| state.server).filter(|id| *id != leader).collect();
         for server in others.into_iter().take(majority - 1) {
-            self.give(leader, server, true)?;
+            self.steps.give(leader, server, true)?;
         }
-        (self.commit(leader) == length as u64).then_some(())
+        (self.steps.commit(leader) == length as u64).then_some(())
     }
 
     /// A server comes to its last term, and to what it is there.
     fn settle(&mut self, state: &Shorthand) -> Option<()> {
         let (id, role) = (state.server, state.role.unwrap_or(RoleName::Follower));
-        let forgets = state.role.is_some() && self.commit(id) > state.commit.0;
+        let forgets = state.role.is_some() && self.steps.commit(id) > state.commit.0;
         if role != RoleName::Leader
-            && (self.role(id) == RoleName::Leader && self.term(id) < state.term || forgets)
+            && (self.steps.role(id) == RoleName::Leader && self.steps.term(id) < state.term || forgets)
         {
-            self.restart(id);
+            self.steps.restart(id);
         }
-        if self.term(id) < state.term && role == RoleName::Follower {
+        if self.steps.term(id) < state.term && role == RoleName::Follower {
             self.be_told(id, state.term);
         }
-        if self.term(id) < state.term {
-            self.stand(id, state.term);
+        if self.steps.term(id) < state.term {
+            self.steps.stand(id, state.term);
         }
-        if role == RoleName::Follower && self.role(id) != RoleName::Follower && state.role.is_some() {
-            self.restart(id);
+        if role == RoleName::Follower && self.steps.role(id) != RoleName::Follower && state.role.is_some() {
+            self.steps.restart(id);
         }
         Some(())
     }
@@ -295,75 +276,13 @@ impl Maker<'_> {
     fn be_told(&mut self, id: ServerId, term: Term) {
         let tells = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == term;
         let Some(candidate) = self.states.iter().find(tells).map(|state| state.server) else { return };
-        self.stand(candidate, term);
-        let others = self.servers.clone();
-        self.ask(candidate, id);
-        if self.role(candidate) != RoleName::Candidate {
+        self.steps.stand(candidate, term);
+        let others = self.steps.servers.clone();
+        self.steps.ask(candidate, id);
+        if self.steps.role(candidate) != RoleName::Candidate {
             // That vote would be one too many.
-            self.servers = others;
-            self.done.pop();
+            self.steps.servers = others;
+            self.steps.done.pop();
         }
-    }
-}
-
-// Steps.
-impl Maker<'_> {
-    fn restart(&mut self, id: ServerId) {
-        self.servers[id.slot()] = self.servers[id.slot()].restart(RULES);
-        self.done.push(Gesture::Restart(id));
-    }
-
-    /// Times out until it is in that term.
-    fn stand(&mut self, id: ServerId, term: Term) {
-        while self.term(id) < term && self.role(id) != RoleName::Leader {
-            self.servers[id.slot()] = self.servers[id.slot()].time_out(RULES).0;
-            self.done.push(Gesture::Timeout(id));
-        }
-    }
-
-    fn request(&mut self, leader: ServerId) {
-        self.servers[leader.slot()] = self.servers[leader.slot()].request(0, RULES).0;
-        self.done.push(Gesture::Request(leader, 0));
-    }
-
-    fn arrives(&mut self, message: Message) -> Option<Message> {
-        let (from, to) = (message.from, message.to);
-        let (after, sent) = self.servers[to.slot()].receive(message, RULES);
-        self.servers[to.slot()] = after;
-        sent.into_iter().find(|reply| reply.to == from && !reply.is_request())
-    }
-
-    /// A request and its reply.
-    fn ask(&mut self, from: ServerId, to: ServerId) {
-        let Some(request) = self.servers[from.slot()].node.rpc_for(to) else { return };
-        if let Some(reply) = self.arrives(request) {
-            self.arrives(reply);
-        }
-        self.done.push(Gesture::Rpc(Ask::all(from, to)));
-    }
-
-    /// Gives a server the leader's log. Where the leader is not to hear of it, the last reply stays on its way.
-    fn give(&mut self, leader: ServerId, to: ServerId, hears: bool) -> Option<()> {
-        let log = self.log(leader);
-        // Each refusal brings nextIndex back by one.
-        for _ in 0..=log.len() + 1 {
-            if self.log(to) == log && !hears {
-                return Some(());
-            }
-            let before = self.servers.clone();
-            let request = self.servers[leader.slot()].node.rpc_for(to)?;
-            let reply = self.arrives(request)?;
-            let has = self.log(to) == log;
-            if has && !hears {
-                self.done.push(Gesture::HoldReply(Ask::all(leader, to)));
-                return Some(());
-            }
-            self.servers = before;
-            self.ask(leader, to);
-            if has && reply.term == self.term(leader) {
-                return Some(());
-            }
-        }
-        None
     }
 }

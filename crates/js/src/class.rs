@@ -10,8 +10,8 @@ use crate::explain::{self, Scene, Sentence, sentence};
 use crate::i18n::{Said, say};
 use crate::sim::{Action, Event};
 use crate::timeline::{
-    Actor, Document, EVENTS_MAX, Place, RUN_US_MAX, Recording, RecordingError, SEMANTICS, Stamp, Standing,
-    State, Target, Timeline,
+    Actor, DigestMark, Document, EVENTS_MAX, Place, RUN_US_MAX, Recording, RecordingError, SEMANTICS, Stamp,
+    Standing, State, Target, Timeline,
 };
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -294,12 +294,18 @@ impl Core {
         plain(&self.timeline.run().recording())
     }
 
-    /// The run up to now as the part of a link behind the `#`.
+    /// The run up to now as the part of a link behind the `#`, with digests.
     ///
     /// # Errors
     /// `TOO_LONG`.
     pub fn link(&self) -> Result<String, JsValue> {
-        let document = Document::of(self.timeline.run().recording());
+        let run = self.timeline.run();
+        let mut document = Document::of(run.recording());
+        let (events, all) = (run.world().events(), self.timeline.document());
+        let earlier =
+            all.branch().into_iter().flat_map(|branch| &branch.marks).filter(|mark| mark.events < events);
+        document.branches[0].marks =
+            earlier.copied().chain([DigestMark { events, digest: run.digest() }]).collect();
         document.to_link().map_err(|why| error("TOO_LONG", &why.to_string()))
     }
 

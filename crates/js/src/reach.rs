@@ -4,7 +4,7 @@
 use crate::explore::{self, Bound, Bounds, Ended, Found, Gesture, Grain, Search, advice};
 use crate::i18n::{Said, say};
 use crate::raft::Rules;
-use crate::sim::notation;
+use crate::sim::notation::{self, Pattern};
 use crate::spelling::shortened;
 use crate::timeline::{Recording, Run, Start};
 use serde::{Deserialize, Serialize};
@@ -48,11 +48,11 @@ pub struct Reached {
 #[must_use]
 pub fn objections(start: &Start) -> Vec<String> {
     let Start::State(text) = start else { return Vec::new() };
-    notation::parse(text).map_or_else(|_| Vec::new(), |states| against(&states))
+    Pattern::parse(text).map_or_else(|_| Vec::new(), |pattern| sentences(&pattern.objections_at_any_size()))
 }
 
-fn against(states: &[notation::Shorthand]) -> Vec<String> {
-    notation::objections(states).iter().map(ToString::to_string).collect()
+fn sentences(all: &[impl ToString]) -> Vec<String> {
+    all.iter().map(ToString::to_string).collect()
 }
 
 /// Looks for a run that leads to a state in shorthand, as far as `limits` says: a JSON object with any of
@@ -62,21 +62,26 @@ fn against(states: &[notation::Shorthand]) -> Vec<String> {
 /// # Errors
 /// A sentence that says what is wrong with the state or the limits.
 pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
-    let states = notation::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
-    let start = explore::fresh(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
+    let pattern = Pattern::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
     let limits: Limits = serde_json::from_str(limits).map_err(|why| {
         let why = why.to_string();
         let words = why.rsplit_once(" at line ").map_or(why.as_str(), |(words, _)| words);
         shortened(say!("error-limits-unreadable", why = words).into())
     })?;
-    limits.check(&states)?;
-    let mut reached =
-        Reached { recording: None, steps: Vec::new(), objections: against(&states), sentence: String::new() };
-    if !reached.objections.is_empty() {
-        reached.sentence = format!("{}.", notation::unreachable());
-        return Ok(reached);
+    limits.check(&pattern.filled())?;
+    let explore::Answer { state: states, steps, objections, choices, .. } = explore::answer(&pattern);
+    let start = explore::fresh(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
+    let told = |sentence: String| [vec![sentence], sentences(&choices)].concat().join(" ");
+    let reached = Reached {
+        recording: None,
+        steps: Vec::new(),
+        objections: sentences(&objections),
+        sentence: String::new(),
+    };
+    if !objections.is_empty() {
+        return Ok(Reached { sentence: told(format!("{}.", notation::unreachable())), ..reached });
     }
-    let (gestures, sentence) = match explore::way(&states) {
+    let (gestures, sentence) = match steps {
         Some(gestures) => (gestures, say!("goal-run-constructed")),
         None => {
             let search = within(&states, limits)?;
@@ -84,12 +89,12 @@ pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
             let states = found.progress.states;
             match found.run.clone() {
                 Some(gestures) => (gestures, say!("goal-run-shortest", states)),
-                None => return Ok(Reached { sentence: not_found(&search, &found).into(), ..reached }),
+                None => return Ok(Reached { sentence: told(not_found(&search, &found).into()), ..reached }),
             }
         }
     };
     let (recording, steps) = replayed(start, &states, &gestures)?;
-    Ok(Reached { recording: Some(recording), steps, sentence: sentence.into(), ..reached })
+    Ok(Reached { recording: Some(recording), steps, sentence: told(sentence.into()), ..reached })
 }
 
 /// The run of the gestures that lead to a state, and its steps in words.

@@ -12,7 +12,7 @@
 pub mod console;
 pub mod learn;
 
-use wavetank_base::{collections, i18n, spelling};
+use wavetank_base::{collections, file_type, i18n, spelling};
 use wavetank_explain::{explain, questions};
 use wavetank_explore as explore;
 use wavetank_raft as raft;

@@ -3,12 +3,16 @@
 use crate::input::{bytes, text};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Progress, about, is_standard, not_over, report, say_beside, write};
+use crate::output::{
+    CameOut, End, Progress, about, is_standard, json_line, not_over, report, say_beside, write,
+};
 use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
 use wavetank::check::linearizability::{Bound, Bounds, Failure, Judgement, Verdict, judge};
-use wavetank::import::history::{Account, read};
+use wavetank::i18n::say;
+use wavetank::import::history::{Account, read_from};
+use wavetank::import::printable;
 use wavetank::layout::history::{picture, svg};
 
 #[derive(Args)]
@@ -16,6 +20,9 @@ pub struct Arguments {
     /// The history: Wavetank's, Jepsen's or Porcupine's; `-` is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
+    /// The value that every key holds at the start, such as 0 [default: none]
+    #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
+    initial: Option<String>,
     /// Give up on a key after this many search steps [default: no limit]
     #[arg(long, value_name = "N")]
     steps: Option<u64>,
@@ -38,7 +45,8 @@ const TOLD: usize = 5;
 pub fn check_history(arguments: &Arguments) -> CameOut {
     let account = {
         let text = text(&arguments.file, BYTES_MAX)?;
-        read(&text).map_err(|why| about(&arguments.file, ended(&why)))?
+        read_from(&text, arguments.initial.as_deref())
+            .map_err(|why| about(&arguments.file, printable(&ended(&why))))?
     };
     if let Some(path) = &arguments.svg {
         not_over(path, &arguments.file)?;
@@ -55,8 +63,11 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
         !interrupt::asked()
     });
     drop(progress);
-    let words =
-        if arguments.json { json(&account, &judgement) } else { told(&account, &judgement, arguments) };
+    let words = if arguments.json {
+        json(&account, &judgement, arguments)
+    } else {
+        told(&account, &judgement, arguments)
+    };
     say_beside(&words, arguments.svg.as_deref())?;
     if let Some(path) = &arguments.svg {
         let drawn = svg(&picture(&account, &judgement));
@@ -73,13 +84,23 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
 
 /// The result for people.
 fn told(account: &Account, judgement: &Judgement, arguments: &Arguments) -> String {
-    let count = count(account.history.0.len() as u64, "operation");
+    let count = count(account.places.len() as u64, "operation");
     let verdict = match &judgement.verdict {
         Verdict::Yes => format!("{count}: linearizable.\n"),
         Verdict::No(failure) => format!("{count}: not linearizable.\n{}", told_of_failure(account, failure)),
         Verdict::Undecided => format!("{count}: undecided.\n{}", told_of_bounds(judgement, arguments)),
     };
-    account.remarks.iter().fold(verdict, |told, remark| told + &format!("{remark}\n"))
+    remarks(account, judgement, arguments)
+        .iter()
+        .fold(verdict, |told, remark| told + &printable(remark) + "\n")
+}
+
+/// How the file was read, and what a verdict against it has assumed.
+fn remarks(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Vec<String> {
+    let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && arguments.initial.is_none();
+    let assumed =
+        is_assumed.then(|| format!("{} If not, use --initial VALUE.", say!("history-assumed-empty")));
+    account.remarks.iter().map(ToString::to_string).chain(assumed).collect()
 }
 
 fn told_of_failure(account: &Account, failure: &Failure) -> String {
@@ -90,7 +111,7 @@ fn told_of_failure(account: &Account, failure: &Failure) -> String {
     let mut told = format!("{}\n", account.sentence(failure));
     if let Some(from) = order.len().checked_sub(1).map(|last| (last + 1).saturating_sub(TOLD)) {
         let last = if from > 0 { ", ending with" } else { "" };
-        let many = order.len();
+        let (many, key) = (order.len(), printable(key));
         told += &format!(
             "The longest valid order found has {many} of the {of_key} operations on ‘{key}’{last}:\n"
         );
@@ -117,7 +138,7 @@ fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
             .map(|key| key.key.as_str())
             .collect();
         let more = keys.len().saturating_sub(TOLD);
-        let names: Vec<String> = keys.iter().take(TOLD).map(|key| format!("‘{key}’")).collect();
+        let names: Vec<String> = keys.iter().take(TOLD).map(|key| format!("‘{}’", printable(key))).collect();
         let more = if more > 0 { format!(" and {more} more") } else { String::new() };
         (!keys.is_empty()).then(|| names.join(", ") + &more)
     };
@@ -154,6 +175,7 @@ struct Line<'a> {
     keys: Vec<OfKey<'a>>,
     keys_judged: usize,
     steps: u64,
+    remarks: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -165,8 +187,9 @@ struct OfKey<'a> {
     bound: Option<&'static str>,
 }
 
-fn json(account: &Account, judgement: &Judgement) -> String {
-    let in_file = |places: &[usize]| places.iter().map(|at| account.places[*at]).collect();
+fn json(account: &Account, judgement: &Judgement, arguments: &Arguments) -> String {
+    let in_file =
+        |places: &[usize]| places.iter().filter_map(|at| account.places.get(*at).copied()).collect();
     let found = judgement.keys.iter().map(|of_key| OfKey {
         key: &of_key.key,
         order: in_file(&of_key.order),
@@ -190,14 +213,15 @@ fn json(account: &Account, judgement: &Judgement) -> String {
     let line = Line {
         format: "wavetank-check-history",
         version: 1,
-        operations: account.history.0.len(),
+        operations: account.places.len(),
         verdict,
         sentence,
         keys,
         keys_judged: judgement.progress.judged,
         steps: judgement.progress.steps,
+        remarks: remarks(account, judgement, arguments),
     };
-    serde_json::to_string(&line).map_or_else(|why| why.to_string(), |line| line + "\n")
+    json_line(&line)
 }
 
 /// A sentence with its end.

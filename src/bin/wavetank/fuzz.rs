@@ -7,7 +7,7 @@ use crate::campaign::{canary, how_far, work};
 use crate::input::{deadline, length, seeds, shard, wait};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, is_standard, save, say_beside, threads};
+use crate::output::{CameOut, End, Fail, Progress, Saving, is_standard, json_line, say_beside, threads};
 use crate::run::{broken, witness};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
@@ -49,7 +49,7 @@ pub struct Arguments {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
     pub servers: Option<u8>,
     /// Turn this rule off (`wavetank rules` lists them); can be repeated
-    #[arg(long, value_name = "RULE")]
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
     off: Vec<Rule>,
     /// Restrict the runs to Figure 2 of the paper, with one entry per AppendEntries
     #[arg(long)]
@@ -66,6 +66,8 @@ pub struct Arguments {
     /// Write the recording of the first run with a violation to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
     /// Write the recording of the first run without a violation to this file
     #[arg(long, value_name = "FILE")]
     keep: Option<PathBuf>,
@@ -201,7 +203,7 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
     say_beside(&words, beside.map(PathBuf::as_path))?;
     for (run, path) in [(&came.first, &arguments.out), (&came.held, &arguments.keep)] {
         if let (Some(run), Some(path)) = (run, path) {
-            save(&run.recording, path)?;
+            arguments.saving.save(&run.recording, path)?;
         }
     }
     Ok(match came {
@@ -370,5 +372,5 @@ fn json(hunted: &Hunt, arguments: &Arguments, came: &Report) -> String {
             again: again(arguments, hit.seed),
         }),
     };
-    serde_json::to_string(&line).map_or_else(|why| why.to_string(), |line| line + "\n")
+    json_line(&line)
 }

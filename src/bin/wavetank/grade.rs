@@ -2,7 +2,7 @@
 
 use crate::input::{text, unreadable};
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, about, report};
+use crate::output::{CameOut, End, Fail, about, json_line, report};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 use wavetank::learn::grade::{Assignment, Grade, Item, Outcome};
 use wavetank::learn::lesson::{TEXT_MAX, parse};
 use wavetank::learn::own::name_of;
-use wavetank::learn::record::{RECORD_MAX, Record, Seal};
+use wavetank::learn::record::{RECORD_MAX, Seal};
+use wavetank::learn::saved::Saved;
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
@@ -107,9 +108,16 @@ fn row(assignment: &Assignment, lesson: [&str; 2], file: &Path) -> Row {
         Err(Fail::Sentence(why)) => return refused(why),
         Err(_) => return refused("it can't be read".into()),
     };
-    let Some((record, seal)) = Record::from_file(&text) else {
-        return refused("it contains no lesson progress".into());
+    let saved = match Saved::parse(&text) {
+        Ok(saved) => saved,
+        Err(why) => return refused(why.into()),
     };
+    if let Some((_, why)) = saved.unread().find(|(name, _)| lesson.contains(name)) {
+        return refused(format!(
+            "the progress in this lesson can't be read ({why}); a later version may have saved it"
+        ));
+    }
+    let (record, seal) = (&saved.record, saved.seal(&text));
     let Some(progress) = record.lessons.iter().find(|progress| lesson.contains(&progress.lesson.as_str()))
     else {
         return refused(format!("the lesson ‘{}’ was not begun", lesson[0]));
@@ -216,5 +224,5 @@ fn json(lesson: &str, rows: &[Row], items: &[Item]) -> String {
     }
     let line =
         Line { format: "wavetank-grades", version: 1, assignment: lesson, files: rows, questions: items };
-    serde_json::to_string(&line).map_or_else(|why| why.to_string(), |line| line + "\n")
+    json_line(&line)
 }

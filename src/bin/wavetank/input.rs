@@ -7,14 +7,16 @@ use std::io::{self, Read};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-use wavetank::explain;
+use wavetank::i18n::say;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Action;
 use wavetank::timeline::link::{LinkError, is_link};
+use wavetank::timeline::shelf::runs_in;
 use wavetank::timeline::{
     BranchData, DOCUMENT, Document, DocumentError, FORMAT, RUN_US_MAX, Recording, RecordingError, SEMANTICS,
     Stamp, TEXT_MAX,
 };
+use wavetank::{explain, import};
 
 /// A recording, and how it is to be done differently.
 #[derive(Args)]
@@ -26,10 +28,10 @@ pub struct Source {
     #[arg(long, value_name = "TIME", value_parser = time)]
     until: Option<u64>,
     /// Turn this rule off for the whole run (`wavetank rules` lists them); can be repeated
-    #[arg(long, value_name = "RULE")]
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
     off: Vec<Rule>,
     /// Turn this rule on for the whole run; can be repeated
-    #[arg(long, value_name = "RULE")]
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
     on: Vec<Rule>,
     /// Restrict the run to Figure 2 of the paper, with one entry per AppendEntries
     #[arg(long)]
@@ -91,6 +93,10 @@ pub fn recording(path: &Path) -> Result<Recording, Fail> {
         Some(link) => (Path::new("the link"), link.to_owned()),
         None => (path, text(path, TEXT_MAX as u64)?),
     };
+    if let runs @ 2.. = runs_in(&text).len() {
+        let advice = "Save one line as a file of its own, or add the whole file on the page under Runs.";
+        return Err(about(name, format!("this file holds {runs} runs, one in each line. {advice}")));
+    }
     let document = Document::from_text(&text).map_err(|why| about(name, told_of_document(&why)))?;
     let branch = document.branches.into_iter().nth(document.current as usize);
     let branch = branch.ok_or_else(|| about(name, "there is no branch in it."))?;
@@ -164,18 +170,33 @@ pub fn pieces(path: &Path, mut take: impl FnMut(&[u8]) -> Result<(), Fail>) -> R
     }
 }
 
-/// The text of a file of at most that many bytes.
+/// The text of a file of at most that many bytes, in any of the forms that [`import::text`] reads.
 pub fn text(path: &Path, bytes_max: u64) -> Result<String, Fail> {
-    let input = source(path)?;
-    let mut bytes = Vec::new();
-    input.take(bytes_max + 1).read_to_end(&mut bytes).map_err(|why| unreadable(path, &why))?;
-    if bytes.len() as u64 > bytes_max {
-        return Err(about(path, format!("longer than {bytes_max} bytes. Is it the right file?")));
+    // UTF-16 takes twice as many.
+    let (mut bytes, most) = (Vec::new(), bytes_max + bytes_max.min(32 << 20));
+    source(path)?.take(most + 1).read_to_end(&mut bytes).map_err(|why| unreadable(path, &why))?;
+    if bytes.len() as u64 > most {
+        return Err(about(path, say!("file-too-long", most = bytes_max.to_string())));
     }
-    String::from_utf8(bytes).map_err(|why| {
-        let place = why.utf8_error().valid_up_to();
-        about(path, format!("not a text file (byte {place} is not valid UTF-8). Is it the right file?"))
-    })
+    import::text(&bytes, bytes_max as usize).map_err(|why| about(path, why))
+}
+
+/// The files in a folder and its subfolders, by name. Hidden ones and links to folders are left out.
+pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Fail> {
+    let mut files = Vec::new();
+    for entry in std::fs::read_dir(folder).map_err(|why| unreadable(folder, &why))? {
+        let entry = entry.map_err(|why| unreadable(folder, &why))?;
+        if entry.file_name().as_encoded_bytes().starts_with(b".") {
+            continue;
+        }
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            files.extend(files_in(&entry.path())?);
+        } else if entry.path().is_file() {
+            files.push(entry.path());
+        }
+    }
+    files.sort();
+    Ok(files)
 }
 
 /// A time in microseconds: `10s`, `1500ms`, `2m`, `0.5s`, `1h`.

@@ -11,7 +11,7 @@ use wavetank::raft::{Rule, Rules};
 #[derive(Args)]
 pub struct Limits {
     /// Turn this rule off (`wavetank rules` lists them); can be repeated
-    #[arg(long, value_name = "RULE")]
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
     off: Vec<Rule>,
     /// Step size
     #[arg(long, value_enum, default_value = "gesture")]

@@ -4,7 +4,7 @@ use crate::campaign::lasting;
 use crate::input::told;
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, not_written, report, threads, write};
+use crate::output::{CameOut, End, Fail, Progress, about, json_line, not_written, report, threads, write};
 use crate::shard::{Find, Recipe, Shard, Sums, What};
 use crate::watchman::Unfinished;
 use clap::Args;
@@ -115,11 +115,7 @@ pub fn merge(arguments: &Arguments) -> CameOut {
         counts,
         finds,
     };
-    report(&if arguments.json {
-        serde_json::to_string(&merged).map_or_else(|why| why.to_string(), |line| line + "\n")
-    } else {
-        merged.told()
-    })?;
+    report(&if arguments.json { json_line(&merged) } else { merged.told() })?;
     Ok(match () {
         () if interrupt::asked() => End::Interrupted,
         () if !merged.finds.is_empty() => End::Not,
@@ -284,7 +280,8 @@ fn save(like: &Fingerprint, recording: &Recording, folder: &Path) -> Result<Path
     let [property, rule, kinds] = words(like);
     let path =
         folder.join(format!("{}-{rule}-{}.wavetank.json", like.property.word(), kinds.replace(", ", "-")));
-    let document = Document { name: format!("{property} ({rule})"), ..Document::of(recording.clone()) };
+    let document = Document::with_digests(recording).map_err(|why| about(&path, why))?;
+    let document = Document { name: format!("{property} ({rule})"), ..document };
     write(&path, &document.to_json())?;
     Ok(path)
 }

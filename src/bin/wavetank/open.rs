@@ -1,9 +1,9 @@
 //! `wavetank open`: reads what real systems wrote, tells what happened, and holds it against Raft's properties.
 
-use crate::input::pieces;
+use crate::input::{files_in, pieces};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, report};
+use crate::output::{CameOut, End, Fail, Progress, about, complain, json_line, report};
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -14,13 +14,13 @@ use wavetank::i18n::all;
 use wavetank::import::account::{Account, Leader};
 use wavetank::import::view::{self, title};
 use wavetank::import::{
-    Intake, Judgement, Line, Reading, Sought, Standing, Verdict, judge, notes, seek, standings, story_ends,
-    together,
+    Intake, Judgement, Line, Reading, Sought, Standing, Verdict, judge, notes, nothing_read, seek, standings,
+    story_ends, together,
 };
 
 #[derive(Args)]
 pub struct Arguments {
-    /// Files of one or several servers, packed with gzip or not; `-` is standard input. docs/foreign-files.md lists the kinds
+    /// Files or folders of one or several servers, packed with gzip or not; `-` is standard input. docs/foreign-files.md lists the kinds
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
     /// Print everything that was read, and the verdicts, as one line of JSON
@@ -39,10 +39,17 @@ const TOLD: usize = 30;
 
 pub fn open(arguments: &Arguments) -> CameOut {
     interrupt::heeded();
-    let readings = arguments.files.iter().map(|path| read(path)).collect::<Result<Vec<_>, _>>()?;
-    let opened = together(readings).into_iter().map(|account| Opened::of(account, arguments.goal.as_ref()));
+    let (readings, all_read) = read_all(&arguments.files)?;
+    let accounts = together(readings);
+    if let Some(why) = nothing_read(&accounts) {
+        return Err(Fail::Sentence(why.into()));
+    }
+    let opened = accounts.into_iter().map(|account| Opened::of(account, arguments.goal.as_ref()));
     let opened = opened.collect::<Result<Vec<_>, _>>()?;
     report(&if arguments.json { json(&opened) } else { told(&opened, arguments.all) })?;
+    if !all_read {
+        return Err(Fail::Sentence("not all files could be read, so the verdicts are incomplete.".into()));
+    }
     let sought = || opened.iter().filter_map(|opened| opened.goal.as_ref());
     Ok(match arguments.goal {
         Some(_) if sought().any(|sought| sought.fact.is_some()) => End::Held,
@@ -50,6 +57,25 @@ pub fn open(arguments: &Arguments) -> CameOut {
         None if !opened.iter().any(Opened::is_faulty) => End::Held,
         _ => End::Not,
     })
+}
+
+/// Reads what can be read, and says whether that is every file that was named. A folder may also hold files of other kinds.
+fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), Fail> {
+    let (mut readings, mut all_read) = (Vec::new(), true);
+    for path in paths {
+        let is_folder = path.is_dir();
+        for file in if is_folder { files_in(path)? } else { vec![path.clone()] } {
+            match read(&file) {
+                Ok(reading) => readings.push(reading),
+                Err(Fail::Sentence(why)) if is_folder || paths.len() > 1 => {
+                    complain(&format!("left out {why}"));
+                    all_read &= is_folder;
+                }
+                Err(fail) => return Err(fail),
+            }
+        }
+    }
+    Ok((readings, all_read))
 }
 
 /// Reads a file in pieces: some logs are larger than the memory.
@@ -112,7 +138,7 @@ fn json(opened: &[Opened]) -> String {
         accounts: &'a [Opened],
     }
     let output = Output { format: "wavetank-open", version: 1, accounts: opened };
-    serde_json::to_string(&output).map_or_else(|why| why.to_string(), |line| line + "\n")
+    json_line(&output)
 }
 
 fn told(opened: &[Opened], whole: bool) -> String {
@@ -158,7 +184,11 @@ impl Opened {
         let name = |server: u32| self.account.name(server);
         let leads = *leader == Some(*server);
         let parts = [
-            Some(format!("term {term}")),
+            Some(if *term == 0 && role.is_none() {
+                "no term in these files".into()
+            } else {
+                format!("term {term}")
+            }),
             leads.then(|| "leader".into()),
             role.filter(|_| !leads).map(|role| format!("{role:?}").to_lowercase()),
             leader.filter(|_| !leads).map(|leader| format!("leader {}", name(leader))),

@@ -1,12 +1,15 @@
 //! What goes to the terminal, to a pipe, or into files.
 
 use crate::interrupt::{self, Stopped};
+use clap::Args;
+use serde::Serialize;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use tempfile::NamedTempFile;
-use wavetank::timeline::Recording;
+use wavetank::import::printable;
+use wavetank::timeline::{Document, Recording};
 
 /// Why a command could not do what was asked.
 #[derive(Debug)]
@@ -70,10 +73,23 @@ pub fn not_written(path: &Path, why: &io::Error) -> Fail {
     about(path, format!("can't be written ({why}). {advice}."))
 }
 
+/// A text with escapes for all control characters but line breaks and tabs, since it may quote a file. JSON stays valid and equal.
+fn for_terminal(text: &str) -> String {
+    let pieces = text
+        .split_inclusive(['\n', '\t'])
+        .map(|piece| piece.split_at(piece.trim_end_matches(['\n', '\t']).len()));
+    pieces.map(|(words, end)| printable(words) + end).collect()
+}
+
+/// A result for programs, as one line.
+pub fn json_line(result: &impl Serialize) -> String {
+    serde_json::to_string(result).map_or_else(|why| why.to_string(), |line| line + "\n")
+}
+
 /// Prints a text that ends with its last line.
 pub fn say(text: &str) -> Result<(), Fail> {
     let mut out = io::stdout().lock();
-    let written = out.write_all(text.as_bytes()).and_then(|()| out.flush());
+    let written = out.write_all(for_terminal(text).as_bytes()).and_then(|()| out.flush());
     written.map_err(|why| not_written(Path::new("standard output"), &why))
 }
 
@@ -87,7 +103,7 @@ pub fn report(text: &str) -> Result<(), Fail> {
 
 /// Says on standard error what went wrong. Nothing can be done if nobody hears it.
 pub fn complain(sentence: &str) {
-    let _ = writeln!(io::stderr(), "wavetank: {sentence}");
+    let _ = writeln!(io::stderr(), "wavetank: {}", for_terminal(sentence));
 }
 
 /// Prints what a command has come to. Where something else goes to standard output, on standard error.
@@ -95,22 +111,33 @@ pub fn say_beside(words: &str, out: Option<&Path>) -> Result<(), Fail> {
     if !out.is_some_and(is_standard) {
         return report(words);
     }
-    let _ = io::stderr().write_all(words.as_bytes());
+    let _ = io::stderr().write_all(for_terminal(words).as_bytes());
     Ok(())
 }
 
-/// Prints what a command has come to, and writes the recording, if there is one, where it is wanted.
-pub fn deliver(words: &str, recording: Option<&Recording>, out: Option<&Path>) -> Result<(), Fail> {
-    say_beside(words, out)?;
-    out.zip(recording).map_or(Ok(()), |(path, recording)| save(recording, path))
+/// The form in which a command writes a run.
+#[derive(Args, Clone, Copy)]
+pub struct Saving {
+    /// Write the run as a document with digests, by which a later version can tell whether it replays the same
+    #[arg(long)]
+    digests: bool,
 }
 
-/// Writes a recording there.
-pub fn save(recording: &Recording, path: &Path) -> Result<(), Fail> {
-    if is_standard(path) {
-        return report(&(recording.to_json() + "\n"));
+impl Saving {
+    /// Prints what a command has come to, and writes the run, if there is one, where it is wanted.
+    pub fn deliver(self, words: &str, recording: Option<&Recording>, out: Option<&Path>) -> Result<(), Fail> {
+        say_beside(words, out)?;
+        out.zip(recording).map_or(Ok(()), |(path, recording)| self.save(recording, path))
     }
-    write(path, &recording.to_json())
+
+    /// Writes a run there.
+    pub fn save(self, recording: &Recording, path: &Path) -> Result<(), Fail> {
+        let text = match self.digests {
+            true => Document::with_digests(recording).map_err(|why| about(path, why))?.to_json(),
+            false => recording.to_json(),
+        };
+        if is_standard(path) { report(&(text + "\n")) } else { write(path, &text) }
+    }
 }
 
 /// Writes a text there.
@@ -297,7 +324,7 @@ impl Progress {
             return;
         }
         self.shown = Some(Instant::now());
-        let _ = write!(io::stderr(), "\r\x1b[K{}", line());
+        let _ = write!(io::stderr(), "\r\x1b[K{}", printable(&line()));
     }
 }
 

@@ -1,22 +1,27 @@
 //! `wavetank reach`: is there a run that leads to this state?
 
 use crate::limits::{HIGHEST, Limits, bounds, count, end, explored, flags, look, name, size};
-use crate::output::{CameOut, End, Fail, complain, deliver};
+use crate::output::{CameOut, End, Fail, Saving, complain, json_line};
 use crate::search::tell;
-use crate::states::{against, read, unreachable};
+use crate::states::unreachable;
 use clap::Args;
 use serde::Serialize;
 use std::path::PathBuf;
-use wavetank::explore::{Ended, Found, Gesture, Grain, Search, crashed, extent, fresh, search_for, way};
+use wavetank::explore::{
+    self, Answer, Ended, Found, Gesture, Grain, Search, crashed, extent, fresh, search_for,
+};
 use wavetank::raft::Rules;
-use wavetank::sim::notation::Shorthand;
+use wavetank::sim::notation::{Pattern, Shorthand};
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1'; without a term, a server has that of its last entry
+    /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *'; what is left out is chosen
     #[arg(value_name = "STATE")]
     state: String,
+    /// The size of the cluster; servers that were not typed may have any log [default: as typed, or larger if only that works]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
+    servers: Option<u8>,
     /// Search for a shortest run [default: construct one without a search, where possible]
     #[arg(long)]
     shortest: bool,
@@ -28,46 +33,56 @@ pub struct Arguments {
     /// Write the run to this file, as a recording
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
 }
 
 pub fn reach(arguments: &Arguments) -> CameOut {
     let wrong = |why: String| Fail::Sentence(format!("the state: {why}."));
-    let states = read(&arguments.state).map_err(wrong)?;
+    let mut pattern = Pattern::parse(&arguments.state).map_err(wrong)?;
     let rules = arguments.limits.rules();
-    let objections = against(&states);
-    if !objections.is_empty() && rules == Rules::ALL_ON {
-        let words = format!("Unreachable: {}\n", unreachable(&objections));
-        answer(arguments, &objections, &words, None, None)?;
+    if let Some(size) = arguments.servers {
+        pattern = pattern
+            .of_size(size)
+            .ok_or_else(|| wrong(format!("it has more servers than --servers {size}")))?;
+    }
+    // A rule that is off may make up for the missing servers.
+    pattern.may_be_part &= rules == Rules::ALL_ON;
+    let known = explore::answer(&pattern);
+    if !known.objections.is_empty() && rules == Rules::ALL_ON {
+        answer(arguments, &known, &format!("Unreachable: {}\n", unreachable(&known.objections)), None, None)?;
         return Ok(End::Not);
     }
-    if !objections.is_empty() && !arguments.json {
-        complain(&unreachable(&objections));
+    if !known.objections.is_empty() && !arguments.json {
+        complain(&unreachable(&known.objections));
     }
-    if let Some(steps) = put_together(arguments, &states) {
-        let all = steps.len() + crashed(&states).count();
-        let steps_done = count(all as u64, "step");
-        let said = match all {
+    let crashes = crashed(&known.state).count();
+    let may_construct =
+        !arguments.shortest && rules == Rules::ALL_ON && arguments.limits.grain() == Grain::Gesture;
+    if let Some(steps) = known.steps.as_ref().filter(|_| may_construct) {
+        let said = match steps.len() + crashes {
             0 => "This is the state of servers that have never run.\n".into(),
-            _ => format!("Reached in {steps_done}. There may be a shorter run (--shortest).\n"),
+            all => format!(
+                "Reached in {}. There may be a shorter run (--shortest).\n",
+                count(all as u64, "step")
+            ),
         };
-        return found(arguments, &states, (Grain::Gesture, &steps, None), said, &objections);
+        return found(arguments, &known, (Grain::Gesture, steps, None), said);
     }
-    let within = within(arguments, &states).map_err(wrong)?;
+    let within = within(arguments, &known.state).map_err(wrong)?;
+    if may_construct && !arguments.json {
+        complain(
+            "no run could be constructed, so one is searched for. That can take minutes; Ctrl-C stops it.",
+        );
+    }
     let looked = look(&within);
     let Some(steps) = &looked.run else {
-        answer(arguments, &objections, &not_found(&within, &looked), None, Some(looked.ended))?;
+        answer(arguments, &known, &not_found(&within, &looked), None, Some(looked.ended))?;
         return Ok(end(looked.ended));
     };
-    let all = steps.len() + crashed(&states).count();
-    let said = format!("Found in {} ({}).\n", count(all as u64, "step"), explored(&looked));
-    found(arguments, &states, (within.grain, steps, Some(looked.ended)), said, &objections)
-}
-
-/// A run that needs no search, where one was not asked for.
-fn put_together(arguments: &Arguments, states: &[Shorthand]) -> Option<Vec<Gesture>> {
-    let limits = &arguments.limits;
-    let may = !arguments.shortest && limits.rules() == Rules::ALL_ON && limits.grain() == Grain::Gesture;
-    may.then(|| way(states)).flatten()
+    let said =
+        format!("Found in {} ({}).\n", count((steps.len() + crashes) as u64, "step"), explored(&looked));
+    found(arguments, &known, (within.grain, steps, Some(looked.ended)), said)
 }
 
 /// The search for it.
@@ -94,15 +109,15 @@ fn within(arguments: &Arguments, states: &[Shorthand]) -> Result<Search, String>
 /// Tells the run that was found, and writes it where that was asked for.
 fn found(
     arguments: &Arguments,
-    states: &[Shorthand],
+    known: &Answer,
     (grain, steps, ended): (Grain, &[Gesture], Option<Ended>),
     mut said: String,
-    objections: &[String],
 ) -> CameOut {
+    let states = &known.state;
     let start = fresh(states.len() as u8, arguments.limits.rules());
     let start = start.map_err(|why| Fail::Sentence(why.to_string()))?;
     let recording = tell(start, states, grain, steps, &mut said)?.recording();
-    answer(arguments, objections, &said, Some(&recording), ended)?;
+    answer(arguments, known, &said, Some(&recording), ended)?;
     Ok(End::Held)
 }
 
@@ -113,7 +128,9 @@ struct Line<'a> {
     version: u32,
     state: &'a str,
     found: bool,
-    objections: &'a [String],
+    /// The state with what was left out filled in.
+    chosen: String,
+    objections: Vec<String>,
     /// How the search ended; nothing where there was none.
     ended: Option<&'static str>,
     words: &'a str,
@@ -123,24 +140,30 @@ struct Line<'a> {
 /// Prints what came of it, and writes the run that was found where that was asked for.
 fn answer(
     arguments: &Arguments,
-    objections: &[String],
+    known: &Answer,
     words: &str,
     recording: Option<&Recording>,
     ended: Option<Ended>,
 ) -> Result<(), Fail> {
     let found = recording.is_some();
+    // What was chosen belongs to the verdict, and the steps of a run come after both.
+    let (verdict, steps) =
+        words.split_at(if found { words.find('\n').map_or(0, |end| end + 1) } else { words.len() });
+    let choices: String = known.choices.iter().map(|choice| format!("{choice}\n")).collect();
+    let words = &[verdict, &choices, steps].concat();
     let line = Line {
         format: "wavetank-reach",
         version: 1,
         state: &arguments.state,
         found,
-        objections,
+        chosen: known.state.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / "),
+        objections: known.objections.iter().map(ToString::to_string).collect(),
         ended: ended.map(name),
         words,
         recording,
     };
-    let json = || serde_json::to_string(&line).map_or_else(|why| why.to_string(), |line| line + "\n");
-    deliver(&if arguments.json { json() } else { words.to_owned() }, recording, arguments.out.as_deref())
+    let words = if arguments.json { json_line(&line) } else { words.to_owned() };
+    arguments.saving.deliver(&words, recording, arguments.out.as_deref())
 }
 
 /// How far it was looked for, and how to look further. That it was not found says nothing beyond that.

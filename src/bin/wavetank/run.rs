@@ -3,9 +3,11 @@
 use crate::input::{Source, told as in_terminal};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Progress, Sink, about, not_written, say_beside};
+use crate::output::{CameOut, End, Progress, Sink, about, json_line, not_written, say_beside};
 use crate::states::against_start;
 use clap::Args;
+use serde::Serialize;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io;
 use std::path::PathBuf;
@@ -28,6 +30,9 @@ pub struct Arguments {
     /// Print the run's digest, which is the same for equal runs
     #[arg(long)]
     digest: bool,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
 }
 
 /// How many terms are listed with their leaders.
@@ -49,7 +54,9 @@ pub fn run(arguments: &Arguments) -> CameOut {
     if let Some(sink) = sink {
         sink.finish()?;
     }
-    say_beside(&summary(&recording, &told, &seen, arguments.digest), arguments.trace.as_deref())?;
+    let words =
+        if arguments.json { json(&told) } else { summary(&recording, &told, &seen, arguments.digest) };
+    say_beside(&words, arguments.trace.as_deref())?;
     Ok(if told.checker.violations().is_empty() { End::Held } else { End::Not })
 }
 
@@ -98,6 +105,52 @@ pub fn witness(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
     let told = tell(recording, &mut witness);
     let violations = told.map_or_else(|_| Vec::new(), |told| told.checker.violations().to_vec());
     violations.into_iter().zip(std::mem::take(&mut witness.seen)).collect()
+}
+
+/// A violated property, for programs.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Broken {
+    property: String,
+    at_us: u64,
+    event: u64,
+    sentence: String,
+}
+
+pub fn violations<'a>(all: impl IntoIterator<Item = &'a Violation>) -> Vec<Broken> {
+    let broken = |violation: &Violation| Broken {
+        property: violation.property.word(),
+        at_us: violation.at_us,
+        event: violation.event.0,
+        sentence: violation.sentence.to_string(),
+    };
+    all.into_iter().map(broken).collect()
+}
+
+/// What a run came to, for programs: one line.
+fn json(Told { world, checker, digest, .. }: &Told) -> String {
+    #[derive(Serialize)]
+    #[serde(rename_all = "camelCase")]
+    struct Line {
+        format: &'static str,
+        version: u32,
+        events: u64,
+        end_us: u64,
+        digest: String,
+        leaders: BTreeMap<u64, String>,
+        committed: u64,
+        violations: Vec<Broken>,
+    }
+    json_line(&Line {
+        format: "wavetank-run",
+        version: 1,
+        events: world.events(),
+        end_us: world.now_us(),
+        digest: digest.to_string(),
+        leaders: checker.leaders().map(|(term, leader)| (term.0, leader.to_string())).collect(),
+        committed: checker.committed().0,
+        violations: violations(checker.violations()),
+    })
 }
 
 /// What a run came to, for people.

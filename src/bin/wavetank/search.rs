@@ -1,10 +1,12 @@
 //! `wavetank search`: is there a run in which this holds, and which is the shortest?
 
 use crate::input::{recording, told};
-use crate::limits::{HIGHEST, Limits, bounds, count, end, explored, flags, look, size};
-use crate::output::{CameOut, End, Fail, about, deliver, report};
+use crate::limits::{HIGHEST, Limits, bounds, count, end, explored, flags, look, name, size};
+use crate::output::{CameOut, Fail, Saving, about, json_line};
+use crate::run::{Broken, violations};
 use crate::states::warn;
 use clap::Args;
+use serde::Serialize;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 use wavetank::check::goal::Goal;
@@ -12,7 +14,7 @@ use wavetank::explain::{Kind, Scene, sentence};
 use wavetank::explore::{Bounds, Ended, Found, Gesture, Grain, Model, Search, arrive, at_rest, fresh};
 use wavetank::sim::Setup;
 use wavetank::sim::notation::Shorthand;
-use wavetank::timeline::{Run, Start};
+use wavetank::timeline::{Recording, Run, Start};
 
 #[derive(Args)]
 pub struct Arguments {
@@ -33,23 +35,59 @@ pub struct Arguments {
     /// Write the run to this file, as a recording
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
 }
 
 pub fn search_for(arguments: &Arguments) -> CameOut {
     let start = start(arguments)?;
     let within = within(arguments, &start)?;
     let found = look(&within);
-    let Some(steps) = &found.run else {
-        report(&not_found(&within, &found))?;
-        return Ok(end(found.ended));
+    let (words, run) = match &found.run {
+        None => (not_found(&within, &found), None),
+        Some(steps) => {
+            let mut text = match steps.len() {
+                0 => "The goal holds at the start.\n".into(),
+                steps => format!("Found in {} ({}).\n", count(steps as u64, "step"), explored(&found)),
+            };
+            let run = tell(start, &[], within.grain, steps, &mut text)?;
+            (text, Some(run))
+        }
     };
-    let mut text = match steps.len() {
-        0 => "The goal holds at the start.\n".into(),
-        steps => format!("Found in {} ({}).\n", count(steps as u64, "step"), explored(&found)),
+    let recording = run.as_ref().map(Run::recording);
+    let line = Line {
+        format: "wavetank-search",
+        version: 1,
+        found: run.is_some(),
+        ended: name(found.ended),
+        states: found.progress.states,
+        steps: found.run.iter().flatten().map(ToString::to_string).collect(),
+        violations: run.as_ref().map_or_else(Vec::new, |run| violations(run.violations())),
+        recording: recording.as_ref(),
     };
-    let run = tell(start, &[], within.grain, steps, &mut text)?;
-    deliver(&text, Some(&run.recording()), arguments.out.as_deref())?;
-    Ok(End::Held)
+    let words = if arguments.json { json_line(&line) } else { words };
+    arguments.saving.deliver(
+        &words,
+        recording.as_ref(),
+        arguments.out.as_deref().filter(|_| run.is_some()),
+    )?;
+    Ok(end(found.ended))
+}
+
+/// The result, for programs: one line.
+#[derive(Serialize)]
+struct Line<'a> {
+    format: &'static str,
+    version: u32,
+    found: bool,
+    ended: &'static str,
+    states: u64,
+    steps: Vec<String>,
+    violations: Vec<Broken>,
+    recording: Option<&'a Recording>,
 }
 
 /// The run to begin with, at rest.

@@ -3,10 +3,11 @@
 use crate::input::{recording, told};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, complain, deliver, not_over, report};
-use crate::run::{broken, witness};
+use crate::output::{CameOut, End, Fail, Progress, Saving, about, complain, json_line, not_over, report};
+use crate::run::{Broken, broken, violations, witness};
 use clap::Args;
-use std::path::PathBuf;
+use serde::Serialize;
+use std::path::{Path, PathBuf};
 use wavetank::check::Property;
 use wavetank::check::goal::Goal;
 use wavetank::explore::{NotShrunk, Target, shrink};
@@ -30,6 +31,11 @@ pub struct Arguments {
     /// Write the small recording to this file [default: standard output]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
 }
 
 /// A property by its name, with or without blanks and hyphens.
@@ -70,7 +76,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
             ));
         }
         Err(why @ NotShrunk::NotThere(_)) => {
-            report(&format!("{why}\n"))?;
+            report(&if arguments.json { json(&large, None, 1, End::Not) } else { format!("{why}\n") })?;
             return Ok(End::Not);
         }
     };
@@ -80,6 +86,14 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
         false if shrunk.replays < arguments.replays => End::Interrupted,
         false => End::Bound,
     };
+    if arguments.json {
+        arguments.saving.deliver(
+            &json(&large, Some(&small), shrunk.replays, end),
+            Some(&small),
+            arguments.out.as_deref(),
+        )?;
+        return Ok(end);
+    }
     let early = match end {
         End::Interrupted => format!("Stopped by Ctrl-C after {}.\n", count(shrunk.replays.into(), "replay")),
         End::Bound => {
@@ -92,14 +106,47 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
         if !early.is_empty() {
             complain(early.trim_end());
         }
-        return report(&(small.to_json() + "\n")).map(|()| end);
+        return arguments.saving.save(&small, Path::new("-")).map(|()| end);
     };
     let mut text = format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small));
     for (violation, events) in witness(&small) {
         text.push_str(&broken(&violation, &events));
     }
-    deliver(&text, Some(&small), Some(out))?;
+    arguments.saving.deliver(&text, Some(&small), Some(out))?;
     Ok(end)
+}
+
+/// The result, for programs: one line.
+fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: End) -> String {
+    #[derive(Serialize)]
+    #[serde(rename_all = "camelCase")]
+    struct Line<'a> {
+        format: &'static str,
+        version: u32,
+        ended: &'static str,
+        replays: u32,
+        actions_before: usize,
+        violations: Vec<Broken>,
+        recording: Option<&'a Recording>,
+    }
+    let ended = match end {
+        End::Held => "complete",
+        End::Not => "notThere",
+        End::Bound => "replays",
+        End::Interrupted => "interrupted",
+    };
+    let seen = small.map(witness).unwrap_or_default();
+    let violations = violations(seen.iter().map(|(violation, _)| violation));
+    let actions_before = large.actions.len();
+    json_line(&Line {
+        format: "wavetank-shrink",
+        version: 1,
+        ended,
+        replays,
+        actions_before,
+        violations,
+        recording: small,
+    })
 }
 
 fn size(recording: &Recording) -> String {

@@ -12,4 +12,5 @@ pub mod math;
 pub mod pack;
 pub mod prefs;
 pub mod resized;
+pub mod shared;
 pub mod sight;

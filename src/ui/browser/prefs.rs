@@ -1,8 +1,9 @@
 //! What the person prefers: theme, single-key shortcuts, motion. Kept in the browser, outside of runs.
 
+use super::files::{call, get};
 use std::cell::Cell;
-use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MediaQueryList;
 use yew::prelude::*;
 
@@ -96,6 +97,17 @@ pub fn write(name: &str, value: &str) {
 #[must_use]
 pub fn store(name: &str, value: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(&format!("wavetank.{name}"), value).is_ok())
+}
+
+/// Asks the browser, once, not to delete this page's storage by itself. Some ask the user, so this waits for work worth keeping.
+pub fn persist() {
+    thread_local! {
+        static ASKED: Cell<bool> = const { Cell::new(false) };
+    }
+    if !ASKED.replace(true) {
+        let (storage, none) = (get(&get(&js_sys::global(), "navigator"), "storage"), JsValue::UNDEFINED);
+        call(&storage, "persist", &none, &none);
+    }
 }
 
 /// Whether single-key shortcuts are on.

@@ -6,6 +6,7 @@ use crate::ui::pieces::page_state::Page;
 use crate::ui::tank::Tank;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::DragEvent;
 use yew::prelude::*;
 
@@ -27,9 +28,10 @@ pub fn use_drop(tank: &Tank, page: &Page) -> bool {
                 }
                 "drop" => {
                     setter.set(false);
-                    if let Some(files) = data.files().filter(|files| files.length() > 0) {
+                    if data.files().is_some_and(|files| files.length() > 0) {
                         event.prevent_default();
-                        foreign::take_files(&tank, &dispatcher, files::list(&files));
+                        let (tank, page, files) = (tank.clone(), dispatcher.clone(), files::dropped(&data));
+                        spawn_local(async move { foreign::take_files(&tank, &page, files.await) });
                     }
                 }
                 "dragleave" if event.related_target().is_none() => setter.set(false),

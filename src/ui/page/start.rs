@@ -73,6 +73,10 @@ fn new_run(wanted: &Wanted) -> Option<Tank> {
             tank
         }
     };
+    // A typed state is to be looked at first.
+    if wanted.start != Start::Empty {
+        tank.pause();
+    }
     for trouble in &wanted.troubles {
         tank.notify(Tone::Trouble, String::from(trouble.clone()));
     }

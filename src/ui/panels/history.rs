@@ -14,7 +14,7 @@ use js_sys::Array;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlImageElement, Url};
+use web_sys::{Element, HtmlImageElement, HtmlInputElement, Url};
 use yew::prelude::*;
 
 /// Opens when somebody gives a history to the page.
@@ -49,7 +49,17 @@ struct JudgementProps {
 /// How far it is, and what came of it.
 #[component]
 fn Judgement(props: &JudgementProps) -> Html {
-    let news = use_judge(&props.given);
+    let initial = use_state(|| None::<String>);
+    let news = use_judge(&props.given, (*initial).clone());
+    let field = use_node_ref();
+    let onsubmit = {
+        let (field, initial) = (field.clone(), initial.setter());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let value = field.cast::<HtmlInputElement>().map(|field| field.value().trim().to_owned());
+            initial.set(value.filter(|value| !value.is_empty()));
+        }
+    };
     let cancel = props.close.reform(|_: MouseEvent| ());
     let shown = match &*news {
         News::Judged(judged) => {
@@ -71,6 +81,10 @@ fn Judgement(props: &JudgementProps) -> Html {
     html! {
         <div class="judged">
             <p class="faint">{ &props.given.name }</p>
+            <form class="group" {onsubmit}>
+                <label>{ say!("history-initial-field").into_html() }{ " " }<input ref={field} class="field mono" type="text" name="initial" size="8" autocomplete="off" spellcheck="false" /></label>
+                <button type="submit" class="button">{ say!("history-again").into_html() }</button>
+            </form>
             { shown }
         </div>
     }
@@ -78,10 +92,10 @@ fn Judgement(props: &JudgementProps) -> Html {
 
 /// Has a history judged in the worker. What it last said; it ends with who asked.
 #[hook]
-fn use_judge(given: &Given) -> UseStateHandle<News> {
+fn use_judge(given: &Given, initial: Option<String>) -> UseStateHandle<News> {
     let news = use_state(|| News::Judging(Judging::default()));
     let setter = news.setter();
-    use_effect_with(given.clone(), move |given| {
+    use_effect_with((given.clone(), initial), move |(given, initial)| {
         setter.set(News::Judging(Judging::default()));
         let work = Rc::new(RefCell::new(None::<Work>));
         let (own, told) = (Rc::clone(&work), setter.clone());
@@ -93,7 +107,7 @@ fn use_judge(given: &Given) -> UseStateHandle<News> {
             }
             told.set(news);
         };
-        match Work::start(&Job::Judge(given.text.to_string()), &[], hear) {
+        match Work::start(&Job::Judge(given.text.to_string(), initial.clone()), &[], hear) {
             Ok(begun) => *work.borrow_mut() = Some(begun),
             Err(why) => setter.set(News::Failed(why)),
         }

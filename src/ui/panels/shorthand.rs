@@ -3,7 +3,7 @@
 mod source;
 
 use crate::i18n::say;
-use crate::sim::notation;
+use crate::sim::notation::{self, Objection, Pattern};
 use crate::timeline::Start;
 use crate::timeline::link::is_link;
 use crate::ui::panels::search_panel;
@@ -29,12 +29,16 @@ const STATE_MAX: usize = 4000;
 const REASONS_MAX: usize = 5;
 
 /// A state that can be opened.
-fn read(text: &str) -> Result<Vec<notation::Shorthand>, String> {
+fn read(text: &str) -> Result<Pattern, String> {
     if text.len() > STATE_MAX {
         return Err(say!("panel-state-long", bytes = text.len(), most = STATE_MAX).into());
     }
-    let states = notation::parse(text)?;
-    if states.len() > 9 { Err(say!("panel-servers-range").into()) } else { Ok(states) }
+    Pattern::parse(text)
+}
+
+/// What speaks against a state, whatever is chosen for what was left out.
+fn objections(text: &str) -> Vec<Objection> {
+    read(text).map(|pattern| pattern.objections_at_any_size()).unwrap_or_default()
 }
 
 /// Opens a state as the start of a new run, with the setup of this one. Time stands still: a state is to be
@@ -44,9 +48,9 @@ fn read(text: &str) -> Result<Vec<notation::Shorthand>, String> {
 /// A sentence that says why it is no state.
 pub fn open(tank: &Tank, text: &str) -> Result<(), String> {
     let text = &notation::with_terms(text.trim());
-    let states = read(text).map_err(|why| say!("panel-state-unreadable", why).to_string())?;
+    let pattern = read(text).map_err(|why| say!("panel-state-unreadable", why).to_string())?;
     let mut setup = tank.recording().setup;
-    setup.servers = states.len() as u8;
+    setup.servers = pattern.servers.len() as u8;
     setup.options = tank.options();
     setup.rules_off = tank.rules();
     if begin::begin(tank, &setup, Start::State(text.to_owned())) {
@@ -57,9 +61,7 @@ pub fn open(tank: &Tank, text: &str) -> Result<(), String> {
 
 /// What there is to say of a state, in a sentence or a few.
 pub fn verdict(text: &str) -> String {
-    let text = notation::with_terms(text.trim());
-    let objections = notation::parse(&text).map(|states| notation::objections(&states)).unwrap_or_default();
-    match objections.split_first() {
+    match objections(text).split_first() {
         None => say!("panel-state-possible"),
         Some((first, rest)) => say!("panel-state-impossible", why = first.to_string(), more = rest.len()),
     }
@@ -68,8 +70,7 @@ pub fn verdict(text: &str) -> String {
 
 /// Why no run of Raft leads to a state, if that is known.
 pub fn reasons(text: &str) -> Html {
-    let objections = read(&notation::with_terms(text.trim())).map(|states| notation::objections(&states));
-    let objections = objections.unwrap_or_default();
+    let objections = objections(text);
     if objections.is_empty() {
         return html! {};
     }
@@ -100,7 +101,7 @@ pub fn StartState() -> Html {
     let tank = use_tank();
     let note = use_view(state_note);
     let Some(text) = (*note).clone() else { return html! {} };
-    let objections = read(&text).map(|states| notation::objections(&states)).unwrap_or_default();
+    let objections = objections(&text);
     let close = move |_: MouseEvent| {
         CLOSED.set(source::starting_state(&tank));
         tank.touch();
@@ -271,5 +272,7 @@ pub fn use_paste(tank: &Tank) {
 /// Whether somebody who pastes that means a state, be it well written or not.
 fn looks_like_state(text: &str) -> bool {
     let text = text.trim();
-    text.len() <= STATE_MAX && (text.starts_with("S1") || text.starts_with("s1"))
+    let has_logs = |pattern: Pattern| pattern.servers.len() > 1 && pattern.highest_term().0 > 0;
+    text.len() <= STATE_MAX
+        && (text.starts_with("S1") || text.starts_with("s1") || read(text).is_ok_and(has_logs))
 }

@@ -116,9 +116,6 @@ fn take(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String> {
         "embed" => wanted.embed = !matches!(value, "0" | "no" | "off"),
         "state" => {
             let states = notation::parse(value)?;
-            if states.len() > 9 {
-                return Err(say!("panel-servers-range").into());
-            }
             *servers = states.len() as u8;
             wanted.start = Start::State(notation::with_terms(value));
         }

@@ -93,16 +93,16 @@ impl Tank {
             Standing::GoneOn => self.0.keeper.go_on_in_copy(),
             _ => {}
         }
-        if self.0.warned.get() {
+        if self.0.warned.get().is_some() {
             return;
         }
         if let Some(difference) = explain::standing(standing, made_by) {
-            self.0.warned.set(true);
             if self.0.keeper.is_protected() {
                 self.notify(Tone::Trouble, say!("run-differs-protected", difference));
             } else {
                 self.notify(Tone::Trouble, difference);
             }
+            self.0.warned.set(self.0.notices.borrow().last().map(|notice| notice.id));
         }
     }
 

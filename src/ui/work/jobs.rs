@@ -7,12 +7,12 @@ use super::open::open;
 use super::write::{self, Order};
 use crate::check::Property;
 use crate::check::goal::Goal;
-use crate::explore::{self, Bound, Bounds, Ended, Grain, Model, Search, Target};
+use crate::explore::{self, Bound, Bounds, Ended, Gesture, Grain, Model, Search, Target};
 use crate::export::Form;
 use crate::i18n::{Arg, Said, all, say};
 use crate::learn::lesson::{judge as judge_lesson, parse};
 use crate::raft::Rules;
-use crate::sim::notation;
+use crate::sim::notation::{self, Pattern, Shorthand};
 use crate::timeline::{Caption, Recording, Run};
 use crate::ui::words::sentence;
 use serde::{Deserialize, Serialize};
@@ -30,8 +30,8 @@ pub enum Job {
     Hunt(Storms),
     /// The run, written out for other programs or for reading.
     Export(Order),
-    /// Is this history of clients' operations linearizable?
-    Judge(String),
+    /// Is this history of clients' operations linearizable, if every key begins with that value?
+    Judge(String, Option<String>),
     /// What other systems wrote, in the files that come along; and a goal to look for in them.
     Open(Option<String>),
     /// Does this lesson do what it says?
@@ -102,9 +102,13 @@ impl Wanted {
     /// # Errors
     /// A sentence that says why it can't be looked for.
     pub fn state(text: &str) -> Result<Wanted, String> {
-        let states = notation::parse(text)?;
-        let goal = explore::goal_of(&states)?.to_string();
-        let (terms, entries) = explore::extent(&states);
+        Wanted::exactly(&notation::parse(text)?, text)
+    }
+
+    /// A run to a state with nothing left out, which fits what was typed.
+    fn exactly(states: &[Shorthand], text: &str) -> Result<Wanted, String> {
+        let goal = explore::goal_of(states)?.to_string();
+        let (terms, entries) = explore::extent(states);
         Ok(Wanted {
             goal,
             from: None,
@@ -129,7 +133,7 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Shrink(recording, property) => shrink(&recording, property, tell),
         Job::Hunt(storms) => hunting::go(&storms, tell),
         Job::Export(order) => write::write(&order, tell),
-        Job::Judge(text) => judge(&text, tell),
+        Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
         Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Lesson(text) => {
             let flaws = parse(&text).map_or_else(|flaws| flaws, |lesson| judge_lesson(&lesson));
@@ -153,6 +157,32 @@ fn not_a_goal(why: impl Into<Arg>) -> String {
 }
 
 fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
+    let Some(text) = &wanted.state else { return search_for(wanted, &[], None, tell) };
+    let explore::Answer { state, steps, objections, choices, .. } = explore::answer(&Pattern::parse(text)?);
+    let choices: Vec<String> = choices.into_iter().map(String::from).collect();
+    let news = match objections.first() {
+        Some(why) => News::NotFound(format!("{} {why}", say!("panel-state-reasons"))),
+        None => search_for(
+            &Wanted { from: wanted.from.clone(), ..Wanted::exactly(&state, text)? },
+            &state,
+            steps,
+            tell,
+        )?,
+    };
+    Ok(match news {
+        News::Found(found) => News::Found(Box::new(Found { choices, ..*found })),
+        News::NotFound(why) => News::NotFound([vec![why], choices].concat().join(" ")),
+        other => other,
+    })
+}
+
+/// Searches, unless the steps to a state are known already.
+fn search_for(
+    wanted: &Wanted,
+    state: &[Shorthand],
+    known: Option<Vec<Gesture>>,
+    tell: &dyn Fn(News),
+) -> Result<News, String> {
     let goal = wanted.goal.parse::<Goal>().map_err(|why| not_a_goal(why.to_string()))?;
     goal.fits_search().map_err(not_a_goal)?;
     let run = begin(wanted)?;
@@ -175,10 +205,7 @@ fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
         bytes_max: u64::from(wanted.memory_mb) << 20,
         ..Search::new(wanted.servers, grain, goal)
     };
-    let state = wanted.state.as_deref().map(notation::parse).transpose()?.unwrap_or_default();
-    // Often the way to a state can be put together; then nothing has to be searched.
-    let together = if search.rules == Rules::ALL_ON { explore::way(&state) } else { None };
-    let (gestures, states) = match together.filter(|_| !state.is_empty()) {
+    let (gestures, states) = match known {
         Some(gestures) => (gestures, None),
         None => {
             let found = explore::search(&search, |progress| {
@@ -193,11 +220,11 @@ fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
         }
     };
     let (from, mut marks) = (run.world().events(), Vec::new());
-    let run = explore::arrive(run, &state, grain, &gestures, |run, step| {
+    let run = explore::arrive(run, state, grain, &gestures, |run, step| {
         marks.push(Caption { until: run.world().events(), text: format!("{step}{}", say!("full-stop")) });
     })
     .map_err(|why| String::from(say!("run-found-and-lost", why = why.to_string())))?;
-    Ok(News::Found(Box::new(Found { recording: run.recording(), marks, from, states })))
+    Ok(News::Found(Box::new(Found { recording: run.recording(), marks, from, states, choices: Vec::new() })))
 }
 
 /// The most recordings that are tried.

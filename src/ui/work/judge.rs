@@ -3,7 +3,7 @@
 use super::news::{Judged, Judging, News};
 use crate::check::linearizability::{Bounds, Verdict, judge as search};
 use crate::i18n::say;
-use crate::import::history::read;
+use crate::import::history::read_from;
 use crate::layout::history::{drawing, picture, svg};
 
 /// The most memory of the search, in bytes. The command line allows more.
@@ -16,12 +16,13 @@ const KEYS_EVERY: usize = 64;
 ///
 /// # Errors
 /// A sentence, when it can't be read.
-pub fn judge(text: &str, tell: &dyn Fn(News)) -> Result<News, String> {
-    judge_within(BYTES_MAX, text, tell)
+pub fn judge(text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
+    judge_within(BYTES_MAX, text, initial, tell)
 }
 
-fn judge_within(bytes: u64, text: &str, tell: &dyn Fn(News)) -> Result<News, String> {
-    let account = read(text).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
+fn judge_within(bytes: u64, text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
+    let account =
+        read_from(text, initial).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
     let mut told = Judging::default();
     let judgement = search(&account.history, Bounds { bytes, ..Bounds::default() }, |at| {
         if at.steps >= told.steps + TELL_EVERY || at.judged >= told.judged + KEYS_EVERY || told.keys == 0 {
@@ -34,9 +35,11 @@ fn judge_within(bytes: u64, text: &str, tell: &dyn Fn(News)) -> Result<News, Str
     let (drawing, file) = (drawing(&shown), svg(&shown));
     let undecided = judgement.verdict == Verdict::Undecided;
     let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
-    let mut notes = vec![String::from(say!("history-operations", count = account.history.0.len()))];
+    let mut notes = vec![String::from(say!("history-operations", count = account.places.len()))];
     let stuck_at = shown.stuck_at();
     notes.extend(shown.notes);
+    let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && initial.is_none();
+    notes.extend(is_assumed.then(|| say!("history-assumed-empty").into()));
     let reason = shown.reason.or(undecided);
     Ok(News::Judged(Box::new(Judged { title: shown.title, reason, notes, drawing, stuck_at, file })))
 }
@@ -49,7 +52,7 @@ mod tests {
 
     fn judged(text: &str) -> (Vec<News>, Result<News, String>) {
         let news = RefCell::new(Vec::new());
-        let result = judge(text, &|told| news.borrow_mut().push(told));
+        let result = judge(text, None, &|told| news.borrow_mut().push(told));
         (news.into_inner(), result)
     }
 
@@ -105,7 +108,7 @@ mod tests {
         let mut lines = vec![line(31, "append", "value", 1, 0, 1), line(31, "put", "value", 0, 10, 99)];
         lines.extend((1..=30).map(|n| line(n, "append", "value", 2 * n, 10, 99)));
         lines.push(line(31, "get", "out", 465, 100, 101));
-        let result = judge_within(1 << 20, &lines.join("\n"), &drop);
+        let result = judge_within(1 << 20, &lines.join("\n"), None, &drop);
         let Ok(News::Judged(judged)) = result else { panic!("{result:?}") };
         let reason = judged.reason.unwrap();
         assert!(reason.contains("MB of memory was not enough for a verdict."), "{reason}");

@@ -149,4 +149,6 @@ pub struct Found {
     /// How many distinct states were looked at; nothing where the run was put together, so that a shorter one
     /// may exist.
     pub states: Option<u64>,
+    /// What was chosen for what a typed state left out, in sentences.
+    pub choices: Vec<String>,
 }

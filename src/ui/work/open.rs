@@ -3,7 +3,7 @@
 use super::news::News;
 use crate::check::goal::Goal;
 use crate::i18n::say;
-use crate::import::{Intake, Reading, View, together};
+use crate::import::{Intake, Reading, View, nothing_read, together};
 use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
 use web_sys::{File, FileReaderSync};
@@ -23,9 +23,11 @@ pub fn open(files: &[File], goal: Option<&str>, tell: &dyn Fn(News)) -> Result<N
         readings.push(read(file, &progress).map_err(why)?);
         before += file.size();
     }
-    Ok(News::Opened(
-        together(readings).iter().map(|account| View::with_goal(account, goal.as_ref())).collect(),
-    ))
+    let accounts = together(readings);
+    if let Some(why) = nothing_read(&accounts) {
+        return Err(why.into());
+    }
+    Ok(News::Opened(accounts.iter().map(|account| View::with_goal(account, goal.as_ref())).collect()))
 }
 
 fn read(file: &File, progress: &dyn Fn(f64)) -> Result<Reading, String> {

@@ -159,6 +159,9 @@ error-cluster-size = a cluster has 1 to { $most } servers
 # Why no run of Raft reaches a state. The section of the paper follows in parentheses, then a full stop.
 error-objection = { $why } ({ $section }).
 error-state-unreachable = With all rules on, Raft cannot reach this state from a fresh cluster of these servers
+state-chosen = What was left out is chosen like this: { $state }.
+state-part = This takes a cluster of { $servers } servers. With only the { $typed } that were typed it is impossible: { $why }
+state-names = Servers: { $names }.
 error-candidate-has-entry = { $server } is a candidate in term { $term } but already has an entry of term { $term }. It received that entry from the leader of term { $term } or was that leader, so it can only be a candidate in a later term
 error-two-leaders = { $a } and { $b } both lead term { $term }, but a server votes only once per term
 error-commits-differ = { $a } and { $b } have committed different entries at index { $index }

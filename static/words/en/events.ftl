@@ -218,6 +218,8 @@ event-log-differs = { $lowered ->
     [yes] { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again
    *[no] { $leader } ignores { $follower }'s rejection, which refers to an earlier AppendEntries or to an entry that { $follower } has already acknowledged
 }
+event-hint-short = { $follower } rejected { $leader }'s AppendEntries with the hint that it has no entry from { $index } on, so { $leader } lowers nextIndex for { $follower } (the hint points to { $index }) and tries again
+event-hint-term = { $follower } rejected { $leader }'s AppendEntries with the hint that its entries of term { $term } begin at { $index }, so { $leader } lowers nextIndex for { $follower } (the hint points to { $index }, or past { $leader }'s own entries of that term) and tries again
 event-append-rejected = { $leader } learns that { $follower } rejected its AppendEntries
 event-leads-no-more = { $follower }'s { $request } reply has no effect: { $leader } is no longer leader
 event-stale-refusal = { $follower } rejected a request from { $leader } because the request had an older term. That says nothing about { $follower }'s log

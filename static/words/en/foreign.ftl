@@ -52,12 +52,37 @@ foreign-not-read = { $kind ->
     [Jepsen] This is { $what }. `wavetank check-history` checks whether a history is linearizable.
    *[other] This is { $what }, not a Raft log that Wavetank can read. docs/foreign-files.md lists the supported formats.
 }
+foreign-several-runs = This file holds several runs, one in each line. Add it on the page under Runs, or give one line to `wavetank run`.
+foreign-other-log = { $system ->
+    [ovsdb] This is the text log of OVSDB, which Wavetank does not read. Open the servers' database files instead.
+    [kafka] This is a log of Kafka, whose KRaft Wavetank does not read. docs/foreign-files.md lists the supported formats.
+   *[tikv] This looks like a log of raft-rs or TiKV, which Wavetank does not read. docs/foreign-files.md lists the supported formats.
+}
+foreign-several-writers = This hashicorp/raft log seems to mix lines of several servers (from line { $line }), and its JSON does not name them. Give each server's log as a file of its own, or keep the collector's prefixes.
+foreign-document-too-large = A file that is one JSON value can have up to { $megabytes } MB and { $values } values, and this one has more. Export fewer states or variables.
+foreign-state-too-large = The state at line { $line } is larger than { $megabytes } MB. Print fewer variables.
+foreign-no-files = Nothing was read: none of these files is a Raft log that Wavetank can read.
+foreign-nothing-read-damaged = Nothing was read from this { $kind }. { $place }: { $what }.
+foreign-nothing-read = No term, vote or leader was read from this { $kind }, so there is no verdict. { $system ->
+    [Nats] NATS logs its elections only with `debug: true` (or -D).
+    [Hashicorp] Only a candidate logs a term, at level INFO (rqlite: -raft-log-level INFO) and since hashicorp/raft 1.0. Add the logs of the other servers, from the time of an election.
+    [EtcdLog] etcd logs its elections at level info. Give a part of the log that includes a start or an election.
+    [Tlc] Wavetank reads the states of a counterexample, with a variable `currentTerm`.
+   *[other] docs/foreign-files.md says what such a file has to contain.
+}
 foreign-record-too-long = A single record is larger than 256 MB. Is the file damaged?
 foreign-gzip-damaged = This gzip file is damaged. Copy it again.
+file-too-long = The file is longer than { $most } bytes. Is it the right file?
+file-binary = This is binary data, not a text file. Is it the right file?
+file-archive = This is a { $kind } archive. Unpack it first; only gzip is read as it is.
+file-unknown-encoding = This text is not in UTF-8, UTF-16 or Windows-1252 (byte { $byte }). Save it as UTF-8.
 foreign-gzip-cut-off = the end of the gzip file is missing; everything before it was read
+foreign-gzip-stray = the gzip file has bytes that belong to none of its members; they were skipped
 
 # Damage in a file that was read.
 foreign-cut-off = the last record is incomplete, as after a crash
+foreign-torn = the last write was torn, as after a crash; etcd discards it and all that follows
+foreign-missing-segment = the segment before this one is missing, so its entries and votes are unknown
 foreign-hash = the record does not match its checksum and was skipped
 foreign-no-more-records = these bytes are not a record, so the rest of the file was not read
 foreign-no-record = these bytes could not be read as a record and were skipped
@@ -101,6 +126,14 @@ foreign-left-out = { $what ->
         [one] 1 reply to a vote request whose term is unknown
        *[other] { $count } replies to vote requests whose terms are unknown
     }
+    [Unattributed] { $count ->
+        [one] 1 line whose server is unknown
+       *[other] { $count } lines whose servers are unknown
+    }
+    [Terms] { $count ->
+        [one] 1 new leader whose term is unknown
+       *[other] { $count } new leaders whose terms are unknown
+    }
     [LongLines] { $count ->
         [one] 1 line of more than 1 MB
        *[other] { $count } lines of more than 1 MB
@@ -123,6 +156,8 @@ foreign-copy = everything, because { $file } has the same data
 # The story. No full stops: each sentence stands on a line of its own.
 foreign-starts = { $server } starts
 foreign-starts-again = { $server } restarts
+foreign-back-in-lower-term = { $server } comes back in term { $is } after term { $was }: its disk has lost something, or was restored from a backup
+foreign-back-empty = { $server } comes back empty: its data was deleted
 foreign-election = { $server } starts an election for term { $term }
 foreign-votes = { $server } votes for { $candidate } in term { $term }
 foreign-refuses = { $server }, in term { $term }, refuses to vote for { $candidate }
@@ -160,7 +195,7 @@ foreign-unseen = { $system ->
     [Nats] The log records elections. It has no entries and hardly any commits.
     [NatsStatus] The status shows one moment. The servers' logs record what happened before.
     [PySyncObj] A journal has only the entries that are in the log now, and the file beside it has the last term and commitIndex. Neither records elections.
-    [Hashicorp] The log records elections. It has no entries or commits, and it has votes only at DEBUG level.
+    [Hashicorp] The log records elections. It has no entries or commits, a term only where a server is a candidate, and votes only at DEBUG level. It is assumed that the files are of one cluster, and that a file in JSON is of one server.
     [Tlc] These are the specification's states in order. Its messages are not read.
     [TlcJson] These are the specification's states in order. Its messages are not read.
     [Itf] These are the specification's states in order. Its messages are not read.
@@ -170,10 +205,12 @@ foreign-unseen = { $system ->
 foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the latter have timestamps, and neither has the messages that carry entries.
 
 foreign-clock = { $server }'s clock was at least { $by } behind, judging by the causal order of events. Its timestamps have been corrected.
+foreign-rollback-note = { $cause } ({ $place }). Raft assumes that this never happens.
 
 # Verdicts.
 foreign-up-to-date-votes = Up-to-date votes
 foreign-two-leaders = Term { $term } has two leaders: { $one } and { $other }.
+foreign-after-rollback = First, { $cause }. Then: { $violation }
 foreign-outdated-vote = { $voter } voted for { $candidate }, whose log ended at entry { $index } (term { $term }), although its own log ended at entry { $own_index } (term { $own_term }) and was more up to date (§5.4.1).
 foreign-replaced-committed = { $server } replaced its committed entry { $index } (term { $was }) with one of term { $is }.
 foreign-deleted-committed = { $server } deleted its committed entry { $index }.

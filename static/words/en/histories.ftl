@@ -1,13 +1,18 @@
 # Histories of other systems, read from files. Without a full stop at the end, the caller adds it.
 history-is-none = this is not a history but { $kind }. { $instead }
 history-in-line = line { $line }: { $why }
+history-in-operation = operation { $number }: { $why }
+history-no-operations = the file has no client operations, or only failed ones, so there is nothing to check
+history-no-time = ‘{ $field }’ is not a time; use whole microseconds, seconds with a fraction, or a date such as 2026-03-09T09:00:01.5Z
 history-edn-end = the file ends in the middle of a value
 history-edn-deep = values are nested more than { $most } deep
 history-edn-bracket = unexpected ‘{ $bracket }’; check the brackets before it
+history-edn-escape = ‘\u{ $digits }’ is not an escape with four hexadecimal digits
 history-jepsen-event = an event needs :process, :type and :f
 history-jepsen-kind = ‘{ $kind }’ is not a type of event; use :invoke, :ok, :fail or :info
 history-not-invoked = process { $process } completes an operation that it never invoked. Is the beginning of the file missing?
-history-mixed-keys = some operations name a key and others do not
+history-mixed-keys = this value lacks the key or the version that the invocations have
+history-write-changes = this write completes with another value than it was invoked with. Keys and versions are read as [key value] and [version value], with nil as the version in invocations
 history-cas-values = cas needs two values, [expected new], and the second cannot be nil
 history-unknown-operation = ‘{ $name }’ is not an operation that can be checked, or not in this form. Only registers and key-value stores are supported: read, write, cas, get, put, append (with a value) and delete
 history-unknown-number = ‘Op { $number }’ is not an operation that can be checked. Only the key-value store of MIT's course is supported: 0 (get), 1 (put) and 2 (append)
@@ -32,6 +37,16 @@ history-failed = { $count ->
    *[other] { $count } operations failed and were left out, since they never took effect.
 }
 history-no-times = The file has no timestamps. The times shown are event numbers.
+history-initial = Every key was assumed to start with the value { $value }.
+history-assumed-empty = Every key was assumed to be empty at the start.
+history-no-key = Operations without a ‘key’ were taken for one register, ‘{ $register }’, and these fields were ignored: { $fields }. If one of them is the key, rename it to ‘key’.
+history-pairs-are-values = Not every invocation is a pair, so pairs were taken for the values of one register, not for keys with values.
+history-versioned = { $unchecked ->
+    [0] Values were read as [version value], and writes had to follow the order of their versions.
+   *[other] Values were read as [version value]. Where a write never completed, only the values of its key were checked, not the versions (such keys: { $unchecked }).
+}
+history-overlap = Warning: { $overlap }. The operations were judged by their times.
+history-times-converted = Times were read as seconds or dates, and are shown in µs since the first. A return and a call at the same time count as overlapping.
 
 # A history on the page.
 history-title = Client history
@@ -51,6 +66,8 @@ history-operations = { $count ->
 history-undecided = { $megabytes } MB of memory was not enough for a verdict. The command line can use more: wavetank check-history --memory 4GB.
 history-picture = The operations of each client over time
 history-save = Save picture
+history-initial-field = Initial value of every key
+history-again = Check again
 
 # The picture of a history.
 history-picture-title = { $verdict ->

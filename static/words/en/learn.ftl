@@ -22,12 +22,13 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = This step has no text. Write a paragraph, or remove one of the “---” lines.
 lesson-open-mark = A “{ $mark }” opens here and is not closed in the same paragraph.
+lesson-like-a-directive = The paragraph “{ $found } …” in this step is shown as text, but looks like a directive. Write it as in “goal: S1 leads :: role(S1) = leader” (docs/lessons.md), or put a backslash before its colon to keep it as text.
 lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
 lesson-no-reason = The reason for the right answer is missing. Write it below the answers, after “because: ”.
 lesson-second-question = A step can ask only one question. Put “---” between the two.
-lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it. Lesson text can't contain lists.
+lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it.
 lesson-reply-without-choice = Put a reply below the answer that it belongs to.
 lesson-reason-without-question = “because: ” belongs to a question, and this step has no question above it.
 lesson-event-without-question = “then” is the event that a question is about, and this step has no question above it.
@@ -151,10 +152,13 @@ learn-group = { $group ->
     [study] How much do you know?
    *[challenges] Challenges
 }
-learn-kept = Your progress stays in this browser.
+learn-kept = Your progress stays in this browser, which may delete it after a long absence.
 learn-save = Save as file
 learn-load = Load
-learn-no-record = This file contains no lesson progress. Choose a file that you saved here.
+learn-no-record = This file contains no lesson progress: it is { $kind }. Choose a file that was saved in the tab Learn.
+learn-record-damaged = This file of lesson progress is damaged ({ $why }). Save it again.
+learn-record-unread = Some of your saved work cannot be read by this version of the page. It is kept as it is; reload the page to get the latest version.
+learn-record-not-kept = This browser did not store your progress. Use “Save as file” before you close the tab.
 
 ## The laboratory
 

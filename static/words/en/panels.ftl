@@ -507,7 +507,7 @@ panel-state-find = Find a run that reaches this state
 panel-state-find-hint = Search for a run from a fresh cluster to this state; this ends any other search
 panel-state-no-search = This search is not possible: { $why }.
 panel-state-notation = Notation
-panel-state-notation-text = S1:L4 1122224 c2 means that S1 leads in term 4, that its log has entries from terms 1 1 2 2 2 2 4, and that its commitIndex is 2. L is a leader, P a pre-candidate, C a candidate, F a follower, x a crashed server. If you leave out the term, a server has the term of its last entry, or a later one if Raft requires it. If a log has a term above 9, put dots between all of its terms, as in 9.10.12. Put slashes between servers.
+panel-state-notation-text = S1:L4 1122224 c2 means that S1 leads in term 4, that its log has entries from terms 1 1 2 2 2 2 4, and that its commitIndex is 2. L is a leader, P a pre-candidate, C a candidate, F a follower, x a crashed server. Logs from lecture notes work too, such as S1: 5 6 12. A term that you leave out is unknown: the search for a run chooses one that works, and a run that starts here uses the term of the last entry, or a later one for a leader. Put slashes between servers.
 panel-start-state = Initial state of this run
 panel-start-state-possible = This run starts from a given state. The checks found no reason why Raft could not reach it.
 panel-start-state-anyway = You can still run it from here.
@@ -634,7 +634,7 @@ panel-compare-key = Full height: leader. Half height: candidate or pre-candidate
 ## Stored runs
 
 panel-runs = Runs
-panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them. Of the others, the browser keeps the { $unnamed } most recent with actions and the { $untouched } most recent without. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
+panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them, or the browser does after a long absence. Of the others, the browser keeps the { $unnamed } most recent with actions and the { $untouched } most recent without. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
 panel-runs-add = Add from files
 panel-runs-add-hint = Add runs from files; you can also drop the files here
 panel-runs-loading = Loading …

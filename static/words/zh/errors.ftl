@@ -157,6 +157,9 @@ error-cluster-size = 一个集群有 1 到 { $most } 台服务器
 # Raft 的运行为何到达不了某个状态。后面是括号中的论文章节和句号。
 error-objection = { $why }（{ $section }）。
 error-state-unreachable = 启用所有规则并从一开始就使用这些服务器时，Raft 无法到达此状态
+state-chosen = 省略的部分取值如下：{ $state }。
+state-part = 这需要一个 { $servers } 台服务器的集群。只有所输入的 { $typed } 台时不可能：{ $why }
+state-names = 服务器：{ $names }。
 error-candidate-has-entry = { $server } 是任期 { $term } 的候选人，却已有任期 { $term } 的条目。该条目只能来自任期 { $term } 的领导者，因此它只能是更高任期的候选人
 error-two-leaders = { $a } 和 { $b } 都是任期 { $term } 的领导者，但一台服务器在每个任期中只投一次票
 error-commits-differ = { $a } 和 { $b } 在索引 { $index } 处提交了不同的条目

@@ -184,6 +184,8 @@ event-log-differs = { $lowered ->
     [yes] { $follower } 拒绝了 { $leader } 的 AppendEntries，所以 { $leader } 调低 { $follower } 的 nextIndex 并重试
    *[no] { $leader } 忽略 { $follower } 的拒绝，因为它针对的是较早的 AppendEntries，或 { $follower } 已确认过的条目
 }
+event-hint-short = { $follower } 拒绝了 { $leader } 的 AppendEntries，并提示自己从 { $index } 起没有条目，于是 { $leader } 降低 { $follower } 的 nextIndex（提示指向 { $index }）并重试
+event-hint-term = { $follower } 拒绝了 { $leader } 的 AppendEntries，并提示自己任期 { $term } 的条目从 { $index } 开始，于是 { $leader } 降低 { $follower } 的 nextIndex（提示指向 { $index }，或 { $leader } 自己该任期的条目之后）并重试
 event-append-rejected = { $leader } 得知 { $follower } 拒绝了它的 AppendEntries
 event-leads-no-more = { $follower } 对 { $request } 的回复不起作用：{ $leader } 已不是领导者
 event-stale-refusal = { $follower } 因 { $leader } 的任期较早而拒绝了它的请求。这与 { $follower } 的日志无关

@@ -52,12 +52,37 @@ foreign-not-read = { $kind ->
     [Jepsen] 这是{ $what }。`wavetank check-history` 可以检查历史是否线性一致。
    *[other] 这是{ $what }，不是 Wavetank 能读取的 Raft 日志。可读取的文件见 docs/foreign-files.md。
 }
+foreign-several-runs = 此文件含有多次运行，每行一次。请在页面的“运行”中添加它，或把其中一行交给 `wavetank run`。
+foreign-other-log = { $system ->
+    [ovsdb] 这是 OVSDB 的文本日志，Wavetank 不读取它。请改为打开各服务器的数据库文件。
+    [kafka] 这是 Kafka 的日志，Wavetank 不读取 KRaft。支持的格式见 docs/foreign-files.md。
+   *[tikv] 这似乎是 raft-rs 或 TiKV 的日志，Wavetank 不读取它。支持的格式见 docs/foreign-files.md。
+}
+foreign-several-writers = 这份 hashicorp/raft 日志似乎混有多台服务器的行（从第 { $line } 行起），而其 JSON 没有注明服务器。请为每台服务器提供单独的文件，或保留日志收集器的前缀。
+foreign-document-too-large = 整体为一个 JSON 值的文件最多 { $megabytes } MB、{ $values } 个值，此文件超出了限制。请减少导出的状态或变量。
+foreign-state-too-large = 第 { $line } 行的状态超过 { $megabytes } MB。请减少输出的变量。
+foreign-no-files = 没有读到任何内容：这些文件都不是 Wavetank 能读取的 Raft 日志。
+foreign-nothing-read-damaged = 没有从这份{ $kind }中读到任何内容。{ $place }：{ $what }。
+foreign-nothing-read = 没有从这份{ $kind }中读到任期、投票或领导者，因此无法判定。{ $system ->
+    [Nats] NATS 只有在 `debug: true`（或 -D）时才记录选举。
+    [Hashicorp] 只有候选人会记录任期，需要 INFO 级别（rqlite：-raft-log-level INFO）和 hashicorp/raft 1.0 及以上。请加上其他服务器在选举期间的日志。
+    [EtcdLog] etcd 在 info 级别记录选举。请提供包含启动或选举的那部分日志。
+    [Tlc] Wavetank 读取反例中的状态，其中须有变量 `currentTerm`。
+   *[other] 这类文件须包含的内容见 docs/foreign-files.md。
+}
 foreign-record-too-long = 有一条记录超过 256 MB。文件是否已损坏？
 foreign-gzip-damaged = 此 gzip 文件已损坏。请重新复制。
+file-too-long = 文件超过 { $most } 字节。是否选错了文件？
+file-binary = 这是二进制数据，不是文本文件。是否选错了文件？
+file-archive = 这是 { $kind } 压缩包。请先解压；只有 gzip 可以直接读取。
+file-unknown-encoding = 此文本的编码不是 UTF-8、UTF-16 或 Windows-1252（第 { $byte } 字节）。请另存为 UTF-8。
 foreign-gzip-cut-off = gzip 文件缺少末尾；之前的内容都已读取
+foreign-gzip-stray = gzip 文件中有不属于任何成员的字节，已跳过
 
 # 已读取的文件中的损坏。
 foreign-cut-off = 最后一条记录不完整，崩溃之后会出现这种情况
+foreign-torn = 最后一次写入不完整，如同崩溃之后；etcd 会丢弃它及其后的内容
+foreign-missing-segment = 缺少前一个分段，其中的条目和投票未知
 foreign-hash = 记录与其校验和不符，已跳过
 foreign-no-more-records = 这些字节不是记录，因此未读取文件的其余部分
 foreign-no-record = 这些字节无法作为记录读取，已跳过
@@ -82,6 +107,8 @@ foreign-left-out = { $what ->
     [Lines] { $count } 行与 Raft 无关的内容
     [Details] { $count } 行或条其他 Raft 内容
     [Answers] { $count } 个任期未知的投票答复
+    [Unattributed] { $count } 行无法确定所属服务器的内容
+    [Terms] { $count } 个任期未知的新领导者
     [LongLines] { $count } 行超过 1 MB 的内容
     [Variables] 规约的 { $count } 个变量
     [Operations] { $count } 个客户端操作，可用 `wavetank check-history` 检查
@@ -92,6 +119,8 @@ foreign-copy = 全部内容，因为 { $file } 中也有
 # 经过。末尾没有句号：每句单独成行。
 foreign-starts = { $server } 启动
 foreign-starts-again = { $server } 重新启动
+foreign-back-in-lower-term = { $server } 曾处于任期 { $was }，重启后却处于任期 { $is }：其磁盘丢失了数据，或从备份恢复
+foreign-back-empty = { $server } 重启后为空：其数据已被删除
 foreign-election = { $server } 发起任期 { $term } 的选举
 foreign-votes = { $server } 在任期 { $term } 中投票给 { $candidate }
 foreign-refuses = 处于任期 { $term } 的 { $server } 拒绝投票给 { $candidate }
@@ -129,7 +158,7 @@ foreign-unseen = { $system ->
     [Nats] 日志记录选举，不含条目，也几乎不含提交。
     [NatsStatus] 状态只反映一个时刻。此前发生的事在服务器的运行日志中。
     [PySyncObj] 日志文件只含日志中现有的条目，旁边的文件含最后的任期和 commitIndex。两者都不含选举。
-    [Hashicorp] 日志记录选举，不含条目和提交；只有 DEBUG 级别才包含投票。
+    [Hashicorp] 日志记录选举。其中没有条目和提交，只有服务器成为候选人时才有任期，只有 DEBUG 级别才有投票。这里假定这些文件属于同一个集群，且每个 JSON 文件属于一台服务器。
     [Tlc] 这里是规约的各个状态，依次排列。其中的消息未被读取。
     [TlcJson] 这里是规约的各个状态，依次排列。其中的消息未被读取。
     [Itf] 这里是规约的各个状态，依次排列。其中的消息未被读取。
@@ -138,10 +167,12 @@ foreign-unseen = { $system ->
 }
 foreign-unseen-by-both = 预写日志记录条目、投票和提交，服务器的运行日志记录选举和重启。只有后者带有时间；两者都不含携带条目的消息。
 foreign-clock = 从事件的因果顺序来看，{ $server } 的时钟至少慢了 { $by }。它的时间已经校正。
+foreign-rollback-note = { $cause }（{ $place }）。Raft 假定这种情况不会发生。
 
 # 结论。
 foreign-up-to-date-votes = 日志够新才得票
 foreign-two-leaders = 任期 { $term } 有两个领导者：{ $one } 和 { $other }。
+foreign-after-rollback = 首先，{ $cause }。随后：{ $violation }
 foreign-outdated-vote = { $voter } 投票给了 { $candidate }，后者的日志止于条目 { $index }（任期 { $term }），而前者自己的日志止于条目 { $own_index }（任期 { $own_term }），更新（§5.4.1）。
 foreign-replaced-committed = { $server } 用任期 { $is } 的条目替换了条目 { $index }（任期 { $was }），尽管它已提交该条目。
 foreign-deleted-committed = { $server } 删除了条目 { $index }，尽管它已提交该条目。

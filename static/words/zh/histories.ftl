@@ -1,13 +1,18 @@
 # 从文件读取的其他系统的历史。末尾没有句号的，由调用方添加。
 history-is-none = 这不是历史，而是{ $kind }。{ $instead }
 history-in-line = 第 { $line } 行：{ $why }
+history-in-operation = 第 { $number } 个操作：{ $why }
+history-no-operations = 文件中没有客户端操作，或只有失败的操作，因此无可检查
+history-no-time = “{ $field }”不是时间；请使用整数微秒、带小数的秒，或 2026-03-09T09:00:01.5Z 这样的日期
 history-edn-end = 文件在某个值的中间结束
 history-edn-deep = 值的嵌套超过 { $most } 层
 history-edn-bracket = 此处不应出现“{ $bracket }”；请检查它前面的括号
+history-edn-escape = “\u{ $digits }”不是含四位十六进制数的转义
 history-jepsen-event = 事件必须有 :process、:type 和 :f
 history-jepsen-kind = “{ $kind }”不是事件类型；请使用 :invoke、:ok、:fail 或 :info
 history-not-invoked = 进程 { $process } 完成了它从未调用的操作。文件是否缺少开头？
-history-mixed-keys = 一部分操作指明了键，另一部分没有
+history-mixed-keys = 这个值缺少调用中带有的键或版本
+history-write-changes = 这次写入完成时的值与调用时不同。键和版本按 [key value] 和 [version value] 读取，调用中的版本为 nil
 history-cas-values = cas 需要两个值：[预期值 新值]，且新值不能是 nil
 history-unknown-operation = “{ $name }”不是可以检查的操作，或者不能以这种形式检查。只支持寄存器和键值存储：read、write、cas、get、put、append（须带值）和 delete
 history-unknown-number = “Op { $number }”不是可以检查的操作。只支持 MIT 课程的键值存储：0（get）、1（put）和 2（append）
@@ -28,6 +33,16 @@ history-version-value = { $value }（版本 { $version }）
 # 关于如何读取历史的说明。
 history-failed = { $count } 个操作失败，从未生效，因此已省略。
 history-no-times = 文件中没有时间。显示的时间是事件的编号。
+history-initial = 假定每个键的初始值为 { $value }。
+history-assumed-empty = 假定每个键在开始时为空。
+history-no-key = 没有“key”的操作被视为针对同一个寄存器“{ $register }”，并忽略了这些字段：{ $fields }。如果其中之一是键，请将其改名为“key”。
+history-pairs-are-values = 并非每个调用都是二元组，因此二元组被视为同一个寄存器的值，而不是键和值。
+history-versioned = { $unchecked ->
+    [0] 值按 [version value] 读取，写入必须遵循版本的顺序。
+   *[other] 值按 [version value] 读取。如果某次写入从未完成，则只检查该键的值而不检查版本（这样的键有 { $unchecked } 个）。
+}
+history-overlap = 警告：{ $overlap }。这些操作按其时间判定。
+history-times-converted = 时间按秒或日期读取，并显示为自第一个时间起的微秒数。同一时刻的返回和调用视为重叠。
 
 # 页面上的历史。
 history-title = 客户端历史
@@ -38,6 +53,8 @@ history-operations = 对 { $count } 个操作运行了检查。
 history-undecided = { $megabytes } MB 内存不足以得出结论。命令行可以使用更多内存：wavetank check-history --memory 4GB。
 history-picture = 各客户端的操作随时间的分布
 history-save = 保存图片
+history-initial-field = 每个键的初始值
+history-again = 重新检查
 
 # 历史的图片。
 history-picture-title = { $verdict ->

@@ -22,12 +22,13 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = 此步骤没有文字。请写一段文字，或删去一行“---”。
 lesson-open-mark = 此处的“{ $mark }”在同一段中没有结束。
+lesson-like-a-directive = 此步骤中的段落“{ $found } …”会显示为文字，但看起来像一条指令。请按“goal: S1 leads :: role(S1) = leader”的形式书写（docs/lessons.md）；若要保留为文字，请在冒号前加反斜杠。
 lesson-rule-idle = “because”指向规则 { $rule }，但在“then”块中没有服务器用到它。请指向起决定作用的规则。
 lesson-no-thing = “{ $found }”不是舞台上的对象。请写 [S1]、表示链路的 [S1>S2]、表示条目的 [S1:3]，或表示 Figure 2 规则的 [oneVotePerTerm]；其他文字写在前面：[领导者](S1)。
 lesson-too-few-choices = 问题至少需要两个答案，即以“- ”开头的行。
 lesson-no-reason = 缺少正确答案的理由。请在答案下方的“because: ”之后写出。
 lesson-second-question = 每个步骤只提一个问题。请在两者之间加上“---”。
-lesson-choice-without-question = 此答案没有问题。请在上方写“ask: ”和问题。课程文字中没有列表。
+lesson-choice-without-question = 此答案没有问题。请在上方写“ask: ”和问题。
 lesson-reply-without-choice = 答复须写在对应的答案下方。
 lesson-reason-without-question = “because: ”属于问题，而此步骤中它的上方没有问题。
 lesson-event-without-question = “then”是问题所涉及的事件，而此步骤上方没有问题。
@@ -145,10 +146,13 @@ learn-group = { $group ->
     [study] 你知道多少？
    *[challenges] 挑战
 }
-learn-kept = 你的进度只保存在此浏览器中。
+learn-kept = 你的进度只保存在此浏览器中，长时间不访问可能会被删除。
 learn-save = 保存为文件
 learn-load = 载入
-learn-no-record = 此文件中没有课程进度。请选择在这里保存的文件。
+learn-no-record = 此文件中没有课程进度：它是{ $kind }。请选择在“学习”中保存的文件。
+learn-record-damaged = 此课程进度文件已损坏（{ $why }）。请重新保存。
+learn-record-unread = 此版本的页面无法读取你保存的部分内容。这些内容将原样保留；请重新加载页面以获取最新版本。
+learn-record-not-kept = 此浏览器未能保存你的进度。关闭标签页前请使用“保存为文件”。
 
 ## 实验室
 

@@ -9,7 +9,9 @@ use super::scene::change_of;
 use super::terms::{leads_itself, only_a_term, stale_reply};
 use super::words::entries;
 use crate::i18n::{Said, say};
-use crate::raft::{AppendOutcome, Body, Guard, Index, Message, RoleName, Rule, ServerId, Term, Value};
+use crate::raft::{
+    AppendOutcome, Body, ConflictHint, Guard, Index, Message, RoleName, Rule, ServerId, Term, Value,
+};
 use crate::sim::Event;
 
 /// The request's name.
@@ -137,11 +139,23 @@ pub(super) fn answered(event: &Event, said: &Message, asked: Term, outcome: Appe
     match outcome {
         AppendOutcome::Success => acknowledged(event, said),
         AppendOutcome::Stale => draft(stale_refusal(said)),
-        AppendOutcome::Mismatch { .. } => match asks_again(event, follower) {
+        AppendOutcome::Mismatch { hint } => match asks_again(event, follower) {
+            Some(true) if let Some(hint) = hint => {
+                draft(hinted(said, hint)).claim([Claim::Retries { leader, follower, lowered: true }])
+            }
             Some(lowered) => draft(say!("event-log-differs", leader, follower, lowered))
                 .claim([Claim::Retries { leader, follower, lowered }]),
             None => draft(say!("event-append-rejected", leader, follower)),
         },
+    }
+}
+
+/// A rejection with a conflict hint, and what the leader makes of it (end of §5.3).
+fn hinted(said: &Message, hint: ConflictHint) -> Said {
+    let (leader, follower, index) = (said.to, said.from, hint.index);
+    match hint.term {
+        Some(term) => say!("event-hint-term", leader, follower, term, index),
+        None => say!("event-hint-short", leader, follower, index),
     }
 }
 

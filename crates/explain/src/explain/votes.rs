@@ -127,8 +127,11 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
         };
         return (text, None);
     }
-    let (voters, share) = (tally.voters, share(&configuration, tally.voters));
-    let majority = quorum::is_quorum(&configuration, voters);
+    // A candidate outside its configuration does not count its own vote (D4.2.2).
+    let counted = tally.voters.and(configuration.voters.or(configuration.outgoing));
+    let majority = quorum::is_quorum(&configuration, counted);
+    let (voters, share) =
+        (if majority { counted } else { tally.voters }, share(&configuration, tally.voters));
     let mut text = if pre {
         say!("event-would-win", candidate, voters, votes = voters.len(), share, majority)
     } else {

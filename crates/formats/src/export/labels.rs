@@ -66,3 +66,8 @@ pub(super) fn change(before: &Brief, after: &Brief) -> Option<Said> {
     }
     (after.commit > before.commit).then(|| say!("format-commit", index = after.commit))
 }
+
+/// A text with spaces for its control characters, and for the separators at which Java and JavaScript end a line.
+pub(super) fn on_one_line(text: &str) -> String {
+    text.replace(|letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}'), " ")
+}

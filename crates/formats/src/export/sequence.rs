@@ -1,7 +1,8 @@
 //! The end of a run as a sequence diagram, for Mermaid and for PlantUML. Time runs downwards, and a message stands where it
 //! arrives or is lost; what is on its way at the end is left out.
 
-use super::{Listener, Moment, labels};
+use super::labels::{self, on_one_line};
+use super::{Listener, Moment};
 use crate::collections::Set;
 use crate::i18n::{Arg, say};
 use crate::sim::{Brief, Content, Endpoint, Server, What, World};
@@ -79,11 +80,17 @@ impl<W: Write, F: Fn(Moment) -> String> Sequence<W, F> {
 impl Dialect {
     /// A text as it may stand at the end of a line, without what would be read as a sign.
     fn text(self, text: &str) -> String {
-        let text = crate::spelling::shortened_to(TEXT_MAX, text.replace(char::is_control, " "));
+        let text = crate::spelling::shortened_to(TEXT_MAX, on_one_line(text));
         let mut safe = String::with_capacity(text.len());
         for letter in text.chars() {
+            // PlantUML's styles and links are doubled signs.
+            let is_doubled =
+                || "*_-/[]{}\"^=".contains(letter) && text.contains(&format!("{letter}{letter}"));
             match (self, letter) {
-                (Dialect::Mermaid, '#' | ';' | '<' | '>' | '&' | '"') => {
+                (Dialect::Plantuml, _) if is_doubled() => {
+                    safe.push_str(&format!("<U+{:04X}>", u32::from(letter)))
+                }
+                (Dialect::Mermaid, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '$' | '`') => {
                     safe.push_str(&format!("#{};", u32::from(letter)));
                 }
                 (Dialect::Plantuml, '\\' | '~' | '<' | '>' | '&' | '%') => {

@@ -86,7 +86,7 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Shiviz<W, F> {
         }
         self.clear(moment.world);
         // One line: what people have put into keys and values may hold several.
-        let words = (self.words)(moment).replace(char::is_control, " ");
+        let words = super::labels::on_one_line(&(self.words)(moment));
         writeln!(self.out, "{host} {line}\n{words}")
     }
 }

@@ -56,6 +56,7 @@ impl<W: Write, F: Fn(&Sentence) -> bool> Listener for Telling<W, F> {
         let at_us = moment.event.at_us;
         // A sentence may quote what somebody typed; here, a line is an event.
         let words = sentence.to_string().replace(['\n', '\r'], " ");
+        let words = crate::spelling::printable(&words);
         writeln!(self.out, "{:>9}.{:03} ms  {words}", at_us / 1000, at_us % 1000)
     }
 }

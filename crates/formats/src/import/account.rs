@@ -18,7 +18,7 @@ pub enum System {
     Ovsdb,
     /// etcd's write-ahead log, `member/wal/*.wal`.
     EtcdWal,
-    /// etcd's own log in JSON.
+    /// etcd's own log, as JSON or text.
     EtcdLog,
     /// The trace that etcd's raft writes for its TLA+ specification: `state_trace.go` in etcd-io/raft.
     EtcdTrace,
@@ -116,7 +116,7 @@ pub struct Account {
     pub servers: Vec<Named>,
     /// By how much clocks were put forward, so that no message arrives before it is sent.
     pub clocks: Vec<Shift>,
-    /// What happened, in an order that respects causes: see `foreign/order.rs`.
+    /// What happened, in an order that respects causes: see `order.rs`.
     pub facts: Vec<Fact>,
 }
 
@@ -134,6 +134,18 @@ pub struct File {
     pub left_out: Vec<LeftOut>,
     /// What is wrong with it. Everything else was read.
     pub damage: Vec<Damage>,
+}
+
+impl File {
+    /// Whether the file before it is missing, so that nothing is known of its server's log at its beginning.
+    pub(super) fn follows_gap(&self) -> bool {
+        self.damage.first().is_some_and(|damage| damage.what == missing_segment())
+    }
+}
+
+/// The remark on a file that does not go on where the one before it ends.
+pub(super) fn missing_segment() -> Said {
+    say!("foreign-missing-segment")
 }
 
 /// Something that a file has and the account has not.
@@ -154,7 +166,7 @@ pub struct Damage {
     pub at: u64,
     /// What is wrong there.
     pub what: Said,
-    /// Whether a crash leaves files like this, and the system mends them when it starts again.
+    /// Whether it is no fault: a crash leaves files like this, or a file was not given.
     pub usual: bool,
 }
 
@@ -495,6 +507,11 @@ impl What {
             What::Remark { text } => text.len(),
             _ => 0,
         }
+    }
+
+    /// The term that the server itself states. A vote may be told by the candidate's file, at any distance from the voter's own lines.
+    pub(super) fn own_term(&self) -> Option<u64> {
+        self.term().filter(|_| !matches!(self, What::Vote { .. } | What::Refused { .. }))
     }
 
     /// The term that the server is in for certain when this happens. That of an entry says nothing: a leader also sends

@@ -7,6 +7,9 @@ pub(super) fn moment(text: &str) -> Option<i64> {
         let digits = text.get(from..to)?;
         digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse::<i64>().ok())?
     };
+    if !matches!(text.as_bytes().get(4..14)?, [b'-' | b'/', _, _, b'-' | b'/', _, _, _, _, _, b':']) {
+        return None;
+    }
     let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
     let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
     if !(1..=12).contains(&month) || !(1..=31).contains(&day) || hour > 23 || minute > 59 || second > 60 {
@@ -21,6 +24,20 @@ pub(super) fn moment(text: &str) -> Option<i64> {
     }
     let seconds = ((days(year, month, day) * 24 + hour) * 60 + minute) * 60 + second - zone(rest)?;
     Some(seconds * 1_000_000 + micros)
+}
+
+/// The first time anywhere in a line.
+pub(super) fn first(line: &str) -> Option<i64> {
+    all(line).next()
+}
+
+/// The last time in the beginning of a line: the server's own comes after those of collectors.
+pub(super) fn last(prefix: &str) -> Option<i64> {
+    all(prefix).last()
+}
+
+fn all(text: &str) -> impl Iterator<Item = i64> {
+    text.match_indices(['-', '/']).filter_map(|(at, _)| moment(text.get(at.checked_sub(4)?..)?))
 }
 
 /// Seconds east of Greenwich, of `Z`, `+0100`, `+01:00`, or of nothing.

@@ -1,8 +1,9 @@
 //! What one file says, as its reader has it so far.
 
 use super::account::{Damage, Fact, LeftOut, Server, System, What};
+use super::read::Segment;
 use crate::i18n::{Said, say};
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 /// The most bytes that the facts of one file take: 4,000,000 facts, if none has a text or a list.
 const FACT_BYTES_MAX: usize = 256_000_000;
@@ -12,8 +13,10 @@ const NAME_MAX: usize = 1024;
 /// The most strands of one file: ordering looks at each strand for each fact.
 const STRANDS_MAX: usize = 256;
 
-/// The name of a server until it gets that of its file.
-const NAMELESS: &str = "";
+/// Stands for the name of the file in the name of a server that the file does not name. No text has a NUL.
+const FILE: char = '\0';
+/// Changes of the configuration that are closer than this are one, in microseconds.
+const CHANGE_US: i64 = 1_000_000;
 
 /// A place in [`Draft::strands`].
 pub(super) type StrandId = usize;
@@ -44,6 +47,8 @@ pub(super) struct Names {
     pub(super) ids: Vec<String>,
     /// The name that people gave it.
     pub(super) label: Option<String>,
+    /// Whether its lines do not name it.
+    is_unnamed: bool,
 }
 
 /// Why something was left out.
@@ -55,6 +60,10 @@ pub(super) enum Left {
     Details,
     /// Answers to vote requests whose term can't be known.
     Answers,
+    /// Lines that can be of several servers in the file.
+    Unattributed,
+    /// Lines in which a server becomes the leader of a term that is not known.
+    Terms,
     /// Lines that are longer than any log's.
     LongLines,
     /// Variables of a specification that raft.tla does not have, or that an account has no place for.
@@ -73,6 +82,12 @@ pub(super) struct Draft {
     pub(super) strands: Vec<Strand>,
     left: BTreeMap<Left, u64>,
     pub(super) damage: Vec<Damage>,
+    /// The IDs that the file has seen at each address.
+    pub(super) addresses: BTreeMap<String, BTreeSet<String>>,
+    /// The records of a write-ahead log, which become facts together with those of its other files.
+    pub(super) segment: Option<Segment>,
+    /// Why the whole file can't be read.
+    pub(super) refusal: Option<Said>,
     fact_bytes: usize,
     names: usize,
     /// A limit was reached, and the rest of the file is only counted.
@@ -88,6 +103,9 @@ impl Draft {
             strands: Vec::new(),
             left: BTreeMap::new(),
             damage: Vec::new(),
+            addresses: BTreeMap::new(),
+            segment: None,
+            refusal: None,
             fact_bytes: 0,
             names: 0,
             full: false,
@@ -104,7 +122,7 @@ impl Draft {
             return 0;
         }
         let server = self.servers.len() as Server;
-        self.servers.push(Names { ids: vec![id.into()], label: None });
+        self.servers.push(Names { ids: vec![id.into()], ..Names::default() });
         self.known.insert(id.into(), server);
         server
     }
@@ -116,12 +134,37 @@ impl Draft {
         !self.full
     }
 
-    /// The server has another name, too.
-    pub(super) fn also(&mut self, server: Server, id: &str) {
-        if !self.servers[server as usize].ids.iter().any(|name| name == id) && self.admits(id) {
-            self.servers[server as usize].ids.push(id.into());
-            self.known.entry(id.into()).or_insert(server);
+    /// The file gives this address for that ID.
+    pub(super) fn address(&mut self, id: &str, address: &str) {
+        if self.addresses.len() < NAMES_MAX && id.len().max(address.len()) <= NAME_MAX {
+            let ids = self.addresses.entry(address.into()).or_default();
+            // A second ID is enough to show that the address names no single server.
+            if ids.len() < 2 {
+                ids.insert(id.into());
+            }
         }
+    }
+
+    /// The server at an address: the one with the only ID that the file has seen there, or else one with the address as its name.
+    pub(super) fn server_at(&mut self, address: &str) -> Server {
+        let id = self.addresses.get(address).filter(|ids| ids.len() == 1).and_then(BTreeSet::first).cloned();
+        self.server(id.as_deref().unwrap_or(address))
+    }
+
+    /// A server that is known by its address, or by no name, has given its ID.
+    pub(super) fn identify(&mut self, server: Server, id: &str) {
+        let name = self.servers[server as usize].ids[0].clone();
+        if name.contains(FILE) {
+            self.servers[server as usize].ids[0] = id.into();
+        } else if name != id {
+            self.address(id, &name);
+        }
+    }
+
+    /// A server wrote a line that no other server can have written. Servers that share such a line are one.
+    pub(super) fn wrote(&mut self, server: Server, line: String) {
+        let names = &mut self.servers[server as usize];
+        names.ids.extend(names.is_unnamed.then_some(line));
     }
 
     /// People call it so.
@@ -140,10 +183,19 @@ impl Draft {
         self.strands.len() - 1
     }
 
+    /// Whether a strand can be spent on a server that has one already.
+    pub(super) fn has_spare_strands(&self) -> bool {
+        self.strands.len() < STRANDS_MAX / 2
+    }
+
+    /// The server has started again, and tells its configuration one member after the other.
+    pub(super) fn rebuilds_configuration(&mut self, strand: StrandId) {
+        self.strands[strand].rebuilding = true;
+    }
+
     /// Something happened to a server.
     pub(super) fn tell(&mut self, strand: StrandId, server: Server, at: u64, at_us: Option<i64>, what: What) {
-        self.tell_voters(strand, server);
-        self.strands[strand].rebuilding |= what == What::Started;
+        self.tell_voters(strand);
         self.push(strand, Fact { server, at_us, file: 0, at, what });
     }
 
@@ -151,35 +203,45 @@ impl Draft {
     pub(super) fn voters(&mut self, strand: StrandId, at: u64, at_us: Option<i64>, mut voters: Vec<Server>) {
         voters.sort_unstable();
         voters.dedup();
+        let before_us = self.strands[strand].new_voters.as_ref().and_then(|(_, at_us, _)| *at_us);
+        if at_us.zip(before_us).is_some_and(|(now, before)| now.saturating_sub(before) > CHANGE_US) {
+            self.tell_voters(strand);
+        }
         self.strands[strand].new_voters = (!voters.is_empty()).then_some((at, at_us, voters));
     }
 
     /// The server that wrote the file, where the file does not name it: the file's own name has to do.
     pub(super) fn nameless(&mut self) -> Server {
-        self.server(NAMELESS)
+        self.unnamed("", None)
     }
 
-    /// Whether the file does not name its server.
-    pub(super) fn is_nameless(&self) -> bool {
-        self.known.contains_key(NAMELESS)
+    /// One of the servers that write in a file without naming themselves, by what a collector calls it and the part of the file.
+    pub(super) fn unnamed(&mut self, origin: &str, part: Option<usize>) -> Server {
+        let origin = Some(origin.to_owned()).filter(|origin| !origin.is_empty());
+        let which: Vec<String> = origin.into_iter().chain(part.map(|part| format!("#{part}"))).collect();
+        let server = self.server(&if which.is_empty() {
+            FILE.into()
+        } else {
+            format!("{} ({FILE})", which.join(" "))
+        });
+        self.servers[server as usize].is_unnamed = true;
+        server
     }
 
     /// The file of that name has ended.
     pub(super) fn finish(&mut self, file: &str) {
-        if let Some(server) = self.known.remove(NAMELESS) {
-            self.servers[server as usize].ids = vec![file.trim_end_matches(".meta").into()];
+        for names in &mut self.servers {
+            names.ids[0] = names.ids[0].replace(FILE, file.trim_end_matches(".meta"));
         }
         self.strands.truncate(STRANDS_MAX);
-        for strand in 0..self.strands.len() {
-            if let Some(owner) = self.strands[strand].owner {
-                self.tell_voters(strand, owner);
-            }
-        }
+        (0..self.strands.len()).for_each(|strand| self.tell_voters(strand));
     }
 
-    fn tell_voters(&mut self, strand: StrandId, server: Server) {
+    fn tell_voters(&mut self, strand: StrandId) {
         let known = &mut self.strands[strand];
-        let Some((at, at_us, voters)) = known.new_voters.take() else { return };
+        let (Some((at, at_us, voters)), Some(server)) = (known.new_voters.take(), known.owner) else {
+            return;
+        };
         known.rebuilding &=
             voters.len() < known.voters.len() && voters.iter().all(|voter| known.voters.contains(voter));
         if known.voters != voters && !known.rebuilding {

@@ -1,27 +1,25 @@
 //! Takes a file in pieces, as they come from a disk or a browser, and reads it on the way.
 
-use super::account::{Damage, LeftOut, System};
+use super::account::{Damage, System};
 use super::checksums::GZIP;
-use super::draft::{Draft, Names, Strand};
-use super::gunzip::{Gunzip, MAGIC};
+use super::draft::Draft;
 use super::history::porcupine::has_only_notes;
-use super::read::{Reader, reader, system};
-use crate::file_type::Kind;
+use super::input::{Decoder, Unpacker, preview, to_text, unpacked};
+use super::read::{self, Reader, binary_system, reader, text_system};
 use crate::i18n::{Said, say};
+use crate::spelling::printable;
 
-/// The number of bytes that are enough to recognise a file.
-const HEAD: usize = 8192;
-/// The number of bytes that [`is_read`] needs: the data of a Porcupine page come after its script.
+/// The number of bytes that are enough to recognise a binary file.
+const BINARY_HEAD: usize = 1024;
+/// The number of bytes by which a text is recognised, and that [`is_read`] needs.
 pub const PREVIEW: usize = 128 << 10;
 /// The longest record, in bytes: an incomplete one is kept until the rest arrives.
 const WAITING_MAX: usize = 256 << 20;
 
-/// A file on its way in. It can be packed with gzip.
+/// A file on its way in. It can be packed with gzip, and a text can be in any of the forms that [`text`](super::text) reads.
 pub struct Intake {
     name: String,
-    gunzip: Option<Gunzip>,
-    /// Whether the first bytes were seen, by which a packed file is known.
-    begun: bool,
+    unpacker: Unpacker,
     inner: Unpacked,
 }
 
@@ -29,38 +27,43 @@ pub struct Intake {
 #[derive(Debug)]
 pub struct Reading {
     pub(super) name: String,
-    pub(super) system: System,
-    pub(super) servers: Vec<Names>,
-    pub(super) strands: Vec<Strand>,
-    pub(super) left_out: Vec<LeftOut>,
-    pub(super) damage: Vec<Damage>,
+    pub(super) draft: Draft,
     /// Equal files have equal numbers.
     pub(super) check: (u32, u64),
+    /// The file that has all that this one has.
+    pub(super) copy_of: Option<String>,
 }
 
+#[derive(Default)]
 struct Unpacked {
-    /// What has come and was not yet read.
+    /// What has come and was not yet read; decoded, once the file is known to be a text.
     waiting: Vec<u8>,
+    decoder: Option<Decoder>,
     at_work: Option<(Box<dyn Reader>, Draft)>,
     check: (u32, u64),
 }
 
-/// Whether a file that begins so can be read here. Of a packed one that shows only when it is unpacked.
-/// A Porcupine page with operations is left to [`history`](super::history).
+/// Whether a file that begins so can be read here. A Porcupine page with operations is left to [`history`](super::history).
 #[must_use]
 pub fn is_read(head: &[u8]) -> bool {
-    match system(&head[..head.len().min(HEAD)]) {
-        Ok(System::Tester) => has_only_notes(&String::from_utf8_lossy(head)),
-        system => system.is_ok() || head.starts_with(&MAGIC),
+    let text = preview(head);
+    match text_system(&text) {
+        Ok(System::Tester) => has_only_notes(&text),
+        system => system.is_ok() || binary_system(&unpacked(head)).is_some(),
     }
+}
+
+/// Which system wrote a file that begins so, in a sentence, if it is a known one whose logs are not read.
+#[must_use]
+pub fn other_log(head: &[u8]) -> Option<Said> {
+    read::other_log(&preview(head))
 }
 
 impl Intake {
     /// Begins with a file of that name; the name is only there to be told.
     #[must_use]
     pub fn new(name: &str) -> Intake {
-        let inner = Unpacked { waiting: Vec::new(), at_work: None, check: (0, 0) };
-        Intake { name: name.into(), gunzip: None, begun: false, inner }
+        Intake { name: printable(name).into(), unpacker: Unpacker::default(), inner: Unpacked::default() }
     }
 
     /// Takes the next piece of the file. Pieces of any length will do; 64 KiB to 1 MiB are fast.
@@ -68,81 +71,61 @@ impl Intake {
     /// # Errors
     /// When it is no file that can be read, with what it is instead.
     pub fn take(&mut self, piece: &[u8]) -> Result<(), Said> {
-        if !self.begun {
-            self.inner.waiting.extend_from_slice(piece);
-            if self.inner.waiting.len() < MAGIC.len() {
-                return Ok(());
-            }
-            self.begun = true;
-            let begin = std::mem::take(&mut self.inner.waiting);
-            self.gunzip = begin.starts_with(&MAGIC).then(Gunzip::new);
-            return self.pass(&begin);
-        }
-        self.pass(piece)
-    }
-
-    fn pass(&mut self, piece: &[u8]) -> Result<(), Said> {
-        match &mut self.gunzip {
-            Some(gunzip) => gunzip.take(piece, &mut |unpacked| self.inner.take(unpacked)),
-            None => self.inner.take(piece),
-        }
+        self.unpacker.take(piece, &mut |unpacked| self.inner.take(unpacked, false))
     }
 
     /// The file has ended.
     ///
     /// # Errors
     /// When it is no file that can be read, with what it is instead.
-    pub fn finish(mut self) -> Result<Reading, Said> {
+    pub fn finish(self) -> Result<Reading, Said> {
+        let Intake { name, unpacker, mut inner } = self;
         // What of a packed file could be unpacked counts.
-        let packed = self.gunzip.take().map_or(Ok(()), |gunzip| gunzip.finish());
-        let Unpacked { waiting, at_work, check } = &mut self.inner;
-        let (mut reader, mut draft) = match at_work.take() {
-            Some(at_work) => at_work,
-            None => begin(waiting)?,
-        };
-        let used = reader.read(waiting, true, &mut draft);
-        debug_assert!(used <= waiting.len());
-        if draft.is_nameless() {
-            // Servers with the same log have equal files then.
-            check.0 = GZIP.of(check.0, self.name.as_bytes());
+        let loss = unpacker.finish(&mut |unpacked| inner.take(unpacked, false))?;
+        inner.take(&[], true)?;
+        let Unpacked { at_work, mut check, .. } = inner;
+        let (_, mut draft) = at_work.ok_or_else(|| say!("file-binary"))?;
+        if draft.system == System::PySyncObj {
+            // A journal does not name its server, so servers with the same log have equal files.
+            check.0 = GZIP.of(check.0, name.as_bytes());
         }
-        draft.finish(&self.name);
-        if let Err(why) = packed {
-            draft.damage.push(Damage { at: 0, what: why, usual: false });
-        }
-        let left_out = draft.all_left_out();
-        let Draft { system, servers, strands, damage, .. } = draft;
-        Ok(Reading { name: self.name, system, servers, strands, left_out, damage, check: *check })
+        draft.damage.extend(loss.map(|what| Damage { at: 0, what, usual: false }));
+        Ok(Reading { name, draft, check, copy_of: None })
     }
 }
 
 impl Unpacked {
-    fn take(&mut self, piece: &[u8]) -> Result<(), Said> {
+    fn take(&mut self, piece: &[u8], last: bool) -> Result<(), Said> {
         self.check = (GZIP.of(self.check.0, piece), self.check.1 + piece.len() as u64);
-        self.waiting.extend_from_slice(piece);
-        if self.at_work.is_none() {
-            if self.waiting.len() < HEAD {
-                return Ok(());
-            }
-            self.at_work = Some(begin(&self.waiting[..HEAD])?);
+        match &mut self.decoder {
+            Some(decoder) => decoder.take(piece, &mut self.waiting)?,
+            None => self.waiting.extend_from_slice(piece),
+        }
+        if self.at_work.is_none() && self.decoder.is_none() && (last || self.waiting.len() >= BINARY_HEAD) {
+            self.tell_binary_from_text()?;
+        }
+        if let Some(decoder) = self.decoder.as_mut().filter(|_| last) {
+            decoder.finish(&mut self.waiting)?;
+        }
+        if self.at_work.is_none() && (last || self.waiting.len() >= PREVIEW) {
+            let head = to_text(&self.waiting[..self.waiting.len().min(PREVIEW)]);
+            let system = text_system(&head)?;
+            self.at_work = Some((reader(system, &head), Draft::new(system)));
         }
         if let Some((reader, draft)) = &mut self.at_work {
-            let used = reader.read(&self.waiting, false, draft);
+            let used = reader.read(&self.waiting, last, draft);
             self.waiting.drain(..used);
+            draft.refusal.take().map_or(Ok(()), Err)?;
         }
         if self.waiting.len() > WAITING_MAX { Err(say!("foreign-record-too-long")) } else { Ok(()) }
     }
-}
 
-/// Finds the reader for a file that begins so.
-fn begin(head: &[u8]) -> Result<(Box<dyn Reader>, Draft), Said> {
-    match system(head) {
-        Ok(system) => Ok((reader(system), Draft::new(system))),
-        Err(kind) => Err(not_read(kind)),
+    fn tell_binary_from_text(&mut self) -> Result<(), Said> {
+        if let Some(system) = binary_system(&self.waiting) {
+            self.at_work = Some((reader(system, ""), Draft::new(system)));
+            return Ok(());
+        }
+        let bytes = std::mem::take(&mut self.waiting);
+        self.decoder.insert(Decoder::default()).take(&bytes, &mut self.waiting)
     }
-}
-
-/// Why a file is not read, and what to do with it.
-fn not_read(kind: Kind) -> Said {
-    say!("foreign-not-read", what = kind.to_string(), kind = format!("{kind:?}"))
 }

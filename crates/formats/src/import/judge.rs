@@ -4,8 +4,9 @@
 //! that indexes begin at 1, that logs are whole, or that a replaced entry is a fault. It is one only if the entry was committed, or
 //! if a leader replaced its own. `docs/foreign-files.md` has a table of what each kind of file lets one judge.
 
-use super::account::{Account, Fact, Last, Leader, Server, What};
-use super::replay::{State, States, replay};
+use super::account::{Account, Fact, Last, Leader, Server, System, What};
+use super::replay::{Rollback, State, States, replay};
+use super::rollbacks::rollbacks;
 use crate::check::Property;
 use crate::i18n::{Said, say};
 use serde::{Deserialize, Serialize};
@@ -89,7 +90,25 @@ pub fn judge(account: &Account) -> Vec<Judgement> {
     let states = replay(account, |state, number, fact| judge.look(state, number, fact));
     judge.settle(&states);
     judge.completeness();
-    Question::ALL.into_iter().map(|question| judge.answer(question)).collect()
+    let mut judgements: Vec<Judgement> =
+        Question::ALL.into_iter().map(|question| judge.answer(question)).collect();
+    if judgements.iter().any(|judgement| judgement.verdict == Verdict::Violated) {
+        let rollbacks = rollbacks(account);
+        judgements.iter_mut().for_each(|judgement| name_the_cause(judgement, account, &rollbacks));
+    }
+    judgements
+}
+
+/// Puts the last rollback before a violation first, since Raft promises nothing after one. One of the violating server comes first.
+fn name_the_cause(judgement: &mut Judgement, account: &Account, rollbacks: &[(usize, Rollback)]) {
+    let Some(&shown) = judgement.facts.iter().max() else { return };
+    let earlier = rollbacks.iter().filter(|(fact, _)| *fact <= shown);
+    let server = |fact: usize| account.facts[fact].server;
+    if let Some(&(fact, rollback)) = earlier.max_by_key(|(fact, _)| server(*fact) == server(shown)) {
+        let (cause, violation) = (rollback.said(account, server(fact)), judgement.sentence.clone());
+        judgement.sentence = say!("foreign-after-rollback", cause, violation);
+        judgement.facts.insert(0, fact);
+    }
 }
 
 struct Judge<'a> {
@@ -372,7 +391,11 @@ impl<'a> Judge<'a> {
         };
         let account = self.account;
         let leads = |server, term| self.leaders.get(&term).is_some_and(|leader| leader.server == server);
-        let own_begun = |state: &State, term| state.log.term(state.log.last()) == Some(term);
+        // Where etcd's log begins in the middle of a term, nothing shows how it was at the election.
+        let is_unknown =
+            |state: &State| account.system == System::EtcdWal && state.log.is_empty() && state.log.base == 0;
+        let own_begun =
+            |state: &State, term| state.log.term(state.log.last()) == Some(term) || is_unknown(state);
         let states = replay(account, |state, number, fact| {
             if !account.system_of(fact).is_a_log() {
                 return;

@@ -12,14 +12,16 @@ mod clock;
 pub mod diagram;
 mod draft;
 mod goal;
-mod gunzip;
 pub mod history;
+mod input;
 mod intake;
 mod judge;
+mod leaders;
 mod order;
 mod proto;
 mod read;
 mod replay;
+mod rollbacks;
 mod story;
 mod tla;
 mod together;
@@ -27,9 +29,13 @@ pub mod view;
 
 pub use account::{Account, Fact, Server, System, What};
 pub use goal::{Sought, seek};
-pub use intake::{Intake, PREVIEW, Reading, is_read};
+pub use input::{preview, text};
+pub use intake::{Intake, PREVIEW, Reading, is_read, other_log};
 pub use judge::{Judgement, Question, Verdict, judge};
 pub use replay::{Field, Standing, standings};
-pub use story::{Line, notes, story, story_ends};
+pub use story::{Line, notes, nothing_read, story, story_ends};
 pub use together::together;
 pub use view::View;
+
+#[doc(hidden)]
+pub use crate::spelling::printable;

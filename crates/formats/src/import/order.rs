@@ -4,9 +4,9 @@
 //! entry on a follower after it was on the leader. Where clocks contradict that they are put forward, as little as possible.
 //! Where there are no clocks, facts come as early as their causes allow, in the order of terms.
 
-use super::account::{Fact, Last, Message, Role, Server, Shift, What};
+use super::account::{Fact, File, Last, Message, Role, Server, Shift, What};
 use super::draft::Strand;
-use super::replay::Leaders;
+use super::leaders::Leaders;
 use std::collections::{BTreeMap, HashMap};
 
 /// A fact: its strand, and its place there.
@@ -37,12 +37,12 @@ enum Cause<'a> {
 }
 
 /// All facts in one order, and the clocks that were put forward.
-pub(super) fn ordered(mut strands: Vec<Strand>) -> (Vec<Fact>, Vec<Shift>) {
+pub(super) fn ordered(mut strands: Vec<Strand>, files: &[File]) -> (Vec<Fact>, Vec<Shift>) {
     if let [alone] = &mut strands[..] {
         // It has its order, and may be too long to be there twice.
         return (std::mem::take(&mut alone.facts), Vec::new());
     }
-    let shifts = shifts(&strands);
+    let shifts = shifts(&strands, files);
     let mut clocks: Vec<Shift> = Vec::new();
     for (strand, by_us) in strands.iter_mut().zip(shifts) {
         if by_us == 0 {
@@ -53,7 +53,7 @@ pub(super) fn ordered(mut strands: Vec<Strand>) -> (Vec<Fact>, Vec<Shift>) {
         }
         clocks.extend(strand.owner.map(|server| Shift { server, by_us }));
     }
-    let places = merged(&strands);
+    let places = merged(&strands, files);
     let mut rest: Vec<_> = strands.into_iter().map(|strand| strand.facts.into_iter()).collect();
     (places.into_iter().filter_map(|strand| rest[strand].next()).collect(), clocks)
 }
@@ -68,8 +68,8 @@ struct Causes<'a> {
 }
 
 impl<'a> Causes<'a> {
-    fn of(strands: &'a [Strand]) -> Causes<'a> {
-        let leaders = Leaders::of(strands.iter().flat_map(|strand| &strand.facts));
+    fn of(strands: &'a [Strand], files: &[File]) -> Causes<'a> {
+        let leaders = Leaders::of(strands.iter().flat_map(|strand| &strand.facts), files);
         let mut causes = Causes { strands, leaders, first: HashMap::new(), votes: HashMap::new() };
         for (number, strand) in strands.iter().enumerate() {
             let mut term = 0;
@@ -151,8 +151,8 @@ impl<'a> Causes<'a> {
 
 /// By how many microseconds each strand's clock has to be put forward, so that no effect comes before its cause; all stay as they are
 /// if no shift can do that.
-fn shifts(strands: &[Strand]) -> Vec<i64> {
-    let causes = Causes::of(strands);
+fn shifts(strands: &[Strand], files: &[File]) -> Vec<i64> {
+    let causes = Causes::of(strands, files);
     let time = |(strand, at): Place| strands[strand].facts[at].at_us;
     // By how much a cause comes after its effect, at most, for each two strands.
     let mut late: BTreeMap<(usize, usize), i64> = BTreeMap::new();
@@ -187,8 +187,8 @@ fn shifts(strands: &[Strand]) -> Vec<i64> {
 }
 
 /// The strands in the order in which each gives its next fact.
-fn merged(strands: &[Strand]) -> Vec<usize> {
-    let causes = Causes::of(strands);
+fn merged(strands: &[Strand], files: &[File]) -> Vec<usize> {
+    let causes = Causes::of(strands, files);
     let mut next = vec![0; strands.len()];
     let unmet = |place: Place, next: &[usize]| {
         let mut found = None;

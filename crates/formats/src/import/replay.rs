@@ -4,81 +4,6 @@ use super::account::{Account, Fact, Kind, Last, Leader, Role, Server, System, Wh
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Who leads which term, as far as it is told or follows from votes.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Leaders(BTreeMap<u64, (Server, usize, bool)>);
-
-impl Leaders {
-    /// The first leader that is named for each term. Who names leaders names all of them that it saw; if none is named at all, as in
-    /// write-ahead logs of etcd, those count for whom a majority voted, if there are entries of their term.
-    pub(super) fn of<'a>(facts: impl Iterator<Item = &'a Fact> + Clone) -> Leaders {
-        let mut named = BTreeMap::new();
-        for (at, fact) in facts.clone().enumerate() {
-            if let Some((term, server)) = fact.leader() {
-                named.entry(term).or_insert((server, at, false));
-            }
-        }
-        if named.is_empty() { Leaders::by_votes(facts) } else { Leaders(named) }
-    }
-
-    fn by_votes<'a>(facts: impl Iterator<Item = &'a Fact> + Clone) -> Leaders {
-        let mut votes: BTreeMap<(u64, Server), Vec<Server>> = BTreeMap::new();
-        // How many voters each server's configuration has, and how many it had when the server started an election.
-        let (mut voters, mut stood) = (BTreeMap::new(), BTreeMap::new());
-        let mut most = 0;
-        for fact in facts.clone() {
-            match &fact.what {
-                What::Vote { term, candidate, .. } => {
-                    if let Some(count) = voters.get(candidate).filter(|_| *candidate == fact.server) {
-                        stood.insert((*term, *candidate), *count);
-                    }
-                    let votes = votes.entry((*term, *candidate)).or_default();
-                    if !votes.contains(&fact.server) {
-                        votes.push(fact.server);
-                    }
-                }
-                What::Voters { voters: all } => {
-                    voters.insert(fact.server, all.len());
-                    most = most.max(all.len());
-                }
-                _ => {}
-            }
-        }
-        let mut leaders = Leaders::default();
-        for (at, fact) in facts.enumerate() {
-            let What::Entry { last: Last { term, .. }, .. } = fact.what else { continue };
-            if most == 0 || leaders.0.contains_key(&term) {
-                continue;
-            }
-            let elected = votes
-                .range((term, 0)..=(term, Server::MAX))
-                .find(|(election, votes)| votes.len() > stood.get(*election).unwrap_or(&most) / 2);
-            if let Some(((_, server), _)) = elected {
-                leaders.0.insert(term, (*server, at, true));
-            }
-        }
-        leaders
-    }
-
-    /// Whether that server leads that term.
-    pub(super) fn leads(&self, server: Server, term: u64) -> bool {
-        self.0.get(&term).is_some_and(|(leader, ..)| *leader == server)
-    }
-
-    pub(super) fn all(self) -> BTreeMap<u64, Leader> {
-        let leader = |(term, (server, fact, by_votes))| (term, Leader { server, fact, by_votes });
-        self.0.into_iter().map(leader).collect()
-    }
-}
-
-impl Account {
-    /// The leaders by term: the first that is named for each term, or shown by votes.
-    #[must_use]
-    pub fn leaders(&self) -> BTreeMap<u64, Leader> {
-        Leaders::of(self.facts.iter()).all()
-    }
-}
-
 /// An entry in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Kept {
@@ -149,7 +74,8 @@ impl Log {
 
     /// A snapshot covers everything up to there. A server that made it itself keeps its log.
     fn cover(&mut self, last: Last) {
-        if self.term(last.index) != Some(last.term) {
+        let is_before = last.index < self.base || last.index == self.base && self.base_term.is_none();
+        if !is_before && self.term(last.index) != Some(last.term) {
             *self = Log { base: last.index, base_term: Some(last.term), ..Log::default() };
         }
     }
@@ -168,6 +94,22 @@ pub(super) struct State {
     sources: Sources,
     /// It has crashed or left the cluster, and has not started since.
     pub(super) down: bool,
+    /// The last term that it has stated itself, and whether it has had a configuration.
+    own_term: Option<u64>,
+    is_member: bool,
+    /// It has started, and has not stated a term since.
+    has_restarted: bool,
+    /// The file of its last fact.
+    file: Option<u32>,
+}
+
+/// A server has come back with less than it had.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Rollback {
+    /// It is in this term after that one.
+    Term { was: u64, is: u64 },
+    /// It has no data.
+    Empty,
 }
 
 /// Something that can be known of a server: a field of [`Standing`].
@@ -197,6 +139,18 @@ impl Field {
 pub(super) type Sources = [Option<usize>; Field::ALL.len()];
 
 impl State {
+    /// What the server has lost, if this fact shows that. Where files record the disk itself, a lower term is a violation instead.
+    pub(super) fn rollback(&self, what: &What) -> Option<Rollback> {
+        let was = self.own_term.filter(|term| *term > 0);
+        match (what, what.own_term()) {
+            _ if !self.has_restarted => None,
+            (What::LogEnd { index: 0 }, _) => (was.is_some() || self.is_member).then_some(Rollback::Empty),
+            (_, Some(0)) => was.map(|_| Rollback::Empty),
+            (_, Some(is)) => was.filter(|was| *was > is).map(|was| Rollback::Term { was, is }),
+            _ => None,
+        }
+    }
+
     /// Notes which fields a fact is about to set.
     fn note_sources(&mut self, what: &What, number: usize) {
         let mut set = |field: Field| self.sources[field as usize] = Some(number);
@@ -220,7 +174,15 @@ impl State {
         if self.log.is_empty() { self.log_end } else { Some(self.log.last()) }
     }
 
-    fn apply(&mut self, fact: &Fact, number: usize) {
+    fn apply(&mut self, fact: &Fact, number: usize, system: System) {
+        if self.rollback(&fact.what).is_some() {
+            *self = State { file: self.file, ..State::default() };
+        }
+        if let Some(term) = fact.what.own_term() {
+            (self.own_term, self.has_restarted) = (Some(term), false);
+        }
+        self.has_restarted |= fact.what == What::Started && !system.is_a_log();
+        self.is_member |= matches!(fact.what, What::Voters { .. });
         self.note_sources(&fact.what, number);
         if let Some(term) = fact.what.term().filter(|term| *term > self.term) {
             // Nobody takes a role along into another term.
@@ -281,9 +243,21 @@ impl<'a> Replay<'a> {
     /// Lets the next fact happen, after it has shown it with its server's state before it. Whether there was one.
     pub(super) fn step(&mut self, see: &mut dyn FnMut(&State, usize, &'a Fact)) -> bool {
         let Some(fact) = self.account.facts.get(self.next) else { return false };
-        let state = self.states.entry((fact.server, self.account.system_of(fact))).or_default();
+        let file = &self.account.files[fact.file as usize];
+        let state = self.states.entry((fact.server, file.system)).or_default();
+        if state.file.replace(fact.file) != Some(fact.file) && file.follows_gap() {
+            state.log = Log::default();
+        }
         see(state, self.next, fact);
-        state.apply(fact, self.next);
+        state.apply(fact, self.next, file.system);
+        // Of a leader without a file, its followers show the term.
+        if let What::Follows { term, leader } = fact.what
+            && let state = self.states.entry((leader, file.system)).or_default()
+            && state.own_term.is_none()
+            && state.term < term
+        {
+            (state.term, state.sources[Field::Term as usize]) = (term, Some(self.next));
+        }
         if let What::Partition { groups } = &fact.what {
             self.groups = groups;
         }
@@ -334,12 +308,21 @@ impl<'a> Replay<'a> {
             |told: Option<(u64, Server)>| told.filter(|(other, _)| *other == term).map(|(_, server)| server);
         let role = own().filter(|state| state.term == term).find_map(|state| state.role);
         // A faulty cluster can have several leaders in a term; and who has started again since is no leader any more.
+        let has_restarted = own().any(|state| state.has_restarted);
         let leader = match self.leader_of(term) {
             _ if self.is_down(server) => None,
             _ if role == Some(Role::Leader) => Some(server),
-            Some(leader) if leader.server != server || leader.by_votes => Some(leader.server),
+            _ if let Some(followed) =
+                own().find_map(|state| of_term(state.leader)).filter(|other| *other != server) =>
+            {
+                Some(followed)
+            }
+            Some(leader) if leader.server != server => Some(leader.server),
+            // Its own file may end before it has won, or have lost that line to a compaction.
+            Some(_) if role != Some(Role::Follower) && !has_restarted => Some(server),
             _ => None,
         };
+        let role = role.filter(|_| leader != Some(server));
         let follows = leader.map(|leader| if leader == server { Role::Leader } else { Role::Follower });
         Standing {
             server,
@@ -348,7 +331,11 @@ impl<'a> Replay<'a> {
             leader,
             vote: own().find_map(|state| of_term(state.vote)),
             last: self.logs(server).find_map(State::last),
-            commit: self.logs(server).map(|state| state.commit).max(),
+            commit: self
+                .logs(server)
+                .filter(|state| state.sources[Field::Commit as usize].is_some())
+                .map(|state| state.commit)
+                .max(),
         }
     }
 
@@ -401,7 +388,7 @@ pub(super) fn replay<'a>(account: &'a Account, mut see: impl FnMut(&State, usize
 pub struct Standing {
     /// Which server.
     pub server: Server,
-    /// Its term.
+    /// Its term; 0 if no file has told one.
     pub term: u64,
     /// Its role in that term, if the files tell it or its leader.
     pub role: Option<Role>,

@@ -1,9 +1,14 @@
 //! Tells what happened: elections, leaders, commits, restarts. What repeats itself is told once.
 
-use super::account::{Account, Fact, Last, Role, Server, Shift, System, What};
+use super::account::{Account, Fact, Last, Role, Server, Shift, System, What, place};
 use super::replay::{State, replay};
+use super::rollbacks::rollbacks;
 use crate::i18n::{Arg, Said, all, say};
-use std::collections::BTreeSet;
+use crate::spelling::printable;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The number of rollbacks that are named before the story.
+const ROLLBACKS_TOLD: usize = 5;
 
 /// A sentence of the story.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,8 +28,17 @@ pub fn story(account: &Account) -> Vec<Line> {
 /// The first and the last `kept` lines of the story, and the number of lines between them, which take no memory.
 #[must_use]
 pub fn story_ends(account: &Account, kept: usize) -> (Vec<Line>, usize) {
-    let mut teller =
-        Teller { account, lines: Vec::new(), left_out: 0, told: BTreeSet::new(), commit: 0, run: None };
+    let (told, started, configurations) = Default::default();
+    let mut teller = Teller {
+        account,
+        lines: Vec::new(),
+        left_out: 0,
+        told,
+        started,
+        configurations,
+        commit: 0,
+        run: None,
+    };
     let leaders = account.leaders();
     let by_votes: BTreeSet<usize> =
         leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact).collect();
@@ -50,6 +64,8 @@ struct Teller<'a> {
     left_out: usize,
     /// What was told, so that it is told once: several files and several servers know of it.
     told: BTreeSet<Told>,
+    started: BTreeSet<Server>,
+    configurations: Configurations<'a>,
     /// How far entries are committed anywhere.
     commit: u64,
     /// A commit was told last: whose, and from where on.
@@ -58,17 +74,35 @@ struct Teller<'a> {
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Told {
-    Start(Server),
     Left(Server),
     Election(Server, u64),
     Vote(Server, u64, Server),
     Refusal(Server, u64, Server),
     PreVote(Server, u64, Server, bool),
     Leader(u64, Server),
-    Voters(Box<[Server]>),
 }
 
-impl Teller<'_> {
+/// A configuration is told by the first server that enters it, and again if the cluster returns to it.
+#[derive(Default)]
+struct Configurations<'a> {
+    /// The last one of each server in each kind of file, and how often it has entered each.
+    current: BTreeMap<(Server, System), &'a [Server]>,
+    entered: BTreeMap<(Server, System, &'a [Server]), u32>,
+    told: BTreeSet<(&'a [Server], u32)>,
+}
+
+impl<'a> Configurations<'a> {
+    fn is_news(&mut self, server: Server, system: System, voters: &'a [Server]) -> bool {
+        if self.current.insert((server, system), voters) == Some(voters) {
+            return false;
+        }
+        let times = self.entered.entry((server, system, voters)).or_default();
+        *times += 1;
+        self.told.insert((voters, *times))
+    }
+}
+
+impl<'a> Teller<'a> {
     fn shorten(&mut self, kept: usize) {
         let end = self.lines.len().saturating_sub(kept);
         self.left_out += self.lines.drain(kept.min(end)..end).count();
@@ -79,11 +113,16 @@ impl Teller<'_> {
         self.lines.push(Line { fact, sentence });
     }
 
-    fn tell(&mut self, state: &State, number: usize, fact: &Fact) {
+    fn tell(&mut self, state: &State, number: usize, fact: &'a Fact) {
         let account = self.account;
         let server = account.name(fact.server);
+        if let Some(rollback) = state.rollback(&fact.what) {
+            // The same terms come again.
+            self.told.clear();
+            self.line(number, rollback.said(account, fact.server));
+        }
         let sentence = match &fact.what {
-            What::Started => match self.told.insert(Told::Start(fact.server)) && !state.down {
+            What::Started => match self.started.insert(fact.server) && !state.down {
                 true => say!("foreign-starts", server),
                 false => say!("foreign-starts-again", server),
             },
@@ -130,13 +169,22 @@ impl Teller<'_> {
             }
             // Other systems mention only now and then what has long been committed.
             What::Commit { index } if *index > self.commit && account.system_of(fact).tells_logs() => {
-                return self.commit(number, fact.server, *index);
+                // Entries before the log's beginning were committed in files that are not here.
+                if !state.log.is_empty() && self.commit < state.log.base {
+                    (self.commit, self.run) = (state.log.base.min(*index), None);
+                }
+                if *index > self.commit {
+                    self.commit(number, fact.server, *index);
+                }
+                return;
             }
             What::Snapshot { last } => {
                 self.commit = self.commit.max(last.index);
                 return;
             }
-            What::Voters { voters } if self.told.insert(Told::Voters(voters.clone())) => {
+            What::Voters { voters }
+                if self.configurations.is_news(fact.server, account.system_of(fact), voters) =>
+            {
                 let voters = all(voters.iter().map(|voter| account.name(*voter)));
                 say!("foreign-voters", server, voters)
             }
@@ -144,8 +192,8 @@ impl Teller<'_> {
             What::Left if self.told.insert(Told::Left(fact.server)) => say!("foreign-leaves", server),
             What::Crashed => say!("foreign-crashes", server),
             What::Partition { groups } => partition(account, groups),
-            What::Remark { text } => say!("foreign-remark", text = text.as_ref()),
-            What::Event { text, .. } => say!("foreign-event", server, text = text.as_ref()),
+            What::Remark { text } => say!("foreign-remark", text = printable(text).as_ref()),
+            What::Event { text, .. } => say!("foreign-event", server, text = printable(text).as_ref()),
             _ => return,
         };
         self.line(number, sentence);
@@ -184,7 +232,8 @@ fn partition(account: &Account, groups: &[Box<[Server]>]) -> Said {
     }
 }
 
-/// What to know before reading it: why some of what happened can't be in it, and which clocks were put forward.
+/// What to know before reading it: why some of what happened can't be in it, which clocks were put forward, and which servers have
+/// lost data.
 #[must_use]
 pub fn notes(account: &Account) -> Vec<Said> {
     let has = |system| account.files.iter().any(|file| file.system == system);
@@ -196,5 +245,41 @@ pub fn notes(account: &Account) -> Vec<Said> {
         let by = Arg::Time(shift.by_us.unsigned_abs());
         say!("foreign-clock", server = account.name(shift.server), by)
     };
-    std::iter::once(unseen).chain(account.clocks.iter().map(clock)).collect()
+    let rollbacks = rollbacks(account).into_iter().take(ROLLBACKS_TOLD).map(|(fact, rollback)| {
+        let fact = &account.facts[fact];
+        say!(
+            "foreign-rollback-note",
+            cause = rollback.said(account, fact.server),
+            place = account.place(fact)
+        )
+    });
+    std::iter::once(unseen).chain(account.clocks.iter().map(clock)).chain(rollbacks).collect()
+}
+
+/// Why these accounts say nothing about Raft, and what would help; `None` if they say anything. Such files are never a pass.
+#[must_use]
+pub fn nothing_read(accounts: &[Account]) -> Option<Said> {
+    let is_start =
+        |fact: &Fact| matches!(fact.what, What::Started | What::Voters { .. } | What::LogEnd { index: 0 });
+    let says_something =
+        |account: &Account| !account.facts.iter().all(is_start) || !rollbacks(account).is_empty();
+    if accounts.iter().any(says_something) {
+        return None;
+    }
+    let files = || accounts.iter().flat_map(|account| &account.files);
+    let damaged = files().find_map(|file| Some((file, file.damage.first()?)));
+    Some(match (damaged, files().next()) {
+        (Some((file, damage)), _) => {
+            say!(
+                "foreign-nothing-read-damaged",
+                kind = file.system.file(),
+                place = place(file, damage.at),
+                what = damage.what.clone()
+            )
+        }
+        (_, Some(file)) => {
+            say!("foreign-nothing-read", kind = file.system.file(), system = file.system.word())
+        }
+        (_, None) => say!("foreign-no-files"),
+    })
 }

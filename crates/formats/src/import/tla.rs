@@ -107,7 +107,12 @@ fn value(rest: &mut &str, depth: usize) -> Option<Value> {
         return Some(Value::Function(pairs(rest, depth, [":>", "@@", ")"])?));
     }
     if take(rest, "\"") {
-        let (text, after) = rest.split_once('"')?;
+        let mut escaped = false;
+        let (text, after) = rest.split_once(|letter| {
+            let ends = letter == '"' && !escaped;
+            escaped = letter == '\\' && !escaped;
+            ends
+        })?;
         *rest = after;
         return Some(Value::Word(text.into()));
     }
@@ -118,6 +123,8 @@ fn value(rest: &mut &str, depth: usize) -> Option<Value> {
     let (word, after) = text.split_at(end);
     *rest = after;
     match word.parse() {
+        // An interval is never one of Raft's values, so its text will do.
+        _ if take(rest, "..") => Some(Value::Word(format!("{word}..{}", value(rest, depth + 1)?.word()?))),
         Ok(number) => Some(Value::Number(number)),
         Err(_) => (!word.is_empty()).then(|| Value::Word(word.into())),
     }
@@ -165,6 +172,7 @@ mod tests {
             assert!(value.is_some(), "{text}");
             assert_eq!(value, Some(Value::of_itf(&serde_json::from_str(itf).unwrap())), "{text}");
         }
+        assert!(Value::of_text(r#"[a |-> 1..3, b |-> "x\"y"]"#).is_some());
         let deep = "{".repeat(10_000);
         for nonsense in ["", "<<1", "(s1 :> 2", "[a -> 1]", "1 2", "{1 2}", &deep] {
             assert_eq!(Value::of_text(nonsense), None, "{nonsense:.20}");

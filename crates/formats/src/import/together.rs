@@ -1,34 +1,40 @@
 //! What several files say, as accounts: one for each cluster.
 
-use super::account::{Account, File, LeftOut, Named, Server, System, What};
-use super::draft::{Names, Strand};
+use super::account::{Account, Fact, File, LeftOut, Named, Server, System, What};
+use super::draft::{Draft, Names, Strand};
 use super::intake::Reading;
 use super::order;
+use super::read::join_segments;
 use crate::i18n::say;
+use crate::spelling::printable;
 use std::cmp::Reverse;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 /// Makes an account of each cluster that the files tell of. A file can tell of several, and files of different systems, clusters
 /// or servers may come together in any order.
 #[must_use]
-pub fn together(readings: Vec<Reading>) -> Vec<Account> {
+pub fn together(mut readings: Vec<Reading>) -> Vec<Account> {
+    join_segments(&mut readings);
     let mut groups: Vec<Group> = Vec::new();
     let mut seen: HashMap<(u32, u64), String> = HashMap::new();
-    for (number, mut reading) in readings.into_iter().enumerate() {
-        let mut strands = std::mem::take(&mut reading.strands);
-        if let Some(other) = seen.get(&reading.check) {
-            reading.left_out = vec![copy_of(other)];
-            strands.iter_mut().for_each(|strand| strand.facts.clear());
+    for (number, Reading { name, mut draft, check, copy_of: original }) in readings.into_iter().enumerate() {
+        draft.finish(&name);
+        let mut strands = std::mem::take(&mut draft.strands);
+        let (left_out, damage) = (draft.all_left_out(), std::mem::take(&mut draft.damage));
+        let mut file = File { name: name.clone(), system: draft.system, facts: 0, left_out, damage };
+        if let Some(other) = seen.get(&check).or(original.as_ref()) {
+            file.left_out = vec![copy_of(other)];
+            strands.clear();
         }
-        seen.entry(reading.check).or_insert_with(|| reading.name.clone());
+        seen.entry(check).or_insert(name);
         // A file without a strand is told of, too: with what is wrong with it.
         if strands.is_empty() {
-            group(&mut groups, reading.system, None).file(number, &reading);
+            group(&mut groups, draft.system, None).file(number, &file, &draft, false);
         }
         for strand in strands {
-            group(&mut groups, reading.system, strand.cluster.as_deref()).add(number, &reading, strand);
+            group(&mut groups, draft.system, strand.cluster.as_deref()).add(number, &file, &draft, strand);
             // If a file tells of several clusters, the first one has what there is to say about the file itself.
-            (reading.left_out, reading.damage) = (Vec::new(), Vec::new());
+            (file.left_out, file.damage) = (Vec::new(), Vec::new());
         }
     }
     groups.into_iter().map(Group::into_account).collect()
@@ -43,11 +49,14 @@ fn copy_of(other: &str) -> LeftOut {
 struct Group {
     family: System,
     cluster: Option<String>,
-    /// Each with its number among all files.
-    files: Vec<(usize, File)>,
+    files: Vec<File>,
+    /// The number of the last file among all files, and where its servers begin.
+    last_file: Option<(usize, Server)>,
     strands: Vec<Strand>,
     /// The names of all servers; the same one may be there several times.
     servers: Vec<Names>,
+    /// The IDs that were seen at each address.
+    addresses: BTreeMap<String, BTreeSet<String>>,
 }
 
 /// The group of a cluster. What does not name its cluster belongs to the first of its system.
@@ -60,7 +69,15 @@ fn group<'a>(groups: &'a mut Vec<Group>, system: System, cluster: Option<&str>) 
     let place = groups.iter().position(fits).unwrap_or(groups.len());
     if place == groups.len() {
         let (files, strands, servers) = (Vec::new(), Vec::new(), Vec::new());
-        groups.push(Group { family, cluster: None, files, strands, servers });
+        groups.push(Group {
+            family,
+            cluster: None,
+            files,
+            last_file: None,
+            strands,
+            servers,
+            addresses: BTreeMap::new(),
+        });
     }
     let group = &mut groups[place];
     group.cluster = group.cluster.take().or_else(|| cluster.map(String::from));
@@ -68,21 +85,24 @@ fn group<'a>(groups: &'a mut Vec<Group>, system: System, cluster: Option<&str>) 
 }
 
 impl Group {
-    /// The place of a file among those of the cluster.
-    fn file(&mut self, number: usize, reading: &Reading) -> usize {
-        self.files.iter().position(|(other, _)| *other == number).unwrap_or_else(|| {
-            let Reading { name, system, left_out, damage, .. } = reading;
-            let (left_out, damage) = (left_out.clone(), damage.clone());
-            self.files
-                .push((number, File { name: name.clone(), system: *system, facts: 0, left_out, damage }));
-            self.files.len() - 1
-        })
+    /// Adds a file, unless it is the last one already. Returns where its servers begin.
+    fn file(&mut self, number: usize, file: &File, draft: &Draft, has_servers: bool) -> Server {
+        if let Some((_, offset)) = self.last_file.filter(|(last, _)| *last == number) {
+            return offset;
+        }
+        let offset = self.servers.len() as Server;
+        self.files.push(file.clone());
+        self.servers.extend(draft.servers.iter().filter(|_| has_servers).cloned());
+        for (address, ids) in &draft.addresses {
+            self.addresses.entry(address.clone()).or_default().extend(ids.iter().cloned());
+        }
+        self.last_file = Some((number, offset));
+        offset
     }
 
-    fn add(&mut self, number: usize, reading: &Reading, mut strand: Strand) {
-        let file = self.file(number, reading) as u32;
-        let offset = self.servers.len() as Server;
-        self.servers.extend(reading.servers.iter().cloned());
+    fn add(&mut self, number: usize, file: &File, draft: &Draft, mut strand: Strand) {
+        let offset = self.file(number, file, draft, true);
+        let file = self.files.len() as u32 - 1;
         let moved = &mut |server: &mut Server| *server += offset;
         strand.owner.iter_mut().for_each(&mut *moved);
         for fact in &mut strand.facts {
@@ -94,6 +114,7 @@ impl Group {
     }
 
     fn into_account(mut self) -> Account {
+        self.name_by_id();
         let (servers, numbers) = one_of_each(&self.servers);
         let unite = &mut |server: &mut Server| *server = numbers[*server as usize];
         for strand in &mut self.strands {
@@ -108,12 +129,29 @@ impl Group {
         }
         self.one_strand_each();
         for fact in self.strands.iter().flat_map(|strand| &strand.facts) {
-            self.files[fact.file as usize].1.facts += 1;
+            self.files[fact.file as usize].facts += 1;
         }
-        let files: Vec<File> = self.files.into_iter().map(|(_, file)| file).collect();
+        let files = self.files;
         let system = files.iter().map(|file| file.system).min().unwrap_or(self.family);
-        let (facts, clocks) = order::ordered(self.strands);
+        let (facts, clocks) = order::ordered(self.strands, &files);
         Account { system, cluster: self.cluster, files, servers, clocks, facts }
+    }
+
+    /// Gives each server that is known by its address the ID that goes with it. An address that was reused names no single server.
+    fn name_by_id(&mut self) {
+        let sole = self.addresses.iter().filter(|(_, ids)| ids.len() == 1);
+        let ids: BTreeMap<&String, &String> =
+            sole.filter_map(|(address, ids)| Some((address, ids.first()?))).collect();
+        let addresses: BTreeMap<&String, &String> = ids.iter().map(|(address, id)| (*id, *address)).collect();
+        for names in &mut self.servers {
+            if let Some(id) = ids.get(&names.ids[0]) {
+                names.ids[0].clone_from(id);
+            }
+            // An address is easier to read than a UUID.
+            if names.ids[0].len() == 36 && names.label.is_none() {
+                names.label = addresses.get(&names.ids[0]).map(|address| (*address).clone());
+            }
+        }
     }
 
     /// Joins strands of one server and kind that go on in one another, as a log does in several files, and keeps only the longest
@@ -125,18 +163,19 @@ impl Group {
         for strand in strands {
             let Some(first) = strand.facts.first() else { continue };
             let (file, begins) = (first.file as usize, (strand.begins, first.at));
-            let system = self.files[file].1.system;
+            let system = self.files[file].system;
             let same = |one: &&mut Joined| {
                 one.system == system && one.strand.owner.is_some() && one.strand.owner == strand.owner
             };
             match kept.iter_mut().find(same) {
                 Some(one) if one.begins == begins => {
-                    let copy = copy_of(&self.files[one.file].1.name);
-                    self.files[file].1.left_out.push(copy);
+                    let copy = copy_of(&self.files[one.file].name);
+                    self.files[file].left_out.push(copy);
                 }
                 Some(one) => {
                     (one.begins, one.file) = (begins, file);
-                    one.strand.facts.extend(strand.facts);
+                    let repeated = overlap(&one.strand.facts, &strand.facts);
+                    one.strand.facts.extend(strand.facts.into_iter().skip(repeated));
                 }
                 None => kept.push(Joined { system, file, begins, strand }),
             }
@@ -145,6 +184,20 @@ impl Group {
         kept.sort_by_key(|one| (one.strand.owner, one.system));
         self.strands = kept.into_iter().map(|one| one.strand).collect();
     }
+}
+
+/// The number of facts at the beginning of an excerpt that an earlier excerpt of the same log has too.
+fn overlap(earlier: &[Fact], later: &[Fact]) -> usize {
+    let same = |one: &Fact, other: &Fact| {
+        one.at_us.is_some() && (one.at_us, &one.what) == (other.at_us, &other.what)
+    };
+    let (Some(last), Some(first)) = (earlier.last(), later.first()) else { return 0 };
+    let before_the_end = later.iter().take_while(|fact| fact.at_us <= last.at_us);
+    let mut since = earlier.iter().rev().take_while(|fact| fact.at_us >= first.at_us);
+    // A log whose clock was set back overlaps in time, but shares no line.
+    let shares_a_line = since.any(|fact| before_the_end.clone().take(8).any(|other| same(fact, other)));
+    let end = before_the_end.clone().position(|fact| same(fact, last)).map(|at| at + 1);
+    if shares_a_line { end.unwrap_or_else(|| before_the_end.count()) } else { 0 }
 }
 
 /// A strand that was put together of several.
@@ -189,7 +242,10 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
         // Two servers can have one name, as etcd's do if nobody gives them any.
         let label = labels.get(&place).filter(|label| shared[*label].len() == 1);
         let id = &names.ids[0];
-        found.push((Named { name: label.map_or(id.as_str(), |label| label).into(), id: id.clone() }, place));
+        found.push((
+            Named { name: printable(label.map_or(id.as_str(), |label| label)).into(), id: id.clone() },
+            place,
+        ));
     }
     // Names that are numbers are in the order of these.
     found.sort_by_cached_key(|(named, _)| {

@@ -10,6 +10,7 @@ use super::story::{notes, story_ends};
 use crate::check::goal::Goal;
 use crate::i18n::{Said, all, say};
 use crate::raft::{MAX_SERVERS, ServerId};
+use crate::spelling::printable;
 use serde::{Deserialize, Serialize};
 
 /// The number of steps kept from the beginning of a story, and from its end.
@@ -120,7 +121,9 @@ pub struct Judged {
 pub fn title(account: &Account) -> Said {
     let (system, is_group) = (account.system.name(), account.system.family() == System::Nats);
     match account.cluster.as_deref() {
-        Some(cluster) => say!("foreign-title-cluster", is_group, system, cluster),
+        Some(cluster) => {
+            say!("foreign-title-cluster", is_group, system, cluster = printable(cluster).as_ref())
+        }
         None => system,
     }
 }

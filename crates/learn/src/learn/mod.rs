@@ -7,4 +7,5 @@ pub mod grade;
 pub mod lesson;
 pub mod own;
 pub mod record;
+pub mod saved;
 pub mod together;

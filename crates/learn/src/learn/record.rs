@@ -103,9 +103,7 @@ impl Record {
     /// The record as a file: JSON, whose first field is the digest of everything that comes after it.
     #[must_use]
     pub fn to_file(&self) -> String {
-        let text = serde_json::to_string(self).unwrap_or_default();
-        let rest = text.trim_start_matches('{');
-        format!("{SEAL}{}\",{rest}", digest(rest))
+        sealed(&serde_json::to_string(self).unwrap_or_default())
     }
 
     /// The record of a file. Nothing, if it is none.
@@ -115,13 +113,20 @@ impl Record {
         if text.len() > RECORD_MAX || !text.contains("\"lessons\"") {
             return None;
         }
-        let record = serde_json::from_str(text).ok()?;
-        let sealed = text.strip_prefix(SEAL).and_then(|rest| rest.split_once("\","));
-        let seal = match sealed {
-            Some((seal, rest)) if seal == digest(rest) => Seal::Whole,
-            None if !text.contains("\"seal\"") => Seal::None,
-            _ => Seal::Changed,
-        };
-        Some((record, seal))
+        Some((serde_json::from_str(text).ok()?, seal_of(text)))
+    }
+}
+
+/// A JSON object with the digest of its fields as a first one.
+pub(super) fn sealed(json: &str) -> String {
+    let rest = json.trim_start_matches('{');
+    format!("{SEAL}{}\",{rest}", digest(rest))
+}
+
+pub(super) fn seal_of(text: &str) -> Seal {
+    match text.trim().strip_prefix(SEAL).and_then(|rest| rest.split_once("\",")) {
+        Some((seal, rest)) if seal == digest(rest) => Seal::Whole,
+        None if !text.contains("\"seal\"") => Seal::None,
+        _ => Seal::Changed,
     }
 }

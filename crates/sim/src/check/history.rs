@@ -25,7 +25,7 @@
 
 use crate::i18n::{Arg, Said, say};
 use crate::kv::{Op, Output};
-use crate::spelling::{shortened, shortened_to};
+use crate::spelling::{printable, shortened, shortened_to};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{self, Error, MapAccess, SeqAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -151,13 +151,13 @@ impl Operation {
     /// It in words, as in a sentence; without the middle where it is about something long.
     #[must_use]
     pub fn told(&self) -> String {
-        shortened_to(TOLD_MAX, self.to_string())
+        shortened_to(TOLD_MAX, printable(&self.to_string()).into())
     }
 
     /// The same with another name for the client, or without one.
     #[must_use]
     pub fn told_of(&self, client: Option<&str>) -> String {
-        shortened_to(TOLD_MAX, self.words(client).into())
+        shortened_to(TOLD_MAX, printable(&self.words(client).to_string()).into())
     }
 
     fn words(&self, client: Option<&str>) -> Said {

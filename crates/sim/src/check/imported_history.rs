@@ -48,6 +48,7 @@ impl Account {
     #[must_use]
     pub fn sentence(&self, failure: &Failure) -> String {
         let sentence = failure.sentence_with(&|operation| self.told(operation));
+        let sentence = crate::spelling::printable(&sentence);
         // Clients' names begin with small letters, as a rule.
         let mut letters = sentence.chars();
         let first = letters.next().map(|first| first.to_ascii_uppercase());

@@ -10,6 +10,7 @@ mod durable_commit;
 mod election_safety;
 pub mod goal;
 pub mod history;
+#[doc(hidden)]
 pub mod imported_history;
 mod latest_configuration;
 mod leader_append_only;

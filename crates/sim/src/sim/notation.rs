@@ -5,24 +5,25 @@
 //! candidate, `P` one that asks before it stands. Where no term is given, a server has that of its last entry. Terms above 9 are separated
 //! by dots: `9.10.12`, and an entry of term 10 alone is `10.`. Servers are separated by `/` or by new
 //! lines. Where a snapshot has taken the place of entries, their number is written: `[5]224`.
+//!
+//! [`Pattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
 
+mod pattern;
 mod reach;
+mod spelling;
 
+pub use pattern::{Pattern, ServerPattern};
 pub use reach::{Objection, objections, unreachable};
 
 use super::setup::Setup;
 use super::world::World;
-use crate::i18n::{Said, say};
+use crate::i18n::say;
 use crate::kv::{Command, Op};
 use crate::raft::{
     Configuration, Durable, Entry, HardState, Index, MAX_SERVERS, Payload, Role, RoleName, ServerId,
     ServerSet, Term,
 };
-use crate::spelling::shortened;
 use std::fmt;
-
-/// The most entries that the shorthand takes for one server.
-const ENTRIES_MAX: usize = 1000;
 
 /// One server in shorthand.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,39 +92,21 @@ fn read_number(text: &str) -> Option<u64> {
     digits.then(|| text.parse().ok()).flatten()
 }
 
-/// Reads the shorthand of a cluster.
+/// Reads the shorthand of a cluster as the start of a run. See [`Pattern::filled`] for what is left out.
 ///
 /// # Errors
 /// A sentence that says where it could not be read, and what stands there in a good one.
 pub fn parse(text: &str) -> Result<Vec<Shorthand>, String> {
-    read(text).map_err(shortened)
-}
-
-fn read(text: &str) -> Result<Vec<Shorthand>, String> {
-    let mut states = Vec::new();
-    for part in text.split(['/', '\n']).map(str::trim).filter(|part| !part.is_empty()) {
-        let state = parse_server(part)?;
-        let expected = states.len() as u8 + 1;
-        if state.server.number() != expected {
-            return Err(say!("error-state-order", part, next = format!("S{expected}")).into());
-        }
-        states.push(state);
-    }
-    if states.is_empty() {
-        return Err(say!("error-state-empty").into());
-    }
-    Ok(states)
+    Pattern::parse(text).map(|pattern| pattern.filled())
 }
 
 /// The same state with a term for every server that was typed without one, if only that makes it one that Raft can reach: figures
 /// of logs seldom have them. Anything else comes back as it is.
 #[must_use]
 pub fn with_terms(text: &str) -> String {
-    let Ok(mut states) = read(text) else { return text.into() };
-    let parts = text.split(['/', '\n']).map(str::trim).filter(|part| !part.is_empty());
-    let heads = parts.map(|part| part.split_whitespace().next().unwrap_or_default());
-    let is_open = |head: &str| !head.contains(':') || !head.ends_with(|last: char| last.is_ascii_digit());
-    let open: Vec<bool> = heads.map(is_open).collect();
+    let Ok(pattern) = Pattern::parse(text) else { return text.into() };
+    let mut states = pattern.filled();
+    let open: Vec<bool> = pattern.servers.iter().map(|server| server.term.is_none()).collect();
     let last = |state: &Shorthand| (state.entries.last().copied().unwrap_or_default(), state.entries.len());
     let leader = states.iter().position(|state| state.role == Some(RoleName::Leader));
     let Some(leader) = leader.filter(|_| !objections(&states).is_empty()) else { return text.into() };
@@ -144,74 +127,6 @@ pub fn with_terms(text: &str) -> String {
     } else {
         text.into()
     }
-}
-
-fn parse_server(part: &str) -> Result<Shorthand, String> {
-    let mut words = part.split_whitespace();
-    let head = words.next().unwrap_or_default();
-    let (name, state) = head.split_once(':').map_or((head, None), |(name, state)| (name, Some(state)));
-    let server: ServerId =
-        name.parse().map_err(|why: String| String::from(say!("error-state-at", part, why)))?;
-    let mut role = Some(RoleName::Follower);
-    let mut term = None;
-    if let Some(state) = state {
-        let mut letters = state.chars();
-        role = match letters.next() {
-            Some('F' | 'f') => Some(RoleName::Follower),
-            Some('P' | 'p') => Some(RoleName::PreCandidate),
-            Some('C' | 'c') => Some(RoleName::Candidate),
-            Some('L' | 'l') => Some(RoleName::Leader),
-            Some('x' | 'X') => None,
-            _ => return Err(say!("error-state-role", part = head).into()),
-        };
-        let rest = letters.as_str();
-        if !rest.is_empty() {
-            let number = read_number(rest)
-                .ok_or_else(|| String::from(say!("error-state-term", part = head, text = rest)))?;
-            term = Some(Term(number));
-        }
-    }
-    let mut entries = Vec::new();
-    let mut commit = Index(0);
-    for word in words {
-        if let Some(index) = word.strip_prefix(['c', 'C']) {
-            let index = read_number(index)
-                .ok_or_else(|| String::from(say!("error-state-commit", part, text = word)))?;
-            commit = Index(index);
-        } else if word.starts_with('[') {
-            return Err(say!("error-state-snapshot", part, text = word).into());
-        } else if entries.is_empty() {
-            entries =
-                read_terms(word).ok_or_else(|| String::from(say!("error-state-log", part, text = word)))?;
-        } else {
-            return Err(say!("error-state-surplus", part, text = word, server).into());
-        }
-    }
-    if entries.len() > ENTRIES_MAX {
-        return Err(say!("error-state-entries", server, entries = entries.len(), most = ENTRIES_MAX).into());
-    }
-    let last = entries.last().copied().unwrap_or_default();
-    let state = Shorthand { server, role, term: term.unwrap_or(last), covered: 0, entries, commit };
-    check_server(&state)?;
-    Ok(state)
-}
-
-/// What no server can be, alone.
-fn check_server(state: &Shorthand) -> Result<(), Said> {
-    let Shorthand { server, role, term, ref entries, commit, .. } = *state;
-    if !entries.is_sorted() {
-        return Err(say!("error-state-terms-fall", server));
-    }
-    if entries.last().is_some_and(|last| *last > term) {
-        return Err(say!("error-state-later-entry", server, term));
-    }
-    if commit.0 > entries.len() as u64 {
-        return Err(say!("error-state-commits-more", server, commit, entries = entries.len()));
-    }
-    if term == Term(0) && matches!(role, Some(RoleName::Leader | RoleName::Candidate)) {
-        return Err(say!("error-state-term-0", server));
-    }
-    Ok(())
 }
 
 /// The state of a world in shorthand, one server after the other.
@@ -336,6 +251,21 @@ mod tests {
     }
 
     #[test]
+    fn the_spellings_of_lecture_notes_are_read() {
+        for text in [
+            "S1: 5 6 12\r\nS2: 5 8\r\nS3: 12\r\nS4: -",
+            "S1 5,6,12; S2 5,8; S3 12; S4",
+            "S0 [5, 6, 12], S1 [5, 8], S2 [12], S3 []",
+            "\u{feff}(a) 5 6 12 | (b) 58 | (c) 12. | (d) empty",
+            "P1 = 5 6 12 / P2 = 5 8 / Server3: 12 / leader:",
+        ] {
+            let written: Vec<String> = parse(text).expect(text).iter().map(Shorthand::to_string).collect();
+            assert_eq!(written.join(" / "), "S1:F12 5.6.12 / S2:F8 58 / S3:F12 12. / S4:F0", "{text}");
+        }
+        assert_eq!(parse("S1: L4 1 2 c1").unwrap(), parse("S1:L4 12 c1").unwrap());
+    }
+
+    #[test]
     fn nonsense_is_refused_with_a_sentence_that_names_the_place() {
         let table = [
             ("", "no server"),
@@ -345,7 +275,7 @@ mod tests {
             ("S1:L4x 11", "not a term"),
             ("S1 1a1", "not a log"),
             ("S1 101", "not a log"),
-            ("S1 11 11", "not expected here"),
+            ("S1 11 c1 1", "not expected here"),
             ("S1 11 c", "not a commitIndex"),
             ("S1 11 c3", "ends at index 2"),
             ("S1 21", "cannot decrease"),

@@ -202,6 +202,20 @@ impl Timeline {
     }
 }
 
+impl Document {
+    /// A document of one run with its digests, by which a later version can tell whether it replays the same. This replays the run.
+    ///
+    /// # Errors
+    /// When the recording makes no run.
+    pub fn with_digests(recording: &Recording) -> Result<Document, RecordingError> {
+        let mut timeline = Timeline::of(recording)?;
+        while !timeline.seek(Target::End, u64::MAX / 2) {}
+        let mut document = Document::of(recording.clone());
+        document.branches[0].marks = marks(timeline.branch());
+        Ok(document)
+    }
+}
+
 // As data.
 impl Timeline {
     /// The whole timeline as data, with the moment as the one to open at.

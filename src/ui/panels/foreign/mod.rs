@@ -15,21 +15,20 @@ mod tape;
 use crate::i18n::say;
 use crate::import::{self, View};
 use crate::learn::own::is_lesson;
+use crate::ui::browser::files;
 use crate::ui::panels::learn;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::page_state::{Change, Open, PageState, use_page};
 use crate::ui::runs::kept;
-use crate::ui::tank::Tank;
+use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::worker::Work;
-use js_sys::Uint8Array;
 use scene::Scene;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
@@ -66,10 +65,12 @@ pub fn take_files(tank: &Tank, page: &UseReducerDispatcher<PageState>, files: Ve
         let (mut lessons, mut logs, mut runs) = (Vec::new(), Vec::new(), Vec::new());
         for file in files {
             let head = head(&file).await.unwrap_or_default();
-            if is_lesson(&file.name(), &String::from_utf8_lossy(&head)) {
+            if is_lesson(&file.name(), &import::preview(&head)) {
                 lessons.push(file);
             } else if import::is_read(&head) {
                 logs.push(file);
+            } else if let Some(why) = import::other_log(&head) {
+                tank.notify(Tone::Trouble, say!("run-file-not-added", file = file.name(), why));
             } else {
                 runs.push(file);
             }
@@ -87,10 +88,8 @@ pub fn take_files(tank: &Tank, page: &UseReducerDispatcher<PageState>, files: Ve
     });
 }
 
-async fn head(file: &File) -> Result<Vec<u8>, JsValue> {
-    let head = file.slice_with_f64_and_f64(0.0, import::PREVIEW as f64)?;
-    let bytes = JsFuture::from(head.array_buffer()).await?;
-    Ok(Uint8Array::new(&bytes).to_vec())
+async fn head(file: &File) -> Option<Vec<u8>> {
+    files::bytes(&file.slice_with_f64_and_f64(0.0, import::PREVIEW as f64).ok()?).await.ok()
 }
 
 /// Reads the files on the desk. Each goal reads them again, so that no account has to stay in memory.

@@ -45,10 +45,10 @@ fn change<T>(tank: &Tank, change: impl FnOnce(&mut Open) -> T) -> Option<T> {
         let before = open.progress.clone();
         let result = change(open);
         open.progress.done |= open.is_complete();
-        Some((result, (open.progress != before).then(|| open.progress.clone())))
+        Some((result, (open.progress != before).then(|| (before, open.progress.clone()))))
     })?;
-    if let Some(progress) = progress {
-        progress::keep(progress);
+    if let Some((before, after)) = progress {
+        progress::keep(&before, &after);
     }
     tank.touch();
     Some(result)
@@ -109,6 +109,9 @@ fn fetch_lesson(tank: &Tank, name: String, then: impl FnOnce(&Tank) + 'static) {
                 OPEN.set(Some(Open::new(found, progress)));
                 progress::change(|record| record.open = Some(name).filter(|_| goes_on));
                 then(&tank);
+                if let Some(trouble) = progress::trouble() {
+                    tank.notify(Tone::Trouble, trouble);
+                }
             }
             Err(sentence) => tank.notify(Tone::Trouble, sentence),
         }

@@ -5,6 +5,8 @@ use super::shelf::OwnLessons;
 use super::{desk, load, progress, study};
 use crate::check::Property;
 use crate::i18n::{Arg, Said, say};
+use crate::learn::record::RECORD_MAX;
+use crate::ui::browser::files;
 use crate::ui::browser::language::Language;
 use crate::ui::panels::rules_panel::{self, Row as Broken};
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -14,7 +16,7 @@ use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -126,8 +128,7 @@ pub fn Lessons() -> Html {
         let Some(file) = file else { return };
         let tank = taker.clone();
         spawn_local(async move {
-            let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-            match progress::load(&text.unwrap_or_default()) {
+            match files::text(&file, RECORD_MAX).await.and_then(|text| progress::load(&text)) {
                 Ok(()) => tank.touch(),
                 Err(sentence) => tank.notify(Tone::Trouble, sentence),
             }
@@ -148,6 +149,7 @@ pub fn Lessons() -> Html {
                 <p>{ say!("quiz-offer") }{ " " }{ asks(load::QUIZ, say!("quiz-begin")) }{ " " }{ asks(load::SORT, say!("sort-begin")) }</p>
             </section>
             { laboratory(&tank, &rows, &record) }
+            if let Some(trouble) = progress::trouble() { <p class="trouble" role="status">{ trouble.into_html() }</p> }
             <p class="learn-record">
                 { say!("learn-kept") }{ " " }
                 <button type="button" class="button small" data-do="lessons-save" onclick={save}>{ say!("learn-save").into_html() }</button>{ " " }

@@ -18,7 +18,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
@@ -97,16 +97,9 @@ fn play(tank: &Tank, file: &str, text: &str) {
 pub fn take_file(tank: &Tank, file: File) {
     let tank = tank.clone();
     spawn_local(async move {
-        let (name, bytes) = (file.name(), file.size());
-        if bytes > TEXT_MAX as f64 {
-            let what = say!("lesson-too-long", bytes = bytes as u64, most = TEXT_MAX);
-            return tell(&tank, &name, vec![(1, what.into())], false);
-        }
-        match JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()) {
-            Some(text) => {
-                take(&tank, &name, &text, 0);
-            }
-            None => tank.notify(Tone::Trouble, say!("run-file-unreadable")),
+        match files::text(&file, TEXT_MAX).await {
+            Ok(text) => drop(take(&tank, &file.name(), &text, 0)),
+            Err(why) => tell(&tank, &file.name(), vec![(1, why.into())], false),
         }
     });
 }

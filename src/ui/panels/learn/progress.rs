@@ -1,33 +1,45 @@
 //! What somebody has learned so far: kept in the browser, and as a file out and in.
 
-use crate::i18n::say;
+use crate::i18n::{Said, say};
 pub use crate::learn::record::{Answer, Progress, Record, Work};
+use crate::learn::saved::Saved;
+use crate::ui::browser::shared::Shared;
 use crate::ui::browser::{files, prefs};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
-/// The preference that holds it.
-const KEPT: &str = "lessons";
 thread_local! {
-    static RECORD: RefCell<Option<Record>> = const { RefCell::new(None) };
+    static SAVED: RefCell<Shared<Saved>> = RefCell::new(Shared::new("lessons", |text| Saved::parse(text).ok()));
+    /// Whether the browser has kept the last change.
+    static IS_KEPT: Cell<bool> = const { Cell::new(true) };
 }
 
-/// Looks at the record. What the browser has kept is read once; what can't be read counts as nothing.
+/// The record with what other tabs have added. Which lesson is open is this tab's own.
+fn with<T>(work: impl FnOnce(&mut Shared<Saved>) -> T) -> T {
+    SAVED.with_borrow_mut(|saved| {
+        let open = saved.value.record.open.take();
+        saved.refresh();
+        saved.value.record.open = open;
+        work(saved)
+    })
+}
+
+/// Looks at the record.
 pub fn look<T>(look: impl FnOnce(&Record) -> T) -> T {
-    RECORD.with_borrow_mut(|record| look(record.get_or_insert_with(stored)))
-}
-
-fn stored() -> Record {
-    prefs::read(KEPT).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+    with(|saved| look(&saved.value.record))
 }
 
 /// Changes the record, and keeps it.
 pub fn change(change: impl FnOnce(&mut Record)) {
-    let text = RECORD.with_borrow_mut(|record| {
-        let record = record.get_or_insert_with(stored);
-        change(record);
-        serde_json::to_string(record).unwrap_or_default()
+    with(|saved| {
+        change(&mut saved.value.record);
+        IS_KEPT.set(saved.store(saved.value.to_json()));
     });
-    prefs::write(KEPT, &text);
+}
+
+/// What the learner has to know about the stored record.
+pub fn trouble() -> Option<Said> {
+    let is_unread = with(|saved| saved.is_beside || saved.value.unread().next().is_some());
+    is_unread.then(|| say!("learn-record-unread")).or((!IS_KEPT.get()).then(|| say!("learn-record-not-kept")))
 }
 
 /// How far a lesson is.
@@ -41,10 +53,15 @@ pub fn new(lesson: &str) -> Progress {
     Progress { lesson: lesson.into(), ..Progress::default() }
 }
 
-/// Keeps how far a lesson is.
-pub fn keep(progress: Progress) {
+/// Keeps what has changed in a lesson, beside what other tabs have done in it.
+pub fn keep(before: &Progress, after: &Progress) {
+    if !after.answers.is_empty() || !after.reached.is_empty() {
+        prefs::persist();
+    }
     change(|record| {
-        record.lessons.retain(|one| one.lesson != progress.lesson);
+        let stored = record.lessons.iter().position(|one| one.lesson == after.lesson);
+        let mut progress = stored.map_or_else(|| before.clone(), |at| record.lessons.remove(at));
+        progress.merge(before, after);
         record.lessons.push(progress);
     });
 }
@@ -54,17 +71,20 @@ pub fn keep(progress: Progress) {
 /// # Errors
 /// A sentence, when the browser does not take it.
 pub fn save() -> Result<(), String> {
-    files::offer(&look(Record::to_file), "wavetank-lessons.json").map_err(|_| say!("run-not-saved").into())
+    files::offer(&with(|saved| saved.value.to_file()), "wavetank-lessons.json")
+        .map_err(|_| say!("run-not-saved").into())
 }
 
 /// Takes a record from a file, in the place of the one that was there.
 ///
 /// # Errors
 /// A sentence, when it is none.
-pub fn load(text: &str) -> Result<(), String> {
-    let Some((new, _)) = Record::from_file(text) else {
-        return Err(say!("learn-no-record").into());
-    };
-    change(|record| *record = Record { open: record.open.take(), ..new });
+pub fn load(text: &str) -> Result<(), Said> {
+    let mut new = Saved::parse(text)?;
+    with(|saved| {
+        new.record.open = saved.value.record.open.take();
+        saved.value.replace(new);
+    });
+    change(|_| ());
     Ok(())
 }

@@ -13,12 +13,22 @@ use yew::prelude::*;
 /// A paragraph.
 pub fn words(text: &Text) -> Html {
     let span = |span: &Span| match span {
-        Span::Plain(words) => html! { { words } },
+        Span::Plain(words) => with_links(words),
         Span::Strong(words) => html! { <strong>{ words }</strong> },
+        Span::Code(lines) if lines.contains('\n') => html! { <code class="lines">{ lines }</code> },
         Span::Code(words) => html! { <code>{ words }</code> },
         Span::Thing(words, thing) => html! { <Pointer words={words.clone()} thing={*thing} /> },
     };
     html! { <>{ for text.iter().map(span) }</> }
+}
+
+/// A link shows its whole address, so that a lesson from anywhere can't disguise one.
+fn with_links(words: &str) -> Html {
+    let is_address = words.starts_with("https://") || words.starts_with("http://");
+    if !is_address || words.contains(char::is_whitespace) {
+        return html! { { words } };
+    }
+    html! { <a class="address" href={words.to_owned()} target="_blank" rel="noopener noreferrer">{ words }</a> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

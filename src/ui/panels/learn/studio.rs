@@ -5,6 +5,7 @@ use crate::i18n::{Said, say};
 use crate::learn::author::{Aim, Draft, Part, Proposal};
 use crate::timeline::{Recording, RecordingError};
 use crate::ui::browser::prefs;
+use crate::ui::browser::shared::Shared;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
@@ -36,27 +37,34 @@ struct Desk {
 }
 
 thread_local! {
-    static DESK: RefCell<Option<Rc<Desk>>> = const { RefCell::new(None) };
+    static DESK: RefCell<Shared<Rc<Desk>>> = RefCell::new(Shared::new(KEPT, |text| serde_json::from_str(text).ok()));
     /// Grows with each change.
     static VERSION: Cell<u32> = const { Cell::new(0) };
 }
 
 fn look() -> Rc<Desk> {
-    DESK.with_borrow_mut(|desk| Rc::clone(desk.get_or_insert_with(|| Rc::new(stored()))))
+    DESK.with_borrow(|desk| Rc::clone(&desk.value))
 }
 
-fn stored() -> Desk {
-    prefs::read(KEPT).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
-}
-
-/// Changes what the author has, and keeps it.
+/// Changes what the author has, beginning with what other tabs have made of it, and keeps it.
 fn change(tank: &Tank, change: impl FnOnce(&mut Desk)) {
-    let mut desk = Desk::clone(&look());
+    let open = look().open;
+    DESK.with_borrow_mut(Shared::refresh);
+    let mut desk = Desk { open, ..Desk::clone(&look()) };
     change(&mut desk);
-    if !prefs::store(KEPT, &serde_json::to_string(&desk).unwrap_or_default()) {
-        tank.notify(Tone::Trouble, say!("own-not-kept"));
+    if desk.draft.turn.is_some() {
+        prefs::persist();
     }
-    DESK.set(Some(Rc::new(desk)));
+    let (is_kept, is_beside) = DESK.with_borrow_mut(|shared| {
+        let is_kept = shared.store(serde_json::to_string(&desk).unwrap_or_default());
+        shared.value = Rc::new(desk);
+        (is_kept, shared.is_beside)
+    });
+    if !is_kept {
+        tank.notify(Tone::Trouble, say!("own-not-kept"));
+    } else if is_beside && !open {
+        tank.notify(Tone::Trouble, say!("learn-record-unread"));
+    }
     VERSION.set(VERSION.get() + 1);
     tank.touch();
 }

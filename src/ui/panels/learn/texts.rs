@@ -1,6 +1,6 @@
 //! The texts of lessons that do not come with the page, as this browser keeps them.
 
-use crate::ui::browser::prefs;
+use crate::ui::browser::shared::Shared;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -22,30 +22,26 @@ pub struct Own {
 }
 
 thread_local! {
-    /// As they are kept; also those that the browser does not take.
-    static ALL: RefCell<Option<Rc<Vec<Own>>>> = const { RefCell::new(None) };
+    static ALL: RefCell<Shared<Rc<Vec<Own>>>> = RefCell::new(Shared::new(KEPT, |text| serde_json::from_str(text).ok()));
 }
 
-/// All of them, the last one first.
+/// All of them, the last one first; also those that the browser does not take.
 pub fn all() -> Rc<Vec<Own>> {
-    ALL.with_borrow_mut(|all| Rc::clone(all.get_or_insert_with(|| Rc::new(stored()))))
-}
-
-fn stored() -> Vec<Own> {
-    prefs::read(KEPT).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+    ALL.with_borrow(|all| Rc::clone(&all.value))
 }
 
 /// Changes the list, beginning with what other tabs have made of it. Whether the browser keeps it.
 pub fn change(change: impl Fn(&mut Vec<Own>)) -> bool {
-    let (mut own, mut kept) = (Vec::clone(&all()), stored());
+    let mut own = Vec::clone(&all());
+    let mut stored = Shared::<Vec<Own>>::new(KEPT, |text| serde_json::from_str(text).ok());
     change(&mut own);
-    change(&mut kept);
+    change(&mut stored.value);
     let others: Vec<Own> =
-        kept.iter().filter(|one| own.iter().all(|own| own.name != one.name)).cloned().collect();
+        stored.value.iter().filter(|one| own.iter().all(|own| own.name != one.name)).cloned().collect();
     own.extend(others);
-    ALL.set(Some(Rc::new(own)));
-    let bytes: usize = kept.iter().map(|one| one.text.len()).sum();
-    bytes <= KEPT_MAX && prefs::store(KEPT, &serde_json::to_string(&kept).unwrap_or_default())
+    ALL.with_borrow_mut(|all| all.value = Rc::new(own));
+    let bytes: usize = stored.value.iter().map(|one| one.text.len()).sum();
+    bytes <= KEPT_MAX && stored.store(serde_json::to_string(&stored.value).unwrap_or_default())
 }
 
 /// The text of a lesson by its name.

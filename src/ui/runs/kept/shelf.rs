@@ -13,7 +13,7 @@ use crate::ui::tank::{Tank, Tone};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::Callback;
 
@@ -143,6 +143,7 @@ fn clipped(name: &str) -> String {
 /// # Errors
 /// A sentence that says why not.
 pub async fn rename(tank: &Tank, id: &str, name: &str) -> Result<(), String> {
+    crate::ui::browser::prefs::persist();
     let name = clipped(name);
     let sentence = Trouble::sentence;
     if id == journal::id() {
@@ -359,8 +360,7 @@ async fn read_file(file: &File) -> Result<String, String> {
         let megabytes = (file.size() / f64::from(1 << 20)).ceil() as u64;
         return Err(say!("run-file-too-large", megabytes, most = TEXT_MAX >> 20).into());
     }
-    let text = JsFuture::from(file.text()).await.map_err(|_| String::from(say!("run-file-unreadable")))?;
-    Ok(text.as_string().unwrap_or_default())
+    files::text(file, TEXT_MAX).await.map_err(String::from)
 }
 
 fn document_of(file: &File, text: &str) -> Result<Document, String> {

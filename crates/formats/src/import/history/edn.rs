@@ -1,7 +1,8 @@
-//! EDN, the notation of Clojure's data (github.com/edn-format/edn), as far as histories need it. JSON is read as well: its
+//! EDN, the notation of Clojure's data (github.com/edn-format/edn), with what Clojure prints besides. JSON is read as well: its
 //! commas are white space, and its colons are skipped.
 
 use crate::i18n::{Said, say};
+use crate::import::clock::moment;
 use std::borrow::Cow;
 
 /// No history is nested deeper.
@@ -16,9 +17,13 @@ pub(super) enum Value<'a> {
     /// A keyword, without its colon.
     Keyword(&'a str),
     Text(Cow<'a, str>),
-    /// A list, a vector or a set.
+    /// A character, or its name.
+    Character(&'a str),
+    /// A list or a vector, which are equal if their elements are.
     List(Vec<Value<'a>>),
+    Set(Vec<Value<'a>>),
     Map(Vec<(Value<'a>, Value<'a>)>),
+    Tagged(&'a str, Box<Value<'a>>),
 }
 
 impl<'a> Value<'a> {
@@ -38,30 +43,105 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// What a key holds: nothing for nil. A value that is no plain word is a text as well, by which it is compared.
-    pub(super) fn held(&self) -> Option<String> {
+    /// The two elements of a list that has two.
+    pub(super) fn pair(&self) -> Option<(&Value<'a>, &Value<'a>)> {
+        if let Value::List(values) = self
+            && let [first, second] = &values[..]
+        {
+            Some((first, second))
+        } else {
+            None
+        }
+    }
+
+    /// A spelling that two values share exactly if EDN calls them equal; nothing for nil. A text stands in quotation marks.
+    pub(super) fn canonical(&self) -> Option<String> {
         match self {
             Value::Nil => None,
+            Value::Text(text) => Some(format!("\"{text}\"")),
+            other => Some(other.nested()),
+        }
+    }
+
+    /// The same within a collection, where a text needs escapes.
+    fn nested(&self) -> String {
+        let sorted = |mut all: Vec<String>| {
+            all.sort_unstable();
+            all
+        };
+        match self {
+            Value::Nil => "nil".into(),
+            Value::Word(word) => canonical_number(word).unwrap_or_else(|| (*word).into()),
+            Value::Keyword(name) => format!(":{name}"),
+            Value::Text(text) => format!("{text:?}"),
+            Value::Character(name) => format!(
+                "\\{}",
+                character(name).map_or((*name).into(), |letter| letter.escape_debug().to_string())
+            ),
             Value::List(values) => {
-                let values: Vec<String> =
-                    values.iter().map(|value| value.held().unwrap_or("nil".into())).collect();
-                Some(format!("[{}]", values.join(" ")))
+                format!("[{}]", values.iter().map(Value::nested).collect::<Vec<_>>().join(" "))
+            }
+            Value::Set(values) => {
+                format!("#{{{}}}", sorted(values.iter().map(Value::nested).collect()).join(" "))
             }
             Value::Map(pairs) => {
-                let shown = |value: &Value| value.held().unwrap_or("nil".into());
-                let pairs: Vec<String> =
-                    pairs.iter().map(|(key, value)| format!("{} {}", shown(key), shown(value))).collect();
-                Some(format!("{{{}}}", pairs.join(", ")))
+                let pairs = pairs.iter().map(|(key, value)| format!("{} {}", key.nested(), value.nested()));
+                format!("{{{}}}", sorted(pairs.collect()).join(", "))
             }
-            plain => plain.name().map(String::from),
+            Value::Tagged("uuid", id) => format!("#uuid {}", id.nested().to_lowercase()),
+            Value::Tagged("inst", time) if let Some(us) = time.name().and_then(moment) => {
+                format!("#inst {us}")
+            }
+            Value::Tagged(tag, value) => format!("#{tag} {}", value.nested()),
+        }
+    }
+
+    /// The keys and values of a map or a record.
+    pub(super) fn fields(&self) -> &[(Value<'a>, Value<'a>)] {
+        match self {
+            Value::Map(pairs) => pairs,
+            Value::Tagged(_, record) => record.fields(),
+            _ => &[],
         }
     }
 
     /// The value that a map has for a key, which may be a keyword or a text.
     pub(super) fn get(&self, key: &str) -> Option<&Value<'a>> {
-        let Value::Map(pairs) = self else { return None };
-        pairs.iter().find(|(name, _)| name.name() == Some(key)).map(|(_, value)| value)
+        self.fields().iter().find(|(name, _)| name.name() == Some(key)).map(|(_, value)| value)
     }
+}
+
+/// A canonical spelling as people write it: a text without its quotation marks, a keyword without its colon.
+pub(super) fn plain(canonical: &str) -> &str {
+    let text = canonical.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
+    text.or(canonical.strip_prefix(':')).unwrap_or(canonical)
+}
+
+/// Integers, floats and decimals are equal only among themselves.
+fn canonical_number(word: &str) -> Option<String> {
+    let digits = word.strip_prefix(['+', '-']).unwrap_or(word);
+    digits.starts_with(|first: char| first.is_ascii_digit()).then_some(())?;
+    let sign =
+        if word.starts_with('-') && digits.contains(|digit| matches!(digit, '1'..='9')) { "-" } else { "" };
+    if let Some(decimal) = digits.strip_suffix('M') {
+        let has_zeros = decimal.contains('.') && !decimal.contains(['e', 'E']);
+        let decimal = if has_zeros { decimal.trim_end_matches('0').trim_end_matches('.') } else { decimal };
+        return Some(format!("{sign}{decimal}M"));
+    }
+    let whole = digits.strip_suffix('N').unwrap_or(digits);
+    match whole.bytes().all(|byte| byte.is_ascii_digit()) {
+        true => Some(format!("{sign}{whole}")),
+        false => digits.parse::<f64>().ok().map(|float| format!("{sign}{float:?}")),
+    }
+}
+
+fn character(name: &str) -> Option<char> {
+    let named = [("newline", '\n'), ("return", '\r'), ("space", ' '), ("tab", '\t')];
+    let coded = || char::from_u32(u32::from_str_radix(name.strip_prefix('u')?, 16).ok()?);
+    name.parse()
+        .ok()
+        .or(named.iter().find(|(other, _)| *other == name).map(|(_, letter)| *letter))
+        .or_else(coded)
 }
 
 /// Reads one value after the other.
@@ -100,16 +180,22 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// The same after the values that `#_` discards.
+    fn peek_kept(&mut self, depth: usize) -> Result<Option<char>, Said> {
+        while self.peek() == Some('#') && self.rest().starts_with("#_") {
+            self.at += 2;
+            self.value(depth + 1)?;
+        }
+        Ok(self.peek())
+    }
+
     /// The next of the values that stand one after the other, in a list or not; nothing at the end.
     pub(super) fn next(&mut self) -> Result<Option<Value<'a>>, Said> {
         // A list around all of them is the same as none.
-        while let Some('[' | '(' | ']' | ')') = self.peek() {
+        while let Some('[' | '(' | ']' | ')') = self.peek_kept(0)? {
             self.at += 1;
         }
-        match self.peek() {
-            None => Ok(None),
-            Some(_) => self.value(0).map(Some),
-        }
+        self.peek().map(|_| self.value(0)).transpose()
     }
 
     /// The next value, if there is one: lists are not taken apart.
@@ -121,7 +207,7 @@ impl<'a> Reader<'a> {
         if depth > DEPTH_MAX {
             return Err(say!("history-edn-deep", most = DEPTH_MAX));
         }
-        let Some(next) = self.peek() else { return Err(say!("history-edn-end")) };
+        let Some(next) = self.peek_kept(depth)? else { return Err(say!("history-edn-end")) };
         self.at += next.len_utf8();
         match next {
             '[' => self.list(']', depth).map(Value::List),
@@ -129,8 +215,7 @@ impl<'a> Reader<'a> {
             '{' => self.map(depth),
             '"' => self.text(),
             ':' => self.word().map(Value::Keyword),
-            // One letter, or the name of one.
-            '\\' => self.word().map(Value::Word),
+            '\\' => self.character(),
             // Metadata stands before what it is about.
             '^' => self.value(depth + 1).and_then(|_| self.value(depth + 1)),
             '#' => self.tagged(depth),
@@ -154,10 +239,22 @@ impl<'a> Reader<'a> {
         Ok(&rest[..end])
     }
 
+    /// One letter, which may be a bracket, or the name of one.
+    fn character(&mut self) -> Result<Value<'a>, Said> {
+        let rest = self.rest();
+        match rest.chars().next() {
+            Some(sign) if !sign.is_alphanumeric() => {
+                self.at += sign.len_utf8();
+                Ok(Value::Character(&rest[..sign.len_utf8()]))
+            }
+            _ => self.word().map(Value::Character),
+        }
+    }
+
     fn list(&mut self, end: char, depth: usize) -> Result<Vec<Value<'a>>, Said> {
         let mut values = Vec::new();
         loop {
-            match self.peek() {
+            match self.peek_kept(depth)? {
                 None => return Err(say!("history-edn-end")),
                 Some(next) if next == end => {
                     self.at += 1;
@@ -171,7 +268,7 @@ impl<'a> Reader<'a> {
     fn map(&mut self, depth: usize) -> Result<Value<'a>, Said> {
         let mut pairs = Vec::new();
         loop {
-            match self.peek() {
+            match self.peek_kept(depth)? {
                 None => return Err(say!("history-edn-end")),
                 Some('}') => {
                     self.at += 1;
@@ -179,9 +276,8 @@ impl<'a> Reader<'a> {
                 }
                 Some(_) => {
                     let key = self.value(depth + 1)?;
-                    // As JSON has it: "key": value.
-                    if matches!(key, Value::Text(_)) && self.peek() == Some(':') {
-                        self.at += 1;
+                    if matches!(key, Value::Text(_)) {
+                        self.skip_json_colon();
                     }
                     pairs.push((key, self.value(depth + 1)?));
                 }
@@ -189,19 +285,25 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What follows a `#`: a set, something to skip, or a value with its type, which says nothing here.
+    /// Skips the colon of `"key": value` and `"key" : value`, but not that of `"key" :keyword`.
+    fn skip_json_colon(&mut self) {
+        let is_next = self.rest().starts_with(':');
+        if self.peek() == Some(':') && (is_next || !self.rest()[1..].starts_with(char::is_alphabetic)) {
+            self.at += 1;
+        }
+    }
+
+    /// What follows a `#`: a set, `##NaN` or `##Inf`, a var, a regular expression, or a tag and its value.
     fn tagged(&mut self, depth: usize) -> Result<Value<'a>, Said> {
+        let begin = self.at - 1;
         match self.rest().chars().next() {
             Some('{') => {
                 self.at += 1;
-                self.list('}', depth).map(Value::List)
+                self.list('}', depth).map(Value::Set)
             }
-            Some('_') => {
-                self.at += 1;
-                self.value(depth + 1)?;
-                self.value(depth + 1)
-            }
-            _ => self.word().and_then(|_| self.value(depth + 1)),
+            Some('#' | '\'') => self.word().map(|_| Value::Word(&self.text[begin..self.at])),
+            Some('"') => Ok(Value::Tagged("", Box::new(self.value(depth + 1)?))),
+            _ => Ok(Value::Tagged(self.word()?, Box::new(self.value(depth + 1)?))),
         }
     }
 
@@ -212,28 +314,37 @@ impl<'a> Reader<'a> {
             self.at += plain + 1;
             return Ok(Value::Text(rest[..plain].into()));
         }
-        let mut text = String::new();
+        // Escapes are UTF-16, in which some letters take two units.
+        let mut units: Vec<u16> = Vec::new();
         let mut letters = rest.char_indices();
-        while let Some((at, letter)) = letters.next() {
-            match letter {
-                '"' => {
-                    self.at += at + 1;
-                    return Ok(Value::Text(text.into()));
-                }
-                '\\' => match letters.next().map(|(_, letter)| letter) {
-                    Some('n') => text.push('\n'),
-                    Some('t') => text.push('\t'),
-                    Some('r') => text.push('\r'),
-                    Some('u') => {
-                        let digits: String = letters.by_ref().take(4).map(|(_, letter)| letter).collect();
-                        let letter = u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32);
-                        text.push(letter.unwrap_or(char::REPLACEMENT_CHARACTER));
-                    }
-                    Some(other) => text.push(other),
-                    None => break,
-                },
-                letter => text.push(letter),
+        while let Some((at, mut letter)) = letters.next() {
+            if letter == '"' {
+                self.at += at + 1;
+                let decoded = char::decode_utf16(units).map(|letter| match letter {
+                    Ok(letter) => letter.to_string(),
+                    Err(alone) => format!("\\u{:04x}", alone.unpaired_surrogate()),
+                });
+                return Ok(Value::Text(decoded.collect::<String>().into()));
             }
+            if letter == '\\' {
+                letter = match letters.next().map_or('\\', |(_, letter)| letter) {
+                    'u' => {
+                        let digits: String = letters.by_ref().take(4).map(|(_, letter)| letter).collect();
+                        units.push(
+                            u16::from_str_radix(&digits, 16)
+                                .map_err(|_| say!("history-edn-escape", digits))?,
+                        );
+                        continue;
+                    }
+                    'n' => '\n',
+                    't' => '\t',
+                    'r' => '\r',
+                    'b' => '\u{8}',
+                    'f' => '\u{c}',
+                    other => other,
+                };
+            }
+            units.extend_from_slice(letter.encode_utf16(&mut [0; 2]));
         }
         Err(say!("history-edn-end"))
     }
@@ -250,8 +361,8 @@ mod tests {
             (":type", Value::Keyword("type")),
             ("-3", Value::Word("-3")),
             (r#""a\n\"é\u00e9""#, Value::Text("a\n\"éé".into())),
-            ("; a remark\n #_ 1 #jepsen.Op 2", Value::Word("2")),
-            ("#{1 nil}", Value::List(vec![Value::Word("1"), Value::Nil])),
+            ("; a remark\n #_ 1 #jepsen.Op 2", Value::Tagged("jepsen.Op", Box::new(Value::Word("2")))),
+            ("#{1 nil}", Value::Set(vec![Value::Word("1"), Value::Nil])),
         ];
         for (text, expected) in table {
             assert_eq!(Reader::new(text).value(0), Ok(expected), "{text}");
@@ -259,8 +370,45 @@ mod tests {
         let [edn, json] = ["{:f :read, :value [1 {:a 2}]}", r#"{"f":"read", "value":[1,{"a":2}]}"#]
             .map(|text| Reader::new(text).next().unwrap().unwrap());
         assert_eq!(edn.get("f").unwrap().name(), json.get("f").unwrap().name());
-        assert_eq!(edn.get("value").unwrap().held().as_deref(), Some("[1 {a 2}]"));
-        assert_eq!(json.get("value").unwrap().held().as_deref(), Some("[1 {a 2}]"));
+        assert_eq!(edn.get("value").unwrap().canonical().as_deref(), Some("[1 {:a 2}]"));
+        assert_eq!(json.get("value").unwrap().canonical().as_deref(), Some("[1 {\"a\" 2}]"));
+    }
+
+    #[test]
+    fn values_are_spelled_alike_exactly_if_they_are_equal() {
+        let classes: &[&[&str]] = &[
+            &["7", "7N", "+7", "#_ #_ 1 2 7"],
+            &["\"7\""],
+            &["7.0", "7.00", "0.7e1"],
+            &["7M", "7.0M"],
+            &["0", "-0"],
+            &[":a"],
+            &["a"],
+            &["\"a\"", r#""\u0061""#],
+            &[r"\a", r"\u0061"],
+            &[r"\("],
+            &[r"\,"],
+            &["#{1 2 3}", "#{3 1 2}"],
+            &["[1 2 3]", "(1 2 3)", "[1 2 3 #_ 4]"],
+            &["{:a 1 :b 2}", "{:b 2, :a 1 #_ :c}"],
+            &[r#"{"a" :b}"#],
+            &[r#"{"a": b}"#],
+            &[r#"["a b" "c"]"#],
+            &[r#"["a" "b c"]"#],
+            &[r#""\ud83d\ude00""#, "\"😀\""],
+            &[r#""\ud83d\ude01""#],
+            &["##Inf"],
+            &["##-Inf"],
+            &[r#"#inst "2026-01-01T01:00:00+01:00""#, r#"#inst "2026-01-01T00:00:00.000Z""#],
+        ];
+        let spelled =
+            |text: &str| Reader::new(text).value(0).unwrap_or_else(|why| panic!("{text}: {why}")).canonical();
+        let all = || {
+            classes.iter().enumerate().flat_map(|(class, texts)| texts.iter().map(move |text| (class, text)))
+        };
+        for ((one, first), (other, second)) in all().flat_map(|one| all().map(move |other| (one, other))) {
+            assert_eq!(spelled(first) == spelled(second), one == other, "{first} and {second}");
+        }
     }
 
     #[test]

@@ -3,20 +3,27 @@
 //!
 //! - `:ok` happened, `:fail` did not and is left out, `:info` may have happened at any time since, or not at all; so may
 //!   what was never completed.
-//! - Values that a test of independent keys wraps, `[key value]`, are unwrapped.
-//! - A process that is no number is the nemesis: its events are annotations.
+//! - Keys and versions are unwrapped, and values are compared as EDN defines equality (`shape.rs`).
+//! - The events of the nemesis are annotations.
 
 use super::clock::Clock;
-use super::edn::{Reader, Value};
-use super::{Account, Annotation, Clients, REGISTER};
+use super::edn::{Reader, Value, plain};
+use super::shape::{Shape, Survey, check_versions, spell_plainly, split_key};
+use super::{Account, Annotation, Clients, REGISTER, no_key, start_at};
 use crate::check::history::{Done, History, Operation};
 use crate::i18n::{Said, say};
+use crate::import::clock::moment;
 use crate::kv::{Op, Output};
 use crate::spelling::shortened_to;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
+/// The fields that every test has, or that can't be a key.
+const USUAL: [&str; 10] =
+    ["index", "time", "type", "process", "f", "value", "key", "error", "exception", "node"];
 /// The kinds of events, as a log has them between white space.
 const KINDS: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
+/// The empty text, in its canonical spelling.
+const EMPTY: &str = "\"\"";
 /// So much is shown of a value that the nemesis used, in letters.
 const FAULT_MAX: usize = 60;
 
@@ -30,6 +37,16 @@ struct Event<'a> {
     value: Value<'a>,
     /// Since the start of the test, or of any other time.
     at_us: Option<u64>,
+    /// The names of its other fields.
+    others: Vec<String>,
+}
+
+impl Event<'_> {
+    /// The nemesis only ever informs. Any other process that does so completes an operation.
+    fn is_fault(&self, has_invoked: bool) -> bool {
+        let is_number = self.process.number().is_some();
+        self.process.name() == Some("nemesis") || !is_number && self.kind == "info" && !has_invoked
+    }
 }
 
 /// Whether a text is a log of Jepsen's with operations in it, and no data.
@@ -37,40 +54,61 @@ pub(super) fn is_log(text: &str) -> bool {
     !text.trim_start().starts_with(['{', '[', '(', ';', '#']) && text.contains(":invoke")
 }
 
-pub(super) fn read(text: &str) -> Result<Account, String> {
-    let mut told = Told::default();
+pub(super) fn read(text: &str, initial: Option<&str>) -> Result<Account, String> {
+    let mut survey = Survey::default();
+    each_event(text, &mut |event| {
+        if event.kind == "invoke" && event.key.is_none() && !event.is_fault(false) {
+            survey.see(&event.f, &event.value);
+        }
+        Ok(())
+    })?;
+    let mut told = Told { shape: survey.shape(), ..Told::default() };
+    each_event(text, &mut |event| told.hear(&event))?;
+    let mut account = told.account(initial);
+    account.remarks.extend(survey.is_mixed().then(|| say!("history-pairs-are-values")));
+    Ok(account)
+}
+
+fn each_event(text: &str, see: &mut dyn FnMut(Event) -> Result<(), Said>) -> Result<(), String> {
     let wrong = |line: usize, why: Said| String::from(say!("history-in-line", line, why));
     if is_log(text) {
-        for (line, text) in (1..).zip(text.lines()) {
-            if let Some(event) = of_log(text) {
-                told.hear(event).map_err(|why| wrong(line, why))?;
-            }
-        }
-        return Ok(told.account());
+        let mut events = (1..).zip(text.lines()).filter_map(|(line, text)| Some((line, of_log(text)?)));
+        return events.try_for_each(|(line, event)| see(event).map_err(|why| wrong(line, why)));
     }
     let mut reader = Reader::new(text);
     while let Some(value) = reader.next().map_err(|why| wrong(reader.line(), why))? {
         let event = of_map(&value).ok_or_else(|| say!("history-jepsen-event"));
-        event.and_then(|event| told.hear(event)).map_err(|why| wrong(reader.line(), why))?;
+        event.and_then(&mut *see).map_err(|why| wrong(reader.line(), why))?;
     }
-    Ok(told.account())
+    Ok(())
 }
 
-/// An event as a map. Its time is in nanoseconds.
+/// A time in microseconds: nanoseconds as Jepsen writes them, seconds with a fraction, or a date.
+fn time_us(time: &Value) -> Option<u64> {
+    match time {
+        Value::Tagged(_, date) => time_us(date),
+        Value::Text(date) => moment(date)?.try_into().ok(),
+        _ if let Some(ns) = time.number() => (ns / 1000).try_into().ok(),
+        _ => time.name()?.parse::<f64>().ok().map(|seconds| (seconds * 1e6) as u64),
+    }
+}
+
+/// An event as a map.
 fn of_map<'a>(map: &Value<'a>) -> Option<Event<'a>> {
     let field = |name| map.get(name).cloned();
     let kind = match field("type")? {
         Value::Keyword(kind) | Value::Text(std::borrow::Cow::Borrowed(kind)) => kind.trim_start_matches(':'),
         _ => return None,
     };
-    let at_us = field("time").and_then(|time| time.number()).and_then(|time| u64::try_from(time).ok());
+    let others = map.fields().iter().filter_map(|(name, _)| name.name()).filter(|name| !USUAL.contains(name));
     Some(Event {
         process: field("process")?,
         kind,
-        f: field("f")?.held()?.trim_start_matches(':').into(),
+        f: field("f")?.name()?.trim_start_matches(':').into(),
         key: field("key"),
         value: field("value").unwrap_or(Value::Nil),
-        at_us: at_us.map(|ns| ns / 1000),
+        at_us: map.get("time").and_then(time_us),
+        others: others.map(String::from).collect(),
     })
 }
 
@@ -81,29 +119,11 @@ fn of_log(line: &str) -> Option<Event<'_>> {
     let (process, kind) = (words().nth(at.checked_sub(1)?)?, words().nth(at)?);
     let process = process.strip_prefix(':').map_or(Value::Word(process), Value::Keyword);
     let mut rest = Reader::new(&line[line.find(kind)? + kind.len()..]);
-    let f = rest.first()?.held()?;
+    let f = rest.first()?.name()?.into();
     // What can't be read is an error's text, and stands where nobody looks for a value.
     let value = rest.first().unwrap_or(Value::Nil);
-    Some(Event { process, kind: &kind[1..], f, key: None, value, at_us: time_of(line) })
-}
-
-/// The time at the beginning of a line, `2018-02-07 15:29:03,262`. Whole days count from an arbitrary one.
-fn time_of(line: &str) -> Option<u64> {
-    let text = line.get(..23)?;
-    let number = |from: usize, to: usize| text.get(from..to)?.parse::<u64>().ok();
-    let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
-    // Days since 0000-03-01 in the calendar of today: the leap day is the last one of a year that begins in March.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year.checked_sub(1)?, month + 9) };
-    let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
-    let seconds = days * 86_400 + number(11, 13)? * 3600 + number(14, 16)? * 60 + number(17, 19)?;
-    Some(seconds * 1_000_000 + number(20, 23)? * 1000)
-}
-
-/// An operation that was invoked and not completed yet.
-struct Open {
-    operation: usize,
-    /// Whether its value is a pair of a key and a value.
-    pair: bool,
+    let at_us = moment(line).and_then(|us| us.try_into().ok());
+    Some(Event { process, kind: &kind[1..], f, key: None, value, at_us, others: Vec::new() })
 }
 
 /// What was told so far.
@@ -115,62 +135,106 @@ struct Told {
     clients: Clients,
     operations: Vec<Operation>,
     places: Vec<usize>,
-    open: HashMap<u32, Open>,
+    /// The operation of each process that is not completed yet.
+    open: HashMap<String, usize>,
     /// How many events there were.
     events: usize,
     /// What never happened.
     failed: Vec<usize>,
-    /// Whether values are pairs of a key and a value.
-    pairs: Option<bool>,
+    shape: Shape,
+    /// The versions of completed operations, by their places in the file.
+    versions: HashMap<usize, i64>,
+    /// Of operations without a key: the fields that may hold one.
+    ignored: BTreeSet<String>,
     /// The nemesis' work: what has begun, by the rest of its name, and when.
     faults: Vec<(String, Annotation)>,
     annotations: Vec<Annotation>,
 }
 
 impl Told {
-    fn hear(&mut self, event: Event) -> Result<(), Said> {
+    fn hear(&mut self, event: &Event) -> Result<(), Said> {
         let place = self.events;
         self.events += 1;
         let since = event.at_us.map(|at_us| at_us.saturating_sub(*self.begin_us.get_or_insert(at_us)));
         let at_us = self.clock.at(since);
-        let Some(process) = event.process.number() else {
-            self.fault(&event, at_us);
+        let process = plain(&event.process.canonical().unwrap_or_default()).to_owned();
+        if event.is_fault(self.open.contains_key(&process)) {
+            self.fault(event, at_us);
             return Ok(());
-        };
-        let client = self.clients.number(say!("history-process", process = process.to_string()).into());
-        if event.kind == "invoke" {
-            return self.invoke(client, &event, at_us, place);
         }
-        let Some(open) = self.open.remove(&client) else {
-            return Err(say!("history-not-invoked", process = process.to_string()));
-        };
+        if event.kind == "invoke" {
+            return self.invoke(process, event, at_us, place);
+        }
+        let open = self
+            .open
+            .remove(&process)
+            .ok_or_else(|| say!("history-not-invoked", process = shortened_to(FAULT_MAX, process)))?;
         match event.kind {
-            "ok" => {
-                let answer = answer(&self.operations[open.operation].op, &event, open.pair)?;
-                self.operations[open.operation].done = Some(Done { at_us, answer: answer.into() });
-            }
-            "fail" => self.failed.push(open.operation),
+            "ok" => self.complete(open, event, at_us)?,
+            "fail" => self.failed.push(open),
             "info" => {}
-            kind => return Err(say!("history-jepsen-kind", kind)),
+            kind => return Err(say!("history-jepsen-kind", kind = shortened_to(FAULT_MAX, kind.into()))),
         }
         Ok(())
     }
 
-    fn invoke(&mut self, client: u32, event: &Event, call_us: u64, place: usize) -> Result<(), Said> {
-        let (op, pair) = operation(event)?;
-        if *self.pairs.get_or_insert(pair) != pair {
-            return Err(say!("history-mixed-keys"));
+    /// The key of an event, its version, and its value. Nothing if the value lacks the shape of the others.
+    fn unwrapped<'a>(&self, event: &Event<'a>) -> Option<(Option<String>, Option<i64>, Value<'a>)> {
+        let (key, value) = match &event.key {
+            Some(key) => (key.canonical(), event.value.clone()),
+            None if self.shape.keyed => {
+                split_key(&event.f, &event.value).map(|(key, value)| (key.canonical(), value))?
+            }
+            None => (None, event.value.clone()),
+        };
+        match value.pair() {
+            Some((version, value)) if self.shape.versioned => Some((key, version.number(), value.clone())),
+            None if self.shape.versioned && value != Value::Nil => None,
+            _ => Some((key, None, value)),
         }
+    }
+
+    fn invoke(&mut self, process: String, event: &Event, call_us: u64, place: usize) -> Result<(), Said> {
+        let (key, _, value) = self.unwrapped(event).ok_or_else(|| say!("history-mixed-keys"))?;
+        if key.is_none() {
+            let in_read =
+                value.fields().iter().filter(|_| event.f == "read").filter_map(|(name, _)| name.name());
+            self.ignored.extend(event.others.iter().cloned().chain(in_read.map(String::from)));
+        }
+        let op = operation(&event.f, key.unwrap_or_else(|| REGISTER.into()), &value)?;
+        let client = self.clients.number(say!("history-process", process = process.as_str()).into());
         // One that it never completed may still take effect.
-        self.open.insert(client, Open { operation: self.operations.len(), pair });
+        self.open.insert(process, self.operations.len());
         self.operations.push(Operation { client, op, call_us, done: None });
         self.places.push(place);
         Ok(())
     }
 
+    fn complete(&mut self, open: usize, event: &Event, at_us: u64) -> Result<(), Said> {
+        let unwrapped = self.unwrapped(event);
+        self.versions
+            .extend(unwrapped.as_ref().and_then(|(_, version, _)| Some((self.places[open], (*version)?))));
+        let answer = match (&self.operations[open].op, unwrapped) {
+            (Op::Get { .. }, None) => return Err(say!("history-mixed-keys")),
+            (Op::Get { .. }, Some((.., read))) => {
+                Output::Value(read.canonical().filter(|read| event.f != "get" || read != EMPTY))
+            }
+            (Op::Cas { expect, .. }, _) => Output::Cas { swapped: true, was: expect.clone() },
+            // Reads would be compared with a value that was never stored.
+            (Op::Put { value, .. }, Some((.., stored @ Value::List(_))))
+                if stored.canonical().as_ref() != Some(value) =>
+            {
+                return Err(say!("history-write-changes"));
+            }
+            _ => Output::Done,
+        };
+        self.operations[open].done = Some(Done { at_us, answer: answer.into() });
+        Ok(())
+    }
+
     /// The nemesis did something: each time there are two events, when it begins and when it is done.
     fn fault(&mut self, event: &Event, at_us: u64) {
-        let with = event.value.held().map(|value| format!(" {value}")).unwrap_or_default();
+        let with = event.value.canonical().map(|value| format!(" {}", plain(&value))).unwrap_or_default();
         let text = shortened_to(FAULT_MAX, format!("{}{with}", event.f));
         let fault = Annotation { from_us: at_us, to_us: at_us, text };
         let same = |name: &str| self.faults.iter().position(|(other, _)| other == name);
@@ -192,7 +256,7 @@ impl Told {
         }
     }
 
-    fn account(mut self) -> Account {
+    fn account(mut self, initial: Option<&str>) -> Account {
         let end_us = self.clock.at(None);
         let last = self.faults.into_iter().map(|(_, fault)| Annotation { to_us: end_us, ..fault });
         self.annotations.extend(last);
@@ -203,66 +267,48 @@ impl Told {
         if self.begin_us.is_none() && self.events > 0 {
             remarks.push(say!("history-no-times"));
         }
+        remarks.extend(no_key(&self.ignored));
         let mut kept = vec![true; self.operations.len()];
         self.failed.iter().for_each(|at| kept[*at] = false);
         let stays = |at: &usize| kept[*at];
         let places = (0..self.places.len()).filter(stays).map(|at| self.places[at]).collect();
         let operations = self.operations.into_iter().enumerate().filter(|(at, _)| kept[*at]);
-        Account {
+        let mut account = Account {
             history: History(operations.map(|(_, operation)| operation).collect()),
             clients: self.clients.names,
             places,
             annotations: self.annotations,
             remarks,
+        };
+        let initial = initial.map(|text| Reader::new(text).first().unwrap_or(Value::Text(text.into())));
+        start_at(&mut account, initial.as_ref().and_then(Value::canonical).as_deref());
+        spell_plainly(&mut account.history.0);
+        if self.shape.versioned {
+            let versions =
+                (0..).zip(&account.places).filter_map(|(at, place)| Some((at, *self.versions.get(place)?)));
+            let unchecked =
+                check_versions(&mut account.history.0[..account.places.len()], &versions.collect());
+            account.remarks.push(say!("history-versioned", unchecked));
         }
+        account
     }
 }
 
-/// What is asked, and whether its value is a pair of a key and a value.
-fn operation(event: &Event) -> Result<(Op, bool), Said> {
-    let f = event.f.as_str();
-    let (key, value, pair) = match (&event.key, &event.value) {
-        (Some(key), value) => (key.held(), value, false),
-        (None, Value::List(pair)) => match &pair[..] {
-            [key, value] if f != "cas" || matches!(value, Value::List(_)) => (key.held(), value, true),
-            _ => (None, &event.value, false),
-        },
-        (None, value) => (None, value, false),
-    };
-    let key = key.unwrap_or_else(|| REGISTER.into());
-    let written = value.held();
-    let op = match (f, written) {
+/// What is asked.
+fn operation(f: &str, key: String, value: &Value) -> Result<Op, Said> {
+    Ok(match (f, value.canonical()) {
         ("read" | "get", _) => Op::Get { key },
         ("write", Some(value)) => Op::Put { key, value },
-        ("write", None) => Op::Delete { key },
         // To stores that know texts alone, the empty one is the same as none.
-        ("put", Some(value)) if !value.is_empty() => Op::Put { key, value },
-        ("put", _) | ("delete", _) => Op::Delete { key },
+        ("put", Some(value)) if value != EMPTY => Op::Put { key, value },
+        ("write" | "put" | "delete", _) => Op::Delete { key },
         ("append", Some(value)) => Op::Append { key, value },
-        ("cas", _) => match value {
-            Value::List(values) if values.len() == 2 => {
-                let value = values[1].held().ok_or_else(|| say!("history-cas-values"))?;
-                Op::Cas { key, expect: values[0].held(), value }
-            }
-            _ => return Err(say!("history-cas-values")),
-        },
-        _ => return Err(say!("history-unknown-operation", name = shortened_to(FAULT_MAX, f.into()))),
-    };
-    Ok((op, pair))
-}
-
-fn answer(op: &Op, event: &Event, pair: bool) -> Result<Output, Said> {
-    Ok(match op {
-        Op::Get { .. } => {
-            let value = match &event.value {
-                Value::List(values) if pair && values.len() == 2 => &values[1],
-                _ if pair => return Err(say!("history-mixed-keys")),
-                value => value,
-            };
-            let empty = |value: &String| event.f == "get" && value.is_empty();
-            Output::Value(value.held().filter(|value| !empty(value)))
+        ("cas", _) => {
+            let both =
+                value.pair().and_then(|(expect, value)| Some((expect.canonical(), value.canonical()?)));
+            let (expect, value) = both.ok_or_else(|| say!("history-cas-values"))?;
+            Op::Cas { key, expect, value }
         }
-        Op::Cas { expect, .. } => Output::Cas { swapped: true, was: expect.clone() },
-        _ => Output::Done,
+        _ => return Err(say!("history-unknown-operation", name = shortened_to(FAULT_MAX, f.into()))),
     })
 }

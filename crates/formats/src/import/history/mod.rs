@@ -14,12 +14,19 @@ mod edn;
 mod jepsen;
 mod plain;
 pub(super) mod porcupine;
+mod shape;
+mod times;
 
+#[doc(inline)]
 pub use crate::check::imported_history::{Account, Annotation};
 pub use porcupine::UNANSWERED;
 
+use crate::check::history::{Done, Operation};
 use crate::file_type::{Kind, recognise};
-use crate::i18n::say;
+use crate::i18n::{Said, all, say};
+use crate::kv::{Op, Output};
+use crate::spelling::shortened_to;
+use std::collections::BTreeSet;
 
 /// What a register is called that has no name.
 const REGISTER: &str = "x";
@@ -35,22 +42,65 @@ pub fn is_history(text: &str) -> bool {
     }
 }
 
-/// Reads a history in any of the formats above.
+/// Reads a history in any of the formats above. Every key is empty at its start.
 ///
 /// # Errors
-/// A sentence that says what is wrong, and where; or what the text is, if it is no history at all.
+/// A sentence that says what is wrong, and where; or what the text is, if it is no history at all or has no operations.
 pub fn read(text: &str) -> Result<Account, String> {
+    read_from(text, None)
+}
+
+/// The same, for a history in which every key holds `initial` at the start, written as the file writes values.
+///
+/// That is one more operation for each key, at the end of [`Account::history`]. These have no [`Account::places`].
+///
+/// # Errors
+/// As of [`read`].
+pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
     let text = text.trim_start_matches('\u{feff}');
-    match recognise(text) {
-        Kind::Jepsen => jepsen::read(text),
-        Kind::Porcupine => porcupine::read(text),
-        Kind::History | Kind::Json => plain::read(text),
-        Kind::Text if jepsen::is_log(text) => jepsen::read(text),
+    let started = |mut account: Account| {
+        start_at(&mut account, initial);
+        account
+    };
+    let mut account = match recognise(text) {
+        Kind::Jepsen => jepsen::read(text, initial),
+        Kind::Porcupine => porcupine::read(text).map(started),
+        Kind::History | Kind::Json => plain::read(text).map(started),
+        Kind::Text if jepsen::is_log(text) => jepsen::read(text, initial),
         kind => {
             Err(say!("history-is-none", kind = kind.to_string(), instead = kind.instead_of_a_history())
                 .into())
         }
+    }?;
+    if account.places.is_empty() {
+        return Err(say!("history-no-operations").into());
     }
+    account.remarks.extend(initial.map(|value| say!("history-initial", value)));
+    Ok(account)
+}
+
+/// Adds a write of the initial value to every key, which returns before anything else does.
+fn start_at(account: &mut Account, initial: Option<&str>) {
+    let Some(value) = initial else { return };
+    let operations = &mut account.history.0;
+    if operations.iter().any(|operation| operation.done.as_ref().is_some_and(|done| done.at_us == 0)) {
+        for operation in operations.iter_mut() {
+            operation.call_us = operation.call_us.saturating_add(1);
+            operation.done.iter_mut().for_each(|done| done.at_us = done.at_us.saturating_add(1));
+        }
+    }
+    let keys: BTreeSet<String> =
+        operations.iter().filter_map(|operation| operation.op.key()).map(String::from).collect();
+    operations.extend(keys.into_iter().map(|key| {
+        let done = Some(Done { at_us: 0, answer: Output::Done.into() });
+        Operation { client: 0, op: Op::Put { key, value: value.into() }, call_us: 0, done }
+    }));
+}
+
+/// The remark that operations without a key were taken for one register, if they have fields that may be their keys.
+fn no_key(ignored: &BTreeSet<String>) -> Option<Said> {
+    let fields = all(ignored.iter().take(8).map(|name| format!("‘{}’", shortened_to(30, name.clone()))));
+    (!ignored.is_empty()).then(|| say!("history-no-key", register = REGISTER, fields))
 }
 
 /// Gives clients numbers, in the order in which they appear.

@@ -1,12 +1,14 @@
 //! Our own format as people write it by hand and from their own programs: an array or one operation a line, numbers where
 //! we have texts, clients by their names, and fields besides that nobody asked for.
 
-use super::{Account, Clients, REGISTER};
+use super::times::to_microseconds;
+use super::{Account, Clients, REGISTER, no_key};
 use crate::check::history::{History, Operation};
 use crate::i18n::say;
 use crate::spelling::shortened;
 use serde::Deserialize;
 use serde_json::{Map, Value};
+use std::collections::BTreeSet;
 
 /// The fields that count.
 const FIELDS: [&str; 9] = ["client", "key", "op", "value", "expect", "out", "ok", "call", "ret"];
@@ -15,34 +17,69 @@ const FIELDS: [&str; 9] = ["client", "key", "op", "value", "expect", "out", "ok"
 const NAMES: [(&str, &str); 3] = [("read", "get"), ("write", "put"), ("incr", "increment")];
 
 pub(super) fn read(text: &str) -> Result<Account, String> {
-    let strict = match History::parse(text) {
-        Ok(history) => return Ok(Account::of(history)),
-        Err(why) => why,
-    };
-    let mut told = Told::default();
-    if text.trim_start().starts_with('[') {
-        // Of an array the strict reader knows the column of what is wrong.
-        let operations: Vec<Map<String, Value>> = serde_json::from_str(text).map_err(|_| strict.clone())?;
-        for (place, fields) in operations.into_iter().enumerate() {
-            told.hear(place, fields).map_err(|_| strict.clone())?;
-        }
-    } else {
-        let lines = (1_usize..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-        for (place, (line, text)) in lines.enumerate() {
-            let operation = serde_json::from_str(text).and_then(|fields| told.hear(place, fields));
-            operation.map_err(|why| {
-                // Its only line is this one.
-                let why = why.to_string().replace(" at line 1 column ", " at column ");
-                let why = say!("history-in-line", line, why);
-                shortened(say!("error-history-unreadable", why).into())
-            })?;
-        }
+    match serde_json::from_str::<History>(text) {
+        Ok(history) => Ok(with_overlap_remark(Account::of(history))),
+        Err(strict) => read_leniently(text, &strict.to_string()),
     }
-    let Told { clients, mut account, failed } = told;
+}
+
+/// Operations of one client that overlap are judged by their times, but may be a mistake in the recording.
+fn with_overlap_remark(mut account: Account) -> Account {
+    account
+        .remarks
+        .extend(account.history.check_clients().err().map(|overlap| say!("history-overlap", overlap)));
+    account
+}
+
+fn unreadable(why: impl Into<String>) -> String {
+    shortened(say!("error-history-unreadable", why = why.into()).into())
+}
+
+/// The operations of a text, each with the offset at which it ends, or 0 in an array.
+fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Map<String, Value>)>, String> {
+    if is_array {
+        // The strict reader has plainer words for what is no operation, but stops at the first unknown field.
+        let wrong =
+            |why: serde_json::Error| unreadable(if why.is_data() { strict.into() } else { why.to_string() });
+        return Ok(serde_json::from_str::<Vec<_>>(text)
+            .map_err(wrong)?
+            .into_iter()
+            .map(|fields| (0, fields))
+            .collect());
+    }
+    let (mut stream, mut all) = (serde_json::Deserializer::from_str(text).into_iter(), Vec::new());
+    while let Some(fields) = stream.next() {
+        all.push((stream.byte_offset(), fields.map_err(|why| unreadable(why.to_string()))?));
+    }
+    Ok(all)
+}
+
+fn read_leniently(text: &str, strict: &str) -> Result<Account, String> {
+    let is_array = text.trim_start().starts_with('[');
+    let mut operations = operations(text, is_array, strict)?;
+    let calls = to_microseconds(&mut operations);
+    let mut told = Told::default();
+    for (place, (end, fields)) in operations.into_iter().enumerate() {
+        told.hear(place, fields).map_err(|why| {
+            let why = why.to_string();
+            unreadable(match is_array {
+                // The strict reader knows the column.
+                true if strict.starts_with(&why) => strict.to_owned(),
+                true => say!("history-in-operation", number = place + 1, why).into(),
+                false => say!("history-in-line", line = text[..end].lines().count(), why).into(),
+            })
+        })?;
+    }
+    let Told { clients, mut account, failed, ignored } = told;
     account.clients = clients.names;
-    account.history.check_clients()?;
-    if failed > 0 {
-        account.remarks.push(say!("history-failed", count = failed));
+    account.remarks.extend((failed > 0).then(|| say!("history-failed", count = failed)));
+    account.remarks.extend(no_key(&ignored));
+    let mut account = with_overlap_remark(account);
+    if let Some(calls) = calls {
+        // The clock may be too coarse to show which came first, so a return and a call at the same time overlap.
+        let returns = account.history.0.iter_mut().filter_map(|operation| operation.done.as_mut());
+        returns.for_each(|done| done.at_us += u64::from(calls.contains(&done.at_us)));
+        account.remarks.push(say!("history-times-converted"));
     }
     Ok(account)
 }
@@ -52,10 +89,21 @@ struct Told {
     clients: Clients,
     account: Account,
     failed: usize,
+    /// Of operations without a key: the fields that may hold one.
+    ignored: BTreeSet<String>,
 }
 
 impl Told {
     fn hear(&mut self, place: usize, mut fields: Map<String, Value>) -> serde_json::Result<()> {
+        if !fields.contains_key("key") {
+            self.ignored.extend(fields.keys().filter(|name| !FIELDS.contains(&name.as_str())).cloned());
+        }
+        if let Some(name) = ["call", "ret"]
+            .into_iter()
+            .find(|name| fields.get(*name).is_some_and(|time| !time.is_u64() && !time.is_null()))
+        {
+            return Err(serde::de::Error::custom(say!("history-no-time", field = name)));
+        }
         fields.retain(|name, _| FIELDS.contains(&name.as_str()));
         for name in ["key", "value", "expect", "out"] {
             if let Some(value) = fields.get_mut(name) {

@@ -1,32 +1,38 @@
-//! etcd's own log in JSON: what its raft says of elections, in English.
+//! etcd's own log, as JSON or as the text that was the default up to 3.4: what its raft says of elections, in English.
 //!
-//! The sentences are those of `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Seen with 3.4.23 and 3.5.1, and
-//! the same in the source of 3.6.0. There is nothing about entries, acknowledgements or commits in them.
+//! The sentences are those of `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Each names the server that says it.
+//! There is nothing about entries, acknowledgements or commits in them.
 
-use super::lines::{LineReader, parts};
+use super::lines::parts;
+use super::server_log::{LogReader, PendingNames, Record, Strands, split_json};
 use crate::import::account::{Last, Role, Server, What};
-use crate::import::clock::moment;
+use crate::import::clock::{self, moment};
 use crate::import::draft::{Draft, Left, StrandId};
 use serde::Deserialize;
 use serde_json::Value;
 use std::borrow::Cow;
+use std::collections::HashMap;
 
-/// What a line about Raft has in it. Looking for it is much faster than reading each line as JSON.
-const SIGNS: [&str; 5] = [
-    "\"logger\":\"raft\"",
-    "\"caller\":\"raft/",
-    "starting local member\"",
-    "\"starting an etcd server\"",
-    "\"removed member\"",
+/// What stands before a sentence in the text log: up to 3.3, and outside raft in 3.4.
+const TEXT_MARKS: [&str; 4] = [" | raft: ", " | etcdserver: ", " | embed: ", " | etcdserver/membership: "];
+
+/// The words about votes up to 3.0, and since.
+const OLD_WORDS: [(&str, &str); 4] = [
+    (" received vote from ", " received MsgVoteResp from "),
+    (" received vote rejection from ", " received MsgVoteResp rejection from "),
+    ("] voted for ", "] cast MsgVote for "),
+    ("] rejected vote from ", "] rejected MsgVote from "),
 ];
 
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 struct Line<'a> {
     ts: Option<Value>,
     #[serde(borrow)]
     msg: Cow<'a, str>,
     #[serde(borrow, rename = "local-member-id")]
     member: Option<Cow<'a, str>>,
+    #[serde(borrow, rename = "local-member-attributes")]
+    attributes: Option<Cow<'a, str>>,
     #[serde(borrow, rename = "cluster-id")]
     cluster: Option<Cow<'a, str>>,
     #[serde(borrow)]
@@ -37,63 +43,123 @@ struct Line<'a> {
 
 #[derive(Default)]
 pub(super) struct EtcdLog {
-    strand: Option<StrandId>,
-    /// The server's name, told before its ID.
-    name: Option<String>,
-    cluster: Option<String>,
+    strands: Strands,
+    names: PendingNames,
+    /// The cluster of each server that has written a line, if it has said so, and its last term.
+    writers: HashMap<Server, (Option<String>, Option<u64>)>,
 }
 
-impl LineReader for EtcdLog {
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
-        if !SIGNS.iter().any(|sign| line.contains(sign)) {
-            return draft.left_out(Left::Lines);
+/// What stands before the sentence in a line of the text log, and the sentence.
+fn split_text(line: &str) -> Option<(&str, &str)> {
+    if let Some(found) = TEXT_MARKS.iter().find_map(|mark| line.split_once(mark)) {
+        return Some(found);
+    }
+    // 3.4: `raft2026/03/09 09:00:01 INFO: a1 became leader at term 5`
+    let (at, _) = line.match_indices("raft").find(|(at, _)| moment(&line[at + 4..]).is_some())?;
+    let level = at + line[at..].find(": ")?;
+    Some((&line[..level], &line[level + 2..]))
+}
+
+impl<'a> Line<'a> {
+    /// A sentence of the text log, with the fields that its JSON form has.
+    fn of_text(msg: &'a str) -> Line<'a> {
+        let line = Line { msg: msg.into(), ..Line::default() };
+        if let Some(name) = msg.strip_prefix("name = ") {
+            return Line { msg: "starting an etcd server".into(), name: Some(name.into()), ..line };
         }
-        // Collectors of logs put a time or a name before the JSON.
-        let json = &line[line.find('{').unwrap_or(0)..];
-        let Ok(line) = serde_json::from_str::<Line>(json) else { return draft.left_out(Left::Details) };
-        let at_us = match &line.ts {
-            Some(Value::String(text)) => moment(text),
-            Some(Value::Number(seconds)) => seconds.as_f64().map(|seconds| (seconds * 1e6) as i64),
-            _ => None,
-        };
-        if line.msg == "starting an etcd server" {
-            self.name = line.name.map(Cow::into_owned);
-        } else if line.msg.ends_with("starting local member") {
-            self.cluster = line.cluster.map(Cow::into_owned);
-            if let Some(id) = line.member {
-                let own = draft.server(&id);
-                self.strand(own, at_us, draft);
+        match parts(msg.trim_start_matches("re"), "starting member {} in cluster {}") {
+            Some([member, rest]) => {
+                let (member, cluster) = (Some(member.into()), rest.split(' ').next().map(Cow::from));
+                Line { msg: "starting local member".into(), member, cluster, ..line }
             }
-        } else if let Some(id) = line.removed.filter(|id| Some(id) == line.member.as_ref()) {
-            // It shuts down, and a leader does so without stepping down.
-            let own = draft.server(&id);
-            let strand = self.strand(own, at_us, draft);
-            draft.tell(strand, own, number, at_us, What::Left);
-        } else if self.raft(&line.msg, number, at_us, draft).is_none() {
+            None => line,
+        }
+    }
+}
+
+impl LogReader for EtcdLog {
+    fn is_own(line: &str) -> bool {
+        if !line.contains("\"msg\"") {
+            return split_text(line).is_some();
+        }
+        let signs =
+            ["\"raft\"", "\"raft/", "local member", "\"starting an etcd server\"", "\"removed member\""];
+        signs.iter().any(|sign| line.contains(sign))
+    }
+
+    fn record(&mut self, record: Record, draft: &mut Draft) {
+        let of_json = |(prefix, json)| {
+            let line = Line::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()?;
+            let at_us = match &line.ts {
+                Some(Value::String(text)) => moment(text),
+                Some(Value::Number(seconds)) => seconds.as_f64().map(|seconds| (seconds * 1e6) as i64),
+                _ => None,
+            };
+            Some((prefix, at_us, line, false))
+        };
+        let of_text =
+            |(prefix, msg)| (prefix, clock::last(prefix), Line::of_text(str::trim_end(msg)), record.is_open);
+        let parsed =
+            split_json(record.text).and_then(of_json).or_else(|| split_text(record.text).map(of_text));
+        let told = parsed.and_then(|(prefix, at_us, line, is_open)| {
+            self.tell(prefix, &line, Place { line: record.line, at_us, is_open }, draft)
+        });
+        if told.is_none() {
             draft.left_out(Left::Details);
         }
     }
 }
 
+#[derive(Clone, Copy)]
+struct Place {
+    line: u64,
+    at_us: Option<i64>,
+    /// Whether the end of the sentence may be missing.
+    is_open: bool,
+}
+
 impl EtcdLog {
-    /// The strand of the server that writes the log.
-    fn strand(&mut self, own: Server, at_us: Option<i64>, draft: &mut Draft) -> StrandId {
-        if let Some(name) = self.name.take() {
-            draft.label(own, &name);
-        }
-        let strand =
-            *self.strand.get_or_insert_with(|| draft.strand(None, Some(own), at_us.unwrap_or_default()));
-        if let Some(cluster) = self.cluster.take() {
-            draft.strands[strand].cluster = Some(cluster);
+    /// The strand of the server that writes a line.
+    fn strand(&mut self, own: Server, place: Place, draft: &mut Draft) -> StrandId {
+        let strand = self.strands.of(own, None, place.at_us, draft);
+        let (cluster, _) = self.writers.entry(own).or_default();
+        if cluster.is_some() {
+            draft.strands[strand].cluster.clone_from(cluster);
         }
         strand
     }
 
+    /// Tells what a line says; nothing if that is nothing that an account holds.
+    fn tell(&mut self, prefix: &str, line: &Line, place: Place, draft: &mut Draft) -> Option<()> {
+        if line.msg == "starting an etcd server" {
+            self.names.state(prefix, line.name.as_deref()?);
+        } else if line.msg.contains("local member") && !place.is_open {
+            let own = server(line.member.as_deref()?, draft)?;
+            let published = line.attributes.as_deref().and_then(|all| parts(all, "{Name:{} ClientURLs"));
+            let stated =
+                line.msg.ends_with("starting local member").then(|| self.names.claim(prefix)).flatten();
+            if let Some(name) = published.map(|[name]| name).or(stated.as_deref()) {
+                draft.label(own, name);
+            }
+            self.writers.entry(own).or_default().0 = Some(line.cluster.as_deref()?.into());
+            self.strand(own, place, draft);
+        } else if let Some(id) = line.removed.as_deref().filter(|id| Some(*id) == line.member.as_deref()) {
+            // It shuts down, and a leader does so without stepping down.
+            let own = server(id, draft)?;
+            let strand = self.strand(own, place, draft);
+            draft.tell(strand, own, place.line, place.at_us, What::Left);
+        } else {
+            self.raft(&line.msg, place, draft)?;
+        }
+        Some(())
+    }
+
     /// Tells what a sentence of raft's says; nothing if that is nothing that an account holds.
-    fn raft(&mut self, msg: &str, at: u64, at_us: Option<i64>, draft: &mut Draft) -> Option<()> {
+    fn raft(&mut self, msg: &str, place: Place, draft: &mut Draft) -> Option<()> {
+        let Place { line: at, at_us, is_open } = place;
         if let Some([own, voters]) = parts(msg, "{} switched to configuration voters={}") {
-            let own = server(own, draft)?;
-            let strand = self.strand(own, at_us, draft);
+            let own = server(own, draft).filter(|_| voters.ends_with(')'))?;
+            let strand = self.strand(own, place, draft);
             // `(1 2)`, in joint consensus `(1 2)&&(1)`, then learners. These IDs are decimal, all others are not.
             let voters = voters.split(" learners").next()?.split(|letter: char| !letter.is_ascii_digit());
             let voters = voters.filter_map(|id| id.parse::<u64>().ok());
@@ -101,25 +167,43 @@ impl EtcdLog {
             draft.voters(strand, at, at_us, voters);
             return Some(());
         }
-        let start =
-            "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
-        if let Some([own, _, term, commit, _, last, _]) = parts(msg, start) {
-            let own = server(own, draft)?;
-            let strand = self.strand(own, at_us, draft);
-            let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
-            let what =
-                [What::Term { term: term? }, What::LogEnd { index: last? }, What::Commit { index: commit? }];
-            // The new process says "became follower" first, which must not read as the old one stepping down.
-            let follows = What::Role { role: Role::Follower, term: term? };
-            let early = draft.strands[strand].facts.pop_if(|fact| fact.what == follows);
-            draft.tell(strand, own, at, at_us, What::Started);
-            what.into_iter().for_each(|what| draft.tell(strand, own, at, at_us, what));
-            draft.strands[strand].facts.extend(early);
+        if msg.starts_with("newRaft ") {
+            return self.start(msg, place, draft);
+        }
+        if msg.starts_with("tocommit(") && self.writers.len() == 1 {
+            // It panics, because the leader believes that it has entries which it has lost.
+            let own = *self.writers.keys().next()?;
+            let strand = self.strand(own, place, draft);
+            draft.tell(strand, own, at, at_us, What::Crashed);
             return Some(());
         }
         let (own, who, what) = sentence(msg, draft)?;
-        let strand = self.strand(own, at_us, draft);
+        let (_, known) = self.writers.entry(own).or_default();
+        // A term that has lost its last digit is lower than the one before.
+        if is_open && (what.term().is_none() || what.term() < *known) {
+            return None;
+        }
+        *known = what.term().or(*known);
+        let strand = self.strand(own, place, draft);
         draft.tell(strand, who, at, at_us, what);
+        Some(())
+    }
+
+    /// A server starts, and says what it has found on its disk.
+    fn start(&mut self, msg: &str, place: Place, draft: &mut Draft) -> Option<()> {
+        let form = "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
+        let [own, _, term, commit, _, last, _] = parts(msg, form)?;
+        let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
+        let (own, term) = (server(own, draft)?, term?);
+        let found = [What::Term { term }, What::LogEnd { index: last? }, What::Commit { index: commit? }];
+        let strand = self.strand(own, place, draft);
+        // The new process says "became follower" first, which must not read as the old one stepping down.
+        let follows = What::Role { role: Role::Follower, term };
+        let early = draft.strands[strand].facts.pop_if(|fact| fact.what == follows);
+        draft.tell(strand, own, place.line, place.at_us, What::Started);
+        draft.rebuilds_configuration(strand);
+        found.into_iter().for_each(|what| draft.tell(strand, own, place.line, place.at_us, what));
+        draft.strands[strand].facts.extend(early);
         Some(())
     }
 }
@@ -156,6 +240,8 @@ fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
         let own = server(own.split(' ').next()?)?;
         return Some((own, own, What::Transfer { to: server(to)? }));
     }
+    let renamed = OLD_WORDS.iter().find(|(old, _)| msg.contains(old)).map(|(old, new)| msg.replace(old, new));
+    let msg = renamed.as_deref().unwrap_or(msg);
     // What a candidate hears: the voter's own log may not be here.
     if let Some([own, voter, at]) = parts(msg, "{} received MsgVoteResp from {} at term {}") {
         let (own, voter, term) = (server(own)?, server(voter)?, term(at)?);

@@ -3,7 +3,7 @@
 //! One event a line, with the server's state after it: `state_trace.go` in etcd-io/raft, built with the tag `with_tla`; an example is
 //! `tla/example.ndjson` there. All servers are in one file, in order.
 
-use super::lines::LineReader;
+use super::server_log::{LogReader, Record, split_json};
 use crate::import::account::{Message, Role, Server, What};
 use crate::import::draft::{Draft, Left, StrandId};
 use serde::Deserialize;
@@ -79,9 +79,14 @@ pub(super) struct EtcdTrace {
     servers: HashMap<Server, Before>,
 }
 
-impl LineReader for EtcdTrace {
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
-        let Ok(Line { ts, event }) = serde_json::from_str::<Line>(line) else {
+impl LogReader for EtcdTrace {
+    fn is_own(line: &str) -> bool {
+        line.contains("\"nid\"") && line.contains("\"event\"")
+    }
+
+    fn record(&mut self, Record { text, line: number, .. }: Record, draft: &mut Draft) {
+        let parse = |(_, json)| Line::deserialize(&mut serde_json::Deserializer::from_str(json)).ok();
+        let Some(Line { ts, event }) = split_json(text).and_then(parse) else {
             return draft.left_out(Left::Lines);
         };
         let strand = *self.strand.get_or_insert_with(|| draft.strand(None, None, 0));

@@ -1,16 +1,21 @@
 //! etcd's write-ahead log: `member/wal/*.wal`.
 //!
 //! Frames of a length and a protobuf record with a running CRC: `server/storage/wal/encoder.go`, `walpb/record.proto` and
-//! `wal.go` in etcd-io/etcd. The file is 64 MB from the start and ends at a length of zero. Seen with 3.4.23 and 3.5.1.
+//! `wal.go` in etcd-io/etcd. A file is one segment of the log. It is 64 MB from the start and ends at a length of zero.
 
 use super::Reader;
+use super::etcd_members::{changes, voters_of};
+use super::etcd_segments::{HardState, Record, Segment};
 use crate::i18n::say;
-use crate::import::account::{Kind, Last, Server, What};
+use crate::import::account::{Damage, Kind, Last};
 use crate::import::checksums::{CASTAGNOLI, content};
-use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::draft::{Draft, Left};
 use crate::import::proto::{fields, numbers};
-use serde_json::Value;
 
+/// The most records that are kept of one file.
+const RECORDS_MAX: usize = 2_000_000;
+/// The size of a sector, in bytes. A disk writes each whole or not at all.
+const SECTOR: u64 = 512;
 /// The longest record, in bytes: etcd refuses requests above 1.5 MB unless told otherwise.
 const RECORD_MAX: u64 = 256 << 20;
 
@@ -38,42 +43,12 @@ fn frame_of(frame: [u8; 8]) -> Option<(usize, usize)> {
     (1..=RECORD_MAX).contains(&length).then_some((length as usize, padding as usize))
 }
 
-/// The most entries that wait for the state that follows them.
-const WAITING_MAX: usize = 1 << 20;
-
 #[derive(Default)]
 pub(super) struct EtcdWal {
     /// Bytes so far.
     at: u64,
     ended: bool,
-    /// A damaged record was skipped: that an entry is missing after it is no news.
-    skipped: bool,
-    crc: u32,
-    /// Whether the file is the first one of this log.
-    first: bool,
-    own: Option<(StrandId, Server)>,
-    state: [u64; 3],
-    last: u64,
-    /// Entries whose state has not come yet.
-    waiting: Vec<Entry>,
-    voters: Vec<Server>,
-    /// Changes of the configuration by the index of their entry: etcd goes by them when they are committed.
-    changes: Vec<(u64, Change)>,
-}
-
-struct Entry {
-    at: u64,
-    last: Last,
-    kind: Kind,
-    content: u64,
-}
-
-#[derive(Clone, Copy)]
-enum Change {
-    /// The server votes from then on.
-    Adds(Server),
-    /// It is no member any more, or one without a vote.
-    Removes(Server),
+    segment: Segment,
 }
 
 impl Reader for EtcdWal {
@@ -104,7 +79,7 @@ impl Reader for EtcdWal {
             done += used;
         }
         if last {
-            self.flush(None, draft);
+            draft.segment = Some(std::mem::take(&mut self.segment));
         }
         // What follows the end is nothing but zeros.
         if self.ended { bytes.len() } else { done }
@@ -120,179 +95,76 @@ impl EtcdWal {
     }
 
     fn record(&mut self, bytes: &[u8], draft: &mut Draft) {
-        let Some(record) = fields(bytes) else {
-            draft.damaged(self.at, say!("foreign-no-record"));
-            return;
-        };
-        let field = |number| record.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
+        let record = fields(bytes);
+        let field = |number| record.as_ref()?.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
         let (kind, crc) =
             (field(1).map_or(0, |kind| kind.number()), field(2).map_or(0, |crc| crc.number() as u32));
         let data = field(3).map_or(&[][..], |data| data.bytes());
-        if kind == CRC {
-            (self.first, self.crc) = (crc == 0, crc);
+        if kind == CRC && self.at == 0 {
+            (self.segment.first_crc, self.segment.last_crc) = (crc, crc);
             return;
         }
-        self.crc = CASTAGNOLI.of(self.crc, data);
-        if self.crc != crc {
-            // The next records are checked from what this one claims, so that one damage is told once.
-            (self.crc, self.skipped) = (crc, true);
-            draft.damaged(self.at, say!("foreign-hash"));
+        let is_whole = record.is_some() && CASTAGNOLI.of(self.segment.last_crc, data) == crc;
+        if !is_whole && self.is_torn(bytes) {
+            draft.damage.push(Damage { at: self.at, what: say!("foreign-torn"), usual: true });
+            self.ended = true;
             return;
         }
-        if self.tell(kind, data, draft).is_none() {
-            draft.damaged(self.at, say!("foreign-no-record"));
+        // The next records are checked from what this one claims, so that one damage is told once.
+        self.segment.last_crc = crc;
+        if !is_whole || self.keep(kind, data, draft).is_none() {
+            let is_changed = record.is_some() && !is_whole;
+            draft.damaged(self.at, if is_changed { say!("foreign-hash") } else { say!("foreign-no-record") });
+            self.push(Record::Skipped, draft);
         }
     }
 
-    /// Tells a record of that kind; nothing if it can't be read.
-    fn tell(&mut self, kind: u64, data: &[u8], draft: &mut Draft) -> Option<()> {
-        if kind == METADATA {
-            let [node, cluster] = numbers(data)?;
-            if self.own.is_none() {
-                let own = draft.server(&format!("{node:x}"));
-                let begins = if self.first { 0 } else { i64::MAX };
-                self.own = Some((draft.strand(Some(format!("{cluster:x}")), Some(own), begins), own));
-            }
-            return Some(());
+    /// Whether a sector of the record was never written, as etcd decides it: `isTornEntry` in `decoder.go`.
+    fn is_torn(&self, record: &[u8]) -> bool {
+        let in_first_sector = (SECTOR - (self.at + 8) % SECTOR) as usize;
+        let (first, rest) = record.split_at(in_first_sector.min(record.len()));
+        // One last byte is zero in many whole records.
+        rest.chunks(SECTOR as usize)
+            .chain([first])
+            .any(|part| part.len() > 1 && part.iter().all(|byte| *byte == 0))
+    }
+
+    fn push(&mut self, record: Record, draft: &mut Draft) {
+        match self.segment.records.len() < RECORDS_MAX {
+            true => self.segment.records.push((self.at, record)),
+            false => draft.left_out(Left::Surplus),
         }
-        let (strand, own) = self.own?;
+    }
+
+    /// Keeps a record of that kind; nothing if it can't be read.
+    fn keep(&mut self, kind: u64, data: &[u8], draft: &mut Draft) -> Option<()> {
         match kind {
+            METADATA => self.segment.member = self.segment.member.or(Some(numbers(data)?)),
             ENTRY => self.entry(data, draft)?,
-            STATE => self.flush(Some(numbers(data)?), draft),
+            STATE => {
+                let [term, vote, commit] = numbers(data)?;
+                self.push(Record::State(HardState { term, vote, commit }), draft);
+            }
             SNAPSHOT => {
-                self.flush(None, draft);
                 let [index, term] = numbers(data)?;
-                self.begins_at(index, draft);
-                if index > 0 {
-                    draft.tell(strand, own, self.at, None, What::Snapshot { last: Last { index, term } });
-                    self.last = self.last.max(index);
-                }
+                self.push(Record::Snapshot(Last { index, term }, voters_of(data)), draft);
             }
             _ => draft.left_out(Left::Details),
         }
         Some(())
     }
 
-    /// A file that is not the first one has its place by the first index in it.
-    fn begins_at(&self, index: u64, draft: &mut Draft) {
-        if let Some((strand, _)) = self.own
-            && draft.strands[strand].begins == i64::MAX
-        {
-            draft.strands[strand].begins = index.max(1).try_into().unwrap_or(i64::MAX - 1);
-        }
-    }
-
     fn entry(&mut self, data: &[u8], draft: &mut Draft) -> Option<()> {
-        let (mut numbers, mut body) = ([0; 3], &[][..]);
-        for (key, field) in fields(data)? {
-            match key {
-                1..=3 => numbers[key as usize - 1] = field.number(),
-                4 => body = field.bytes(),
-                _ => {}
-            }
-        }
-        let [kind, term, index] = numbers;
-        self.begins_at(index, draft);
-        let content = content(body) ^ kind;
-        self.changes.retain(|(other, _)| *other < index);
-        let changes = changes(kind, body, draft);
-        self.changes.extend(changes.into_iter().map(|change| (index, change)));
+        let [kind, term, index] = numbers(data)?;
+        let body =
+            fields(data)?.into_iter().find(|(key, _)| *key == 4).map_or(&[][..], |(_, body)| body.bytes());
+        let (content, changes) = (content(body) ^ kind, changes(kind, body, draft));
         let kind = match (kind, body.is_empty()) {
             (0, true) => Kind::Noop,
             (0, false) => Kind::Data,
             _ => Kind::Configuration,
         };
-        self.waiting.push(Entry { at: self.at, last: Last { index, term }, kind, content });
-        if self.waiting.len() >= WAITING_MAX {
-            self.flush(None, draft);
-        }
+        self.push(Record::Entry { last: Last { index, term }, kind, content, changes }, draft);
         Some(())
     }
-
-    /// Tells the entries that wait, and the state that came after them.
-    ///
-    /// etcd writes new entries *before* the state in which it took them: `WAL.Save`. So a follower that replaces entries for a new
-    /// leader seems to do it in the old term, in which it may have led itself.
-    fn flush(&mut self, state: Option<[u64; 3]>, draft: &mut Draft) {
-        let Some((strand, own)) = self.own else { return };
-        let [term, vote, commit] = state.unwrap_or(self.state);
-        let [old_term, old_vote, old_commit] = std::mem::replace(&mut self.state, [term, vote, commit]);
-        let waiting = std::mem::take(&mut self.waiting);
-        let mut entered = term == old_term;
-        for Entry { at, last, kind, content } in waiting {
-            if !entered && (last.index <= self.last || last.term > old_term) {
-                entered = true;
-                draft.tell(strand, own, self.at, None, What::Term { term });
-            }
-            let skipped = std::mem::take(&mut self.skipped);
-            if last.index > self.last.saturating_add(1) && self.last > 0 && !skipped {
-                let (from, to) = (self.last + 1, last.index - 1);
-                draft.damaged(at, say!("foreign-missing-entries", count = to - from + 1, from, to));
-            }
-            self.last = last.index;
-            draft.tell(strand, own, at, None, What::Entry { last, kind, content });
-        }
-        self.begins_at(commit, draft);
-        if !entered {
-            draft.tell(strand, own, self.at, None, What::Term { term });
-        }
-        if vote != 0 && (term, vote) != (old_term, old_vote) {
-            let candidate = draft.server(&format!("{vote:x}"));
-            draft.tell(strand, own, self.at, None, What::Vote { term, candidate, logs: None });
-        }
-        if commit != old_commit {
-            draft.tell(strand, own, self.at, None, What::Commit { index: commit });
-            self.configure(commit, draft);
-        }
-    }
-
-    /// Goes by the changes that are committed.
-    fn configure(&mut self, commit: u64, draft: &mut Draft) {
-        let Some((strand, own)) = self.own else { return };
-        let voted = self.voters.contains(&own);
-        let committed = self.changes.partition_point(|(index, _)| *index <= commit);
-        for (_, change) in self.changes.drain(..committed) {
-            let (Change::Adds(server) | Change::Removes(server)) = change;
-            self.voters.retain(|voter| *voter != server);
-            if let Change::Adds(server) = change {
-                self.voters.push(server);
-            }
-        }
-        if committed > 0 {
-            draft.voters(strand, self.at, None, self.voters.clone());
-        }
-        // etcd never demotes a voter: it removes it.
-        if voted && !self.voters.contains(&own) {
-            draft.tell(strand, own, self.at, None, What::Left);
-        }
-    }
-}
-
-/// The changes in an entry: `ConfChange` and `ConfChangeV2` in `raftpb/raft.proto`. The first kind also has the member's name.
-fn changes(kind: u64, body: &[u8], draft: &mut Draft) -> Vec<Change> {
-    let mut changes = Vec::new();
-    if kind == 1 {
-        changes.extend(numbers(body).map(|[_, kind, node]| [kind, node]));
-        let context = fields(body).and_then(|all| all.into_iter().find(|(key, _)| *key == 4));
-        let member: Option<Value> =
-            context.and_then(|(_, member)| serde_json::from_slice(member.bytes()).ok());
-        let name = member.as_ref().and_then(|member| member.get("name")?.as_str());
-        if let (Some([_, node]), Some(name)) = (changes.first(), name) {
-            let server = draft.server(&format!("{node:x}"));
-            draft.label(server, name);
-        }
-    } else if kind == 2 {
-        let all = fields(body).unwrap_or_default().into_iter().filter(|(key, _)| *key == 2);
-        changes.extend(all.filter_map(|(_, change)| numbers(change.bytes())));
-    }
-    let change = |[kind, node]: [u64; 2]| {
-        let server = draft.server(&format!("{node:x}"));
-        // 0 adds a voter, 1 removes a member, 2 changes its address, 3 adds a learner.
-        match kind {
-            0 => Some(Change::Adds(server)),
-            1 | 3 => Some(Change::Removes(server)),
-            _ => None,
-        }
-    };
-    changes.into_iter().filter_map(change).collect()
 }

@@ -1,130 +1,275 @@
-//! The log of a program that uses hashicorp/raft, such as Consul, Nomad or Vault, as text or as JSON.
+//! The log of a program that uses hashicorp/raft, such as Vault, Consul, Nomad or rqlite.
 //!
-//! The sentences are those of `raft.go` in hashicorp/raft, written by hashicorp/go-hclog; seen with 1.1.2. Votes are told by
-//! candidates, at level DEBUG; a voter says nothing unless it refuses.
+//! Only a change of role names the server that writes it, and in JSON not even that. So the events of a file are collected, each is
+//! given to its writer where that is certain, and the rest is left out. A server states a term only as a candidate. Votes are told
+//! by candidates, at level DEBUG.
 
-use super::lines::LineReader;
+use super::hashicorp_events::{Event, EventKind, Line, split_text};
+use super::server_log::{JUMP_US, LogReader, Record, Strands};
+use crate::i18n::say;
 use crate::import::account::{Role, Server, What};
-use crate::import::clock::moment;
-use crate::import::draft::{Draft, Left, StrandId};
-use serde_json::Value;
+use crate::import::draft::{Draft, Left};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+/// The most events that are kept of one file.
+const EVENTS_MAX: usize = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct Hashicorp {
-    own: Option<(StrandId, Server)>,
-    /// The last term in which the server stood for election.
-    term: u64,
+    /// The events, by their product and origin.
+    sources: BTreeMap<(Option<&'static str>, String), Vec<Event>>,
+    events: usize,
 }
 
-/// A line taken apart: its sentence and its fields.
-struct Said {
-    at_us: Option<i64>,
-    sentence: String,
-    fields: Vec<(String, String)>,
-}
+impl LogReader for Hashicorp {
+    fn is_own(line: &str) -> bool {
+        line.contains("raft") && (line.contains("\"@module\"") || split_text(line).is_some())
+    }
 
-impl LineReader for Hashicorp {
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
-        let said = if line.trim_start().starts_with('{') { of_json(line) } else { of_text(line) };
-        let Some(said) = said else { return draft.left_out(Left::Lines) };
-        if self.tell(&said, number, draft).is_none() {
-            draft.left_out(Left::Details);
+    fn record(&mut self, record: Record, draft: &mut Draft) {
+        let Some(line) = Line::of(record) else { return draft.left_out(Left::Lines) };
+        line.addresses().into_iter().for_each(|(id, address)| draft.address(id, address));
+        match line.event(record.line) {
+            Some(_) if self.events == EVENTS_MAX => draft.left_out(Left::Surplus),
+            Some(mut event) => {
+                self.events += 1;
+                self.sources
+                    .entry((event.product, std::mem::take(&mut event.origin)))
+                    .or_default()
+                    .push(event);
+            }
+            None => draft.left_out(Left::Details),
+        }
+    }
+
+    fn end(&mut self, draft: &mut Draft) {
+        let mut strands = Strands::default();
+        for ((product, origin), events) in std::mem::take(&mut self.sources) {
+            let writers = match events.iter().any(|event| event.address.is_some()) {
+                true => named_writers(&events, draft),
+                false => unnamed_writers(&events, &origin, draft),
+            };
+            let mut states: HashMap<Server, Writer> = HashMap::new();
+            for (event, own) in events.iter().zip(writers) {
+                let Some(own) = own else {
+                    draft.left_out(if matches!(event.kind, EventKind::Won(None)) {
+                        Left::Details
+                    } else {
+                        Left::Unattributed
+                    });
+                    continue;
+                };
+                let strand = strands.of(own, product, event.at_us, draft);
+                let writer = states.entry(own).or_default();
+                if writer.strand.replace(strand) != Some(strand) {
+                    *writer = Writer { strand: Some(strand), ..Writer::default() };
+                }
+                for (server, what) in writer.facts(own, event, draft) {
+                    draft.tell(strand, server, event.line, event.at_us, what);
+                }
+            }
         }
     }
 }
 
-/// `2026-12-18T18:45:24.741Z [INFO]  raft: entering candidate state: node="Node at 127.0.0.1:1 [Candidate]" term=2`
-fn of_text(line: &str) -> Option<Said> {
-    let (time, rest) = line.split_once(" [")?;
-    let (module, rest) = rest.split_once("] ")?.1.trim_start().split_once(": ")?;
-    if module != "raft" && !module.ends_with(".raft") {
-        return None;
-    }
-    // The fields begin with the first name before an equals sign.
-    let names_at =
-        rest.find('=').map_or(rest.len(), |equals| rest[..equals].rfind(' ').map_or(0, |space| space + 1));
-    let (sentence, mut fields_left) = rest.split_at(names_at);
-    let mut fields = Vec::new();
-    while let Some((name, value)) = fields_left.split_once('=') {
-        let (value, after) = match value.strip_prefix('"') {
-            Some(quoted) => quoted.split_once('"').unwrap_or((quoted, "")),
-            None => value.split_once(' ').unwrap_or((value, "")),
-        };
-        fields.push((name.trim().into(), value.into()));
-        fields_left = after;
-    }
-    Some(Said { at_us: moment(time.trim()), sentence: sentence.trim().trim_end_matches(':').into(), fields })
+/// Whether two lines can have been written one right after the other.
+fn are_close(one: &Event, other: &Event) -> bool {
+    one.at_us.zip(other.at_us).is_none_or(|(one, other)| one.abs_diff(other) <= JUMP_US.unsigned_abs())
 }
 
-fn of_json(line: &str) -> Option<Said> {
-    let Value::Object(line) = serde_json::from_str(line).ok()? else { return None };
-    let text = |name: &str| line.get(name).and_then(Value::as_str);
-    text("@module").filter(|module| *module == "raft" || module.ends_with(".raft"))?;
-    let field = |(name, value): (&String, &Value)| {
-        (name.clone(), value.as_str().map_or_else(|| value.to_string(), String::from))
+/// The writer of each event, where changes of role have addresses.
+fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
+    let named: Vec<Option<Server>> =
+        events.iter().map(|event| event.address.as_deref().map(|address| draft.server_at(address))).collect();
+    let all: BTreeSet<Server> = named.iter().flatten().copied().collect();
+    let only = all.first().copied().filter(|_| all.len() == 1);
+    let mut writers = named.clone();
+    // The candidates: where each began, and its term.
+    let mut open: HashMap<Server, (usize, Option<u64>)> = HashMap::new();
+    // The lines of elections, each with the only candidacy that it can belong to.
+    let mut claims: HashMap<usize, Vec<usize>> = HashMap::new();
+    let mut leader = None;
+    for (at, event) in events.iter().enumerate() {
+        let next = events.get(at + 1).filter(|next| are_close(event, next)).map(|next| &next.kind);
+        match (&event.kind, named[at]) {
+            (kind, Some(own)) => {
+                // Without this line, the candidate's file may have ended and another one begun in the middle of an election.
+                let lines = open.remove(&own).and_then(|(begin, _)| claims.remove(&begin));
+                lines.into_iter().flatten().for_each(|line| writers[line] = Some(own));
+                leader.take_if(|leader| *leader == own);
+                match kind {
+                    EventKind::Candidate(term) => drop(open.insert(own, (at, *term))),
+                    EventKind::Leader => leader = Some(own),
+                    _ => {}
+                }
+            }
+            (EventKind::Won(_), _) if open.is_empty() && matches!(next, Some(EventKind::Leader)) => {
+                writers[at] = named[at + 1];
+            }
+            (EventKind::Stands(term, _) | EventKind::Vote(term, _) | EventKind::Won(Some(term)), _) => {
+                let mut candidates = open.values().filter(|(_, own)| *own == Some(*term));
+                if let (Some((begin, _)), None) = (candidates.next(), candidates.next()) {
+                    claims.entry(*begin).or_default().push(at);
+                }
+            }
+            (EventKind::Start(_), _)
+                if matches!(next, Some(EventKind::Follower)) && (only.is_some() || is_alone(events, at)) =>
+            {
+                writers[at] = named[at + 1];
+            }
+            (EventKind::Voters(_), _) => writers[at] = leader.or(only),
+            _ => {}
+        }
+    }
+    claims.into_values().flatten().for_each(|line| writers[line] = only);
+    writers
+}
+
+/// Whether no other server starts or becomes a follower right around this start and the line after it.
+fn is_alone(events: &[Event], at: usize) -> bool {
+    let around = [at.checked_sub(1), Some(at + 2)].into_iter().filter_map(|other| events.get(other?));
+    !around
+        .filter(|other| are_close(other, &events[at]))
+        .any(|other| matches!(other.kind, EventKind::Start(_) | EventKind::Follower))
+}
+
+/// The writer of each event, where no line names it: one server for each stretch in which time does not jump back. Refuses the file
+/// if a stretch can't be the log of one server.
+fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Option<Server>> {
+    let goes_on = |one: &Event, next: &Event| {
+        one.at_us.zip(next.at_us).is_none_or(|(one, next)| next >= one.saturating_sub(JUMP_US))
     };
-    let fields = line.iter().map(field).collect();
-    Some(Said { at_us: text("@timestamp").and_then(moment), sentence: text("@message")?.into(), fields })
+    let is_joined = events.chunk_by(goes_on).nth(1).is_some();
+    // In joined files, the log of a new server may also begin later than the one before it ends.
+    let is_same = |one: &Event, next: &Event| {
+        goes_on(one, next)
+            && !(is_joined && matches!(&next.kind, EventKind::Start(voters) if voters.is_empty()))
+    };
+    let mut writers = Vec::new();
+    for (number, part) in events.chunk_by(is_same).enumerate() {
+        if let Some(line) = second_writer(part) {
+            draft.refusal = Some(say!("foreign-several-writers", line = line.to_string()));
+        }
+        let own = draft.unnamed(origin, is_joined.then_some(number + 1));
+        writers.extend(part.iter().map(|_| Some(own)));
+    }
+    writers
 }
 
-impl Said {
-    fn field(&self, name: &str) -> Option<&str> {
-        self.fields.iter().find(|(other, _)| other == name).map(|(_, value)| value.as_str())
-    }
-
-    fn term(&self) -> Option<u64> {
-        self.field("term")?.parse().ok()
-    }
+/// The first line that the server which wrote the lines before it can't have written.
+fn second_writer(events: &[Event]) -> Option<u64> {
+    let (mut leads, mut own_id, mut stood) = (false, None, 0);
+    let found = events.iter().find(|event| match &event.kind {
+        EventKind::Start(_) => {
+            (leads, stood) = (false, 0);
+            false
+        }
+        EventKind::Follower => {
+            leads = false;
+            false
+        }
+        EventKind::Candidate(term) => leads || term.is_some_and(|term| term <= stood),
+        EventKind::Leader => std::mem::replace(&mut leads, true),
+        EventKind::Stands(term, id) => {
+            stood = *term;
+            id.as_ref().is_some_and(|id| *own_id.get_or_insert(id) != id)
+        }
+        _ => false,
+    });
+    found.map(|event| event.line)
 }
 
-impl Hashicorp {
-    /// Tells what a sentence says; nothing if that is nothing that an account holds.
-    fn tell(&mut self, said: &Said, at: u64, draft: &mut Draft) -> Option<()> {
-        // "Node at 127.0.0.1:8300 [Candidate]"; in JSON there is nothing but the server's own vote.
-        let node = ["node", "follower", "leader"]
-            .into_iter()
-            .find_map(|name| said.field(name)?.strip_prefix("Node at "));
-        let stands = match said.sentence.as_str() {
-            "voting for self" => said.field("id"),
-            // A candidate counts its own vote first.
-            "vote granted" if said.field("tally") == Some("1") => said.field("from"),
-            _ => None,
-        };
-        if let (Some(id), None) = (node.and_then(|node| node.split(' ').next()).or(stands), self.own) {
-            let own = draft.server(id);
-            self.own = Some((draft.strand(None, Some(own), said.at_us.unwrap_or_default()), own));
+/// What is known of a server from its lines so far.
+#[derive(Default)]
+struct Writer {
+    strand: Option<usize>,
+    /// The last term that it is known to have been in since it started.
+    term: Option<u64>,
+    /// The term that it tries to win.
+    tries: Option<u64>,
+    /// The term of the last election that it has started, and of the last that it has won.
+    stood: Option<u64>,
+    won: Option<u64>,
+    voters: Vec<String>,
+}
+
+impl Writer {
+    /// The facts of an event, each with its server.
+    fn facts(&mut self, own: Server, event: &Event, draft: &mut Draft) -> Vec<(Server, What)> {
+        let mut facts = Vec::new();
+        match &event.kind {
+            EventKind::Start(voters) => {
+                *self = Writer {
+                    strand: self.strand,
+                    voters: std::mem::take(&mut self.voters),
+                    ..Writer::default()
+                };
+                facts.push(What::Started);
+                // A log without a configuration is empty.
+                facts.extend(if voters.is_empty() {
+                    Some(What::LogEnd { index: 0 })
+                } else {
+                    self.voters(voters, draft)
+                });
+            }
+            EventKind::Voters(voters) => facts.extend(self.voters(voters, draft)),
+            EventKind::Follower => {
+                self.tries = None;
+                facts.extend(self.term.map(|term| What::Role { role: Role::Follower, term }));
+            }
+            EventKind::Candidate(term) => {
+                let now = term.and_then(|term| term.checked_sub(1));
+                // It has gone on to the next term without becoming a follower, so it had entered the last one.
+                if let Some(last) = self.tries.filter(|last| Some(*last) == now) {
+                    facts.extend(self.stand(own, last));
+                }
+                (self.tries, self.term) = (*term, now);
+                facts.extend(now.map(|term| What::Term { term }));
+            }
+            EventKind::Stands(term, id) => {
+                id.iter().for_each(|id| draft.identify(own, id));
+                facts.extend(self.stand(own, *term));
+            }
+            EventKind::Vote(term, voter) => {
+                let vote = (draft.server(voter), What::Vote { term: *term, candidate: own, logs: None });
+                return self.stand(own, *term).into_iter().map(|what| (own, what)).chain([vote]).collect();
+            }
+            EventKind::Won(None) => {}
+            EventKind::Won(Some(term)) => facts.extend(self.win(own, *term, event, draft)),
+            EventKind::Leader => match self.tries.take() {
+                Some(term) => facts.extend(self.win(own, term, event, draft)),
+                None => draft.left_out(Left::Terms),
+            },
         }
-        let (strand, own) = self.own?;
-        if let Some(id) = stands {
-            draft.also(own, id);
-            let term = said.term()?;
-            if term > self.term {
-                self.term = term;
-                draft.tell(strand, own, at, said.at_us, What::Role { role: Role::Candidate, term });
-                draft.tell(strand, own, at, said.at_us, What::Vote { term, candidate: own, logs: None });
-            }
-            return Some(());
+        facts.into_iter().map(|what| (own, what)).collect()
+    }
+
+    fn stand(&mut self, own: Server, term: u64) -> Vec<What> {
+        (self.tries, self.term) = (Some(term), Some(term));
+        if self.stood.replace(term) == Some(term) {
+            return Vec::new();
         }
-        let (server, what) = match said.sentence.as_str() {
-            "entering follower state" => (own, What::Role { role: Role::Follower, term: self.term }),
-            "entering leader state" => (own, What::Role { role: Role::Leader, term: self.term }),
-            "vote granted" => (
-                draft.server(said.field("from")?),
-                What::Vote { term: said.term()?, candidate: own, logs: None },
-            ),
-            sentence if sentence.starts_with("rejecting vote request") && self.term > 0 => {
-                let candidate = draft.server(said.field("candidate").or(said.field("from"))?);
-                (own, What::Refused { term: self.term, candidate })
-            }
-            "asking for vote" => {
-                let peer = draft.server(said.field("from")?);
-                draft.also(peer, said.field("address")?);
-                return Some(());
-            }
-            // What else it says has no term of its own, or one that may never come: "entering candidate state" stands before a PreVote.
-            _ => return None,
-        };
-        draft.tell(strand, server, at, said.at_us, what);
-        Some(())
+        vec![What::Role { role: Role::Candidate, term }, What::Vote { term, candidate: own, logs: None }]
+    }
+
+    fn win(&mut self, own: Server, term: u64, event: &Event, draft: &mut Draft) -> Vec<What> {
+        // Excerpts of one log that do not name their server are recognised by the lines that they share.
+        if let Some(at_us) = event.at_us {
+            draft.wrote(own, format!("won {term} at {at_us}"));
+        }
+        if self.won.replace(term) == Some(term) {
+            return Vec::new();
+        }
+        let mut facts = self.stand(own, term);
+        facts.push(What::Role { role: Role::Leader, term });
+        facts
+    }
+
+    /// The configuration, if it is new.
+    fn voters(&mut self, voters: &[String], draft: &mut Draft) -> Option<What> {
+        (self.voters != voters).then(|| {
+            self.voters = voters.into();
+            What::Voters { voters: voters.iter().map(|id| draft.server(id)).collect() }
+        })
     }
 }

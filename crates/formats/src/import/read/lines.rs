@@ -2,14 +2,26 @@
 
 use super::Reader;
 use crate::import::draft::{Draft, Left};
+use crate::import::input::to_text;
+use std::borrow::Cow;
 
 /// The longest line that is read, in bytes.
 const LINE_MAX: usize = 1 << 20;
+/// The deepest nesting of a JSON record that spans lines. It bounds how often a byte is looked at.
+const DEPTH_MAX: usize = 16;
 
 /// Reads one line after the other.
 pub(super) trait LineReader {
-    /// A line without its end, and its number, counted from 1.
+    /// Whether a JSON object counts as one line, also where it is pretty-printed or a member of an array.
+    const JSON: bool = false;
+
+    /// A line without its end and its colour codes, and its number, counted from 1.
     fn line(&mut self, line: &str, number: u64, draft: &mut Draft);
+
+    /// The last line of a file that does not end with a line break: it may be cut off.
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+        self.line(line, number, draft);
+    }
 
     /// There are no more lines.
     fn end(&mut self, _draft: &mut Draft) {}
@@ -17,47 +29,127 @@ pub(super) trait LineReader {
 
 /// Cuts a file into lines.
 pub(super) struct Lines<R> {
-    reader: R,
-    number: u64,
+    pub(super) reader: R,
+    /// The number of line breaks so far.
+    breaks: u64,
     /// The line is too long, and so is passed over up to its end.
     too_long: bool,
 }
 
+/// What stands at the beginning of some bytes.
+enum Object {
+    /// A JSON object that is not simply a line, from here to there.
+    At(usize, usize),
+    Incomplete,
+    None,
+}
+
 impl<R: LineReader> Lines<R> {
     pub(super) fn new(reader: R) -> Lines<R> {
-        Lines { reader, number: 0, too_long: false }
+        Lines { reader, breaks: 0, too_long: false }
     }
 
-    fn line(&mut self, line: &[u8], draft: &mut Draft) {
-        self.number += 1;
+    fn line(&mut self, line: &[u8], is_open: bool, draft: &mut Draft) {
         if std::mem::take(&mut self.too_long) || line.len() > LINE_MAX {
             return draft.left_out(Left::LongLines);
         }
-        let text = String::from_utf8_lossy(line);
-        let text = text.trim_end_matches('\r');
-        let text = if self.number == 1 { text.trim_start_matches('\u{feff}') } else { text };
-        self.reader.line(text, self.number, draft);
+        let text = to_text(line);
+        // Files that were joined keep their byte-order marks.
+        let text = without_colours(text.trim_start_matches('\u{feff}'));
+        match is_open {
+            true => self.reader.open_line(&text, self.breaks + 1, draft),
+            false => self.reader.line(&text, self.breaks + 1, draft),
+        }
+    }
+
+    /// Reads one line or object, and returns its length; 0 if it is not all there.
+    fn next(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+        let breaks = |bytes: &[u8]| bytes.iter().filter(|byte| **byte == b'\n').count() as u64;
+        match if R::JSON && !self.too_long { object(bytes) } else { Object::None } {
+            Object::At(from, to) => {
+                self.breaks += breaks(&bytes[..from]);
+                self.line(&bytes[from..to], false, draft);
+                self.breaks += breaks(&bytes[from..to]);
+                return to;
+            }
+            Object::Incomplete if !last => return 0,
+            _ => {}
+        }
+        match bytes.iter().position(|byte| *byte == b'\n') {
+            Some(end) => {
+                self.line(&bytes[..end], false, draft);
+                self.breaks += 1;
+                return end + 1;
+            }
+            None if last => self.line(bytes, true, draft),
+            // Its beginning is forgotten, so that memory stays bounded.
+            None if bytes.len() > LINE_MAX => self.too_long = true,
+            None => return 0,
+        }
+        bytes.len()
     }
 }
 
 impl<R: LineReader> Reader for Lines<R> {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
         let mut done = 0;
-        for line in bytes.split_inclusive(|byte| *byte == b'\n') {
-            match line.strip_suffix(b"\n") {
-                Some(whole) => self.line(whole, draft),
-                None if last => self.line(line, draft),
-                // Its beginning is forgotten, so that memory stays bounded.
-                None if line.len() > LINE_MAX => self.too_long = true,
-                None => return done,
+        while done < bytes.len() {
+            match self.next(&bytes[done..], last, draft) {
+                0 => return done,
+                used => done += used,
             }
-            done += line.len();
         }
         if last {
             self.reader.end(draft);
         }
         done
     }
+}
+
+/// Finds a JSON object that follows `[` or `,`, or whose first line is only its brace.
+fn object(bytes: &[u8]) -> Object {
+    let (begin, is_member) = match bytes.trim_ascii_start() {
+        _ if bytes.starts_with(b"\n") => return Object::None,
+        [b'[' | b',', rest @ ..] => (rest.trim_ascii_start(), true),
+        begin => (begin, false),
+    };
+    let from = bytes.len() - begin.len();
+    match begin {
+        [] | [b'{'] if bytes.len() < LINE_MAX => return Object::Incomplete,
+        [b'{', next, ..] if is_member || *next == b'\n' => {}
+        _ => return Object::None,
+    }
+    let (mut depth, mut in_string, mut escaped) = (0, false, false);
+    for (at, byte) in begin.iter().enumerate().take(LINE_MAX) {
+        match byte {
+            b'\n' if in_string => return Object::None,
+            _ if escaped => escaped = false,
+            b'\\' => escaped = true,
+            b'"' => in_string = !in_string,
+            _ if in_string => {}
+            // An object that was cut off ends where the next one begins.
+            b'{' if depth == DEPTH_MAX || at > 0 && begin[at - 1] == b'\n' => return Object::None,
+            b'{' => depth += 1,
+            b'}' if depth == 1 => return Object::At(from, from + at + 1),
+            b'}' => depth -= 1,
+            _ => {}
+        }
+    }
+    if begin.len() < LINE_MAX { Object::Incomplete } else { Object::None }
+}
+
+/// A line without the escape sequences that colour it on a terminal.
+pub(super) fn without_colours(line: &str) -> Cow<'_, str> {
+    if !line.contains('\x1b') {
+        return line.into();
+    }
+    let mut pieces = line.split("\x1b[");
+    let first = pieces.next().unwrap_or_default();
+    let rest = pieces.map(|piece| {
+        let last = piece.trim_start_matches(|letter| matches!(letter, ' '..='?'));
+        last.strip_prefix(|letter| matches!(letter, '@'..='~')).unwrap_or(last)
+    });
+    std::iter::once(first).chain(rest).collect::<String>().into()
 }
 
 /// The parts of a text that stand where a pattern has `{}`. Each goes as far as the next words of the pattern; the last one, if

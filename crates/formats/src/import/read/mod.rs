@@ -2,21 +2,31 @@
 //! files that they wrote: `tests/foreign` has some.
 
 mod etcd_log;
+mod etcd_members;
+mod etcd_segments;
 mod etcd_trace;
 mod etcd_wal;
 mod hashicorp;
+mod hashicorp_events;
 mod lines;
 mod nats;
 mod ovsdb;
 mod pysyncobj;
 mod raftz;
+mod server_log;
 mod shiviz;
 mod tester;
 mod tla;
 
+pub(super) use etcd_segments::{Segment, join_segments};
+
 use super::account::System;
 use super::draft::Draft;
 use crate::file_type::{Kind, recognise};
+use crate::i18n::{Said, say};
+use lines::Lines;
+use serde_json::Value;
+use server_log::{LogReader, ServerLog};
 
 /// Reads a file from its beginning to its end.
 pub(super) trait Reader {
@@ -25,49 +35,97 @@ pub(super) trait Reader {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize;
 }
 
-/// Which system wrote a file that begins so, if it is one that can be read.
-///
-/// # Errors
-/// What it is instead.
-pub(super) fn system(head: &[u8]) -> Result<System, Kind> {
-    if etcd_wal::begins_so(head) {
-        return Ok(System::EtcdWal);
-    }
-    if pysyncobj::begins_so(head) {
-        return Ok(System::PySyncObj);
-    }
-    // The text may be cut off within a letter.
-    let text = String::from_utf8_lossy(head);
-    match recognise(text.trim_end_matches(char::REPLACEMENT_CHARACTER)) {
-        Kind::Ovsdb => Ok(System::Ovsdb),
-        Kind::EtcdLog => Ok(System::EtcdLog),
-        Kind::EtcdTrace => Ok(System::EtcdTrace),
-        Kind::Nats => Ok(System::Nats),
-        Kind::NatsStatus => Ok(System::NatsStatus),
-        Kind::Hashicorp => Ok(System::Hashicorp),
-        Kind::Shiviz => Ok(System::Shiviz),
-        Kind::Porcupine if text.trim_start().starts_with('<') => Ok(System::Tester),
-        Kind::Tlc => Ok(System::Tlc),
-        Kind::TlcJson => Ok(System::TlcJson),
-        Kind::Itf => Ok(System::Itf),
-        other => Err(other),
-    }
+/// Logs that are known and not read, by words that they contain.
+const OTHER_LOGS: [(&str, &str); 4] =
+    [("ovsdb", "|raft|"), ("ovsdb", "|ovsdb"), ("kafka", "org.apache.kafka"), ("tikv", "raft_id")];
+
+/// The most bytes of a file that is one JSON value, and the most values in it. A parsed value takes up to 400 bytes.
+const DOCUMENT_MAX: usize = 64 << 20;
+const VALUES_MAX: usize = 2_000_000;
+
+/// The system that wrote a binary file that begins so.
+pub(super) fn binary_system(head: &[u8]) -> Option<System> {
+    let wal = etcd_wal::begins_so(head).then_some(System::EtcdWal);
+    wal.or(pysyncobj::begins_so(head).then_some(System::PySyncObj))
 }
 
-/// The reader for a system's files.
-pub(super) fn reader(system: System) -> Box<dyn Reader> {
+/// The system that wrote a text that begins so.
+///
+/// # Errors
+/// What it is instead, and what to do with it.
+pub(super) fn text_system(head: &str) -> Result<System, Said> {
+    let kind = recognise(head);
+    Ok(match kind {
+        Kind::Ovsdb => System::Ovsdb,
+        Kind::NatsStatus => System::NatsStatus,
+        Kind::Shiviz => System::Shiviz,
+        Kind::Porcupine if head.trim_start().starts_with('<') => System::Tester,
+        Kind::Tlc => System::Tlc,
+        Kind::TlcJson => System::TlcJson,
+        Kind::Itf => System::Itf,
+        // A value in one of our own files may quote a log.
+        Kind::Run | Kind::Trace | Kind::Words | Kind::Hunt | Kind::Way => return Err(not_read(kind, head)),
+        _ if let Some(system) = log_system(head) => system,
+        Kind::EtcdLog => System::EtcdLog,
+        Kind::EtcdTrace => System::EtcdTrace,
+        Kind::Nats => System::Nats,
+        Kind::Hashicorp => System::Hashicorp,
+        _ => return Err(not_read(kind, head)),
+    })
+}
+
+/// The system of which the head of a log has the most lines, if it has any.
+fn log_system(head: &str) -> Option<System> {
+    let lines = server_log::lines_of(head);
+    let count = |is_own: fn(&str) -> bool| lines.iter().filter(|line| is_own(line)).count();
+    let counts = [
+        (count(etcd_log::EtcdLog::is_own), System::EtcdLog),
+        (count(etcd_trace::EtcdTrace::is_own), System::EtcdTrace),
+        (count(hashicorp::Hashicorp::is_own), System::Hashicorp),
+        (count(nats::Nats::is_own), System::Nats),
+    ];
+    counts.into_iter().max().filter(|(count, _)| *count > 0).map(|(_, system)| system)
+}
+
+/// Which system wrote a text that begins so, in a sentence, if it is one of [`OTHER_LOGS`].
+pub(super) fn other_log(head: &str) -> Option<Said> {
+    let (system, _) = OTHER_LOGS.iter().find(|(_, words)| head.contains(words))?;
+    matches!(recognise(head), Kind::Text | Kind::Json).then(|| say!("foreign-other-log", system = *system))
+}
+
+fn not_read(kind: Kind, head: &str) -> Said {
+    let several = head.contains("\n{\"wavetank\":").then(|| say!("foreign-several-runs"));
+    other_log(head)
+        .or(several)
+        .unwrap_or_else(|| say!("foreign-not-read", what = kind.to_string(), kind = format!("{kind:?}")))
+}
+
+/// The reader for a file of that system whose text begins so.
+pub(super) fn reader(system: System, head: &str) -> Box<dyn Reader> {
     match system {
         System::Ovsdb => Box::new(ovsdb::Ovsdb::default()),
         System::EtcdWal => Box::new(etcd_wal::EtcdWal::default()),
-        System::EtcdLog => Box::new(lines::Lines::new(etcd_log::EtcdLog::default())),
-        System::EtcdTrace => Box::new(lines::Lines::new(etcd_trace::EtcdTrace::default())),
-        System::Nats => Box::new(lines::Lines::new(nats::Nats::default())),
+        System::EtcdLog => Box::new(ServerLog::<etcd_log::EtcdLog>::reader(head)),
+        System::EtcdTrace => Box::new(ServerLog::<etcd_trace::EtcdTrace>::reader(head)),
+        System::Nats => Box::new(ServerLog::<nats::Nats>::reader(head)),
         System::NatsStatus => Box::new(raftz::Raftz),
         System::PySyncObj => Box::new(pysyncobj::PySyncObj::default()),
-        System::Hashicorp => Box::new(lines::Lines::new(hashicorp::Hashicorp::default())),
-        System::Shiviz => Box::new(lines::Lines::new(shiviz::Shiviz::default())),
+        System::Hashicorp => Box::new(ServerLog::<hashicorp::Hashicorp>::reader(head)),
+        System::Shiviz => Box::new(Lines::new(shiviz::Shiviz::default())),
         System::Tester => Box::new(tester::Tester),
-        System::Tlc => Box::new(lines::Lines::new(tla::Tlc::default())),
+        System::Tlc => Box::new(Lines::new(tla::Tlc::default())),
         System::TlcJson | System::Itf => Box::new(tla::Trace),
     }
+}
+
+/// A file that is one JSON value, once all of it is there. Notes in the draft why it can't be read.
+fn document(bytes: &[u8], last: bool, draft: &mut Draft) -> Option<Value> {
+    let values = || bytes.iter().filter(|byte| b",[{".contains(byte)).count();
+    if bytes.len() > DOCUMENT_MAX || last && values() > VALUES_MAX {
+        draft.refusal =
+            Some(say!("foreign-document-too-large", megabytes = DOCUMENT_MAX >> 20, values = VALUES_MAX));
+        return None;
+    }
+    let parsed = last.then(|| serde_json::from_str(&super::input::to_text(bytes)))?;
+    parsed.map_err(|why| draft.damaged(why.line() as u64, say!("foreign-no-json"))).ok()
 }

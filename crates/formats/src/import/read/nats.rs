@@ -3,54 +3,73 @@
 //!
 //! The sentences are those of `server/raft.go` in nats-io/nats-server. Seen with 2.9.10 and 2.15.1.
 
-use super::lines::{LineReader, parts};
+use super::lines::parts;
+use super::server_log::{LogReader, PendingNames, Record, Strands};
 use crate::import::account::{Role, Server, What};
-use crate::import::clock::moment;
+use crate::import::clock;
 use crate::import::draft::{Draft, Left, StrandId};
 use std::collections::HashMap;
 
+/// The most requests for votes, and the most names, that are remembered.
+const REMEMBERED_MAX: usize = 1024;
+
 #[derive(Default)]
 pub(super) struct Nats {
-    groups: HashMap<String, Group>,
-    /// The server's name, told before the ID that Raft has for it.
-    name: Option<String>,
-    node: Option<(String, String)>,
+    strands: Strands,
+    groups: HashMap<StrandId, Group>,
+    pending: PendingNames,
+    /// The servers' names, by the IDs that Raft has for them.
+    names: HashMap<String, String>,
 }
 
-/// A Raft group as this server sees it.
+/// A Raft group as one server sees it.
+#[derive(Default)]
 struct Group {
-    strand: StrandId,
-    own: Server,
-    /// The term in which the server last stood for election.
-    term: u64,
+    /// The term of its election, while it is a candidate.
+    stands_in: Option<u64>,
+    /// The highest term that it is known to have reached, and whether that was since its last start.
+    reached: Option<(u64, bool)>,
     /// The last request for a vote from each candidate, by where the answer goes: term and candidate.
     asked: HashMap<String, (u64, Server)>,
 }
 
-impl LineReader for Nats {
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
-        let text = |pattern| parts(line, pattern).map(|[_, text]: [&str; 2]| text.trim().to_string());
-        self.name = text("{} [INF]   Name: {}").or(self.name.take());
-        if let (Some(node), Some(name)) = (text("{} [INF]   Node: {}"), &self.name) {
-            self.node = Some((node, name.clone()));
-        }
-        let Some([head, peer, group, said]) = parts(line, "{} RAFT [{} - {}] {}") else {
+impl LogReader for Nats {
+    fn is_own(line: &str) -> bool {
+        ["] RAFT [", "[INF]   Name: ", "[INF]   Node: ", "[INF] Starting nats-server"]
+            .iter()
+            .any(|sign| line.contains(sign))
+    }
+
+    fn record(&mut self, Record { text, line, is_open }: Record, draft: &mut Draft) {
+        let Some([head, peer, group, said]) = parts(text, "{} RAFT [{} - {}] {}") else {
+            self.name(text);
             return draft.left_out(Left::Lines);
         };
         // `[1234] 2026/12/18 18:48:03.496114 [DBG]`; the time can be turned off.
-        let at_us = head.split_once("] ").and_then(|(_, time)| moment(time));
-        if !self.groups.contains_key(group) {
-            let own = draft.server(peer);
-            let strand = draft.strand(Some(group.into()), Some(own), at_us.unwrap_or_default());
-            self.groups.insert(group.into(), Group { strand, own, term: 0, asked: HashMap::new() });
-        }
-        if let Some((_, name)) = self.node.as_ref().filter(|(node, _)| node == peer) {
-            let own = draft.server(peer);
+        let (at_us, own, said) = (clock::last(head), draft.server(peer), said.trim_end());
+        if let Some(name) = self.names.get(peer) {
             draft.label(own, name);
         }
-        let Some(group) = self.groups.get_mut(group) else { return };
-        if group.raft(said, number, at_us, draft).is_none() {
-            draft.left_out(Left::Details);
+        let strand = self.strands.of(own, Some(group), at_us, draft);
+        let is_cut = is_open && said.matches('{').count() != said.matches('}').count();
+        let facts = if is_cut { None } else { self.groups.entry(strand).or_default().raft(own, said, draft) };
+        match facts {
+            Some(facts) => {
+                facts.into_iter().for_each(|(server, what)| draft.tell(strand, server, line, at_us, what))
+            }
+            None => draft.left_out(Left::Details),
+        }
+    }
+}
+
+impl Nats {
+    fn name(&mut self, text: &str) {
+        if let Some((prefix, name)) = text.split_once("[INF]   Name: ") {
+            self.pending.state(prefix, name.trim());
+        } else if let Some((prefix, id)) = text.split_once("[INF]   Node: ")
+            && let Some(name) = self.pending.claim(prefix).filter(|_| self.names.len() < REMEMBERED_MAX)
+        {
+            self.names.insert(id.trim().into(), name);
         }
     }
 }
@@ -62,32 +81,35 @@ fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
 }
 
 impl Group {
-    /// Tells what a sentence says; nothing if that is nothing that an account holds.
-    fn raft(&mut self, said: &str, at: u64, at_us: Option<i64>, draft: &mut Draft) -> Option<()> {
-        let own = self.own;
+    /// The facts in a sentence, each with its server; nothing if it says nothing that an account holds.
+    fn raft(&mut self, own: Server, said: &str, draft: &mut Draft) -> Option<Vec<(Server, What)>> {
         let number = |name| field(said, name)?.parse::<u64>().ok();
-        let (server, what) = if said.starts_with("Started (") {
+        let fact = if said.starts_with("Started (") {
+            (self.stands_in, self.reached) = (None, self.reached.map(|(term, _)| (term, false)));
             (own, What::Started)
         } else if said == "Switching to leader" {
             // A log that begins after the election does not say in which term it was.
-            (self.term > 0).then_some(())?;
-            (own, What::Role { role: Role::Leader, term: self.term })
+            (own, What::Role { role: Role::Leader, term: self.stands_in.take()? })
         } else if said == "Switching to follower" {
-            (own, What::Role { role: Role::Follower, term: self.term })
+            self.stands_in = None;
+            let (term, _) = self.reached.filter(|(_, is_current)| *is_current)?;
+            (own, What::Role { role: Role::Follower, term })
         } else if said.starts_with("Sending out voteRequest") {
-            let term = number("term")?;
-            self.term = self.term.max(term);
-            draft.tell(self.strand, own, at, at_us, What::Role { role: Role::Candidate, term });
-            draft.tell(self.strand, own, at, at_us, What::LogEnd { index: number("lastIndex")? });
-            (own, What::Vote { term, candidate: own, logs: None })
+            let (term, index) = (number("term")?, number("lastIndex")?);
+            (self.stands_in, self.reached) = (Some(term), Some((term, true)));
+            let vote = What::Vote { term, candidate: own, logs: None };
+            let stands = [What::Role { role: Role::Candidate, term }, What::LogEnd { index }, vote];
+            return Some(stands.map(|what| (own, what)).into());
         } else if said.starts_with("Received a voteRequest") {
             let (term, candidate) = (number("term")?, draft.server(field(said, "candidate")?));
+            if self.asked.len() == REMEMBERED_MAX {
+                self.asked.clear();
+            }
             self.asked.insert(field(said, "reply")?.into(), (term, candidate));
-            return Some(());
+            return Some(Vec::new());
         } else if said.starts_with("Sending a voteResponse") {
             // The answer's own term is that of the voter before its vote in 2.9, so that of the request counts.
-            let reply = said.rsplit('"').nth(1)?;
-            let (term, candidate) = *self.asked.get(reply)?;
+            let (term, candidate) = self.asked.remove(said.strip_suffix('"')?.rsplit('"').next()?)?;
             match field(said, "granted")? {
                 "true" => (own, What::Vote { term, candidate, logs: None }),
                 // Who refuses may be in a later term already.
@@ -97,7 +119,7 @@ impl Group {
             // In 2.9 it can't be told which election an answer belongs to.
             if field(said, "empty").is_none() {
                 draft.left_out(Left::Answers);
-                return Some(());
+                return Some(Vec::new());
             }
             let (term, voter) = (number("term")?, draft.server(field(said, "peer")?));
             match field(said, "granted")? {
@@ -107,15 +129,15 @@ impl Group {
         } else if let Some([_, _, index]) = parts(said, "Installing snapshot of {} bytes [{}:{}]") {
             // It has applied everything up to there, so that is committed.
             (own, What::Commit { index: index.parse().ok()? })
-        } else if let Some([term, _]) = parts(said, "AppendEntry did not match [{}:{}")
-            .or_else(|| parts(said, "Stepping down from candidate, detected higher term: {} vs {}"))
-        {
-            // A server that joins after an election casts no vote. These lines show that it is at least in this term.
-            (own, What::Term { term: term.parse().ok()? })
         } else {
-            return None;
+            // A server that joins after an election casts no vote. These lines show that it is at least in this term.
+            let [term, _] = parts(said, "AppendEntry did not match [{}:{}")
+                .or_else(|| parts(said, "Stepping down from candidate, detected higher term: {} vs {}"))?;
+            let term =
+                term.parse().ok().filter(|term| self.reached.is_none_or(|(known, _)| *term >= known))?;
+            self.reached = Some((term, true));
+            (own, What::Term { term })
         };
-        draft.tell(self.strand, server, at, at_us, what);
-        Some(())
+        Some(vec![fact])
     }
 }

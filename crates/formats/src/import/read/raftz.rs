@@ -2,7 +2,6 @@
 //! `server/monitor.go` of nats-io/nats-server. Seen with 2.15.1.
 
 use super::Reader;
-use crate::i18n::say;
 use crate::import::account::{Role, What};
 use crate::import::draft::{Draft, Left};
 use serde_json::Value;
@@ -11,14 +10,8 @@ pub(super) struct Raftz;
 
 impl Reader for Raftz {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
-        if !last {
-            return 0;
-        }
+        let Some(Value::Object(accounts)) = super::document(bytes, last, draft) else { return 0 };
         let text = String::from_utf8_lossy(bytes);
-        let Ok(Value::Object(accounts)) = serde_json::from_str(&text) else {
-            draft.damaged(1, say!("foreign-no-json"));
-            return bytes.len();
-        };
         let (mut line, mut rest) = (1, &text[..]);
         for (name, group) in accounts.values().filter_map(Value::as_object).flatten() {
             // NATS writes the groups in the order of their names, and so does this map have them.

@@ -7,13 +7,17 @@
 use super::lines::LineReader;
 use crate::import::account::{Server, What};
 use crate::import::draft::{Draft, Left, StrandId};
-use std::collections::BTreeMap;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 #[derive(Default)]
 pub(super) struct Shiviz {
     /// Events stand before their clocks.
     event_first: bool,
+    /// The regular expression says that the line after a clock is an event, whatever it looks like.
+    event_follows: bool,
+    /// The number of executions before this one, and the hosts whose first event it has had.
+    executions: u64,
+    begun: HashSet<Server>,
     strands: HashMap<Server, StrandId>,
     /// An event, or a clock, that waits for the other: with its line.
     event: Option<String>,
@@ -26,9 +30,15 @@ impl LineReader for Shiviz {
     fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
         if number == 1 && line.contains("(?<") {
             self.event_first = line.find("(?<event>") < line.find("(?<clock>");
+            self.event_follows = line.contains("\\n(?<event>");
             return;
         }
-        if let Some((server, clock, rest)) = clock(line, draft) {
+        if let Some((number, server, clock)) = self.clock.take_if(|_| self.event_follows) {
+            self.tell(number, server, clock, line.into(), draft);
+        } else if line.starts_with("=== ") && line.ends_with(" ===") {
+            self.end(draft);
+            self.next_execution(draft);
+        } else if let Some((server, clock, rest)) = clock(line, draft) {
             self.end(draft);
             if !rest.is_empty() {
                 self.tell(number, server, clock, rest, draft);
@@ -59,8 +69,22 @@ impl LineReader for Shiviz {
 }
 
 impl Shiviz {
+    /// Each execution in a file is a cluster of its own.
+    fn next_execution(&mut self, draft: &mut Draft) {
+        self.executions += u64::from(!self.strands.is_empty());
+        self.begun.clear();
+        for (_, strand) in self.strands.drain() {
+            draft.strands[strand].cluster.get_or_insert_with(|| "#1".into());
+        }
+    }
+
     fn tell(&mut self, at: u64, server: Server, clock: Clock, text: String, draft: &mut Draft) {
-        let strand = self.strands.entry(server).or_insert_with(|| draft.strand(None, Some(server), 0));
+        if clock.contains(&(server, 1)) && !self.begun.insert(server) {
+            self.next_execution(draft);
+            self.begun.insert(server);
+        }
+        let name = (self.executions > 0).then(|| format!("#{}", self.executions + 1));
+        let strand = self.strands.entry(server).or_insert_with(|| draft.strand(name, Some(server), 0));
         draft.tell(*strand, server, at, None, What::Event { text: text.into(), clock });
     }
 }

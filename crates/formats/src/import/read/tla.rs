@@ -17,6 +17,9 @@ use std::collections::{BTreeMap, HashMap};
 /// The variables of a state.
 type State = BTreeMap<String, Value>;
 
+/// The longest state in TLC's output, in bytes.
+const STATE_MAX: usize = 8 << 20;
+
 const READ: [&str; 5] = ["currentTerm", "state", "votedFor", "log", "commitIndex"];
 
 /// The servers as they were in the last state.
@@ -31,16 +34,18 @@ struct Before {
     term: u64,
     role: Option<Role>,
     vote: Option<String>,
-    log: Vec<Last>,
-    contents: Vec<u64>,
-    commit: u64,
+    /// Each entry with its content. Unknown if the specification has no `log`, or an entry has no term.
+    log: Option<Vec<(Last, u64)>>,
+    commit: Option<u64>,
 }
 
 impl States {
     /// Tells what is new in a state.
     fn tell(&mut self, at: u64, state: &State, draft: &mut Draft) {
-        let Some(terms) = state.get("currentTerm").map(Value::by_name).filter(|terms| !terms.is_empty())
-        else {
+        let terms = state.get("currentTerm").map(Value::by_name).unwrap_or_default();
+        let terms: Option<Vec<_>> =
+            terms.into_iter().map(|(name, term)| Some((name, term.number()?))).collect();
+        let Some(terms) = terms.filter(|terms| !terms.is_empty()) else {
             return draft.damaged(at, say!("foreign-no-term"));
         };
         if self.strand.is_none() {
@@ -55,9 +60,8 @@ impl States {
                 let all = state.get(variable).map(Value::by_name).unwrap_or_default();
                 all.into_iter().find(|(other, _)| other == name).map(|(_, value)| value)
             };
-            let term = term.number().unwrap_or(0);
             let before = self.servers.entry(server).or_default();
-            let now = Before::of(term, &of);
+            let now = Before::of(*term, &of);
             for what in before.changes(&now, &names, draft) {
                 draft.tell(strand, server, at, None, what);
             }
@@ -78,19 +82,17 @@ impl Before {
             ];
             roles.into_iter().find(|(name, _)| word.contains(name)).map(|(_, role)| role)
         });
-        let entries = if let Some(Value::Sequence(entries)) = of("log") { entries.as_slice() } else { &[] };
-        let last = |(index, entry): (u64, &Value)| {
-            let term = entry.field("term").unwrap_or(entry).number().unwrap_or(0);
-            Last { index, term }
+        let entry = |(index, entry): (u64, &Value)| {
+            let term = entry.field("term").unwrap_or(entry).number()?;
+            Some((Last { index, term }, content(format!("{entry:?}").as_bytes())))
         };
-        Before {
-            term,
-            role,
-            vote: of("votedFor").and_then(Value::word),
-            log: (1..).zip(entries).map(last).collect(),
-            contents: entries.iter().map(|entry| content(format!("{entry:?}").as_bytes())).collect(),
-            commit: of("commitIndex").and_then(Value::number).unwrap_or(0),
-        }
+        let log = match of("log") {
+            Some(Value::Sequence(entries)) => (1..).zip(entries).map(entry).collect(),
+            _ => None,
+        };
+        let (vote, commit) =
+            (of("votedFor").and_then(Value::word), of("commitIndex").and_then(Value::number));
+        Before { term, role, vote, log, commit }
     }
 
     /// What has changed up to now; nobody but a server can be voted for.
@@ -98,7 +100,7 @@ impl Before {
         let mut changes = Vec::new();
         let term = now.term;
         // A server that starts again forgets what is committed, and nothing else does that.
-        if now.commit == 0 && self.commit > 0 {
+        if now.commit == Some(0) && self.commit > Some(0) {
             changes.push(What::Started);
         }
         if term != self.term {
@@ -111,19 +113,19 @@ impl Before {
         if let Some(candidate) = vote.filter(|vote| servers.contains(vote)) {
             changes.push(What::Vote { term, candidate: draft.server(candidate), logs: None });
         }
-        let same = self.contents.iter().zip(&now.contents).take_while(|(was, is)| was == is).count();
-        if same == now.log.len() && same < self.log.len() {
-            changes.push(What::LogEnd { index: same as u64 });
+        if let Some(log) = &now.log {
+            let old = self.log.as_deref().unwrap_or_default();
+            let same = old.iter().zip(log).take_while(|(was, is)| was == is).count();
+            if same == log.len() && same < old.len() {
+                changes.push(What::LogEnd { index: same as u64 });
+            }
+            changes.extend(log[same..].iter().map(|&(last, content)| What::Entry {
+                last,
+                kind: Kind::Data,
+                content,
+            }));
         }
-        let entries = now.log.iter().zip(&now.contents).skip(same);
-        changes.extend(entries.map(|(last, content)| What::Entry {
-            last: *last,
-            kind: Kind::Data,
-            content: *content,
-        }));
-        if now.commit != self.commit {
-            changes.push(What::Commit { index: now.commit });
-        }
+        changes.extend(now.commit.filter(|_| now.commit != self.commit).map(|index| What::Commit { index }));
         changes
     }
 }
@@ -135,18 +137,27 @@ pub(super) struct Tlc {
     /// The line on which the state began, and what is known of it.
     state: Option<(u64, State)>,
     variable: String,
+    /// The size of the state so far, in bytes.
+    bytes: usize,
 }
 
 impl LineReader for Tlc {
     fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
-        if line.starts_with("State ") && line.contains(':') {
+        // `State 2: <Next …>`, and with `-tool` only `2: <Next …>`. A behaviour that ends in stuttering or a loop has no new state there.
+        let heading = line.strip_prefix("State ").unwrap_or(line).split_once(':');
+        if let Some((_, action)) = heading.filter(|(count, _)| count.parse::<u64>().is_ok()) {
             self.end(draft);
-            self.state = Some((number, State::new()));
+            let is_new = !["Stuttering", "Back to state"].iter().any(|end| action.contains(end));
+            (self.state, self.bytes) = (is_new.then(|| (number, State::new())), 0);
         } else if self.state.is_none() {
             // What else TLC says, before the first state and after the last one.
-        } else if line.trim().is_empty() {
+        } else if line.trim().is_empty() || line.starts_with("@!@!@") {
             self.end(draft);
+        } else if self.bytes > STATE_MAX {
+            draft.refusal =
+                Some(say!("foreign-state-too-large", line = number.to_string(), megabytes = STATE_MAX >> 20));
         } else {
+            self.bytes += line.len() + 1;
             if line.starts_with("/\\ ") {
                 self.variable(draft);
             }
@@ -181,15 +192,10 @@ pub(super) struct Trace;
 
 impl Reader for Trace {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
-        if !last {
-            return 0;
-        }
-        let document = serde_json::from_slice::<Json>(bytes).ok();
-        let all = document.as_ref().and_then(|document| {
-            // The first versions of TLC that wrote JSON had no other fields around the counterexample.
-            let found = document.get("counterexample").unwrap_or(document);
-            document.get("states").or(found.get("state"))?.as_array()
-        });
+        let Some(document) = super::document(bytes, last, draft) else { return 0 };
+        // The first versions of TLC that wrote JSON had no other fields around the counterexample.
+        let found = document.get("counterexample").unwrap_or(&document);
+        let all = document.get("states").or(found.get("state")).and_then(Json::as_array);
         let Some(all) = all else {
             draft.damaged(1, say!("foreign-no-json"));
             return bytes.len();

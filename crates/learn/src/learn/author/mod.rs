@@ -239,13 +239,12 @@ fn plain(line: String) -> String {
     while let Some(after) = ["- ", "> ", "```", "---"].iter().find_map(|mark| rest.strip_prefix(mark)) {
         rest = after.trim_start();
     }
-    let word = rest.split_once(": ").map(|(word, _)| word);
-    let directs = word.is_some_and(|word| word.bytes().all(|byte| byte.is_ascii_lowercase()));
-    let mut letters = rest.chars();
-    match letters.next() {
-        // A sentence begins with a capital letter, and a directive doesn't.
-        Some(first) if directs => first.to_ascii_uppercase().to_string() + letters.as_str(),
-        Some(_) => rest.into(),
-        None => "…".into(),
+    match rest.split_once([':', '：']) {
+        // A single word before a colon could be a directive.
+        Some((word, after)) if word.trim().bytes().all(|byte| byte.is_ascii_alphabetic()) => {
+            format!("{word}\\:{after}")
+        }
+        _ if rest.is_empty() => "…".into(),
+        _ => rest.into(),
     }
 }

@@ -1,5 +1,6 @@
 //! Whether a lesson does what it says: it is played in the engine from start to finish.
 
+use super::markdown::like_a_directive;
 use super::script::Script;
 use super::tools::acts_for;
 use super::{Flaw, Lesson, Right, Step, Watch};
@@ -16,7 +17,9 @@ pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
 
 fn judge_step(lesson: &Lesson, at: usize, step: &Step) -> Result<Vec<Flaw>, Flaw> {
     let mut run = lesson.opening(at)?;
-    let mut flaws = Vec::new();
+    let meant = step.prose.iter().filter_map(like_a_directive);
+    let mut flaws: Vec<Flaw> =
+        meant.map(|found| Flaw { line: step.line, what: say!("lesson-like-a-directive", found) }).collect();
     let from = run.world().events();
     step.happen(&mut run)?;
     flaws.extend(judge_rule(step, &run, from));

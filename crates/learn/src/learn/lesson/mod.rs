@@ -6,6 +6,7 @@
 mod gestures;
 mod judge;
 mod lab;
+mod markdown;
 mod par;
 mod par_search;
 mod parser;

@@ -1,8 +1,9 @@
 //! From the text of a lesson to the lesson, or to everything that is wrong with it.
 
+use super::markdown::{self, DIRECTIVES, HEAD, fence, is_rule, item, keyword, numbered_item};
 use super::script::{Move, Script, goal_flaw};
 use super::tools::TOOLS;
-use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Step, Text, prose};
+use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Span, Step, Text, prose};
 use crate::check::goal::Goal;
 use crate::console::{self, Command};
 use crate::i18n::{Said, all, say};
@@ -16,10 +17,6 @@ use std::str::Lines;
 /// The longest lesson, in bytes.
 pub const TEXT_MAX: usize = 100_000;
 
-/// What can stand at the head of a lesson.
-const HEAD: [&str; 3] = ["minutes", "source", "par"];
-/// What can stand in a step, before a colon.
-const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
 /// What a block of commands can be for.
 const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
 
@@ -32,7 +29,13 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
         let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
         return Err(vec![Flaw { line: 1, what }]);
     }
-    let mut parser = Parser { lines: text.lines().peekable(), line: 0, flaws: Vec::new() };
+    let text = markdown::normalised(text);
+    // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
+    read(&text, true).or_else(|flaws| read(&text, false).map_err(|_| flaws))
+}
+
+fn read(text: &str, any_case: bool) -> Result<Lesson, Vec<Flaw>> {
+    let mut parser = Parser { lines: text.lines().peekable(), line: 0, flaws: Vec::new(), any_case };
     let lesson = parser.lesson();
     let mut flaws = parser.flaws;
     flaws.sort_by_key(|flaw| flaw.line);
@@ -44,6 +47,8 @@ struct Parser<'a> {
     /// The line that was read last, from 1.
     line: usize,
     flaws: Vec<Flaw>,
+    /// Whether directives may have capital letters, and answers other bullets than `-`.
+    any_case: bool,
 }
 
 impl<'a> Parser<'a> {
@@ -65,14 +70,15 @@ impl<'a> Parser<'a> {
     fn lesson(&mut self) -> Lesson {
         let mut lesson =
             Lesson { title: String::new(), minutes: 0, source: String::new(), par: None, steps: Vec::new() };
-        match self.next().and_then(|line| line.strip_prefix("# ")) {
-            Some(title) => lesson.title = title.trim().into(),
+        self.skip_empty_lines();
+        match self.next().and_then(|line| line.trim_start().strip_prefix('#')) {
+            Some(title) => lesson.title = title.trim_start_matches('#').trim().into(),
             None => self.flaw(1, say!("lesson-no-title")),
         }
         self.head(&mut lesson);
         let mut step = Step::begin(self.line + 1);
         while let Some(line) = self.next() {
-            if line == "---" {
+            if is_rule(line) {
                 let next = Step::begin(self.line + 1);
                 self.end(std::mem::replace(&mut step, next), &mut lesson);
             } else {
@@ -83,12 +89,19 @@ impl<'a> Parser<'a> {
         lesson
     }
 
-    /// What stands below the title, up to an empty line.
+    fn skip_empty_lines(&mut self) {
+        while self.lines.peek().is_some_and(|line| line.trim().is_empty()) {
+            self.next();
+        }
+    }
+
+    /// What stands below the title, up to an empty line that no further keyword of the head follows.
     fn head(&mut self, lesson: &mut Lesson) {
         let mut minutes = false;
         while let Some(line) = self.next_of_head() {
-            let (name, value) = line.split_once(':').unwrap_or((line, ""));
-            let (value, number) = (value.trim(), value.trim().parse::<u32>());
+            let (name, value) = keyword(line, &HEAD).or(line.split_once(':')).unwrap_or((line, ""));
+            let unit = ["minutes", "mins", "min"].iter().find_map(|unit| value.strip_suffix(unit));
+            let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
             match (name, number) {
                 ("minutes", Ok(number @ 1..)) => (lesson.minutes, minutes) = (number, true),
                 ("par", _) if let Ok(par @ Par { gestures: 1.., .. }) = value.parse() => {
@@ -106,7 +119,11 @@ impl<'a> Parser<'a> {
     }
 
     fn next_of_head(&mut self) -> Option<&'a str> {
-        let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && *line != "---");
+        let mut filled = self.lines.clone().filter(|line| !line.trim().is_empty());
+        if filled.next().is_some_and(|line| keyword(line, &HEAD).is_some()) {
+            self.skip_empty_lines();
+        }
+        let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && !is_rule(line));
         more.then(|| self.next()).flatten()
     }
 
@@ -140,11 +157,15 @@ impl<'a> Parser<'a> {
     }
 
     fn in_step(&mut self, line: &'a str, step: &mut Step) {
-        if let Some(block) = line.strip_prefix("```") {
-            return self.block(block.trim(), step);
+        if let Some(block) = fence(line) {
+            return self.block(block, step);
         }
         let question = step.question.as_mut();
-        if let Some(choice) = line.strip_prefix("- ") {
+        let is_asking = question.as_ref().is_some_and(|question| question.because.is_empty());
+        let is_marked = |text: &&str| text.contains("::") || stated(text).is_some();
+        let bullet =
+            item(line).filter(|text| is_asking || is_marked(text)).or(numbered_item(line).filter(is_marked));
+        if let Some(choice) = bullet.filter(|_| self.any_case || line.starts_with("- ")) {
             let choice = self.choice(choice);
             return match (question, choice) {
                 (Some(question), Some(choice)) => question.choices.push(choice),
@@ -152,24 +173,34 @@ impl<'a> Parser<'a> {
                 _ => {}
             };
         }
-        if let Some(reply) = line.trim_start().strip_prefix("> ") {
+        if let Some((question, reply)) = question.zip(line.trim_start().strip_prefix('>')) {
             let reply = self.text(reply);
-            return match question.and_then(|question| question.choices.last_mut()) {
+            return match question.choices.last_mut() {
                 Some(choice) => choice.reply = Some(reply),
                 None => self.flaw(self.line, say!("lesson-reply-without-choice")),
             };
         }
-        match line.split_once(": ").filter(|(word, _)| is_word(word)) {
+        match keyword(line, &DIRECTIVES).filter(|_| self.any_case).or(lower_case_keyword(line)) {
             Some((word, rest)) => self.directive(word, rest.trim(), step),
             None if line.trim().is_empty() => {}
             None => self.paragraph(line, step),
         }
     }
 
-    /// A paragraph goes on up to an empty line.
+    /// A paragraph goes on up to an empty line. Each item of a list is one, and so is a heading.
     fn paragraph(&mut self, first: &str, step: &mut Step) {
-        let mut words = first.to_owned();
-        while self.lines.peek().is_some_and(|line| goes_on(line)) {
+        if let Some((_, heading)) =
+            first.split_once("# ").filter(|(marks, _)| marks.bytes().all(|mark| mark == b'#'))
+        {
+            return step.prose.push(vec![Span::Strong(heading.trim().into())]);
+        }
+        let mut words = item(first)
+            .map_or_else(|| first.trim_start_matches([' ', '>']).to_owned(), |item| format!("• {item}"));
+        let is_numbered = numbered_item(first).is_some();
+        // A line of a paragraph may well begin with the “8.” of “Figure 8.”
+        let is_next_item =
+            |line: &str| numbered_item(line).is_some() && (is_numbered || line.trim_start().starts_with('1'));
+        while self.lines.peek().is_some_and(|line| goes_on(line) && !is_next_item(line)) {
             let line = self.next().unwrap_or_default();
             words.push(' ');
             words.push_str(line.trim());
@@ -202,7 +233,7 @@ impl<'a> Parser<'a> {
             }
             "goal" => step.goals.extend(self.part(rest)),
             "wrong" => step.wrong.extend(self.part(rest)),
-            "hint" if rest.trim() == "search" => step.searchable = true,
+            "hint" if rest.eq_ignore_ascii_case("search") => step.searchable = true,
             "hint" => {
                 let hint = self.text(rest);
                 step.hints.push(hint);
@@ -213,7 +244,14 @@ impl<'a> Parser<'a> {
     }
 
     fn tools(&mut self, rest: &str) -> Vec<String> {
-        let names: Vec<String> = rest.split(',').map(|name| name.trim().to_owned()).collect();
+        let spelled = |name: &str| {
+            TOOLS
+                .iter()
+                .find(|(act, _)| act.eq_ignore_ascii_case(name))
+                .map_or(name, |(act, _)| *act)
+                .to_owned()
+        };
+        let names: Vec<String> = rest.split(',').map(str::trim).map(spelled).collect();
         for name in &names {
             if !TOOLS.iter().any(|(act, _)| act == name) {
                 let known: Vec<&str> = TOOLS.iter().map(|(act, _)| *act).collect();
@@ -238,9 +276,7 @@ impl<'a> Parser<'a> {
     }
 
     fn choice(&mut self, rest: &str) -> Option<Choice> {
-        let stated = [("[x] ", true), ("[ ] ", false)];
-        let stated = stated.into_iter().find_map(|(mark, right)| Some((rest.strip_prefix(mark)?, right)));
-        let (text, right) = match (stated, rest.rsplit_once("::")) {
+        let (text, right) = match (stated(rest), rest.rsplit_once("::")) {
             (Some((text, right)), _) => (text, Right::Stated(right)),
             (None, Some((text, goal))) => (text, Right::If(self.goal(goal)?)),
             (None, None) => {
@@ -259,11 +295,20 @@ impl<'a> Parser<'a> {
         loop {
             match self.next() {
                 None => return self.flaw(begin, say!("lesson-open-block")),
-                Some("```") => break,
-                Some(line) => lines.push((self.line, line.trim())),
+                Some(line) if fence(line) == Some("") => break,
+                Some(line) => lines.push((self.line, line)),
             }
         }
-        lines.retain(|(_, line)| !line.is_empty());
+        let name = name.to_lowercase();
+        if is_for_readers(&name, &lines) {
+            let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
+            return step.prose.push(vec![Span::Code(code.join("\n") + "\n")]);
+        }
+        let commands: Vec<(usize, String)> =
+            lines.iter().map(|(number, line)| (*number, command(line))).collect();
+        let lines = commands.iter().map(|(number, line)| (*number, line.as_str()));
+        let (name, lines): (&str, Vec<_>) =
+            (&name, lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).collect());
         if name == "start" {
             step.opening = Some(self.opening(begin, lines));
             return;
@@ -275,9 +320,9 @@ impl<'a> Parser<'a> {
             ("solution", _) => step.solutions.push(script),
             ("wrong", _) => step.wrong_ways.push(script),
             _ => {
-                self.line = begin;
+                let end = std::mem::replace(&mut self.line, begin);
                 self.unknown("block", name, &BLOCKS);
-                self.line += lines.len() + 1;
+                self.line = end;
             }
         }
     }
@@ -301,10 +346,14 @@ impl<'a> Parser<'a> {
             let set = match word {
                 "servers" => count(value).map(|servers| setup.servers = servers),
                 "seed" => seed(value).map(|seed| setup.seed = seed),
-                _ if text.starts_with("S1") => state(text).map(|servers| {
-                    setup.servers = servers;
-                    start = Start::State(text.into());
-                }),
+                _ if is_state(text) => {
+                    // A state may have a line for each server.
+                    let whole = match &start {
+                        Start::State(before) if !text.starts_with("S1") => format!("{before} / {text}"),
+                        _ => text.into(),
+                    };
+                    state(&whole).map(|servers| (setup.servers, start) = (servers, Start::State(whole)))
+                }
                 _ => match console::parse(text) {
                     Ok(Command::Set(setting)) => setting.put(&mut setup.options),
                     Ok(Command::Rule(rule, on)) => {
@@ -347,14 +396,41 @@ impl Step {
 
 /// Whether a line belongs to the paragraph above it.
 fn goes_on(line: &str) -> bool {
-    let begins = ["```", "- ", "> "].iter().any(|mark| line.trim_start().starts_with(mark));
-    let directs = line.split_once(": ").is_some_and(|(word, _)| is_word(word));
-    !begins && !directs && !line.trim().is_empty() && line.trim_end() != "---"
+    let begins =
+        fence(line).or(item(line)).is_some() || line.trim_start().starts_with("> ") || line.starts_with('#');
+    let directs = keyword(line, &DIRECTIVES).or(lower_case_keyword(line)).is_some();
+    !begins && !directs && !line.trim().is_empty() && !is_rule(line)
 }
 
-/// Whether a colon behind it makes a directive of it, and not a sentence.
-fn is_word(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_lowercase())
+/// A word in small letters before a colon, known or not: a sentence begins with a capital.
+fn lower_case_keyword(line: &str) -> Option<(&str, &str)> {
+    line.split_once(": ")
+        .filter(|(word, _)| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+}
+
+/// An answer after its `[x]` or `[ ]`, and whether it is right.
+fn stated(answer: &str) -> Option<(&str, bool)> {
+    let marks = [("[x] ", true), ("[X] ", true), ("[ ] ", false), ("[] ", false)];
+    marks.into_iter().find_map(|(mark, right)| Some((answer.strip_prefix(mark)?, right)))
+}
+
+fn is_state(line: &str) -> bool {
+    line.strip_prefix('S').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
+}
+
+/// A line of a block, without the capital that a word processor gives it.
+fn command(line: &str) -> String {
+    let line = line.trim();
+    let (word, rest) = line.split_at(line.find(' ').unwrap_or(line.len()));
+    if word.bytes().all(|byte| byte.is_ascii_alphabetic()) { word.to_lowercase() + rest } else { line.into() }
+}
+
+/// Whether a block is code to be shown. One that is nearly called like a block of commands, or holds only commands, is a mistake.
+fn is_for_readers(name: &str, lines: &[(usize, &str)]) -> bool {
+    let is_command = |line: &str| is_state(line) || line.starts_with("servers ") || Move::read(line).is_ok();
+    let all_commands =
+        lines.iter().map(|(_, line)| command(line)).all(|line| line.is_empty() || is_command(&line));
+    name == "text" || nearest(name, BLOCKS.into_iter()).is_none() && !all_commands
 }
 
 fn count(text: &str) -> Result<u8, Said> {

@@ -4,6 +4,7 @@
 use crate::i18n::{Said, say};
 use crate::learn::figure2::PARTS;
 use crate::raft::{Index, Rule, ServerId};
+use crate::spelling::nearest;
 
 /// A paragraph.
 pub type Text = Vec<Span>;
@@ -53,42 +54,69 @@ impl Thing {
 /// Reads a paragraph.
 ///
 /// # Errors
-/// A mark that is not closed, or points at nothing.
+/// Brackets that seem to point at the stage, but at nothing there.
 pub(super) fn read(text: &str) -> Result<Text, Said> {
-    let mut spans = Vec::new();
-    let mut rest = text.trim();
-    while !rest.is_empty() {
-        let Some((plain, mark, inside)) = next_mark(rest) else {
-            spans.push(Span::Plain(rest.into()));
-            break;
-        };
-        if !plain.is_empty() {
-            spans.push(Span::Plain(plain.into()));
-        }
-        let close = if mark == '[' { ']' } else { mark };
-        let (words, after) =
-            inside.split_once(close).ok_or_else(|| say!("lesson-open-mark", mark = mark.to_string()))?;
-        rest = after;
-        spans.push(match mark {
-            '*' => Span::Strong(words.into()),
-            '`' => Span::Code(words.into()),
-            _ => {
-                let named = after.strip_prefix('(').and_then(|after| after.split_once(')'));
-                let (target, after) = named.unwrap_or((words, after));
+    let (mut spans, mut plain, mut rest) = (Vec::new(), String::new(), text.trim());
+    while let Some(letter) = rest.chars().next() {
+        let follows_space = plain.ends_with(' ');
+        match marked(rest, follows_space)? {
+            Some((marked, after)) => {
+                spans.extend((!plain.is_empty()).then(|| Span::Plain(std::mem::take(&mut plain))));
+                spans.extend(marked);
                 rest = after;
-                let thing = Thing::read(target).ok_or_else(|| say!("lesson-no-thing", found = target))?;
-                Span::Thing(words.into(), thing)
             }
-        });
+            None => {
+                plain.push(letter);
+                rest = &rest[letter.len_utf8()..];
+            }
+        }
     }
+    spans.extend((!plain.is_empty()).then_some(Span::Plain(plain)));
     Ok(spans)
 }
 
-/// The words before the next mark, the mark, and what comes after it.
-fn next_mark(text: &str) -> Option<(&str, char, &str)> {
-    let at = text.find(['*', '`', '['])?;
-    let mark = text[at..].chars().next()?;
-    Some((&text[..at], mark, &text[at + 1..]))
+/// Spans, and the text after them.
+type Marked<'a> = Option<(Vec<Span>, &'a str)>;
+
+/// The marked words at the beginning of a text. A sign that marks nothing is plain text, as in Markdown.
+fn marked(text: &str, follows_space: bool) -> Result<Marked<'_>, Said> {
+    let between =
+        |mark: &str| text.strip_prefix(mark)?.split_once(mark).filter(|(words, _)| !words.is_empty());
+    let one = |span: fn(String) -> Span, (words, after): (&str, _)| (vec![span(words.into())], after);
+    Ok(match text.as_bytes() {
+        [b'\\', sign, ..] if b"*`[]:\\<#-".contains(sign) => {
+            Some(one(Span::Plain, (&text[1..2], &text[2..])))
+        }
+        [b'*', b' ', ..] if follows_space => None,
+        [b'*', ..] => between("**").or_else(|| between("*")).map(|found| one(Span::Strong, found)),
+        [b'`', ..] => between("`").map(|found| one(Span::Code, found)),
+        [b'!', b'[', ..] => bracket(&text[2..])?.filter(|(spans, _)| spans.len() > 1),
+        [b'[', ..] => bracket(&text[1..])?,
+        _ => None,
+    })
+}
+
+/// What follows a `[`: something on the stage, or a link, whose address is a span of its own.
+fn bracket(inside: &str) -> Result<Marked<'_>, Said> {
+    let is_server = |text: &str| {
+        text.strip_prefix('S').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
+    };
+    let Some((words, after)) = inside.split_once(']') else {
+        return if is_server(inside) { Err(say!("lesson-open-mark", mark = "[")) } else { Ok(None) };
+    };
+    let named = after.strip_prefix('(').and_then(|after| after.split_once(')'));
+    let (target, after) = named.unwrap_or((words, after));
+    if let Some(thing) = Thing::read(target) {
+        return Ok(Some((vec![Span::Thing(words.into(), thing)], after)));
+    }
+    if named.is_some() && target.contains(['/', '.', '#']) {
+        return Ok(Some(([format!("{words} ("), target.into(), ")".into()].map(Span::Plain).into(), after)));
+    }
+    let rules = PARTS.iter().flat_map(|(_, rules)| *rules).map(|rule| rule.name());
+    let points = named.is_some()
+        || is_server(target) && !target.contains([',', ' '])
+        || nearest(target, rules).is_some();
+    if points { Err(say!("lesson-no-thing", found = target)) } else { Ok(None) }
 }
 
 #[cfg(test)]
@@ -115,7 +143,7 @@ mod tests {
 
     #[test]
     fn what_is_not_closed_or_points_at_nothing_is_named() {
-        assert!(read("a *b").unwrap_err().to_string().contains('*'));
+        assert!(read("a [S1 b").unwrap_err().to_string().contains('['));
         assert!(read("see [S77]").unwrap_err().to_string().contains("S77"));
     }
 }

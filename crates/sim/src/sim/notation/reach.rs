@@ -33,17 +33,32 @@ impl fmt::Display for Objection {
 /// What speaks against that a run of Raft comes to this state; nothing if nothing is known to.
 #[must_use]
 pub fn objections(states: &[Shorthand]) -> Vec<Objection> {
+    objections_despite(states, Unknown { commits: ServerSet::EMPTY, logs: ServerSet::EMPTY })
+}
+
+/// The servers whose commitIndex, and whose log, was not typed. In the state they have 0, and an empty log.
+#[derive(Clone, Copy)]
+pub(super) struct Unknown {
+    pub(super) commits: ServerSet,
+    pub(super) logs: ServerSet,
+}
+
+/// What speaks against a state, whatever its unknown parts are.
+pub(super) fn objections_despite(states: &[Shorthand], unknown: Unknown) -> Vec<Objection> {
     if states.iter().any(|state| state.covered > 0) {
         // The terms of what a snapshot covers are not written.
         return Vec::new();
     }
-    let mut judge = Judge { states, terms: Map::new(), found: Vec::new() };
+    let mut judge = Judge { states, unknown, terms: Map::new(), found: Vec::new() };
     judge.look_at_logs();
     // What follows reads the logs as one tree.
     if judge.found.is_empty() {
         judge.learn_terms();
         judge.look_at_elections();
-        judge.look_at_commits();
+        // An unknown log may hold the copies that a commit needs.
+        if unknown.logs.is_empty() {
+            judge.look_at_commits();
+        }
     }
     judge.found
 }
@@ -65,6 +80,7 @@ pub fn unreachable() -> Said {
 
 struct Judge<'a> {
     states: &'a [Shorthand],
+    unknown: Unknown,
     /// By term: those that are known to have had a leader.
     terms: Map<Term, Reign<'a>>,
     found: Vec<Objection>,
@@ -161,7 +177,7 @@ impl<'a> Judge<'a> {
     /// A leader has every entry of its term: nobody else makes them, and it removes none.
     fn look_at_leader(&mut self, leader: &Shorthand, other: &Shorthand) {
         let (server, term, b) = (leader.server, leader.term, other.server);
-        if !leader.leads() {
+        if !leader.leads() || self.unknown.logs.contains(server) {
             return;
         }
         let of_term = (1..=other.entries.len()).filter(|&index| other.at(index) == Some(term));
@@ -179,7 +195,9 @@ impl<'a> Judge<'a> {
                 self.terms.get_or_insert(term, Reign { leader: None, before: state.before(term) });
             }
         }
-        for state in self.states.iter().filter(|state| state.leads()) {
+        for state in
+            self.states.iter().filter(|state| state.leads() && !self.unknown.logs.contains(state.server))
+        {
             let reign = Reign { leader: Some(state.server), before: state.before(state.term) };
             self.terms.insert(state.term, reign);
         }
@@ -338,7 +356,8 @@ impl Judge<'_> {
         if let Some((&leader, _)) = later.find(|(_, reign)| !has(reign)) {
             return Err(Some(Against::Later(leader)));
         }
-        let leader = self.terms[&term].leader.and_then(|id| self.states.get(id.slot()));
+        let leader = self.terms[&term].leader.filter(|id| !self.unknown.commits.contains(*id));
+        let leader = leader.and_then(|id| self.states.get(id.slot()));
         match leader {
             Some(leader) if leader.commit < Index(commit as u64) => Err(Some(Against::Leader(leader.server))),
             _ => Ok(()),

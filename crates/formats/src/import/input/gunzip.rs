@@ -1,26 +1,74 @@
 //! Unpacks gzip files (RFC 1952) piece by piece.
 
-use super::checksums::GZIP;
 use crate::i18n::{Said, say};
+use crate::import::checksums::GZIP;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
 
 /// How every gzip file begins.
-pub(super) const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
+pub(in crate::import) const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
 /// So much is unpacked at a time, in bytes.
 const PIECE: usize = 1 << 16;
 /// The longest header, in bytes: it can hold a file name and a comment.
-const HEADER_MAX: usize = 1 << 16;
+const HEADER_MAX: usize = 1 << 17;
+
+/// Takes the next unpacked bytes.
+type Out<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), Said>;
+
+/// Unpacks a file if it is packed, and passes it on if it is not.
+#[derive(Default)]
+pub(in crate::import) enum Unpacker {
+    #[default]
+    Empty,
+    /// Too few bytes have come to tell.
+    Begun(Vec<u8>),
+    Plain,
+    Packed(Gunzip),
+}
+
+impl Unpacker {
+    /// Takes the next bytes.
+    ///
+    /// # Errors
+    /// When they are damaged, or `out` fails.
+    pub(in crate::import) fn take(&mut self, piece: &[u8], out: Out) -> Result<(), Said> {
+        let begin = match self {
+            Unpacker::Plain => return out(piece),
+            Unpacker::Packed(gunzip) => return gunzip.take(piece, out),
+            Unpacker::Empty => piece.to_vec(),
+            Unpacker::Begun(begin) => [begin.as_slice(), piece].concat(),
+        };
+        if begin.len() < MAGIC.len() {
+            *self = Unpacker::Begun(begin);
+            return Ok(());
+        }
+        *self = if begin.starts_with(&MAGIC) { Unpacker::Packed(Gunzip::new()) } else { Unpacker::Plain };
+        self.take(&begin, out)
+    }
+
+    /// Ends the file. Returns what could not be unpacked, if anything.
+    ///
+    /// # Errors
+    /// When `out` fails.
+    pub(in crate::import) fn finish(self, out: Out) -> Result<Option<Said>, Said> {
+        match self {
+            Unpacker::Begun(begin) => out(&begin).map(|()| None),
+            Unpacker::Packed(gunzip) => Ok(gunzip.loss()),
+            Unpacker::Empty | Unpacker::Plain => Ok(None),
+        }
+    }
+}
 
 /// A gzip file on its way. One can hold several packed files, which count as one.
-pub(super) struct Gunzip {
+pub(in crate::import) struct Gunzip {
     stage: Stage,
     state: Box<InflateState>,
     /// What has come and was not yet used.
     waiting: Vec<u8>,
     crc: u32,
     length: u32,
-    members: u32,
+    /// Bytes other than zeros stood between two members, or after the last.
+    stray: bool,
 }
 
 enum Stage {
@@ -30,46 +78,38 @@ enum Stage {
 }
 
 impl Gunzip {
-    pub(super) fn new() -> Gunzip {
+    fn new() -> Gunzip {
         let state = InflateState::new_boxed(DataFormat::Raw);
-        Gunzip { stage: Stage::Header, state, waiting: Vec::new(), crc: 0, length: 0, members: 0 }
+        Gunzip { stage: Stage::Header, state, waiting: Vec::new(), crc: 0, length: 0, stray: false }
     }
 
     /// Takes the next bytes, and hands on what they unpack to.
     ///
     /// # Errors
     /// When they are damaged, or the taker fails.
-    pub(super) fn take(
-        &mut self,
-        piece: &[u8],
-        out: &mut dyn FnMut(&[u8]) -> Result<(), Said>,
-    ) -> Result<(), Said> {
+    fn take(&mut self, piece: &[u8], out: Out) -> Result<(), Said> {
         self.waiting.extend_from_slice(piece);
         while self.step(out)? {}
         Ok(())
     }
 
-    /// Everything has come.
-    ///
-    /// # Errors
-    /// When the end is missing.
-    pub(super) fn finish(&self) -> Result<(), Said> {
-        if matches!(self.stage, Stage::Header) && self.members > 0 {
-            Ok(())
-        } else {
-            Err(say!("foreign-gzip-cut-off"))
+    /// What was not unpacked, now that everything has come.
+    fn loss(&self) -> Option<Said> {
+        if !matches!(self.stage, Stage::Header) || !self.waiting.is_empty() {
+            return Some(say!("foreign-gzip-cut-off"));
         }
+        self.stray.then(|| say!("foreign-gzip-stray"))
     }
 
     /// Goes as far as one stage does; whether it is worth going on.
-    fn step(&mut self, out: &mut dyn FnMut(&[u8]) -> Result<(), Said>) -> Result<bool, Said> {
+    fn step(&mut self, out: Out) -> Result<bool, Said> {
+        let begins_member = |rest: &[u8]| MAGIC.starts_with(&rest[..rest.len().min(MAGIC.len())]);
         match self.stage {
-            // What follows the last packed file is filled up with anything.
-            Stage::Header
-                if self.members > 0 && !MAGIC.starts_with(&self.waiting[..self.waiting.len().min(3)]) =>
-            {
-                self.waiting.clear();
-                Ok(false)
+            Stage::Header if !begins_member(&self.waiting) => {
+                let all = self.waiting.len();
+                let next = (0..all).find(|at| begins_member(&self.waiting[*at..])).unwrap_or(all);
+                self.stray |= self.waiting.drain(..next).any(|byte| byte != 0);
+                Ok(true)
             }
             Stage::Header => {
                 let Some(length) = header(&self.waiting) else {
@@ -90,14 +130,13 @@ impl Gunzip {
                     return Err(say!("foreign-gzip-damaged"));
                 }
                 self.waiting.drain(..8);
-                self.members += 1;
                 self.stage = Stage::Header;
                 Ok(!self.waiting.is_empty())
             }
         }
     }
 
-    fn inflate(&mut self, out: &mut dyn FnMut(&[u8]) -> Result<(), Said>) -> Result<bool, Said> {
+    fn inflate(&mut self, out: Out) -> Result<bool, Said> {
         let mut unpacked = vec![0; PIECE];
         let mut used = 0;
         let ended = loop {

@@ -1,0 +1,101 @@
+//! The servers of the model while a run is put together, and the gestures so far.
+
+use super::gesture::{Ask, Gesture};
+use super::local::Local;
+use super::model::Model;
+use crate::raft::{Index, Message, RoleName, Rules, ServerId, Term};
+use crate::sim::notation::Shorthand;
+
+const RULES: Rules = Rules::ALL_ON;
+
+pub(super) struct Steps {
+    pub(super) servers: Vec<Local>,
+    pub(super) done: Vec<Gesture>,
+}
+
+impl Steps {
+    /// Servers that have never run.
+    pub(super) fn new(servers: usize) -> Steps {
+        Steps { servers: Model::new(servers as u8).servers, done: Vec::new() }
+    }
+
+    pub(super) fn state(&self, server: ServerId) -> Shorthand {
+        let (role, term, commit) = (Some(self.role(server)), self.term(server), Index(self.commit(server)));
+        Shorthand { server, role, term, covered: 0, entries: self.log(server), commit }
+    }
+
+    pub(super) fn log(&self, id: ServerId) -> Vec<Term> {
+        self.servers[id.slot()].node.log().iter().map(|entry| entry.term).collect()
+    }
+
+    pub(super) fn role(&self, id: ServerId) -> RoleName {
+        self.servers[id.slot()].node.role().name()
+    }
+
+    pub(super) fn term(&self, id: ServerId) -> Term {
+        self.servers[id.slot()].node.term()
+    }
+
+    pub(super) fn commit(&self, id: ServerId) -> u64 {
+        self.servers[id.slot()].node.commit().0
+    }
+
+    pub(super) fn restart(&mut self, id: ServerId) {
+        self.servers[id.slot()] = self.servers[id.slot()].restart(RULES);
+        self.done.push(Gesture::Restart(id));
+    }
+
+    /// Times out until it is in that term.
+    pub(super) fn stand(&mut self, id: ServerId, term: Term) {
+        while self.term(id) < term && self.role(id) != RoleName::Leader {
+            self.servers[id.slot()] = self.servers[id.slot()].time_out(RULES).0;
+            self.done.push(Gesture::Timeout(id));
+        }
+    }
+
+    pub(super) fn request(&mut self, leader: ServerId) {
+        self.servers[leader.slot()] = self.servers[leader.slot()].request(0, RULES).0;
+        self.done.push(Gesture::Request(leader, 0));
+    }
+
+    fn arrives(&mut self, message: Message) -> Option<Message> {
+        let (from, to) = (message.from, message.to);
+        let (after, sent) = self.servers[to.slot()].receive(message, RULES);
+        self.servers[to.slot()] = after;
+        sent.into_iter().find(|reply| reply.to == from && !reply.is_request())
+    }
+
+    /// A request and its reply.
+    pub(super) fn ask(&mut self, from: ServerId, to: ServerId) {
+        let Some(request) = self.servers[from.slot()].node.rpc_for(to) else { return };
+        if let Some(reply) = self.arrives(request) {
+            self.arrives(reply);
+        }
+        self.done.push(Gesture::Rpc(Ask::all(from, to)));
+    }
+
+    /// Gives a server the leader's log. Where the leader is not to hear of it, the last reply stays on its way.
+    pub(super) fn give(&mut self, leader: ServerId, to: ServerId, hears: bool) -> Option<()> {
+        let log = self.log(leader);
+        // Each refusal brings nextIndex back by one.
+        for _ in 0..=log.len() + 1 {
+            if self.log(to) == log && !hears {
+                return Some(());
+            }
+            let before = self.servers.clone();
+            let request = self.servers[leader.slot()].node.rpc_for(to)?;
+            let reply = self.arrives(request)?;
+            let has = self.log(to) == log;
+            if has && !hears {
+                self.done.push(Gesture::HoldReply(Ask::all(leader, to)));
+                return Some(());
+            }
+            self.servers = before;
+            self.ask(leader, to);
+            if has && reply.term == self.term(leader) {
+                return Some(());
+            }
+        }
+        None
+    }
+}

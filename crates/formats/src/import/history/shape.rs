@@ -1,0 +1,144 @@
+//! What the values of a Jepsen history are made of. A pair can be a key with its value, a version with its value, or itself a value,
+//! and only the whole history shows which.
+
+use super::edn::{Value, plain};
+use crate::check::history::{Answer, Done, Operation};
+use crate::i18n::say;
+use crate::kv::{Op, Output};
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+/// How invocations wrap their values.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Shape {
+    /// `[key value]`, as in a test of independent keys.
+    pub(super) keyed: bool,
+    /// `[version value]`, with nil as the version until the operation completes, as in Jepsen's test of etcd.
+    pub(super) versioned: bool,
+}
+
+/// Finds the shape from all invocations.
+#[derive(Default)]
+pub(super) struct Survey {
+    with_key: usize,
+    without_key: usize,
+    /// The writes, and how many of them have nil before their value: outside a key, and within one.
+    writes: usize,
+    versioned: [usize; 2],
+}
+
+impl Survey {
+    pub(super) fn see(&mut self, f: &str, value: &Value) {
+        let inner = split_key(f, value).filter(|(key, _)| *key != Value::Nil).map(|(_, inner)| inner);
+        *(if inner.is_some() { &mut self.with_key } else { &mut self.without_key }) += 1;
+        if !matches!(f, "read" | "get") {
+            // `[nil 1]` is a `cas` that expects nothing.
+            let is_versioned = |value: &Value| matches!(value.pair(), Some((Value::Nil, rest)) if f != "cas" || rest.pair().is_some());
+            self.writes += 1;
+            self.versioned[0] += usize::from(is_versioned(value));
+            self.versioned[1] += usize::from(inner.as_ref().is_some_and(is_versioned));
+        }
+    }
+
+    pub(super) fn shape(&self) -> Shape {
+        let keyed = self.with_key > 0 && self.without_key == 0;
+        Shape { keyed, versioned: self.writes > 0 && self.versioned[usize::from(keyed)] == self.writes }
+    }
+
+    /// Whether some values are pairs that are not taken for a key and its value.
+    pub(super) fn is_mixed(&self) -> bool {
+        self.with_key > 0 && self.without_key > 0
+    }
+}
+
+/// A key and its value, if the value of an operation can be that. A `cas` may also be `[key expected new]`.
+pub(super) fn split_key<'a>(f: &str, value: &Value<'a>) -> Option<(Value<'a>, Value<'a>)> {
+    let Value::List(values) = value else { return None };
+    match &values[..] {
+        [key, rest @ ..] if f == "cas" && rest.len() == 2 => Some((key.clone(), Value::List(rest.into()))),
+        [key, value] if f != "cas" || value.pair().is_some() => Some((key.clone(), value.clone())),
+        _ => None,
+    }
+}
+
+/// The key of an operation, and the values that it writes, expects and reads.
+fn texts(operation: &mut Operation) -> (Option<&mut String>, Vec<&mut String>) {
+    let (key, mut values) = match &mut operation.op {
+        Op::Put { key, value } | Op::Append { key, value } => (Some(key), vec![value]),
+        Op::Cas { key, expect, value } => (Some(key), expect.iter_mut().chain([value]).collect()),
+        Op::Get { key } | Op::Delete { key } => (Some(key), Vec::new()),
+        _ => (None, Vec::new()),
+    };
+    if let Some(Done {
+        answer: Answer::Output(Output::Value(read) | Output::Cas { was: read, .. }), ..
+    }) = &mut operation.done
+    {
+        values.extend(read);
+    }
+    (key, values)
+}
+
+/// Writes canonical keys and values plainly, unless that would make two of them equal, as `1` and `"1"`. Appended values are texts.
+pub(super) fn spell_plainly(operations: &mut [Operation]) {
+    let appends = operations.iter().any(|operation| matches!(operation.op, Op::Append { .. }));
+    let (mut keys, mut values) = (Vec::new(), Vec::new());
+    for (key, own) in operations.iter_mut().map(texts) {
+        keys.extend(key);
+        values.extend(own);
+    }
+    for (all, is_forced) in [(keys, false), (values, appends)] {
+        let mut seen = HashMap::new();
+        if is_forced
+            || all.iter().all(|text| *seen.entry(plain(text)).or_insert(text.as_str()) == text.as_str())
+        {
+            all.into_iter().for_each(|text| *text = plain(text).into());
+        }
+    }
+}
+
+/// Makes versions part of the values, so that each write has to follow the one with the version before its own. `versions` has that of
+/// each completed operation. Returns the number of keys whose versions are not checked, because the version of a write is unknown.
+pub(super) fn check_versions(operations: &mut [Operation], versions: &HashMap<usize, i64>) -> usize {
+    let mut written: HashMap<String, BTreeMap<i64, String>> = HashMap::new();
+    let mut unchecked = HashSet::new();
+    for (at, operation) in operations.iter().enumerate() {
+        match (&operation.op, versions.get(&at)) {
+            (Op::Get { .. }, _) => {}
+            (Op::Put { key, value } | Op::Cas { key, value, .. }, Some(version)) => {
+                written.entry(key.clone()).or_default().insert(*version, value.clone());
+            }
+            (op, _) => unchecked.extend(op.key().map(String::from)),
+        }
+    }
+    let named = |value: &str, version: i64| {
+        String::from(say!("history-version-value", value, version = version.to_string()))
+    };
+    for (at, operation) in operations.iter_mut().enumerate() {
+        let key = operation.op.key().filter(|key| !unchecked.contains(*key)).map(String::from);
+        let (Some(key), Some(&version), Some(done)) = (key, versions.get(&at), &mut operation.done) else {
+            continue;
+        };
+        // What is older than every write is the initial value.
+        let Some(all) = written.get(&key).filter(|all| all.range(..=version).next().is_some()) else {
+            continue;
+        };
+        let before = all.range(..version).next_back();
+        let (expect, value) = match (&operation.op, before) {
+            (Op::Put { value, .. }, None) => {
+                operation.op = Op::Put { key, value: named(value, version) };
+                continue;
+            }
+            (Op::Put { value, .. }, Some((last, old))) => (Some(named(old, *last)), value),
+            (Op::Cas { expect: Some(old), value, .. }, Some((last, _))) => (Some(named(old, *last)), value),
+            (Op::Cas { expect, value, .. }, _) => (expect.clone(), value),
+            _ => {
+                if let Answer::Output(Output::Value(Some(read))) = &mut done.answer {
+                    *read = named(read, version);
+                }
+                continue;
+            }
+        };
+        done.answer = Output::Cas { swapped: true, was: expect.clone() }.into();
+        operation.op = Op::Cas { key, expect, value: named(value, version) };
+    }
+    unchecked.len()
+}

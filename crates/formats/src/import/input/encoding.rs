@@ -1,0 +1,157 @@
+//! Turns a text file into UTF-8 with `\n` as its line end, piece by piece.
+//!
+//! Bytes that are not valid UTF-8 pass through, and [`to_text`] reads them as Windows-1252. `encoding_rs` would add the tables of all
+//! other encodings to the page.
+
+use crate::i18n::{Said, say};
+use std::borrow::Cow;
+
+/// The number of bytes that decide the encoding.
+const SAMPLE: usize = 4096;
+/// The most NUL bytes before the text. A log that was truncated while its writer had it open begins with them.
+const NULS_MAX: usize = 256 << 20;
+
+/// How archives begin, with the offset of that mark.
+const ARCHIVES: [(&str, usize, &[u8]); 6] = [
+    ("zip", 0, b"PK\x03\x04"),
+    ("tar", 257, b"ustar"),
+    ("xz", 0, b"\xfd7zXZ"),
+    ("bzip2", 4, b"1AY&SY"),
+    ("zstd", 0, b"\x28\xb5\x2f\xfd"),
+    ("7z", 0, b"7z\xbc\xaf"),
+];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Encoding {
+    Bytes,
+    Utf16 { big_endian: bool },
+}
+
+#[derive(Default)]
+pub(in crate::import) struct Decoder {
+    encoding: Option<Encoding>,
+    /// The sample, or an incomplete UTF-16 character.
+    waiting: Vec<u8>,
+    nuls: usize,
+    /// Carriage returns whose meaning depends on the next byte.
+    returns: usize,
+}
+
+impl Decoder {
+    /// Appends the text of the next bytes to `out`.
+    ///
+    /// # Errors
+    /// When the file is no text.
+    pub(in crate::import) fn take(&mut self, mut piece: &[u8], out: &mut Vec<u8>) -> Result<(), Said> {
+        if self.encoding == Some(Encoding::Bytes) {
+            self.end_lines(piece, out);
+            return Ok(());
+        }
+        if self.encoding.is_none() && self.waiting.is_empty() {
+            let nuls = piece.iter().take_while(|byte| **byte == 0).count();
+            (self.nuls, piece) = (self.nuls + nuls, &piece[nuls..]);
+            if self.nuls > NULS_MAX {
+                return Err(say!("file-binary"));
+            }
+        }
+        self.waiting.extend_from_slice(piece);
+        if self.encoding.is_some() || self.waiting.len() >= SAMPLE { self.decode(out) } else { Ok(()) }
+    }
+
+    /// Appends the rest at the end of the file.
+    ///
+    /// # Errors
+    /// When the file is no text.
+    pub(in crate::import) fn finish(&mut self, out: &mut Vec<u8>) -> Result<(), Said> {
+        self.decode(out)?;
+        if self.waiting.len() == 1 {
+            // Big-endian text without a mark lost its first NUL, and was read as little-endian.
+            self.waiting.push(0);
+            self.decode(out)?;
+        }
+        out.extend(std::iter::repeat_n(b'\n', std::mem::take(&mut self.returns)));
+        Ok(())
+    }
+
+    fn decode(&mut self, out: &mut Vec<u8>) -> Result<(), Said> {
+        let mut bytes = std::mem::take(&mut self.waiting);
+        if self.encoding.is_none() {
+            let (encoding, mark) = detect(&bytes[..bytes.len().min(SAMPLE)])?;
+            self.encoding = Some(encoding);
+            bytes.drain(..mark);
+        }
+        if let Some(Encoding::Utf16 { big_endian }) = self.encoding {
+            let unit = if big_endian { u16::from_be_bytes } else { u16::from_le_bytes };
+            let mut units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
+            units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
+            self.waiting = bytes.split_off(2 * units.len());
+            bytes = String::from_utf16_lossy(&units).into_bytes();
+        }
+        self.end_lines(&bytes, out);
+        Ok(())
+    }
+
+    /// Copies bytes with `\n` for every kind of line end, and without the NULs that a crash leaves in a log.
+    fn end_lines(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
+        if self.returns == 0 && !bytes.contains(&b'\r') && !bytes.contains(&0) {
+            return out.extend_from_slice(bytes);
+        }
+        for &byte in bytes {
+            match byte {
+                0 => {}
+                b'\r' => self.returns += 1,
+                _ => {
+                    let returns = std::mem::take(&mut self.returns);
+                    out.extend(std::iter::repeat_n(b'\n', if byte == b'\n' { 0 } else { returns }));
+                    out.push(byte);
+                }
+            }
+        }
+    }
+}
+
+/// The encoding of a file that begins so, and the length of its byte-order mark.
+fn detect(sample: &[u8]) -> Result<(Encoding, usize), Said> {
+    let is_at = |at: usize, mark: &[u8]| sample.get(at..).is_some_and(|rest| rest.starts_with(mark));
+    if let Some((kind, ..)) = ARCHIVES.iter().find(|(_, at, mark)| is_at(*at, mark)) {
+        return Err(say!("file-archive", kind = *kind));
+    }
+    let nuls_from = |first: usize| sample.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
+    let is_control = |byte: &&u8| matches!(byte, 1..=6 | 0x0e..=0x1a | 0x1c..=0x1f);
+    let stretches_of_nuls = sample.windows(2).filter(|pair| pair[0] != 0 && pair[1] == 0).count();
+    match sample {
+        [0xef, 0xbb, 0xbf, ..] => Ok((Encoding::Bytes, 3)),
+        [0xff, 0xfe, ..] => Ok((Encoding::Utf16 { big_endian: false }, 2)),
+        [0xfe, 0xff, ..] => Ok((Encoding::Utf16 { big_endian: true }, 2)),
+        _ if nuls_from(0) == 0 && nuls_from(1) > sample.len() / 3 => {
+            Ok((Encoding::Utf16 { big_endian: false }, 0))
+        }
+        _ if stretches_of_nuls > 4 || sample.iter().filter(is_control).count() > sample.len() / 50 => {
+            Err(say!("file-binary"))
+        }
+        _ => Ok((Encoding::Bytes, 0)),
+    }
+}
+
+/// The characters 0x80 to 0x9f of Windows-1252. The others are those of Unicode.
+const WINDOWS_1252: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
+
+/// Reads bytes as UTF-8, and those that are not valid in it as Windows-1252.
+pub(in crate::import) fn to_text(bytes: &[u8]) -> Cow<'_, str> {
+    if let Ok(text) = std::str::from_utf8(bytes) {
+        return text.into();
+    }
+    let western = |byte: &u8| WINDOWS_1252.chars().nth(usize::from(byte & 0x7f)).unwrap_or(char::from(*byte));
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().map(western));
+    }
+    text.into()
+}
+
+/// Whether bytes that are not UTF-8 can be Windows-1252. Western text has few letters beyond ASCII in a row; text in GBK, Shift JIS
+/// or Windows-1251 has many.
+pub(super) fn is_western(bytes: &[u8]) -> bool {
+    bytes.split(u8::is_ascii).all(|run| run.len() < 5 || std::str::from_utf8(run).is_ok())
+}

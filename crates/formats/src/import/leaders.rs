@@ -1,0 +1,96 @@
+//! Who leads which term, as far as it is told or follows from votes.
+
+use super::account::{Account, Fact, File, Last, Leader, Server, What};
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Leaders(BTreeMap<u64, Leader>);
+
+/// The votes for one candidate in one term.
+#[derive(Default)]
+struct Election<'a> {
+    voters: BTreeSet<Server>,
+    /// The configuration of each of them when it voted, where that is known.
+    configurations: BTreeMap<Server, &'a [Server]>,
+}
+
+impl Election<'_> {
+    /// Whether the votes are a majority of the candidate's configuration; without its file, of each voter's.
+    fn is_won(&self, candidate: Server) -> bool {
+        let is_majority =
+            |all: &&[Server]| all.iter().filter(|voter| self.voters.contains(voter)).count() > all.len() / 2;
+        match self.configurations.get(&candidate) {
+            Some(own) => is_majority(own),
+            None => !self.configurations.is_empty() && self.configurations.values().all(is_majority),
+        }
+    }
+}
+
+impl Leaders {
+    /// The first leader that is named for each term. A term for which none is named, as in the write-ahead logs of etcd, was led by
+    /// the candidate for whom a majority voted, if there are entries of that term.
+    pub(super) fn of<'a>(facts: impl Iterator<Item = &'a Fact> + Clone, files: &[File]) -> Leaders {
+        let mut leaders = BTreeMap::new();
+        for (at, fact) in facts.clone().enumerate() {
+            if let Some((term, server)) = fact.leader() {
+                leaders.entry(term).or_insert(Leader { server, fact: at, by_votes: false });
+            }
+        }
+        let elections = elections(facts.clone(), files);
+        let mut tried = BTreeSet::new();
+        for (at, fact) in facts.enumerate() {
+            let What::Entry { last: Last { term, .. }, .. } = fact.what else { continue };
+            if !leaders.contains_key(&term) && tried.insert(term) {
+                let mut candidates = elections.range((term, 0)..=(term, Server::MAX));
+                let winner = candidates.find(|((_, candidate), election)| election.is_won(*candidate));
+                leaders
+                    .extend(winner.map(|((_, server), _)| {
+                        (term, Leader { server: *server, fact: at, by_votes: true })
+                    }));
+            }
+        }
+        Leaders(leaders)
+    }
+
+    /// Whether that server leads that term.
+    pub(super) fn leads(&self, server: Server, term: u64) -> bool {
+        self.0.get(&term).is_some_and(|leader| leader.server == server)
+    }
+}
+
+/// The votes that are on the servers' disks, by term and candidate.
+fn elections<'a>(
+    facts: impl Iterator<Item = &'a Fact>,
+    files: &[File],
+) -> BTreeMap<(u64, Server), Election<'a>> {
+    let mut elections: BTreeMap<_, Election> = BTreeMap::new();
+    // Each server's configuration, and the file of its last fact.
+    let mut servers: BTreeMap<Server, (Option<&[Server]>, u32)> = BTreeMap::new();
+    for fact in facts.filter(|fact| files[fact.file as usize].system.is_a_log()) {
+        let (configuration, file) = servers.entry(fact.server).or_insert((None, fact.file));
+        if std::mem::replace(file, fact.file) != fact.file && files[fact.file as usize].follows_gap() {
+            *configuration = None;
+        }
+        match &fact.what {
+            What::Voters { voters } => *configuration = Some(voters),
+            What::Vote { term, candidate, .. } => {
+                let election = elections.entry((*term, *candidate)).or_default();
+                // Whoever asks for a vote has voted for itself (§5.2).
+                election.voters.extend([fact.server, *candidate]);
+                if let Some(configuration) = *configuration {
+                    election.configurations.entry(fact.server).or_insert(configuration);
+                }
+            }
+            _ => {}
+        }
+    }
+    elections
+}
+
+impl Account {
+    /// The leaders by term: the first that is named for each term, or shown by votes.
+    #[must_use]
+    pub fn leaders(&self) -> BTreeMap<u64, Leader> {
+        Leaders::of(self.facts.iter(), &self.files).0
+    }
+}

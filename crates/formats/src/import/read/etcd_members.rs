@@ -1,0 +1,116 @@
+//! The members of an etcd cluster, as its write-ahead log changes them.
+//!
+//! etcd commits every change, and decides only when it applies one whether it is valid: `ValidateConfigurationChange` in
+//! `server/etcdserver/api/membership/cluster.go`.
+
+use crate::import::draft::Draft;
+use crate::import::proto::{fields, numbers};
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// `ConfChangeType` in `raftpb/raft.proto`.
+const ADD: u64 = 0;
+const REMOVE: u64 = 1;
+const UPDATE: u64 = 2;
+const ADD_LEARNER: u64 = 3;
+
+/// A change of one member.
+#[derive(Clone, Debug)]
+pub(super) struct Change {
+    kind: u64,
+    id: u64,
+    member: Member,
+}
+
+/// What etcd puts into the context of a change.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct Member {
+    name: String,
+    #[serde(rename = "peerURLs")]
+    urls: Option<Vec<String>>,
+    #[serde(rename = "isPromote")]
+    is_promotion: bool,
+}
+
+impl Change {
+    /// The member that it makes a voter, if it is valid.
+    pub(super) fn adds(&self) -> Option<u64> {
+        (self.kind == ADD).then_some(self.id)
+    }
+
+    pub(super) fn removes(&self, id: u64) -> bool {
+        self.kind == REMOVE && self.id == id
+    }
+}
+
+/// The changes in an entry of that kind: `ConfChange` and `ConfChangeV2`. The first also has the member's name.
+pub(super) fn changes(kind: u64, body: &[u8], draft: &mut Draft) -> Box<[Change]> {
+    let with_key = |wanted| fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
+    match kind {
+        1 if let Some([_, kind, id]) = numbers(body) => {
+            let member = with_key(4).find_map(|(_, context)| serde_json::from_slice(context.bytes()).ok());
+            let member: Member = member.unwrap_or_default();
+            if !member.name.is_empty() {
+                let server = draft.server(&format!("{id:x}"));
+                draft.label(server, &member.name);
+            }
+            [Change { kind, id, member }].into()
+        }
+        2 => {
+            let all = with_key(2).filter_map(|(_, change)| numbers(change.bytes()));
+            all.map(|[kind, id]| Change { kind, id, member: Member::default() }).collect()
+        }
+        _ => Box::default(),
+    }
+}
+
+/// The voters in a snapshot record, which has them since 3.5: its field `conf_state`.
+pub(super) fn voters_of(snapshot: &[u8]) -> Option<Box<[u64]>> {
+    let (_, state) = fields(snapshot)?.into_iter().find(|(key, _)| *key == 3)?;
+    let voters = fields(state.bytes())?.into_iter().filter(|(key, _)| *key == 1).map(|(_, id)| id.number());
+    Some(voters.collect::<Box<[u64]>>()).filter(|voters| !voters.is_empty() && !voters.contains(&0))
+}
+
+#[derive(Default)]
+pub(super) struct Members {
+    /// Unknown where the log does not begin with the cluster, until a snapshot has them.
+    pub(super) voters: Option<BTreeSet<u64>>,
+    /// The peer URLs of the members whose addition was seen.
+    urls: BTreeMap<u64, Vec<String>>,
+    removed: BTreeSet<u64>,
+}
+
+impl Members {
+    /// Before the first entry of a cluster.
+    pub(super) fn none() -> Members {
+        Members { voters: Some(BTreeSet::new()), ..Members::default() }
+    }
+
+    pub(super) fn apply(&mut self, change: &Change) {
+        if self.refuses(change) {
+            return;
+        }
+        let Change { kind, id, member } = change;
+        if *kind == REMOVE {
+            self.urls.remove(id);
+            self.removed.insert(*id);
+        } else if let Some(urls) = &member.urls {
+            self.urls.insert(*id, urls.clone());
+        }
+        match (&mut self.voters, *kind) {
+            (Some(voters), ADD) => drop(voters.insert(*id)),
+            (Some(voters), REMOVE | ADD_LEARNER) => drop(voters.remove(id)),
+            _ => {}
+        }
+    }
+
+    fn refuses(&self, Change { kind, id, member }: &Change) -> bool {
+        let others = self.urls.iter().filter(|(other, _)| *other != id).flat_map(|(_, urls)| urls);
+        let url_is_taken = others.into_iter().any(|url| member.urls.iter().flatten().any(|own| own == url));
+        let is_new = matches!(*kind, ADD | ADD_LEARNER) && !member.is_promotion;
+        self.removed.contains(id)
+            || is_new && self.urls.contains_key(id)
+            || (is_new || *kind == UPDATE) && url_is_taken
+    }
+}

@@ -1,0 +1,273 @@
+//! The segments of a server's write-ahead log, read as one log: what a record means depends on the files before it.
+
+use super::etcd_members::{Change, Members};
+use crate::i18n::say;
+use crate::import::account::{Damage, Kind, Last, Server, What, missing_segment};
+use crate::import::draft::{Draft, StrandId};
+use crate::import::intake::Reading;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// One file of a write-ahead log.
+#[derive(Debug, Default)]
+pub(in crate::import) struct Segment {
+    /// The IDs of the member and of its cluster.
+    pub(super) member: Option<[u64; 2]>,
+    /// A segment begins with the checksum that the one before it ended with, and the first with 0.
+    pub(super) first_crc: u32,
+    pub(super) last_crc: u32,
+    /// Each with its offset.
+    pub(super) records: Vec<(u64, Record)>,
+}
+
+#[derive(Debug)]
+pub(super) enum Record {
+    Entry {
+        last: Last,
+        kind: Kind,
+        content: u64,
+        changes: Box<[Change]>,
+    },
+    State(HardState),
+    /// The last entry that it covers, and the voters then.
+    Snapshot(Last, Option<Box<[u64]>>),
+    /// A damaged record.
+    Skipped,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct HardState {
+    pub(super) term: u64,
+    pub(super) vote: u64,
+    pub(super) commit: u64,
+}
+
+impl Segment {
+    /// Grows from each segment to the next: all but the first begin with the state so far.
+    fn position(&self) -> Option<(u64, u64, Option<u64>)> {
+        let records = || self.records.iter().map(|(_, record)| record);
+        let state =
+            records().find_map(|record| if let Record::State(state) = record { Some(*state) } else { None });
+        let index = records()
+            .find_map(|record| if let Record::Entry { last, .. } = record { Some(last.index) } else { None });
+        // A segment without a state was cut off at its beginning, and so is the last.
+        let HardState { term, commit, .. } =
+            state.unwrap_or(HardState { term: u64::MAX, vote: 0, commit: 0 });
+        (self.first_crc != 0).then_some((term, commit, index.or(Some(u64::MAX))))
+    }
+}
+
+/// Turns the segments among these files into facts.
+pub(in crate::import) fn join_segments(readings: &mut [Reading]) {
+    let mut logs: BTreeMap<[u64; 2], Vec<(usize, Segment)>> = BTreeMap::new();
+    for (file, reading) in readings.iter_mut().enumerate() {
+        if let Some(segment @ Segment { member: Some(member), .. }) = reading.draft.segment.take() {
+            logs.entry(member).or_default().push((file, segment));
+        }
+    }
+    for ([id, cluster], mut segments) in logs {
+        segments.sort_by_cached_key(|(_, segment)| Reverse(segment.records.len()));
+        let mut longest: BTreeMap<u32, usize> = BTreeMap::new();
+        segments.retain(|(file, segment)| {
+            let original = *longest.entry(segment.first_crc).or_insert(*file);
+            if original != *file {
+                readings[*file].copy_of = Some(readings[original].name.clone());
+            }
+            original == *file
+        });
+        segments.sort_by_cached_key(|(_, segment)| segment.position());
+        let mut log = Log::new(id, &segments);
+        for (number, (file, segment)) in segments.iter().enumerate() {
+            let draft = &mut readings[*file].draft;
+            let own = server(id, draft);
+            let strand = draft.strand(Some(format!("{cluster:x}")), Some(own), number as i64);
+            log.read(segment, &mut Out { draft, strand, own });
+        }
+    }
+}
+
+fn server(id: u64, draft: &mut Draft) -> Server {
+    draft.server(&format!("{id:x}"))
+}
+
+/// Where the facts of a segment go.
+struct Out<'a> {
+    draft: &'a mut Draft,
+    strand: StrandId,
+    own: Server,
+}
+
+impl Out<'_> {
+    fn tell(&mut self, at: u64, what: What) {
+        self.draft.tell(self.strand, self.own, at, None, what);
+    }
+}
+
+/// A server's log up to some record.
+#[derive(Default)]
+struct Log<'a> {
+    id: u64,
+    /// The checksum at the end of the last segment.
+    crc: Option<u32>,
+    state: HardState,
+    /// The index of the last entry; unknown after a gap.
+    last: Option<u64>,
+    /// Entries whose state has not come yet, with their offsets.
+    waiting: Vec<&'a (u64, Record)>,
+    members: Members,
+    /// The changes since the voters were last taken from a snapshot, by index, and how many of them are applied.
+    changes: Vec<(u64, &'a Change)>,
+    applied: usize,
+    /// The index from which on no entry is missing.
+    complete_from: Option<u64>,
+    /// The voters in all snapshots, and all changes, by index. They show what later became of a change.
+    snapshots: BTreeMap<u64, &'a [u64]>,
+    all_changes: BTreeMap<u64, &'a [Change]>,
+}
+
+impl<'a> Log<'a> {
+    fn new(id: u64, segments: &'a [(usize, Segment)]) -> Log<'a> {
+        let mut log = Log { id, ..Log::default() };
+        for (_, record) in segments.iter().flat_map(|(_, segment)| &segment.records) {
+            match record {
+                Record::Snapshot(last, Some(voters)) => drop(log.snapshots.insert(last.index, voters)),
+                Record::Entry { last, changes, .. } if !changes.is_empty() => {
+                    drop(log.all_changes.insert(last.index, changes))
+                }
+                _ => {}
+            }
+        }
+        log
+    }
+
+    fn read(&mut self, segment: &'a Segment, out: &mut Out) {
+        match self.crc.replace(segment.last_crc) {
+            None if segment.first_crc == 0 => {
+                (self.members, self.last, self.complete_from) = (Members::none(), Some(0), Some(1))
+            }
+            Some(crc) if crc != segment.first_crc => {
+                out.draft.damage.insert(0, Damage { at: 0, what: missing_segment(), usual: true });
+                (self.members, self.last, self.complete_from) = (Members::default(), None, None);
+                (self.changes, self.applied) = (Vec::new(), 0);
+            }
+            _ => {}
+        }
+        for placed @ (at, record) in &segment.records {
+            match record {
+                Record::Entry { .. } | Record::Skipped => self.waiting.push(placed),
+                Record::State(state) => self.flush(*at, *state, out),
+                Record::Snapshot(last, voters) => {
+                    self.flush(*at, self.state, out);
+                    self.snapshot(*at, *last, voters.as_deref(), out);
+                }
+            }
+        }
+        self.flush(segment.records.last().map_or(0, |(at, _)| *at), self.state, out);
+    }
+
+    /// Tells the entries that wait, and the state that came after them.
+    ///
+    /// etcd writes new entries *before* the state in which it took them: `WAL.Save`. So a follower that replaces entries for a new
+    /// leader seems to do it in the old term, in which it may have led itself.
+    fn flush(&mut self, at: u64, state: HardState, out: &mut Out) {
+        let (old, term) = (std::mem::replace(&mut self.state, state), state.term);
+        let mut entered = term == old.term;
+        for (place, record) in std::mem::take(&mut self.waiting) {
+            let Record::Entry { last, kind, content, changes } = record else {
+                // That an entry is missing after a damaged record is no news.
+                self.last = None;
+                continue;
+            };
+            if !entered && (self.last.is_some_and(|own| last.index <= own) || last.term > old.term) {
+                entered = true;
+                out.tell(at, What::Term { term });
+            }
+            self.entry(*place, last.index, changes, out);
+            out.tell(*place, What::Entry { last: *last, kind: *kind, content: *content });
+        }
+        if !entered {
+            out.tell(at, What::Term { term });
+        }
+        if state.vote != 0 && (term, state.vote) != (old.term, old.vote) {
+            let candidate = server(state.vote, out.draft);
+            out.tell(at, What::Vote { term, candidate, logs: None });
+        }
+        // After a gap, a commitIndex refers to entries that no file has.
+        if state.commit != old.commit && self.last.is_some() {
+            out.tell(at, What::Commit { index: state.commit });
+            self.configure(at, state.commit, out);
+        }
+    }
+
+    fn entry(&mut self, at: u64, index: u64, changes: &'a [Change], out: &mut Out) {
+        if let Some(from) =
+            self.last.map(|last| last.saturating_add(1)).filter(|next| *next < index && *next > 1)
+        {
+            out.draft
+                .damaged(at, say!("foreign-missing-entries", count = index - from, from, to = index - 1));
+        }
+        self.last = Some(index);
+        self.complete_from.get_or_insert(index);
+        self.changes.truncate(self.changes.partition_point(|(other, _)| *other < index).max(self.applied));
+        self.changes.extend(changes.iter().map(|change| (index, change)));
+    }
+
+    fn snapshot(&mut self, at: u64, last: Last, voters: Option<&[u64]>, out: &mut Out) {
+        if last.index == 0 {
+            return;
+        }
+        out.tell(at, What::Snapshot { last });
+        // It comes from the leader, in the place of entries that this log never had.
+        let is_received = self.last.is_some_and(|own| own < last.index);
+        if is_received {
+            (self.members, self.last) = (Members::default(), Some(last.index));
+            self.complete_from = Some(last.index.saturating_add(1));
+            (self.changes, self.applied) = (Vec::new(), 0);
+        }
+        let has_the_rest = self.complete_from.is_some_and(|first| first <= last.index.saturating_add(1));
+        let is_news = self.members.voters.is_none() && has_the_rest;
+        if let Some(voters) = voters.filter(|_| is_news) {
+            self.changes.retain(|(index, _)| *index > last.index);
+            (self.members, self.applied) = (Members::default(), 0);
+            self.members.voters = Some(voters.iter().copied().collect());
+            self.configure(at, self.state.commit, out);
+            self.tell_voters(at, out);
+        }
+    }
+
+    /// Applies the changes that are committed.
+    fn configure(&mut self, at: u64, commit: u64, out: &mut Out) {
+        let votes = |log: &Log| log.members.voters.as_ref().is_some_and(|voters| voters.contains(&log.id));
+        let (voted, before) = (votes(self), self.applied);
+        while let Some((index, change)) = self.changes.get(self.applied).filter(|(index, _)| *index <= commit)
+        {
+            if !self.was_refused(*index, change) {
+                self.members.apply(change);
+            }
+            self.applied += 1;
+        }
+        if self.applied > before {
+            self.tell_voters(at, out);
+        }
+        // etcd never demotes a voter: it removes it.
+        if voted && !votes(self) {
+            out.tell(at, What::Left);
+        }
+    }
+
+    /// Whether the next snapshot lacks a voter that this change adds, although nothing has removed it.
+    fn was_refused(&self, index: u64, change: &Change) -> bool {
+        let (Some(id), Some((upto, voters))) = (change.adds(), self.snapshots.range(index..).next()) else {
+            return false;
+        };
+        let mut since = self.all_changes.range(index..=*upto).flat_map(|(_, changes)| *changes);
+        !voters.contains(&id) && !since.any(|change| change.removes(id))
+    }
+
+    fn tell_voters(&self, at: u64, out: &mut Out) {
+        if let Some(voters) = &self.members.voters {
+            let voters = voters.iter().map(|id| server(*id, out.draft)).collect();
+            out.draft.voters(out.strand, at, None, voters);
+        }
+    }
+}

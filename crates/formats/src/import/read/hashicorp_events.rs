@@ -1,0 +1,178 @@
+//! The lines of hashicorp/raft about elections and members, as text or as JSON.
+//!
+//! The sentences are those of `raft.go` and `api.go` in hashicorp/raft. Since 1.1.2 they have named fields, as hashicorp/go-hclog
+//! writes them; before, the values stand in the sentence.
+
+use super::lines::parts;
+use super::server_log::{Record, origin, split_json};
+use crate::import::clock::{self, moment};
+use serde::Deserialize;
+use serde_json::{Map, Value};
+
+/// A line that matters.
+pub(super) struct Event {
+    pub(super) line: u64,
+    pub(super) at_us: Option<i64>,
+    /// The host, container or pod that a collector has named, or else nothing.
+    pub(super) origin: String,
+    /// The program, where the name of the logger shows it. Vault, Nomad and Consul often share a host and its journal.
+    pub(super) product: Option<&'static str>,
+    /// The writer's address. Only changes of role have it, and not in JSON.
+    pub(super) address: Option<String>,
+    pub(super) kind: EventKind,
+}
+
+pub(super) enum EventKind {
+    /// The server starts, with these voters if it has a configuration.
+    Start(Vec<String>),
+    Follower,
+    /// It tries to win this term. Since 1.7 a PreVote comes first, so it may never enter the term.
+    Candidate(Option<u64>),
+    Leader,
+    /// It has entered this term as a candidate. At DEBUG level it gives its ID.
+    Stands(u64, Option<String>),
+    Vote(u64, String),
+    /// It has won; the term is there since 1.3.10.
+    Won(Option<u64>),
+    /// As the leader, it changes the voters to these.
+    Voters(Vec<String>),
+}
+
+/// A line taken apart.
+pub(super) struct Line<'a> {
+    prefix: &'a str,
+    logger: String,
+    at_us: Option<i64>,
+    sentence: String,
+    fields: Vec<(String, String)>,
+}
+
+/// What stands before the level of a text line, the logger, and the rest:
+/// `2026-12-18T18:45:24.741Z [INFO]  storage.raft: election won: term=2`, or rqlite's `[raft] 2026/12/18 18:45:24 [INFO] election won`.
+pub(super) fn split_text(line: &str) -> Option<(&str, &str, &str)> {
+    let levels = ["[INFO]", "[DEBUG]", "[WARN]", "[ERROR]", "[ERR]", "[TRACE]"];
+    let (prefix, rest) =
+        levels.iter().filter_map(|level| line.split_once(level)).min_by_key(|(prefix, _)| prefix.len())?;
+    let rest = rest.trim();
+    match rest.split_once(": ") {
+        Some((logger, rest)) if is_raft(logger) => Some((prefix, logger, rest)),
+        _ => prefix.contains("[raft] ").then_some((prefix, "raft", rest)),
+    }
+}
+
+fn is_raft(logger: &str) -> bool {
+    logger == "raft" || logger.ends_with(".raft") && !logger.contains(' ')
+}
+
+/// The sentences up to 1.1.1, each with its later form.
+fn reworded(text: &str) -> Option<String> {
+    Some(if let Some([node, role, rest]) = parts(text, "Node at {} entering {} state{}") {
+        let term = rest.strip_prefix(" in term ").map(|term| format!(" term={term}")).unwrap_or_default();
+        format!("entering {} state: node=\"Node at {node}\"{term}", role.to_lowercase())
+    } else if let Some([from, term, tally]) = parts(text, "Vote granted from {} in term {}. Tally: {}") {
+        format!("vote granted: from={from} term={term} tally={tally}")
+    } else if let Some([index, servers]) = parts(text, "Initial configuration (index={}): {}") {
+        format!("initial configuration: index={index} servers=\"{servers}\"")
+    } else if let Some([_, servers]) = parts(text, "Updating configuration with {}) to {}") {
+        format!("updating configuration: servers=\"{servers}\"")
+    } else {
+        format!("election won: tally={}", text.strip_prefix("Election won. Tally: ")?)
+    })
+}
+
+impl<'a> Line<'a> {
+    pub(super) fn of(record: Record<'a>) -> Option<Line<'a>> {
+        if record.text.contains("\"@message\"") { Line::of_json(record.text) } else { Line::of_text(record) }
+    }
+
+    fn of_text(record: Record<'a>) -> Option<Line<'a>> {
+        let (prefix, logger, text) = split_text(record.text)?;
+        let reworded = reworded(text);
+        let text = reworded.as_deref().unwrap_or(text);
+        // The fields begin with the first name before an equals sign.
+        let names_at = text
+            .find('=')
+            .map_or(text.len(), |equals| text[..equals].rfind(' ').map_or(0, |space| space + 1));
+        let (sentence, mut rest) = text.split_at(names_at);
+        let mut fields = Vec::new();
+        while let Some((name, value)) = rest.split_once('=') {
+            let ended = match value.strip_prefix('"') {
+                Some(quoted) => quoted.split_once('"'),
+                None => value.split_once(' ').or((!record.is_open).then_some((value, ""))),
+            };
+            let Some((value, after)) = ended else { break };
+            fields.push((name.trim().into(), value.into()));
+            rest = after;
+        }
+        let sentence = sentence.trim().trim_end_matches(':').into();
+        Some(Line { prefix, logger: logger.into(), at_us: clock::last(prefix), sentence, fields })
+    }
+
+    fn of_json(line: &'a str) -> Option<Line<'a>> {
+        let (prefix, json) = split_json(line)?;
+        let line = Map::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()?;
+        let text = |name: &str| line.get(name).and_then(Value::as_str);
+        let logger = text("@module").filter(|logger| is_raft(logger))?.into();
+        let field = |(name, value): (&String, &Value)| {
+            (name.clone(), value.as_str().map_or_else(|| value.to_string(), String::from))
+        };
+        let (at_us, sentence) = (text("@timestamp").and_then(moment), text("@message")?.into());
+        Some(Line { prefix, logger, at_us, sentence, fields: line.iter().map(field).collect() })
+    }
+
+    fn field(&self, name: &str) -> Option<&str> {
+        self.fields.iter().find(|(other, _)| other == name).map(|(_, value)| value.as_str())
+    }
+
+    /// The members in the line's configuration: suffrage, ID and address.
+    fn members(&self) -> Option<impl Iterator<Item = [&str; 3]>> {
+        let list = self.field("servers").filter(|list| list.ends_with(']'))?;
+        Some(list.split('{').filter_map(|member| parts(member, "Suffrage:{} ID:{} Address:{}}")))
+    }
+
+    fn voters(&self) -> Option<Vec<String>> {
+        Some(
+            self.members()?
+                .filter(|[suffrage, ..]| *suffrage == "Voter")
+                .map(|[_, id, _]| id.into())
+                .collect(),
+        )
+    }
+
+    /// The IDs that the line gives addresses for.
+    pub(super) fn addresses(&self) -> Vec<(&str, &str)> {
+        let named =
+            [("from", "address"), ("leader-id", "leader-address"), ("last-leader-id", "last-leader-addr")];
+        let named = named.iter().filter_map(|(id, address)| self.field(id).zip(self.field(address)));
+        let peers = ["peer", "target"].iter().filter_map(|name| parts(self.field(name)?, "{{} {} {}}"));
+        let members = peers.chain(self.members().into_iter().flatten()).map(|[_, id, address]| (id, address));
+        named.chain(members).filter(|(id, address)| !id.is_empty() && !address.is_empty()).collect()
+    }
+
+    /// What the line says, if that matters. A refused vote does not: its line has no term.
+    pub(super) fn event(&self, line: u64) -> Option<Event> {
+        let term = self.field("term").and_then(|term| term.parse().ok());
+        let kind = match self.sentence.as_str() {
+            "initial configuration" => EventKind::Start(self.voters()?),
+            "updating configuration" => EventKind::Voters(self.voters()?),
+            "entering follower state" => EventKind::Follower,
+            "entering candidate state" => EventKind::Candidate(term),
+            "entering leader state" => EventKind::Leader,
+            "pre-vote successful, starting election" => EventKind::Stands(term?, None),
+            "voting for self" => EventKind::Stands(term?, self.field("id").map(String::from)),
+            "vote granted" => EventKind::Vote(term?, self.field("from")?.into()),
+            "election won" => EventKind::Won(term),
+            _ => return None,
+        };
+        let node = ["node", "follower", "leader"].into_iter().find_map(|name| self.field(name));
+        if node.is_none() && self.sentence.starts_with("entering") {
+            // Cut off before the writer's name.
+            return None;
+        }
+        let address = node.and_then(|node| parts(node, "Node at {} [")).map(|[address]| address.into());
+        let products = [("nomad", "Nomad"), ("agent.", "Consul"), ("storage.", "Vault"), ("ha.", "Vault")];
+        let product =
+            products.iter().find(|(begin, _)| self.logger.starts_with(begin)).map(|(_, name)| *name);
+        Some(Event { line, at_us: self.at_us, origin: origin(self.prefix), product, address, kind })
+    }
+}

@@ -1,0 +1,220 @@
+//! What happens to a server's log on its way to a reader: collectors wrap its lines in JSON or put a prefix before them, join it
+//! with the logs of other servers, and show the newest line first.
+
+use super::Reader;
+use super::lines::{LineReader, Lines, without_colours};
+use crate::import::account::{Server, System};
+use crate::import::clock;
+use crate::import::draft::{Draft, Left, StrandId};
+use serde_json::Value;
+use std::borrow::Cow;
+use std::collections::HashMap;
+
+/// The fields in which Docker, journald, Loki, Elastic and Google Cloud keep the original line.
+const WRAPPERS: [&str; 5] = ["\"log\"", "\"MESSAGE\"", "\"line\"", "\"message\"", "\"textPayload\""];
+/// The fields in which they say whose line it is.
+const ORIGINS: [&str; 8] = [
+    "/CONTAINER_NAME",
+    "/_HOSTNAME",
+    "/_SYSTEMD_UNIT",
+    "/container_name",
+    "/kubernetes/pod_name",
+    "/labels/pod",
+    "/host/name",
+    "/resource/labels/pod_name",
+];
+/// The most bytes about Raft that are kept of a log whose newest line is first.
+const REVERSED_MAX: usize = 128 << 20;
+/// A time that is this much before the previous one begins another file, in microseconds.
+pub(super) const JUMP_US: i64 = 1_000_000;
+
+/// A line of a log.
+#[derive(Clone, Copy)]
+pub(super) struct Record<'a> {
+    /// Without a wrapper, but with any prefix.
+    pub(super) text: &'a str,
+    pub(super) line: u64,
+    /// Whether its end may be missing.
+    pub(super) is_open: bool,
+}
+
+/// Reads the log of a kind of server, oldest line first.
+pub(super) trait LogReader: Default {
+    /// Whether this system wrote a line that may matter. It has to be fast, since it sees every line.
+    fn is_own(line: &str) -> bool;
+
+    /// Reads a line that passed [`LogReader::is_own`].
+    fn record(&mut self, record: Record, draft: &mut Draft);
+
+    /// There are no more lines.
+    fn end(&mut self, _draft: &mut Draft) {}
+}
+
+pub(super) struct ServerLog<R> {
+    reader: R,
+    /// The lines that wait for the end of the file, if the newest is first.
+    reversed: Option<Vec<(u64, Box<str>)>>,
+    reversed_bytes: usize,
+}
+
+impl<R: LogReader> ServerLog<R> {
+    /// The reader for a log that begins so.
+    pub(super) fn reader(head: &str) -> Lines<ServerLog<R>> {
+        let reversed = is_reversed(&lines_of(head)).then(Vec::new);
+        Lines::new(ServerLog { reader: R::default(), reversed, reversed_bytes: 0 })
+    }
+
+    fn take(&mut self, text: &str, line: u64, is_open: bool, draft: &mut Draft) {
+        // What is left between the members of a JSON array.
+        if text.trim_matches([' ', ']']).is_empty() {
+            return;
+        }
+        let text = unwrapped(text);
+        match &mut self.reversed {
+            _ if !R::is_own(&text) => draft.left_out(Left::Lines),
+            None => self.reader.record(Record { text: &text, line, is_open }, draft),
+            Some(_) if self.reversed_bytes > REVERSED_MAX => draft.left_out(Left::Surplus),
+            // No earlier line can show whether its last number is whole.
+            Some(_) if is_open && !text.ends_with('}') => draft.left_out(Left::Details),
+            Some(lines) => {
+                self.reversed_bytes += text.len();
+                lines.push((line, text.into()));
+            }
+        }
+    }
+}
+
+impl<R: LogReader> LineReader for ServerLog<R> {
+    const JSON: bool = true;
+
+    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+        self.take(line, number, false, draft);
+    }
+
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+        self.take(line, number, true, draft);
+    }
+
+    fn end(&mut self, draft: &mut Draft) {
+        for (line, text) in self.reversed.take().into_iter().flatten().rev() {
+            self.reader.record(Record { text: &text, line, is_open: false }, draft);
+        }
+        self.reader.end(draft);
+    }
+}
+
+impl LineReader for Vec<String> {
+    const JSON: bool = true;
+
+    fn line(&mut self, line: &str, _: u64, _: &mut Draft) {
+        self.push(unwrapped(line).into());
+    }
+}
+
+/// The lines of the head of a log, unwrapped.
+pub(super) fn lines_of(head: &str) -> Vec<String> {
+    let mut lines = Lines::new(Vec::new());
+    lines.read(head.as_bytes(), true, &mut Draft::new(System::EtcdLog));
+    lines.reader
+}
+
+/// Whether times mostly fall from line to line. In logs that were joined, they fall only where the next one begins.
+fn is_reversed(lines: &[String]) -> bool {
+    let seconds = |line: &str| {
+        let number = line.split_once("\"ts\":")?.1.split([',', '}']).next()?;
+        number.trim().parse::<f64>().ok().map(|seconds| (seconds * 1e6) as i64)
+    };
+    let times: Vec<i64> =
+        lines.iter().filter_map(|line| seconds(line).or_else(|| clock::first(line))).collect();
+    let count = |is: fn(&i64, &i64) -> bool| times.windows(2).filter(|pair| is(&pair[0], &pair[1])).count();
+    count(i64::gt) > count(i64::lt)
+}
+
+/// The line that a collector has wrapped in JSON, with its origin as a prefix; any other line as it is.
+fn unwrapped(line: &str) -> Cow<'_, str> {
+    let is_original = || line.contains("\"msg\"") || line.contains("\"@message\"");
+    if !line.trim_start().starts_with('{')
+        || is_original()
+        || !WRAPPERS.iter().any(|name| line.contains(name))
+    {
+        return line.into();
+    }
+    let Ok(wrapper) = serde_json::from_str::<Value>(line) else { return line.into() };
+    let inner = match WRAPPERS.iter().find_map(|name| wrapper.get(name.trim_matches('"'))) {
+        Some(Value::String(text)) => text.clone(),
+        // journald writes a line with colour codes as its bytes.
+        Some(Value::Array(bytes)) => {
+            bytes.iter().filter_map(|byte| char::from_u32(byte.as_u64()? as u32)).collect()
+        }
+        _ => return line.into(),
+    };
+    let origin: Vec<&str> = ORIGINS.iter().filter_map(|path| wrapper.pointer(path)?.as_str()).collect();
+    format!("{} | {}", origin.join(" "), without_colours(inner.trim_end())).into()
+}
+
+/// What stands before the JSON object in a line, and the object.
+pub(super) fn split_json(line: &str) -> Option<(&str, &str)> {
+    let (at, _) = line.match_indices('{').find(|(at, _)| line[at + 1..].trim_start().starts_with('"'))?;
+    Some(line.split_at(at))
+}
+
+/// The words of a prefix that stay the same for one server: its host, container or pod, without times and process IDs.
+pub(super) fn origin(prefix: &str) -> String {
+    const NOISE: &str =
+        "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun UTC stdout stderr F";
+    let words = prefix.split(|letter: char| letter.is_whitespace() || "[]|>".contains(letter));
+    let is_name = |word: &&str| {
+        word.contains(|letter: char| letter.is_alphabetic() && !matches!(letter, 'T' | 'Z'))
+            && !NOISE.split(' ').any(|noise| noise == *word)
+    };
+    // `grep` puts a colon after the name of the file, and after the number of the line.
+    words.flat_map(|word| word.split(':')).filter(is_name).collect::<Vec<_>>().join(" ")
+}
+
+/// The strand of each server that writes in a file.
+#[derive(Default)]
+pub(super) struct Strands(HashMap<(Server, Option<String>), (StrandId, Option<i64>)>);
+
+impl Strands {
+    /// The strand for a server's line at that time. Where time jumps back, rotated files were joined newest first, so a new strand
+    /// begins; `together` puts the strands in order.
+    pub(super) fn of(
+        &mut self,
+        own: Server,
+        cluster: Option<&str>,
+        at_us: Option<i64>,
+        draft: &mut Draft,
+    ) -> StrandId {
+        let key = (own, cluster.map(String::from));
+        let known = self.0.get(&key).copied();
+        let jumps = |before: Option<i64>| {
+            at_us.zip(before).is_some_and(|(now, before)| now < before.saturating_sub(JUMP_US))
+        };
+        let strand = match known {
+            Some((strand, before)) if !jumps(before) || !draft.has_spare_strands() => strand,
+            _ => draft.strand(key.1.clone(), Some(own), at_us.unwrap_or_default()),
+        };
+        self.0.insert(key, (strand, at_us));
+        strand
+    }
+}
+
+/// The names that servers state in one line, and claim with their IDs in a later one.
+#[derive(Default)]
+pub(super) struct PendingNames(HashMap<String, Option<String>>);
+
+impl PendingNames {
+    const MAX: usize = 1024;
+
+    /// A server states its name. If another one from the same origin has not claimed its own yet, neither can be told apart.
+    pub(super) fn state(&mut self, prefix: &str, name: &str) {
+        if self.0.len() < Self::MAX {
+            let known = self.0.entry(origin(prefix)).or_insert_with(|| Some(name.into()));
+            known.take_if(|known| known != name);
+        }
+    }
+
+    pub(super) fn claim(&mut self, prefix: &str) -> Option<String> {
+        self.0.remove(&origin(prefix))?
+    }
+}

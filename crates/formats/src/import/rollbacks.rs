@@ -1,0 +1,25 @@
+//! Servers that come back in a lower term, or empty. Raft assumes that this never happens, so it explains what goes wrong afterwards.
+
+use super::account::{Account, Server};
+use super::replay::{Rollback, replay};
+use crate::i18n::{Said, say};
+
+/// All rollbacks of an account in their order, each with the fact that shows it.
+pub(super) fn rollbacks(account: &Account) -> Vec<(usize, Rollback)> {
+    let mut found = Vec::new();
+    replay(account, |state, number, fact| {
+        found.extend(state.rollback(&fact.what).map(|rollback| (number, rollback)))
+    });
+    found
+}
+
+impl Rollback {
+    /// A clause without a full stop.
+    pub(super) fn said(self, account: &Account, server: Server) -> Said {
+        let server = account.name(server);
+        match self {
+            Rollback::Term { was, is } => say!("foreign-back-in-lower-term", server, was, is),
+            Rollback::Empty => say!("foreign-back-empty", server),
+        }
+    }
+}

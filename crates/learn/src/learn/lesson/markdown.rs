@@ -1,0 +1,76 @@
+//! The lines of a lesson as editors and word processors write them.
+
+use super::{Span, Text};
+use crate::spelling::nearest;
+
+/// What can stand at the head of a lesson.
+pub(super) const HEAD: [&str; 3] = ["minutes", "source", "par"];
+/// What can stand in a step, before a colon.
+pub(super) const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
+
+/// The text with `\n` for line ends and plain spaces, and without comments. Every line keeps its number.
+pub(super) fn normalised(text: &str) -> String {
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let (mut kept, mut rest) = (String::new(), text.as_str());
+    while let Some((before, (comment, after))) =
+        rest.split_once("<!--").and_then(|(before, rest)| Some((before, rest.split_once("-->")?)))
+    {
+        kept.push_str(before);
+        if kept.matches('`').count() % 2 == 1 {
+            kept.push_str("<!--");
+            rest = &rest[before.len() + 4..];
+            continue;
+        }
+        kept.extend(comment.matches('\n'));
+        rest = after;
+    }
+    (kept + rest).replace(['\u{a0}', '\u{202f}', '\t'], " ")
+}
+
+/// Whether a line ends a step: `---`, `***`, `___`, or the dash that a word processor makes of the first.
+pub(super) fn is_rule(line: &str) -> bool {
+    let signs: Vec<char> = line.chars().filter(|sign| *sign != ' ').collect();
+    let is_long = signs.len() >= 3 || signs.iter().any(|sign| "—–".contains(*sign));
+    is_long && ["-—–", "*", "_"].iter().any(|kind| signs.iter().all(|sign| kind.contains(*sign)))
+}
+
+/// What follows the bullet of a list item.
+pub(super) fn item(line: &str) -> Option<&str> {
+    line.trim_start().strip_prefix(['-', '*', '+', '–', '—', '•'])?.strip_prefix(' ').map(str::trim_start)
+}
+
+/// What follows the number or letter of a list item: `1.`, `b)`.
+pub(super) fn numbered_item(line: &str) -> Option<&str> {
+    let (mark, rest) = line.trim_start().split_once(' ')?;
+    let label = mark.strip_suffix(['.', ')'])?;
+    (label.parse::<u8>().is_ok() || label.len() == 1 && mark.ends_with(')')).then(|| rest.trim_start())
+}
+
+/// The name of the block that a line opens; empty for the line that closes one.
+pub(super) fn fence(line: &str) -> Option<&str> {
+    let line = line.trim();
+    (line.starts_with("```") || line.starts_with("~~~")).then(|| line.trim_start_matches(['`', '~']).trim())
+}
+
+/// A keyword in any letter case, and what follows its colon.
+pub(super) fn keyword<'a>(line: &'a str, known: &[&'static str]) -> Option<(&'static str, &'a str)> {
+    let (word, rest) = line.split_once([':', '：'])?;
+    known
+        .iter()
+        .find(|keyword| keyword.eq_ignore_ascii_case(word.trim()))
+        .map(|keyword| (*keyword, rest.trim()))
+}
+
+/// The beginning of a paragraph that was probably meant as a directive: it has a condition, or begins like one.
+pub(super) fn like_a_directive(paragraph: &Text) -> Option<String> {
+    let mut plain =
+        paragraph.iter().filter_map(|span| if let Span::Plain(words) = span { Some(words) } else { None });
+    let (Span::Plain(first) | Span::Strong(first)) = paragraph.first()? else { return None };
+    let word = first
+        .split_once(':')
+        .map(|(word, _)| word.trim())
+        .filter(|word| !["Task", "Tasks", "Reason"].contains(word));
+    let is_near = matches!(paragraph[0], Span::Plain(_))
+        && word.is_some_and(|word| nearest(word, DIRECTIVES.into_iter()).is_some());
+    (is_near || plain.any(|words| words.contains(" :: "))).then(|| first.chars().take(30).collect())
+}

@@ -1,0 +1,156 @@
+//! Progress as it is stored. Another tab, or a later version, may have written it, and nothing of theirs is lost.
+
+use super::record::{Progress, Record, Seal, seal_of, sealed};
+use crate::i18n::{Said, say};
+use crate::spelling::parsers_words;
+use serde::Deserialize;
+use serde_json::{Map, Value};
+
+const LESSONS: &str = "lessons";
+
+/// A record, with the parts of its text that this version does not know.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Saved {
+    /// All that can be read.
+    pub record: Record,
+    /// The text's own fields, and each of its lessons with what was read of it.
+    fields: Map<String, Value>,
+    lessons: Vec<(Value, Result<Progress, String>)>,
+}
+
+impl Saved {
+    /// Reads a record lesson by lesson, from the browser's storage or from a file.
+    ///
+    /// # Errors
+    /// A sentence that says why it is no record.
+    pub fn parse(text: &str) -> Result<Saved, Said> {
+        let damaged = |why: serde_json::Error| say!("learn-record-damaged", why = parsers_words(&why));
+        if !text.contains("\"lessons\"") {
+            return Err(say!("learn-no-record", kind = crate::file_type::recognise(text).to_string()));
+        }
+        let mut fields: Map<String, Value> =
+            serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
+        fields.remove("seal");
+        let lessons =
+            Vec::<Value>::deserialize(fields.remove(LESSONS).unwrap_or_default()).map_err(damaged)?;
+        let read = |raw: Value| {
+            let progress = Progress::deserialize(&raw).map_err(|why| parsers_words(&why));
+            (raw, progress)
+        };
+        let lessons: Vec<_> = lessons.into_iter().map(read).collect();
+        let mut record = Record::deserialize(&fields).map_err(damaged)?;
+        record.lessons = lessons.iter().filter_map(|(_, progress)| progress.clone().ok()).collect();
+        Ok(Saved { record, fields, lessons })
+    }
+
+    /// The lessons whose progress can't be read, each with the reason.
+    pub fn unread(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.lessons.iter().filter_map(|(raw, read)| {
+            Some((raw["lesson"].as_str().unwrap_or("?"), read.as_ref().err()?.as_str()))
+        })
+    }
+
+    /// Takes the place of another record, but keeps the lessons that could not be read of that.
+    pub fn replace(&mut self, mut new: Saved) {
+        self.lessons.retain(|lesson| lesson.1.is_err() && !new.lessons.contains(lesson));
+        new.lessons.append(&mut self.lessons);
+        *self = new;
+    }
+
+    /// The record as JSON. Lessons that were not read, or not changed, are written as they were.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        let mut fields = self.fields.clone();
+        let known = serde_json::to_value(Record {
+            lessons: Vec::new(),
+            open: self.record.open.clone(),
+            ..self.record
+        });
+        fields.extend(known.ok().and_then(|known| known.as_object().cloned()).unwrap_or_default());
+        let unread = self.lessons.iter().filter(|(_, read)| read.is_err()).map(|(raw, _)| raw.clone());
+        let written = |progress: &Progress| {
+            let same = self.lessons.iter().find(|(_, read)| read.as_ref() == Ok(progress));
+            same.map_or_else(|| serde_json::to_value(progress).unwrap_or_default(), |(raw, _)| raw.clone())
+        };
+        fields.insert(LESSONS.into(), unread.chain(self.record.lessons.iter().map(written)).collect());
+        Value::Object(fields).to_string()
+    }
+
+    /// The same as a file, with its digest.
+    #[must_use]
+    pub fn to_file(&self) -> String {
+        if self.unread().next().is_none() { self.record.to_file() } else { sealed(&self.to_json()) }
+    }
+
+    /// Whether the file that this was read from is as it was saved. Saving it again with other spaces is no change.
+    #[must_use]
+    pub fn seal(&self, text: &str) -> Seal {
+        let own = |text: &str| serde_json::from_str::<Value>(text).ok().map(|file| file["seal"].clone());
+        match seal_of(text) {
+            Seal::Changed if own(text) == own(&self.to_file()) => Seal::Whole,
+            seal => seal,
+        }
+    }
+}
+
+impl Progress {
+    /// Makes the changes from `before` to `after` in this progress, which another tab may have changed since `before`.
+    pub fn merge(&mut self, before: &Progress, after: &Progress) {
+        merge(&mut self.answers, &before.answers, &after.answers, |one, other| one.0 == other.0);
+        merge(&mut self.reached, &before.reached, &after.reached, PartialEq::eq);
+        merge(&mut self.works, &before.works, &after.works, PartialEq::eq);
+        // A result counts only if the solution had not been seen, in any tab.
+        self.best = self.best.into_iter().chain(after.best.filter(|_| !self.looked)).min();
+        (self.step, self.done, self.looked) =
+            (after.step, self.done || after.done, self.looked || after.looked);
+    }
+}
+
+/// Removes what was removed, and adds what is not there yet: the first prediction counts.
+fn merge<T: Clone + PartialEq>(list: &mut Vec<T>, before: &[T], after: &[T], is_same: fn(&T, &T) -> bool) {
+    list.retain(|one| after.contains(one) || !before.contains(one));
+    for new in after.iter().filter(|one| !before.contains(one)) {
+        if !list.iter().any(|one| is_same(one, new)) {
+            list.push(new.clone());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::learn::record::Answer;
+
+    #[test]
+    fn what_a_later_version_wrote_is_written_back() {
+        let text =
+            r#"{"badges":[1],"lessons":[{"lesson":"a","step":"intro"},{"lesson":"b","stars":3,"step":2}]}"#;
+        let mut saved = Saved::parse(text).unwrap();
+        assert_eq!(saved.unread().map(|(lesson, _)| lesson).collect::<Vec<_>>(), ["a"]);
+        assert_eq!(saved.record.lessons[0].step, 2);
+        saved.record.lessons.push(Progress { lesson: "c".into(), ..Progress::default() });
+        let (old, new): (Value, Value) = (text.parse().unwrap(), saved.to_json().parse().unwrap());
+        assert_eq!(new["lessons"].as_array().unwrap()[..2], old["lessons"].as_array().unwrap()[..]);
+        assert_eq!((&new["badges"], &new["lessons"][2]["lesson"]), (&old["badges"], &"c".into()));
+        assert_eq!(Saved::parse(&saved.to_file()).unwrap().seal(&saved.to_file()), Seal::Whole);
+    }
+
+    #[test]
+    fn two_tabs_in_one_lesson_keep_each_others_work_and_the_first_prediction() {
+        let answer = |chosen| (1, Answer { chosen, right: 0 });
+        let before = Progress { reached: vec![(0, 0), (5, 0)], ..Progress::default() };
+        let mut stored = Progress {
+            answers: vec![answer(1)],
+            reached: vec![(0, 0), (5, 0), (2, 0)],
+            done: true,
+            ..before.clone()
+        };
+        stored.merge(
+            &before,
+            &Progress { step: 3, answers: vec![answer(0)], reached: vec![(0, 0), (3, 1)], ..before.clone() },
+        );
+        assert_eq!((stored.answers, stored.reached), (vec![answer(1)], vec![(0, 0), (2, 0), (3, 1)]));
+        assert!(stored.done && stored.step == 3);
+    }
+}

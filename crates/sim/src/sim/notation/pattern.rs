@@ -1,0 +1,180 @@
+//! A state as it was typed. What was left out is unknown: course material gives logs, but seldom terms or commit indexes.
+
+use super::reach::{Unknown, objections_despite};
+use super::{Objection, Shorthand, spelling};
+use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
+use crate::spelling::shortened;
+
+/// The most ways to choose the leaders' terms that are looked at.
+const CHOICES_MAX: usize = 256;
+
+/// The states that fit what was typed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Pattern {
+    /// In the order in which they were typed.
+    pub servers: Vec<ServerPattern>,
+    /// Whether the cluster may have more servers. It may if a term was left out, unless [`Pattern::of_size`] says how many there are.
+    pub may_be_part: bool,
+}
+
+/// What was typed of one server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ServerPattern {
+    /// Which server.
+    pub server: ServerId,
+    /// Its name in the text.
+    pub name: String,
+    /// What it is; nothing when it has crashed. Without a letter it is a follower, as every server is after a restart.
+    pub role: Option<RoleName>,
+    /// currentTerm.
+    pub term: Option<Term>,
+    /// The terms of its entries; nothing for `*`, which is any log.
+    pub entries: Option<Vec<Term>>,
+    /// commitIndex.
+    pub commit: Option<Index>,
+}
+
+impl ServerPattern {
+    /// A follower of which nothing else is known.
+    pub(super) fn any(server: ServerId) -> ServerPattern {
+        let (name, role) = (server.to_string(), Some(RoleName::Follower));
+        ServerPattern { server, name, role, term: None, entries: None, commit: None }
+    }
+
+    /// Whether it is the leader of its term.
+    #[must_use]
+    pub fn leads(&self) -> bool {
+        self.role == Some(RoleName::Leader)
+    }
+
+    fn last_term(&self) -> Term {
+        self.entries.iter().flatten().last().copied().unwrap_or_default()
+    }
+
+    fn filled(&self) -> Shorthand {
+        let ServerPattern { server, role, term, commit, .. } = *self;
+        let least = Term(u64::from(matches!(role, Some(RoleName::Leader | RoleName::Candidate))));
+        let (entries, term) =
+            (self.entries.clone().unwrap_or_default(), term.unwrap_or(self.last_term().max(least)));
+        Shorthand { server, role, term, covered: 0, entries, commit: commit.unwrap_or_default() }
+    }
+
+    fn fits(&self, state: &Shorthand) -> bool {
+        let is_down = self.role.is_none();
+        (is_down || self.role == state.role && self.commit.is_none_or(|commit| commit == state.commit))
+            && self.term.is_none_or(|term| term == state.term)
+            && self.entries.as_ref().is_none_or(|entries| *entries == state.entries)
+    }
+}
+
+impl Pattern {
+    /// Reads a state in shorthand, or as lecture notes write it.
+    ///
+    /// # Errors
+    /// A sentence that says where it could not be read, and what stands there in a good one.
+    pub fn parse(text: &str) -> Result<Pattern, String> {
+        let servers = spelling::read(text).map_err(|why| shortened(why.into()))?;
+        Ok(Pattern { may_be_part: servers.iter().any(|server| server.term.is_none()), servers })
+    }
+
+    /// The same in a cluster of exactly this size, if that has room for its servers. The others may have any log.
+    #[must_use]
+    pub fn of_size(&self, size: u8) -> Option<Pattern> {
+        let others = ServerId::first(size.min(MAX_SERVERS)).skip(self.servers.len()).map(ServerPattern::any);
+        let servers: Vec<ServerPattern> = self.servers.iter().cloned().chain(others).collect();
+        (servers.len() == usize::from(size)).then_some(Pattern { servers, may_be_part: false })
+    }
+
+    /// The state in which a run begins: a server without a term has that of its last entry, and without a commitIndex it has 0.
+    #[must_use]
+    pub fn filled(&self) -> Vec<Shorthand> {
+        self.servers.iter().map(ServerPattern::filled).collect()
+    }
+
+    /// Whether a state has all that was typed. A server that has crashed may still be up in it.
+    #[must_use]
+    pub fn fits(&self, states: &[Shorthand]) -> bool {
+        states.len() == self.servers.len()
+            && self.servers.iter().zip(states).all(|(server, state)| server.fits(state))
+    }
+
+    /// The highest term that was typed, also in a log.
+    #[must_use]
+    pub fn highest_term(&self) -> Term {
+        self.servers.iter().map(|server| server.term.unwrap_or(server.last_term())).max().unwrap_or_default()
+    }
+
+    /// The same with a term for each leader, in every way that makes a difference, and whether these are all of them.
+    ///
+    /// A leader is in the term of its last entry, or in a later one of which nobody has entries. Beyond the highest term, all that
+    /// matters is the leaders' order, and whether there is a term between two of them.
+    #[must_use]
+    pub fn with_leader_terms(&self) -> (Vec<Pattern>, bool) {
+        let open = || self.servers.iter().filter(|server| server.leads() && server.term.is_none());
+        let highest = self.highest_term().0 + 2 * open().count() as u64;
+        let is_used = |term: &u64| {
+            self.servers.iter().flat_map(|server| server.entries.iter().flatten()).any(|own| own.0 == *term)
+        };
+        let (mut patterns, mut are_all) = (vec![self.clone()], true);
+        for leader in open() {
+            let own = leader.last_term().0;
+            let later = (own + 1..=highest).filter(|term| !is_used(term));
+            let terms: Vec<u64> =
+                Some(own).filter(|own| *own > 0).into_iter().chain(later).take(CHOICES_MAX + 1).collect();
+            let with = |pattern: &Pattern, term: u64| {
+                let mut pattern = pattern.clone();
+                pattern.servers[leader.server.slot()].term = Some(Term(term));
+                pattern
+            };
+            let all = patterns.iter().flat_map(|pattern| terms.iter().map(move |term| with(pattern, *term)));
+            patterns = all.take(CHOICES_MAX + 1).collect();
+            are_all &= patterns.len() <= CHOICES_MAX;
+        }
+        (patterns, are_all)
+    }
+
+    /// What speaks against every state of these servers that fits. Nothing, if that is not known.
+    #[must_use]
+    pub fn objections(&self) -> Vec<Objection> {
+        let whoever_leads = self.objections_whatever_terms();
+        let (patterns, are_all) = self.with_leader_terms();
+        if !whoever_leads.is_empty() || !are_all {
+            return whoever_leads;
+        }
+        let each = patterns.iter().map(Pattern::objections_whatever_terms);
+        let found: Option<Vec<_>> = each.map(|found| Some(found).filter(|found| !found.is_empty())).collect();
+        found.and_then(|mut all| all.pop()).unwrap_or_default()
+    }
+
+    /// The same, if it also speaks against them as a part of a larger cluster, where they may be one.
+    #[must_use]
+    pub fn objections_at_any_size(&self) -> Vec<Objection> {
+        let largest = self.of_size(MAX_SERVERS).filter(|_| self.may_be_part);
+        if largest.is_some_and(|largest| largest.objections().is_empty()) {
+            Vec::new()
+        } else {
+            self.objections()
+        }
+    }
+
+    /// A higher term never adds an objection, so each server without a term is given a higher one than any other has.
+    fn objections_whatever_terms(&self) -> Vec<Objection> {
+        let term = Term(self.highest_term().0 + 2);
+        let least_telling = |server: &ServerPattern| match server.term {
+            Some(_) => server.filled(),
+            // No objection rests on this role.
+            None => Shorthand { term, role: server.role.map(|_| RoleName::PreCandidate), ..server.filled() },
+        };
+        let states: Vec<Shorthand> = self.servers.iter().map(least_telling).collect();
+        let those = |lacks: fn(&ServerPattern) -> bool| -> ServerSet {
+            self.servers.iter().filter(|server| lacks(server)).map(|server| server.server).collect()
+        };
+        let unknown = Unknown {
+            commits: those(|server| server.commit.is_none()),
+            logs: those(|server| server.entries.is_none()),
+        };
+        objections_despite(&states, unknown)
+    }
+}
