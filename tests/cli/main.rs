@@ -1,5 +1,6 @@
 //! The command line, as somebody at a terminal or a job runner meets it: the binary itself is run.
 
+mod as_saved;
 mod bad_input;
 mod campaign;
 mod files;

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { inflateSync } from "node:zlib";
 import { load } from "./lib.mjs";
 
 const { Simulation, WavetankError } = await load("node.js");
@@ -188,6 +189,12 @@ test("a branch goes its own way and leaves the run as it is", () => {
   calm.free();
   run.seek("end");
   assert.equal(run.digest(), digest);
+});
+
+test("a link carries the digest of its run", () => {
+  const { run } = led();
+  const packed = Buffer.from(run.link().split(".")[1], "base64url");
+  assert.equal(JSON.parse(inflateSync(packed)).branches[0].marks.at(-1).digest, run.digest());
 });
 
 test("a recording, its text and a link do the same run again", () => {

@@ -4,10 +4,10 @@
 use crate::common::{least, seeds};
 use std::collections::{BTreeSet, HashSet};
 use wavetank::check::Checker;
-use wavetank::explore::{Grain, Judge, Local, Model, Plan, crashed, fresh, replay, way, weather};
+use wavetank::explore::{Grain, Judge, Local, Model, Plan, answer, crashed, fresh, replay, way, weather};
 use wavetank::js::reach::{Reached, objections as against, reach};
 use wavetank::raft::{Guard, Index, Message, Observer, RoleName, Rules, ServerId, Term};
-use wavetank::sim::notation::{self, Shorthand, objections};
+use wavetank::sim::notation::{self, Pattern, Shorthand, objections};
 use wavetank::sim::{Action, Event, Stepped, Watch, World};
 use wavetank::timeline::{Run, Start};
 
@@ -404,4 +404,67 @@ fn the_largest_state_is_judged() {
     assert_eq!(objections(&states), []);
     let text = text.replacen("F999999999999999", "F7", 8);
     assert!(notation::parse(&text).is_err());
+}
+
+/// The run of an answer, if it has one: replayed in the timed world, it has to end in a state that fits.
+fn reaches(text: &str) -> bool {
+    let pattern = Pattern::parse(text).unwrap();
+    let found = answer(&pattern);
+    assert_eq!(found.objections, [], "{text}");
+    let Some(steps) = found.steps else { return false };
+    let start = fresh(found.state.len() as u8, RULES).unwrap();
+    let run = wavetank::explore::arrive(start, &found.state, Grain::Gesture, &steps, |_, _| ()).unwrap();
+    assert_eq!(run.shorthand(), written(&found.state), "{text}");
+    assert!(pattern.of_size(found.state.len() as u8).unwrap().fits(&found.state), "{text}");
+    true
+}
+
+#[test]
+fn logs_from_lectures_are_reached_with_terms_that_work() {
+    for text in [
+        "S1 3 / S2 334 / S3 335",
+        "S1: 5 6 7\nS2: 5 8\nS3: 5 8",
+        "S1 11335",
+        "S1:L7 113335 / S2 1166666",
+        "S1:L8 1114455666 / S2 111445566 / S3 1114 / S4 11144556666 / S5 111445566677 / S6 1114444 / S7 11122233333",
+        "S1 11 / S2 11 / S3 2",
+        "S1:L2 12 / S2:F2 1 / S3 *",
+    ] {
+        assert!(reaches(text), "{text}");
+    }
+    let part = told("S1:L7 113335 / S2 1166666", "{}").sentence;
+    assert!(
+        part.contains("is chosen like this: S1:L7 113335 / S2:F") && part.contains("This takes a cluster of"),
+        "{part}"
+    );
+    for text in ["S1 12 / S2 22", "S1:L 1 / S2:L 1 / S3 13 / S4 23", "S1:F3 3 / S2:F4 334 / S3:F5 335"] {
+        assert!(!answer(&Pattern::parse(text).unwrap()).objections.is_empty(), "{text}");
+    }
+}
+
+#[test]
+fn states_of_real_runs_without_terms_and_commits_are_never_unreachable_and_nearly_all_reached() {
+    let (wanted, mut texts) = (seeds(1000) as usize, BTreeSet::new());
+    for seed in 0.. {
+        let (servers, length_us) = ([3, 5, 4, 5, 3, 7][seed as usize % 6], 1_000_000 + seed % 9 * 1_000_000);
+        let (setup, actions) =
+            Plan::Figure2.draw(seed, servers, length_us, RULES, |options| options.noop = seed % 3 == 0);
+        let mut world = World::new(&setup);
+        let mut doubter = Doubter { checker: Checker::new(&world), seed, states: 0, before: String::new() };
+        weather(&mut world, actions, length_us, &mut doubter);
+        let typed = |state: &Shorthand| {
+            let role = state.to_string().chars().nth(3).unwrap();
+            format!("{}:{role} {}", state.server, notation::write_terms(&state.entries))
+        };
+        let states = notation::of_world(&world);
+        if states.iter().any(|state| !state.entries.is_empty()) {
+            texts.insert(states.iter().map(typed).collect::<Vec<_>>().join(" / "));
+        }
+        if texts.len() == wanted {
+            break;
+        }
+    }
+    let missed: Vec<&String> = texts.iter().filter(|text| !reaches(text)).collect();
+    println!("{} of {wanted} states were reached", wanted - missed.len());
+    assert!(20 * missed.len() <= wanted, "{missed:#?}");
 }

@@ -9,14 +9,14 @@ use wavetank::import::account::{Account, Role, System, What};
 use wavetank::import::{Intake, Question, Standing, Verdict, View, judge, notes, standings, story, together};
 
 /// Files with their names.
-type Files = Vec<(String, Vec<u8>)>;
+pub(super) type Files = Vec<(String, Vec<u8>)>;
 
 fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/foreign").join(name)
 }
 
 /// The files of a folder whose names end so, in their order.
-fn files(name: &str, ends: &[&str]) -> Files {
+pub(super) fn files(name: &str, ends: &[&str]) -> Files {
     let entries = fs::read_dir(folder(name)).unwrap().map(|entry| entry.unwrap().path());
     let name = |path: &Path| path.file_name().unwrap().to_str().unwrap().to_owned();
     let mut files: Files = entries
@@ -29,7 +29,7 @@ fn files(name: &str, ends: &[&str]) -> Files {
 }
 
 /// The accounts of some files, each taken in pieces of that many bytes.
-fn opened(files: &Files, piece: usize) -> Result<Vec<Account>, String> {
+pub(super) fn opened(files: &Files, piece: usize) -> Result<Vec<Account>, String> {
     let read = |(name, bytes): &(String, Vec<u8>)| {
         let mut intake = Intake::new(name);
         bytes.chunks(piece).try_for_each(|piece| intake.take(piece))?;
@@ -39,14 +39,14 @@ fn opened(files: &Files, piece: usize) -> Result<Vec<Account>, String> {
 }
 
 /// The only cluster that some files tell of.
-fn account(files: &Files) -> Account {
+pub(super) fn account(files: &Files) -> Account {
     let mut accounts = opened(files, 1 << 16).unwrap();
     assert_eq!(accounts.len(), 1);
     accounts.remove(0)
 }
 
 /// What is violated, and the sentences that say so.
-fn violated(account: &Account) -> BTreeMap<String, String> {
+pub(super) fn violated(account: &Account) -> BTreeMap<String, String> {
     let violated = judge(account).into_iter().filter(|judgement| judgement.verdict == Verdict::Violated);
     violated
         .map(|judgement| (judgement.question.name().to_string(), judgement.sentence.to_string()))
@@ -54,7 +54,7 @@ fn violated(account: &Account) -> BTreeMap<String, String> {
 }
 
 /// Damage that no crash explains.
-fn damage(account: &Account) -> Vec<String> {
+pub(super) fn damage(account: &Account) -> Vec<String> {
     let all = account.files.iter().flat_map(|file| &file.damage).filter(|damage| !damage.usual);
     all.map(|damage| format!("{}: {}", damage.at, damage.what)).collect()
 }
@@ -450,10 +450,10 @@ fn a_clock_that_is_an_hour_behind_is_corrected_and_named() {
 }
 
 /// A small stream of numbers.
-struct Chance(u64);
+pub(super) struct Chance(pub(super) u64);
 
 impl Chance {
-    fn below(&mut self, end: usize) -> usize {
+    pub(super) fn below(&mut self, end: usize) -> usize {
         self.0 = self.0.wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(0x1405_7b7e_f767_814f);
         ((self.0 >> 33) as usize) % end.max(1)
     }
@@ -509,7 +509,7 @@ fn corpus() -> Vec<Files> {
     plain.chain([files("nats-2.9.10/healthy", &[".gz"])]).collect()
 }
 
-fn unpacked(files: Files) -> Files {
+pub(super) fn unpacked(files: Files) -> Files {
     let plain = |bytes: Vec<u8>| if bytes.starts_with(&[0x1f, 0x8b]) { gunzipped(&bytes) } else { bytes };
     files.into_iter().map(|(name, bytes)| (name, plain(bytes))).collect()
 }
@@ -578,7 +578,7 @@ fn every_question_has_an_answer_or_a_reason() {
     }
 }
 
-fn sentences(account: &Account) -> Vec<String> {
+pub(super) fn sentences(account: &Account) -> Vec<String> {
     story(account).into_iter().map(|line| line.sentence.to_string()).collect()
 }
 

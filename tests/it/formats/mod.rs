@@ -5,4 +5,6 @@ mod foreign;
 mod foreign_goals;
 mod foreign_view;
 mod histories;
+mod log_findings;
+mod log_forms;
 mod round_trip;

@@ -10,3 +10,4 @@ mod grade;
 mod kill_matrix;
 mod lessons;
 mod pars;
+mod typed_lessons;

@@ -10,7 +10,7 @@ pub(super) struct Leaders(BTreeMap<u64, Leader>);
 #[derive(Default)]
 struct Election<'a> {
     voters: BTreeSet<Server>,
-    /// The configuration of each of them when it voted, where that is known.
+    /// The configuration of each of them when it voted; where its log begins later, its first one in that term.
     configurations: BTreeMap<Server, &'a [Server]>,
 }
 
@@ -58,30 +58,39 @@ impl Leaders {
     }
 }
 
+/// A server as far as its facts are read.
+#[derive(Default)]
+struct Voter<'a> {
+    configuration: Option<&'a [Server]>,
+    /// Its term and candidate, if it has voted in its current term.
+    vote: Option<(u64, Server)>,
+    file: Option<u32>,
+}
+
 /// The votes that are on the servers' disks, by term and candidate.
 fn elections<'a>(
     facts: impl Iterator<Item = &'a Fact>,
     files: &[File],
 ) -> BTreeMap<(u64, Server), Election<'a>> {
     let mut elections: BTreeMap<_, Election> = BTreeMap::new();
-    // Each server's configuration, and the file of its last fact.
-    let mut servers: BTreeMap<Server, (Option<&[Server]>, u32)> = BTreeMap::new();
+    let mut servers: BTreeMap<Server, Voter> = BTreeMap::new();
     for fact in facts.filter(|fact| files[fact.file as usize].system.is_a_log()) {
-        let (configuration, file) = servers.entry(fact.server).or_insert((None, fact.file));
-        if std::mem::replace(file, fact.file) != fact.file && files[fact.file as usize].follows_gap() {
-            *configuration = None;
+        let voter = servers.entry(fact.server).or_default();
+        if voter.file.replace(fact.file) != Some(fact.file) && files[fact.file as usize].follows_gap() {
+            (voter.configuration, voter.vote) = (None, None);
         }
         match &fact.what {
-            What::Voters { voters } => *configuration = Some(voters),
-            What::Vote { term, candidate, .. } => {
-                let election = elections.entry((*term, *candidate)).or_default();
-                // Whoever asks for a vote has voted for itself (§5.2).
-                election.voters.extend([fact.server, *candidate]);
-                if let Some(configuration) = *configuration {
-                    election.configurations.entry(fact.server).or_insert(configuration);
-                }
-            }
-            _ => {}
+            What::Term { .. } => voter.vote = None,
+            What::Voters { voters } => voter.configuration = Some(voters),
+            What::Vote { term, candidate, .. } => voter.vote = Some((*term, *candidate)),
+            _ => continue,
+        }
+        let Some(vote @ (_, candidate)) = voter.vote else { continue };
+        let election = elections.entry(vote).or_default();
+        // Whoever asks for a vote has voted for itself (§5.2).
+        election.voters.extend([fact.server, candidate]);
+        if let Some(configuration) = voter.configuration {
+            election.configurations.entry(fact.server).or_insert(configuration);
         }
     }
     elections

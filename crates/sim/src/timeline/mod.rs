@@ -21,6 +21,7 @@ pub mod shelf;
 mod standing;
 mod state;
 pub mod tape;
+#[doc(hidden)]
 pub mod tell;
 mod undo;
 

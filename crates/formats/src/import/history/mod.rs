@@ -26,6 +26,7 @@ use crate::file_type::{Kind, recognise};
 use crate::i18n::{Said, all, say};
 use crate::kv::{Op, Output};
 use crate::spelling::shortened_to;
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 /// What a register is called that has no name.
@@ -34,7 +35,7 @@ const REGISTER: &str = "x";
 /// Whether a text is a history in one of the formats above, as far as its beginning tells.
 #[must_use]
 pub fn is_history(text: &str) -> bool {
-    match recognise(text) {
+    match recognise(&without_remarks(text)) {
         Kind::Jepsen | Kind::Porcupine | Kind::History => true,
         // A log begins with what the test is made of, which can be long.
         Kind::Text => jepsen::is_log(text),
@@ -57,7 +58,7 @@ pub fn read(text: &str) -> Result<Account, String> {
 /// # Errors
 /// As of [`read`].
 pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
-    let text = text.trim_start_matches('\u{feff}');
+    let text = &without_remarks(text.trim_start_matches('\u{feff}'));
     let started = |mut account: Account| {
         start_at(&mut account, initial);
         account
@@ -77,6 +78,15 @@ pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
     }
     account.remarks.extend(initial.map(|value| say!("history-initial", value)));
     Ok(account)
+}
+
+/// The text with empty lines for its comments and code fences, if it begins with one, as a history does that was copied from an issue.
+fn without_remarks(text: &str) -> Cow<'_, str> {
+    let is_remark = |line: &str| ["```", "//", "# "].iter().any(|mark| line.starts_with(mark));
+    if !is_remark(text) {
+        return text.into();
+    }
+    text.lines().map(|line| if is_remark(line) { "" } else { line }).collect::<Vec<_>>().join("\n").into()
 }
 
 /// Adds a write of the initial value to every key, which returns before anything else does.

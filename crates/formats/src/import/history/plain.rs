@@ -98,10 +98,9 @@ impl Told {
         if !fields.contains_key("key") {
             self.ignored.extend(fields.keys().filter(|name| !FIELDS.contains(&name.as_str())).cloned());
         }
-        if let Some(name) = ["call", "ret"]
-            .into_iter()
-            .find(|name| fields.get(*name).is_some_and(|time| !time.is_u64() && !time.is_null()))
-        {
+        if let Some(name) = ["call", "ret"].into_iter().find(|name| {
+            fields.get(*name).is_some_and(|time| !time.is_u64() && (!time.is_null() || *name == "call"))
+        }) {
             return Err(serde::de::Error::custom(say!("history-no-time", field = name)));
         }
         fields.retain(|name, _| FIELDS.contains(&name.as_str()));

@@ -132,7 +132,7 @@ impl<'a> Log<'a> {
             match record {
                 Record::Snapshot(last, Some(voters)) => drop(log.snapshots.insert(last.index, voters)),
                 Record::Entry { last, changes, .. } if !changes.is_empty() => {
-                    drop(log.all_changes.insert(last.index, changes))
+                    log.all_changes.insert(last.index, changes);
                 }
                 _ => {}
             }
