@@ -33,7 +33,7 @@ const TABLE: &[(&str, &[&str])] = &[
     ("run @hunt.json", &["This is a result of `wavetank fuzz`", "open its recording"]),
     ("run @way.json", &["a result of `wavetank reach`", "open its recording"]),
     ("run @truncated.json", &["This Wavetank run is incomplete", "EOF", "line"]),
-    ("run @picture.png", &["byte 0 is not valid UTF-8"]),
+    ("run @picture.png", &["binary data, not a text file"]),
     ("run @huge.json", &["longer than 33554432 bytes", "right file"]),
     ("run @newer.json", &["has format 9", "only up to format 1", "later one"]),
     ("run @meaning.json", &["simulates differently", "semantics 9", "this wavetank has 2", "later one"]),

@@ -30,7 +30,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         "ada       0 of 3    0 of 2",
         "bob   not graded: the lesson ‘votes’ was not begun",
         "eve       0 of 3    0 of 2",
-        "cut   not graded: it contains no lesson progress",
+        "cut   not graded: This file contains no lesson progress: it is some other JSON. Choose a file that was saved in the tab Learn.",
     ] {
         assert!(said.out.lines().any(|told| told == line), "{line}\n{}", said.out);
     }

@@ -228,7 +228,7 @@ fn histories_are_judged() {
              C2's x? (called at 20 µs, returned ‘(nothing)’ at 30 µs) does not fit anywhere among the operations on ‘x’. In the \
              longest valid order, C1's x←1 (called at 0 µs, returned ‘OK’ at 10 µs) leaves ‘1’.\n\
              The longest valid order found has 1 of the 2 operations on ‘x’:\n  \
-             C1's x←1 (called at 0 µs, returned ‘OK’ at 10 µs)\n"
+             C1's x←1 (called at 0 µs, returned ‘OK’ at 10 µs)\nEvery key was assumed to be empty at the start. If not, use --initial VALUE.\n"
         )
     );
     let (code, out) = judged(stale, &["--steps", "0"]);
@@ -281,7 +281,7 @@ fn judgements_are_told_to_programs_with_the_orders() {
             { "key": "x", "order": [1, 2, 0, 3], "fitsNowhere": [], "bound": null },
             { "key": "y", "order": [4], "fitsNowhere": [], "bound": null },
         ],
-        "keysJudged": 2, "steps": line["steps"],
+        "keysJudged": 2, "steps": line["steps"], "remarks": [],
     });
     assert_eq!(line, wanted);
     let (code, line) = judged(&history("\"3\""), &[]);

@@ -190,7 +190,6 @@ error-had-newer-log = { $count ->
    *[other] { $who } had more up-to-date logs than the leader, whose log was { $log } when it was elected
 }
 error-empty-log = empty
-error-restart-forgets-commit = { $server } is a follower in term { $term }, which no other server has reached. So it was a candidate in that term itself and has restarted since, but a restart would have reset its commitIndex, which is { $commit }
 error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without that entry, or without the later one that would have committed it. A leader has every entry that was committed in earlier terms
 error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader } has not committed that entry, and no other leader can have done so
 error-commit-no-majority = { $server } has commitIndex { $commit }, but its entry { $commit } is on fewer than { $most } servers

@@ -175,7 +175,6 @@ error-not-in-term = 尚未到达任期 { $term } 的有 { $who }
 error-voted-for-itself = 已投票给自己的有 { $who }
 error-had-newer-log = 日志比该领导者当选时的日志（{ $log }）更新的有 { $who }
 error-empty-log = 当时为空
-error-restart-forgets-commit = { $server } 是任期 { $term } 的跟随者，而没有其他服务器到达过该任期。因此它自己曾是该任期的候选人，此后又重启过，但重启会重置它的 commitIndex，而现在它为 { $commit }
 error-commit-later-leader = { $server } 的 commitIndex 为 { $commit }，但任期 { $term } 的领导者当选时没有该条目，或没有本可使它提交的后续条目。后来的每个领导者都拥有所有已提交的条目
 error-commit-not-by-leader = { $server } 的 commitIndex 为 { $commit }，但 { $leader } 并没有提交该条目，其他领导者也不可能提交过它
 error-commit-no-majority = { $server } 的 commitIndex 为 { $commit }，但它的条目 { $commit } 没有存储在 { $most } 服务器上

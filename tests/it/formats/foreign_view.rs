@@ -184,7 +184,9 @@ fn a_long_story_keeps_both_ends() {
 #[test]
 fn what_is_beyond_the_limits_of_a_file_is_counted() {
     let line = |n| {
-        format!("{{\"level\":\"info\",\"caller\":\"raft/\",\"msg\":\"{n:x} became follower at term 1\"}}\n")
+        format!(
+            "{{\"level\":\"info\",\"caller\":\"raft/\",\"msg\":\"1 received MsgVoteResp from {n:x} at term 1\"}}\n"
+        )
     };
     let view = view(&(1..=1100).map(line).collect::<String>());
     assert_eq!(view.servers.len(), 1024);

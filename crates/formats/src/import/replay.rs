@@ -252,6 +252,7 @@ impl<'a> Replay<'a> {
         state.apply(fact, self.next, file.system);
         // Of a leader without a file, its followers show the term.
         if let What::Follows { term, leader } = fact.what
+            && !file.system.is_a_log()
             && let state = self.states.entry((leader, file.system)).or_default()
             && state.own_term.is_none()
             && state.term < term

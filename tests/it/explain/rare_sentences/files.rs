@@ -36,7 +36,14 @@ fn a_history_that_cannot_be_read_says_why() {
             r#"[{"ClientId":0,"Input":{"Op":7,"Key":"x","Value":""},"Call":0,"Output":{},"Return":1}]"#,
             "‘Op 7’ is not",
         ),
-        (&(write("1") + &write("[1 2]")), "some operations name a key and others do not"),
+        (
+            &(write("[1 2]") + &write("[1 3]").replace(":invoke", ":ok").replace("3]", "[3]]")),
+            "completes with another value",
+        ),
+        (
+            &(write("[1 2]").replace(":write", ":read") + "{:type :ok, :process 0, :f :read, :value 2}"),
+            "lacks the key or the version",
+        ),
         (
             &(write("1") + &write(&("[".repeat(40) + &"]".repeat(40))) + &write("2")),
             "nested more than 32 deep",
@@ -102,7 +109,7 @@ fn different_committed_entries_may_have_the_same_term() {
 #[test]
 fn a_record_that_never_ends_is_refused() {
     let mut intake = Intake::new("file");
-    intake.take(br##"{"#meta": {"format": "ITF"}, "vars": [], "states": ["##).unwrap();
+    intake.take(b"<!doctype html><title>Porcupine</title>").unwrap();
     let mebibyte = vec![b' '; 1 << 20];
     let taken = (0..256).try_for_each(|_| intake.take(&mebibyte));
     check([(error(taken), "A single record is larger than 256 MB.")]);

@@ -32,7 +32,8 @@ pub(in crate::import) struct Decoder {
     encoding: Option<Encoding>,
     /// The sample, or an incomplete UTF-16 character.
     waiting: Vec<u8>,
-    nuls: usize,
+    /// The number of NULs before the text.
+    pub(super) nuls: usize,
     /// Carriage returns whose meaning depends on the next byte.
     returns: usize,
 }
@@ -120,6 +121,10 @@ fn detect(sample: &[u8]) -> Result<(Encoding, usize), Said> {
     let is_control = |byte: &&u8| matches!(byte, 1..=6 | 0x0e..=0x1a | 0x1c..=0x1f);
     let stretches_of_nuls = sample.windows(2).filter(|pair| pair[0] != 0 && pair[1] == 0).count();
     match sample {
+        // Pictures and PDF are what people most often choose by mistake.
+        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] | [b'%', b'P', b'D', b'F', ..] => {
+            Err(say!("file-binary"))
+        }
         [0xef, 0xbb, 0xbf, ..] => Ok((Encoding::Bytes, 3)),
         [0xff, 0xfe, ..] => Ok((Encoding::Utf16 { big_endian: false }, 2)),
         [0xfe, 0xff, ..] => Ok((Encoding::Utf16 { big_endian: true }, 2)),

@@ -18,7 +18,7 @@ pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, Said> {
     let too_long = || say!("file-too-long", most = bytes_max.to_string());
     let mut take = |piece: &[u8]| {
         decoder.take(piece, &mut decoded)?;
-        if decoded.len() > bytes_max { Err(too_long()) } else { Ok(()) }
+        if decoder.nuls + decoded.len() > bytes_max { Err(too_long()) } else { Ok(()) }
     };
     bytes.chunks(1 << 20).try_for_each(|piece| unpacker.take(piece, &mut take))?;
     // A history without its end could get the wrong verdict.

@@ -292,23 +292,10 @@ impl<'a> Judge<'a> {
 impl Judge<'_> {
     fn look_at_commits(&mut self) {
         for state in self.states.iter().filter(|state| state.committed() > 0) {
-            if let Err(objection) = self.commit_of(state).and_then(|()| self.kept_commit(state)) {
+            if let Err(objection) = self.commit_of(state) {
                 self.found.push(objection);
             }
         }
-    }
-
-    /// Who follows in a term in which nobody else ever was has stood in it, and was restarted since.
-    fn kept_commit(&self, state: &Shorthand) -> Result<(), Objection> {
-        let Shorthand { server, role, term, commit, .. } = state;
-        let alone = !self.states.iter().any(|other| other.server != *server && other.term >= *term);
-        if self.states.len() == 1 || *role != Some(RoleName::Follower) || !alone {
-            return Ok(());
-        }
-        Err(Objection {
-            section: "Figure 2",
-            why: say!("error-restart-forgets-commit", server = *server, term = *term, commit = *commit),
-        })
     }
 
     /// Somebody committed it: the leader of some term, when an entry of that term, there or behind, was on a
