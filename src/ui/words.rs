@@ -84,6 +84,13 @@ pub fn clip(text: &str, most: usize) -> String {
     text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
 }
 
+/// A server's name in at most that many letters. Addresses differ at their ends.
+#[must_use]
+pub fn clip_name(name: &str, most: usize) -> String {
+    let backwards = |text: &str| text.chars().rev().collect::<String>();
+    if name.contains(':') { backwards(&clip(&backwards(name), most)) } else { clip(name, most) }
+}
+
 /// What an entry says.
 #[must_use]
 pub fn payload_text(payload: &Payload) -> String {

@@ -163,6 +163,10 @@ fn what_cannot_be_judged_is_refused_and_the_place_is_named() {
             "line 2: the file ends in the middle of a value",
         ),
         ("<!doctype html><title>Porcupine</title>\n<script>", "this Porcupine page has no data"),
+        (
+            r#"[{"client":1,"op":"get","key":"x","node":"n1","call":0,"ret":5}]"#,
+            "the history cannot be read: operation 1: ‘out’ is missing",
+        ),
         ("Dear reader,", "this is not a history but some other text"),
         (
             r#"{"client":"a","op":"write","key":1,"call":0,"ret":5}"#,

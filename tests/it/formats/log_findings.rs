@@ -232,3 +232,40 @@ fn nothing_is_read_from_a_nats_log_without_debug_lines() {
         assert!(why.contains("debug: true"), "{name}: {why}");
     }
 }
+
+#[test]
+fn a_server_whose_data_was_deleted_comes_back_empty() {
+    let etcd = |said: &str| format!("2026-03-09 09:00:01.000000 I | raft: {said}\n");
+    let vault = |said: &str| format!("2026-03-09T09:00:01.000Z [INFO]  storage.raft: {said}\n");
+    let start = "newRaft a1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]";
+    let stands = r#"entering candidate state: node="Node at a1 [Candidate]" term=7"#;
+    let follows = r#"entering follower state: follower="Node at a1 [Follower]" leader="#;
+    let empty = "initial configuration: index=0 servers=[]";
+    for log in [
+        ["a1 became follower at term 4", start].map(etcd).concat(),
+        [stands, empty, follows].map(vault).concat(),
+    ] {
+        let told = sentences(&account(&vec![("a1.log".into(), log.into())]));
+        assert_eq!(told.last().unwrap(), "a1 comes back empty: its data was deleted", "{told:?}");
+    }
+}
+
+#[test]
+fn rotated_files_joined_newest_first_and_overlapping_excerpts_are_one_log() {
+    let (_, log) = unpacked(files("etcd-3.5.1/rejoined", &[".log.gz"])).remove(2);
+    let lines: Vec<&[u8]> = log.split_inclusive(|byte| *byte == b'\n').collect();
+    let part = |from: usize, to: usize| lines[lines.len() * from / 4..lines.len() * to / 4].concat();
+    let whole = account(&vec![("all".into(), log.clone())]);
+    for parts in [vec![[part(2, 4), part(0, 2)].concat()], vec![part(0, 3), part(0, 4), part(1, 4)]] {
+        let joined = account(&parts.into_iter().enumerate().map(|(n, part)| (n.to_string(), part)).collect());
+        assert_healthy(&joined, "joined");
+        assert_eq!((leaders(&joined), standings(&joined)), (leaders(&whole), standings(&whole)));
+    }
+}
+
+#[test]
+fn each_execution_of_a_shiviz_log_is_an_account() {
+    let execution = "a {\"a\":1}\nsends\nb {\"a\":1,\"b\":1}\nreceives\n";
+    let accounts = opened(&vec![("log".into(), execution.repeat(2).into())], 1 << 16).unwrap();
+    assert_eq!(Vec::from_iter(accounts.iter().map(|account| account.facts.len())), [2, 2]);
+}

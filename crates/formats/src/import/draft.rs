@@ -1,7 +1,6 @@
 //! What one file says, as its reader has it so far.
 
 use super::account::{Damage, Fact, LeftOut, Server, System, What};
-use super::read::Segment;
 use crate::i18n::{Said, say};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -84,8 +83,6 @@ pub(super) struct Draft {
     pub(super) damage: Vec<Damage>,
     /// The IDs that the file has seen at each address.
     pub(super) addresses: BTreeMap<String, BTreeSet<String>>,
-    /// The records of a write-ahead log, which become facts together with those of its other files.
-    pub(super) segment: Option<Segment>,
     /// Why the whole file can't be read.
     pub(super) refusal: Option<Said>,
     fact_bytes: usize,
@@ -104,7 +101,6 @@ impl Draft {
             left: BTreeMap::new(),
             damage: Vec::new(),
             addresses: BTreeMap::new(),
-            segment: None,
             refusal: None,
             fact_bytes: 0,
             names: 0,

@@ -4,15 +4,13 @@ use super::account::{Damage, System};
 use super::checksums::GZIP;
 use super::draft::Draft;
 use super::history::porcupine::has_only_notes;
-use super::input::{Decoder, Unpacker, preview, to_text, unpacked};
-use super::read::{self, Reader, binary_system, reader, text_system};
+use super::input::{Decoder, PREVIEW, Unpacker, preview, to_text, unpacked};
+use super::read::{self, Reader, Segment, binary_system, reader, text_system};
 use crate::i18n::{Said, say};
 use crate::spelling::printable;
 
 /// The number of bytes that are enough to recognise a binary file.
 const BINARY_HEAD: usize = 1024;
-/// The number of bytes by which a text is recognised, and that [`is_read`] needs.
-pub const PREVIEW: usize = 128 << 10;
 /// The longest record, in bytes: an incomplete one is kept until the rest arrives.
 const WAITING_MAX: usize = 256 << 20;
 
@@ -30,8 +28,8 @@ pub struct Reading {
     pub(super) draft: Draft,
     /// Equal files have equal numbers.
     pub(super) check: (u32, u64),
-    /// The file that has all that this one has.
-    pub(super) copy_of: Option<String>,
+    /// The records of a write-ahead log, which become facts together with those of its other files.
+    pub(super) segment: Option<Segment>,
 }
 
 #[derive(Default)]
@@ -84,13 +82,13 @@ impl Intake {
         let loss = unpacker.finish(&mut |unpacked| inner.take(unpacked, false))?;
         inner.take(&[], true)?;
         let Unpacked { at_work, mut check, .. } = inner;
-        let (_, mut draft) = at_work.ok_or_else(|| say!("file-binary"))?;
+        let (reader, mut draft) = at_work.ok_or_else(|| say!("file-binary"))?;
         if draft.system == System::PySyncObj {
             // A journal does not name its server, so servers with the same log have equal files.
             check.0 = GZIP.of(check.0, name.as_bytes());
         }
         draft.damage.extend(loss.map(|what| Damage { at: 0, what, usual: false }));
-        Ok(Reading { name, draft, check, copy_of: None })
+        Ok(Reading { name, draft, check, segment: reader.into_segment() })
     }
 }
 

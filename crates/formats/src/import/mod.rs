@@ -29,8 +29,8 @@ pub mod view;
 
 pub use account::{Account, Fact, Server, System, What};
 pub use goal::{Sought, seek};
-pub use input::{preview, text};
-pub use intake::{Intake, PREVIEW, Reading, is_read, other_log};
+pub use input::{PREVIEW, preview, text};
+pub use intake::{Intake, Reading, is_read, other_log};
 pub use judge::{Judgement, Question, Verdict, judge};
 pub use replay::{Field, Standing, standings};
 pub use story::{Line, notes, nothing_read, story, story_ends};

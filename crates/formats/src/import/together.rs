@@ -14,15 +14,18 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 /// or servers may come together in any order.
 #[must_use]
 pub fn together(mut readings: Vec<Reading>) -> Vec<Account> {
-    join_segments(&mut readings);
+    let originals = join_segments(
+        readings.iter_mut().map(|reading| (reading.segment.take(), &mut reading.draft)).collect(),
+    );
+    let names: Vec<String> = readings.iter().map(|reading| reading.name.clone()).collect();
     let mut groups: Vec<Group> = Vec::new();
     let mut seen: HashMap<(u32, u64), String> = HashMap::new();
-    for (number, Reading { name, mut draft, check, copy_of: original }) in readings.into_iter().enumerate() {
+    for (number, Reading { name, mut draft, check, .. }) in readings.into_iter().enumerate() {
         draft.finish(&name);
         let mut strands = std::mem::take(&mut draft.strands);
         let (left_out, damage) = (draft.all_left_out(), std::mem::take(&mut draft.damage));
         let mut file = File { name: name.clone(), system: draft.system, facts: 0, left_out, damage };
-        if let Some(other) = seen.get(&check).or(original.as_ref()) {
+        if let Some(other) = seen.get(&check).or(originals.get(&number).map(|original| &names[*original])) {
             file.left_out = vec![copy_of(other)];
             strands.clear();
         }

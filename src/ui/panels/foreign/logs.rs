@@ -9,7 +9,7 @@ use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
 use crate::ui::picture::logs::view::{Cell, Row};
 use crate::ui::picture::logs::{CELL, HEAD, LogRow, ROW, indexes};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::words::{clip, term_class};
+use crate::ui::words::{clip_name, term_class};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -39,7 +39,7 @@ pub fn Logs(props: &PartProps) -> Html {
             { for numbered.map(|((id, name), row)| html! {
                 <g key={id.number()} data-server={id.to_string()} transform={format!("translate(0 {})", HEAD + id.slot() as f64 * ROW)}>
                     <line class="log-line" x1="0" x2="100%" y1="0.5" y2="0.5" />
-                    <text class="foreign-name" x="4" y="26">{ clip(name, 9) }</text>
+                    <text class="foreign-name" x="4" y="26">{ clip_name(name, 9) }</text>
                     { for row.map(about) }
                     <g transform={format!("translate({LEFT} 0)")}>
                         <LogRow row={drawn(id, name, *row, first)} y={0.0} dense={false} lined={false} {first} choose={Callback::noop()} />

@@ -125,7 +125,7 @@ pub fn Tape(props: &PartProps) -> Html {
             <rect class="foreign-here" x={format!("{:.1}", x(props.step))} width={format!("{:.1}", one.max(2.0))} y="0" height={height.to_string()} />
             { for lanes.iter().enumerate().map(|(n, lane)| html! {
                 <g key={n} data-server={format!("S{}", n + 1)} transform={format!("translate(0 {})", n as f64 * LANE)}>
-                    <text class="foreign-name" x="4" y="20">{ crate::ui::words::clip(&view.servers[n], 14) }</text>
+                    <text class="foreign-name" x="4" y="20">{ crate::ui::words::clip_name(&view.servers[n], 14) }</text>
                     { for (0..lane.len()).map(|at| stretch(lane, at)) }
                 </g>
             }) }

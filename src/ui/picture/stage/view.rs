@@ -158,7 +158,7 @@ impl ServerView {
     /// Its name.
     #[must_use]
     pub fn name(&self) -> String {
-        self.name.as_ref().map_or_else(|| self.id.to_string(), |name| words::clip(name, 9))
+        self.name.as_ref().map_or_else(|| self.id.to_string(), |name| words::clip_name(name, 9))
     }
 }
 

@@ -198,3 +198,20 @@ fn an_event_without_details_still_has_a_sentence() {
     run.keep_events(0);
     check([told, error(arrival(&run, message))].map(|text| (text, "no details are known")));
 }
+
+#[test]
+fn a_rejection_names_its_conflict_hint() {
+    let mut run = state("S1:L3 1133 / S2:F3 1222 / S3:F3 1");
+    let told = play(&mut run, "set backtracking conflictHints; wait 100ms");
+    check([
+        (told.clone(), "entries of term 2 begin at 2, so S1 lowers nextIndex for S2 (the hint points to 2"),
+        (told, "no entry from 2 on, so S1 lowers nextIndex for S3 (the hint points to 2)"),
+    ]);
+}
+
+#[test]
+fn a_candidate_outside_its_configuration_does_not_count_its_own_vote() {
+    let mut run = state("S1:L1 1 c1 / S2:F1 1 c1");
+    let told = play(&mut run, "cut S1 S2; remove S1; wait 20ms; crash S1; restart S1; heal; wait 2s");
+    check([(told, "with the vote of S2, 1 of 1 server")]);
+}

@@ -16,6 +16,8 @@ const FIELDS: [&str; 9] = ["client", "key", "op", "value", "expect", "out", "ok"
 /// What others call the operations.
 const NAMES: [(&str, &str); 3] = [("read", "get"), ("write", "put"), ("incr", "increment")];
 
+type Fields = Map<String, Value>;
+
 pub(super) fn read(text: &str) -> Result<Account, String> {
     match serde_json::from_str::<History>(text) {
         Ok(history) => Ok(with_overlap_remark(Account::of(history))),
@@ -36,7 +38,7 @@ fn unreadable(why: impl Into<String>) -> String {
 }
 
 /// The operations of a text, each with the offset at which it ends, or 0 in an array.
-fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Map<String, Value>)>, String> {
+fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Fields)>, String> {
     if is_array {
         // The strict reader has plainer words for what is no operation, but stops at the first unknown field.
         let wrong =

@@ -8,6 +8,9 @@ pub(super) use gunzip::{MAGIC, Unpacker};
 
 use crate::i18n::{Said, say};
 
+/// The number of bytes by which a text is recognised, and that [`is_read`](super::is_read) needs.
+pub const PREVIEW: usize = 128 << 10;
+
 /// The text of a whole file, however it was saved: packed with gzip or not, in UTF-8, UTF-16 or Windows-1252, with any line ends.
 /// The result has no byte-order mark, and its lines end with `\n`.
 ///
@@ -54,7 +57,7 @@ pub(super) fn unpacked(head: &[u8]) -> Vec<u8> {
     // The error only stops the unpacking.
     let _ = Unpacker::default().take(head, &mut |piece| {
         bytes.extend_from_slice(piece);
-        if bytes.len() < super::PREVIEW { Ok(()) } else { Err(say!("foreign-record-too-long")) }
+        if bytes.len() < PREVIEW { Ok(()) } else { Err(say!("foreign-record-too-long")) }
     });
     bytes
 }

@@ -4,7 +4,6 @@ use super::etcd_members::{Change, Members};
 use crate::i18n::say;
 use crate::import::account::{Damage, Kind, Last, Server, What, missing_segment};
 use crate::import::draft::{Draft, StrandId};
-use crate::import::intake::Reading;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -57,11 +56,14 @@ impl Segment {
     }
 }
 
-/// Turns the segments among these files into facts.
-pub(in crate::import) fn join_segments(readings: &mut [Reading]) {
+/// Turns the segments among these files into facts in their drafts. Returns, for each file that is only a copy, the longer original.
+pub(in crate::import) fn join_segments(
+    mut files: Vec<(Option<Segment>, &mut Draft)>,
+) -> BTreeMap<usize, usize> {
     let mut logs: BTreeMap<[u64; 2], Vec<(usize, Segment)>> = BTreeMap::new();
-    for (file, reading) in readings.iter_mut().enumerate() {
-        if let Some(segment @ Segment { member: Some(member), .. }) = reading.draft.segment.take() {
+    let mut originals = BTreeMap::new();
+    for (file, (segment, _)) in files.iter_mut().enumerate() {
+        if let Some(segment @ Segment { member: Some(member), .. }) = segment.take() {
             logs.entry(member).or_default().push((file, segment));
         }
     }
@@ -71,19 +73,20 @@ pub(in crate::import) fn join_segments(readings: &mut [Reading]) {
         segments.retain(|(file, segment)| {
             let original = *longest.entry(segment.first_crc).or_insert(*file);
             if original != *file {
-                readings[*file].copy_of = Some(readings[original].name.clone());
+                originals.insert(*file, original);
             }
             original == *file
         });
         segments.sort_by_cached_key(|(_, segment)| segment.position());
         let mut log = Log::new(id, &segments);
         for (number, (file, segment)) in segments.iter().enumerate() {
-            let draft = &mut readings[*file].draft;
+            let draft = &mut *files[*file].1;
             let own = server(id, draft);
             let strand = draft.strand(Some(format!("{cluster:x}")), Some(own), number as i64);
             log.read(segment, &mut Out { draft, strand, own });
         }
     }
+    originals
 }
 
 fn server(id: u64, draft: &mut Draft) -> Server {

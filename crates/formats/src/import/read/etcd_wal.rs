@@ -78,11 +78,12 @@ impl Reader for EtcdWal {
             self.at += used as u64;
             done += used;
         }
-        if last {
-            draft.segment = Some(std::mem::take(&mut self.segment));
-        }
         // What follows the end is nothing but zeros.
         if self.ended { bytes.len() } else { done }
+    }
+
+    fn into_segment(self: Box<Self>) -> Option<Segment> {
+        Some(self.segment)
     }
 }
 

@@ -33,6 +33,11 @@ pub(super) trait Reader {
     /// Reads the next bytes of the file, and returns how many of them it is done with. None at all means that it needs more of them
     /// at once; if these are the last ones, there are no more.
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize;
+
+    /// The records that have to wait for the other files of a write-ahead log.
+    fn into_segment(self: Box<Self>) -> Option<Segment> {
+        None
+    }
 }
 
 /// Logs that are known and not read, by words that they contain.

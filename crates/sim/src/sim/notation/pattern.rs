@@ -1,9 +1,8 @@
 //! A state as it was typed. What was left out is unknown: course material gives logs, but seldom terms or commit indexes.
 
 use super::reach::{Unknown, objections_despite};
-use super::{Objection, Shorthand, spelling};
+use super::{Objection, Shorthand};
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
-use crate::spelling::shortened;
 
 /// The most ways to choose the leaders' terms that are looked at.
 const CHOICES_MAX: usize = 256;
@@ -70,16 +69,7 @@ impl ServerPattern {
 }
 
 impl Pattern {
-    /// Reads a state in shorthand, or as lecture notes write it.
-    ///
-    /// # Errors
-    /// A sentence that says where it could not be read, and what stands there in a good one.
-    pub fn parse(text: &str) -> Result<Pattern, String> {
-        let servers = spelling::read(text).map_err(|why| shortened(why.into()))?;
-        Ok(Pattern { may_be_part: servers.iter().any(|server| server.term.is_none()), servers })
-    }
-
-    /// The same in a cluster of exactly this size, if that has room for its servers. The others may have any log.
+    /// The same servers in a cluster of exactly this size, if that has room for its servers. The others may have any log.
     #[must_use]
     pub fn of_size(&self, size: u8) -> Option<Pattern> {
         let others = ServerId::first(size.min(MAX_SERVERS)).skip(self.servers.len()).map(ServerPattern::any);

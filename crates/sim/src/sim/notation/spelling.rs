@@ -1,9 +1,10 @@
 //! Reads a state in shorthand, or as lecture notes write it: `S1: 5 6 7`, `P2 [1, 1, 2]`, `(c) 1,1`.
 
-use super::pattern::ServerPattern;
+use super::pattern::{Pattern, ServerPattern};
 use super::{read_number, read_terms};
 use crate::i18n::{Said, say};
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
+use crate::spelling::shortened;
 
 /// The most entries that the shorthand takes for one server.
 const ENTRIES_MAX: usize = 1000;
@@ -11,7 +12,18 @@ const ENTRIES_MAX: usize = 1000;
 const EMPTY: [&str; 4] = ["-", "–", "∅", "empty"];
 const ANY: [&str; 3] = ["*", "?", "any"];
 
-pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, Said> {
+impl Pattern {
+    /// Reads a state in shorthand, or as lecture notes write it.
+    ///
+    /// # Errors
+    /// A sentence that says where it could not be read, and what stands there in a good one.
+    pub fn parse(text: &str) -> Result<Pattern, String> {
+        let servers = read(text).map_err(|why| shortened(why.into()))?;
+        Ok(Pattern { may_be_part: servers.iter().any(|server| server.term.is_none()), servers })
+    }
+}
+
+fn read(text: &str) -> Result<Vec<ServerPattern>, Said> {
     let parts: Vec<&str> = parts(text.trim_start_matches('\u{feff}')).collect();
     // Where logs are written term by term, a log of one entry may have a term above 9.
     let separated =
