@@ -241,16 +241,12 @@ fn histories_are_judged() {
     );
     let (code, out) = judged(stale, &["--memory", "1kB"]);
     assert_eq!(code, 1, "nothing was to be remembered: {out}");
-    assert_eq!(judged("[]", &[]), (0, "0 operations: linearizable.\n".into()));
     let overlapping = stale.replace("20", "5").replace("\"client\":2", "\"client\":1");
-    fs::write(folder.join("overlapping.json"), overlapping).unwrap();
-    let Said { code, out, err } =
-        wavetank(&["check-history", folder.join("overlapping.json").to_str().unwrap()]);
-    assert_eq!((code, out.as_str()), (2, ""));
-    assert!(
-        err.contains("a client sends one request at a time") && err.ends_with("set ‘client’ to 0.\n"),
-        "{err}"
-    );
+    let (code, out) = judged(&overlapping, &[]);
+    assert!(code == 0 && out.contains("Warning: a client sends one request at a time"), "{out}");
+    fs::write(folder.join("empty.json"), "[]").unwrap();
+    let Said { code, out, err } = wavetank(&["check-history", folder.join("empty.json").to_str().unwrap()]);
+    assert!((code, out.as_str()) == (2, "") && err.contains("no client operations"), "{err}");
 }
 
 #[test]

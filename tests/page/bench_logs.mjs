@@ -15,11 +15,12 @@ const REAL = gunzipSync(readFileSync(new URL("../foreign/etcd-3.5.1/replaced/n1.
 /** A real log, and its lines about Raft alone: a cluster that does nothing but hold elections. */
 const SAMPLES = { "as written": REAL, "only Raft": REAL.match(/^.*"logger":"raft".*\n/gm).join("") };
 
-/** Repeats a sample with ever later terms, since the story tells each election only once. */
+/** Repeats a sample with ever later terms and days, since lines that are repeated exactly are read once. */
 function write(path, sample, megabytes) {
   writeFileSync(path, "");
   for (let bytes = 0, later = 0; bytes < megabytes * 1e6; later += 10) {
-    const text = sample.replace(/(term:? )(\d+)/g, (_, word, term) => word + (Number(term) + later));
+    const day = new Date(Date.UTC(2027, 0, later / 10)).toISOString().slice(0, 10);
+    const text = sample.replaceAll(/\d{4}-\d\d-\d\dT/g, `${day}T`).replace(/(term:? )(\d+)/g, (_, word, term) => word + (Number(term) + later));
     appendFileSync(path, text);
     bytes += text.length;
   }

@@ -96,3 +96,11 @@ fn what_looks_like_a_directive_never_silently_becomes_prose() {
     let capitals = parse(include_str!("../../foreign/made/typed/lesson-capital-goal.md")).unwrap();
     assert_eq!(capitals.steps[0].goals.len(), 1);
 }
+
+#[test]
+fn lessons_whose_prose_has_the_newer_spellings_still_open() {
+    for prose in ["Source: the paper.", "Text.\n\n—", "Text.\n\n~~~", "Because: it is so."] {
+        let lesson = parse(&format!("# T\nminutes: 1\n\n{prose}\n")).expect(prose);
+        assert_eq!(lesson.steps.len(), 1, "{prose}");
+    }
+}

@@ -34,8 +34,8 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
     read(&text, true).or_else(|flaws| read(&text, false).map_err(|_| flaws))
 }
 
-fn read(text: &str, any_case: bool) -> Result<Lesson, Vec<Flaw>> {
-    let mut parser = Parser { lines: text.lines().peekable(), line: 0, flaws: Vec::new(), any_case };
+fn read(text: &str, lenient: bool) -> Result<Lesson, Vec<Flaw>> {
+    let mut parser = Parser { lines: text.lines().peekable(), line: 0, flaws: Vec::new(), lenient };
     let lesson = parser.lesson();
     let mut flaws = parser.flaws;
     flaws.sort_by_key(|flaw| flaw.line);
@@ -47,8 +47,8 @@ struct Parser<'a> {
     /// The line that was read last, from 1.
     line: usize,
     flaws: Vec<Flaw>,
-    /// Whether directives may have capital letters, and answers other bullets than `-`.
-    any_case: bool,
+    /// Whether the spellings count that earlier versions took for prose: capitals, other bullets and other rules.
+    lenient: bool,
 }
 
 impl<'a> Parser<'a> {
@@ -78,7 +78,7 @@ impl<'a> Parser<'a> {
         self.head(&mut lesson);
         let mut step = Step::begin(self.line + 1);
         while let Some(line) = self.next() {
-            if is_rule(line) {
+            if line == "---" || self.lenient && is_rule(line) {
                 let next = Step::begin(self.line + 1);
                 self.end(std::mem::replace(&mut step, next), &mut lesson);
             } else {
@@ -120,7 +120,7 @@ impl<'a> Parser<'a> {
 
     fn next_of_head(&mut self) -> Option<&'a str> {
         let mut filled = self.lines.clone().filter(|line| !line.trim().is_empty());
-        if filled.next().is_some_and(|line| keyword(line, &HEAD).is_some()) {
+        if self.lenient && filled.next().is_some_and(|line| keyword(line, &HEAD).is_some()) {
             self.skip_empty_lines();
         }
         let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && !is_rule(line));
@@ -157,7 +157,7 @@ impl<'a> Parser<'a> {
     }
 
     fn in_step(&mut self, line: &'a str, step: &mut Step) {
-        if let Some(block) = fence(line) {
+        if let Some(block) = fence(line).filter(|_| self.lenient || line.starts_with("```")) {
             return self.block(block, step);
         }
         let question = step.question.as_mut();
@@ -165,7 +165,7 @@ impl<'a> Parser<'a> {
         let is_marked = |text: &&str| text.contains("::") || stated(text).is_some();
         let bullet =
             item(line).filter(|text| is_asking || is_marked(text)).or(numbered_item(line).filter(is_marked));
-        if let Some(choice) = bullet.filter(|_| self.any_case || line.starts_with("- ")) {
+        if let Some(choice) = bullet.filter(|_| self.lenient || line.starts_with("- ")) {
             let choice = self.choice(choice);
             return match (question, choice) {
                 (Some(question), Some(choice)) => question.choices.push(choice),
@@ -173,14 +173,14 @@ impl<'a> Parser<'a> {
                 _ => {}
             };
         }
-        if let Some((question, reply)) = question.zip(line.trim_start().strip_prefix('>')) {
+        if let Some((question, reply)) = question.zip(line.trim_start().strip_prefix("> ")) {
             let reply = self.text(reply);
             return match question.choices.last_mut() {
                 Some(choice) => choice.reply = Some(reply),
                 None => self.flaw(self.line, say!("lesson-reply-without-choice")),
             };
         }
-        match keyword(line, &DIRECTIVES).filter(|_| self.any_case).or(lower_case_keyword(line)) {
+        match keyword(line, &DIRECTIVES).filter(|_| self.lenient).or(lower_case_keyword(line)) {
             Some((word, rest)) => self.directive(word, rest.trim(), step),
             None if line.trim().is_empty() => {}
             None => self.paragraph(line, step),
