@@ -102,6 +102,7 @@ fn jepsens_history_is_read_with_its_faults_and_without_what_failed() {
 fn a_log_of_jepsens_holds_the_same_history() {
     let (log, edn) = (read(LOG).unwrap(), read(EDN).unwrap());
     assert_eq!(lines(&log).len(), 3);
+    assert_eq!(read(&LOG.replace(":ok", "\x1b[32m:ok\x1b[0m")).unwrap(), log);
     let operations =
         |account: &Account| -> Vec<Op> { account.history.0.iter().map(|it| it.op.clone()).collect() };
     assert_eq!(operations(&log), operations(&edn));

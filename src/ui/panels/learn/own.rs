@@ -97,7 +97,8 @@ fn play(tank: &Tank, file: &str, text: &str) {
 pub fn take_file(tank: &Tank, file: File) {
     let tank = tank.clone();
     spawn_local(async move {
-        match files::text(&file, TEXT_MAX).await {
+        // The parser has better advice for a lesson that is merely too long.
+        match files::text(&file, 100 * TEXT_MAX).await {
             Ok(text) => drop(take(&tank, &file.name(), &text, 0)),
             Err(why) => tell(&tank, &file.name(), vec![(1, why.into())], false),
         }

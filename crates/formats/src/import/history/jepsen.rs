@@ -13,6 +13,7 @@ use super::{Account, Annotation, Clients, REGISTER, no_key, start_at};
 use crate::check::history::{Done, History, Operation};
 use crate::i18n::{Said, say};
 use crate::import::clock::moment;
+use crate::import::input::without_colours;
 use crate::kv::{Op, Output};
 use crate::spelling::shortened_to;
 use std::collections::{BTreeSet, HashMap};
@@ -72,6 +73,7 @@ pub(super) fn read(text: &str, initial: Option<&str>) -> Result<Account, String>
 fn each_event(text: &str, see: &mut dyn FnMut(Event) -> Result<(), Said>) -> Result<(), String> {
     let wrong = |line: usize, why: Said| String::from(say!("history-in-line", line, why));
     if is_log(text) {
+        let text = without_colours(text);
         let mut events = (1..).zip(text.lines()).filter_map(|(line, text)| Some((line, of_log(text)?)));
         return events.try_for_each(|(line, event)| see(event).map_err(|why| wrong(line, why)));
     }

@@ -7,6 +7,7 @@ pub(super) use encoding::{Decoder, to_text};
 pub(super) use gunzip::{MAGIC, Unpacker};
 
 use crate::i18n::{Said, say};
+use std::borrow::Cow;
 
 /// The number of bytes by which a text is recognised, and that [`is_read`](super::is_read) needs.
 pub const PREVIEW: usize = 128 << 10;
@@ -60,4 +61,18 @@ pub(super) fn unpacked(head: &[u8]) -> Vec<u8> {
         if bytes.len() < PREVIEW { Ok(()) } else { Err(say!("foreign-record-too-long")) }
     });
     bytes
+}
+
+/// A line without the escape sequences that colour it on a terminal.
+pub(super) fn without_colours(line: &str) -> Cow<'_, str> {
+    if !line.contains('\x1b') {
+        return line.into();
+    }
+    let mut pieces = line.split("\x1b[");
+    let first = pieces.next().unwrap_or_default();
+    let rest = pieces.map(|piece| {
+        let last = piece.trim_start_matches(|letter| matches!(letter, ' '..='?'));
+        last.strip_prefix(|letter| matches!(letter, '@'..='~')).unwrap_or(last)
+    });
+    std::iter::once(first).chain(rest).collect::<String>().into()
 }

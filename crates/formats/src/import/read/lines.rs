@@ -2,8 +2,7 @@
 
 use super::Reader;
 use crate::import::draft::{Draft, Left};
-use crate::import::input::to_text;
-use std::borrow::Cow;
+use crate::import::input::{to_text, without_colours};
 
 /// The longest line that is read, in bytes.
 const LINE_MAX: usize = 1 << 20;
@@ -136,20 +135,6 @@ fn object(bytes: &[u8]) -> Object {
         }
     }
     if begin.len() < LINE_MAX { Object::Incomplete } else { Object::None }
-}
-
-/// A line without the escape sequences that colour it on a terminal.
-pub(super) fn without_colours(line: &str) -> Cow<'_, str> {
-    if !line.contains('\x1b') {
-        return line.into();
-    }
-    let mut pieces = line.split("\x1b[");
-    let first = pieces.next().unwrap_or_default();
-    let rest = pieces.map(|piece| {
-        let last = piece.trim_start_matches(|letter| matches!(letter, ' '..='?'));
-        last.strip_prefix(|letter| matches!(letter, '@'..='~')).unwrap_or(last)
-    });
-    std::iter::once(first).chain(rest).collect::<String>().into()
 }
 
 /// The parts of a text that stand where a pattern has `{}`. Each goes as far as the next words of the pattern; the last one, if

@@ -2,10 +2,11 @@
 //! with the logs of other servers, and show the newest line first.
 
 use super::Reader;
-use super::lines::{LineReader, Lines, without_colours};
+use super::lines::{LineReader, Lines};
 use crate::import::account::{Server, System};
 use crate::import::clock;
 use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::input::without_colours;
 use serde_json::Value;
 use std::borrow::Cow;
 use std::collections::HashMap;
