@@ -277,7 +277,7 @@ test("exports, links and files say what the browser refused", async (t) => {
   await shows(page, "Drop the files to open them");
   await page.dispatchEvent("body", "drop", { dataTransfer });
   await shows(page, /The file is 33 MB; the maximum for a run is 32 MB\./);
-  await page.evaluate(() => void (File.prototype.text = () => Promise.reject(new DOMException("gone", "NotReadableError"))));
+  await page.evaluate(() => void (Blob.prototype.arrayBuffer = () => Promise.reject(new DOMException("gone", "NotReadableError"))));
   await choose(page, "lesson.md", "# Gone");
   await shows(page, "The file could not be read. Choose it again.");
 });
@@ -302,7 +302,7 @@ test("missing or damaged words, lists, lessons and stored runs are explained", a
   await showPanel(page, "Legend");
   await showPanel(page, "Lessons");
   await page.locator('.examples input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));
-  await notice(page, "This file contains no lesson progress.");
+  await notice(page, "This file contains no lesson progress: it is some other JSON.");
 
   await page.route(/lessons\/en\/votes\.md/, damaged);
   for (const [lesson, text] of [
