@@ -268,7 +268,7 @@ test("a wrong file says what is wrong, and what runs goes on", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   const { digest } = await busy(page);
   const wrong = [
-    ["picture.png", Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1, 2, 3]), /This is not a Wavetank run/],
+    ["picture.png", Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1, 2, 3]), /This is binary data, not a text file/],
     ["package.json", Buffer.from('{"name":"x","version":"1.0.0"}'), /This is not a Wavetank run/],
     ["empty.json", Buffer.from(""), /This is not a Wavetank run/],
     ["cut.json", Buffer.from('{"wavetank":1,"branches":[{"recording":{"format":1'), /This Wavetank run is incomplete \(EOF while parsing/],
