@@ -226,7 +226,6 @@ test("stage and diagram can be exported side by side; where the diagram is close
 test("long logs: the last columns, up to a bound that is told; a bitmap that is too large is told of, and not made", async (t) => {
   const log = "1".repeat(250);
   const page = await open(t, { query: `?seed=7&state=${encodeURIComponent(`S1:L2 ${log} / S2 ${log} / S3 1`)}` });
-  await page.getByRole("button", { name: "Pause" }).first().click();
   const columns = ({ texts }) => texts.filter((text) => /^\d+$/.test(text) && text !== "1").map(Number);
   const { text } = await saved(page, "Logs", { form: "svg" });
   assert.deepEqual(columns(await parsed(page, text)), Array.from({ length: 20 }, (_, n) => 231 + n));

@@ -220,7 +220,7 @@ test("a setup from the address is taken; what makes no sense is said, and what i
 
 test("a state typed into the address is opened", async (t) => {
   const page = await open(t, { query: `?state=${encodeURIComponent("S1:L4 1122224 c2 / S2 1113 / S3 11222 / S4:x 1")}` });
-  await button(page, "Pause").first().click();
+  await button(page, "Play").first().waitFor();
   const { servers } = await state(page);
   assert.deepEqual(servers.map(({ up }) => up), [true, true, true, false]);
   assert.equal(servers[3].log.length, 1);
