@@ -29,19 +29,32 @@
   };
 
   /** Never a blank page: says what happened and what can be done. */
-  const fail = (error) => {
+  const say = (...text) => {
     const sentence = document.createElement("p");
     sentence.id = "boot-failure";
     sentence.className = "boot";
     sentence.setAttribute("role", "alert");
-    sentence.textContent =
+    sentence.append(...text);
+    document.getElementById("app").replaceChildren(sentence);
+  };
+
+  const fail = (error) => {
+    const cause = document.createElement("small");
+    cause.textContent = ` (${error})`;
+    const text =
       typeof WebAssembly === "object"
         ? "Wavetank could not be loaded. Check the connection and reload the page."
         : "Wavetank needs WebAssembly, which this browser does not support or does not allow. Try a current browser.";
-    const cause = document.createElement("small");
-    cause.textContent = ` (${error})`;
-    sentence.append(cause);
-    document.getElementById("app").replaceChildren(sentence);
+    say(text, cause);
+  };
+
+  /** Every colour is a `light-dark()`, and every menu a popover. */
+  const isSupported = () => CSS.supports("color", "light-dark(red, red)") && "popover" in HTMLElement.prototype;
+  /** The first versions that have both. The README names them too. */
+  const OLDEST = "Chrome 123, Edge 123, Firefox 125, Safari 17.5";
+  const TOO_OLD = {
+    en: `This browser is too old for Wavetank, which needs at least one of these: ${OLDEST}.`,
+    zh: `浏览器版本过旧。Wavetank 至少需要：${OLDEST}。`,
   };
 
   const start = async () => {
@@ -68,8 +81,9 @@
     connect(null);
   };
 
-  document.documentElement.lang = language();
-  start().catch(fail);
+  const code = (document.documentElement.lang = language());
+  if (isSupported()) start().catch(fail);
+  else say(TOO_OLD[code] ?? TOO_OLD.en);
   const timing = performance.getEntriesByType("navigation")[0]?.serverTiming ?? [];
   if (timing.some(({ name }) => name === "trunk")) reloadOnBuild();
 })();

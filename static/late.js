@@ -1,40 +1,40 @@
-// The loader of a page that was cut in two (docs/two-halves.md): starts the first half, has the second fetched once
-// the first is drawn, and says so if it does not come. `cargo xtask dist` puts this in front of
-// wasm-bindgen's glue, in which `begin` and `imports` are its own functions, and fills in the names of files: LATE and STYLE,
-// WORDS and LATE_WORDS. Where the page ships whole, LATE and LATE_WORDS are empty. `trunk serve` does without.
+// The loader of a page that was cut in parts (docs/loading.md): starts the first, has each further one fetched once the one
+// before is drawn, and says so if it does not come. `cargo xtask dist` puts this in front of wasm-bindgen's glue, in which `begin`
+// and `imports` are its own functions, and fills in the names of files: WORDS, STYLE, and PARTS, which has [module, words] for the
+// learner's part and for the tools. Where the page ships whole, PARTS is empty. `trunk serve` does without.
 
 import { begin, imports } from "./glue.js";
 
-/** The files of the second half, beside this one. */
+/** A file beside this one. */
 const beside = (name) => new URL(`./${name}`, import.meta.url);
 
 const inPage = typeof document === "object";
 
-let tell = null;
-const here = new Promise((resolve) => (tell = resolve));
+/** How many of PARTS are in place. */
+let placed = 0;
+const resolvers = [];
+const [arrived, complete] = PARTS.map(() => new Promise((resolve) => resolvers.push(resolve)));
 /**
- * For the module, which may wait for `arrived`; for tests, and for those who wonder: `asked` has the times of synchronous
- * fetches, of which there should be none.
+ * For the module (src/ui/browser/late.rs) and for tests. `arrived` resolves with the learner's part, and `complete` with the last,
+ * when `state` becomes "here" and `at` has the time. `asked` has the times of synchronous fetches, of which there should be none.
  */
-const told = (globalThis.wavetankLate ??= { arrived: here });
-Object.assign(told, { state: LATE ? "waiting" : "here", at: null, asked: [] });
-if (!LATE) tell();
+const told = (globalThis.wavetankLate ??= { state: PARTS.length ? "waiting" : "here", arrived, complete, at: null, asked: [] });
 
-/** What the second half shares with the first: the functions of JavaScript, memory, tables and globals. */
+/** What a part imports: the functions of JavaScript, and under "" the first part's exports and the slots of its table. */
 let shared = null;
-let arriving = null;
 
 /** What the page says, for the module to take: src/ui/browser/language.rs. */
 const words = (globalThis.wavetankWords ??= []);
 
-/** Puts the second half in place. Nothing may be awaited between the question and the answer. */
-const place = (module) => {
-  if (told.state === "here") return;
+/** Puts one of PARTS in place, unless the last resort was quicker. */
+const place = (index, module) => {
+  if (placed > index) return;
   new WebAssembly.Instance(module, shared);
-  told.state = "here";
-  told.at = performance.now();
-  tell();
-  arrived();
+  placed += 1;
+  if (placed === PARTS.length) Object.assign(told, { state: "here", at: performance.now() });
+  resolvers[index]();
+  // The last resort comes here in the middle of the module's work, which has to end first.
+  if (inPage) queueMicrotask(release);
 };
 
 /** The text of a file, for which everything waits. */
@@ -43,18 +43,19 @@ const textNow = (name, charset) => {
   request.open("GET", beside(name), false);
   request.overrideMimeType(`text/plain; charset=${charset}`);
   request.send();
-  if (request.status !== 200) throw new Error(`the second half of the page did not load: ${request.status}`);
+  if (request.status !== 200) throw new Error(`a part of the page did not load: ${request.status}`);
   return request.responseText;
 };
 
-/** The last resort: code of the second half is called before it is there, so everything waits for it. */
-const placeNow = () => {
-  if (told.state === "here") return;
-  told.asked.push(performance.now());
-  words.push(textNow(LATE_WORDS, "utf-8"));
-  // A synchronous request gives no bytes, but text in which each byte is a character.
-  const bytes = Uint8Array.from(textNow(LATE, "x-user-defined"), (letter) => letter.charCodeAt(0));
-  place(new WebAssembly.Module(bytes));
+/** The last resort: code is called that needs `count` of PARTS, so everything waits for them. */
+const placeNow = (count) => {
+  while (placed < count) {
+    const [wasm, text] = PARTS[placed];
+    told.asked.push(performance.now());
+    words.push(textNow(text, "utf-8"));
+    // A synchronous request gives no bytes, but text in which each byte is a character.
+    place(placed, new WebAssembly.Module(Uint8Array.from(textNow(wasm, "x-user-defined"), (letter) => letter.charCodeAt(0))));
+  }
 };
 
 /** A file, or an error. */
@@ -97,94 +98,101 @@ if (!inPage && globalThis.name === "compiler") {
 /** Lets the browser draw and handle input between two long pieces of work. */
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
-/** The second half, with its words and styles. */
-const second = async (compile, options) => {
-  const [module] = await Promise.all([compile(beside(LATE), options), learn(LATE_WORDS, options), inPage && style()]);
+/** The module of a part, once its words and the styles are there too. */
+const fetchPart = async ([wasm, text], compile, options) => {
+  const [module] = await Promise.all([compile(beside(wasm), options), learn(text, options), inPage && style()]);
   await nextTask();
   return module;
 };
 
-/** Fetches the second half, once at a time. */
-const arrive = (options) => {
-  arriving ??= second(compiledAside, options).then(place).finally(() => (arriving = null));
-  return arriving;
-};
-
-/** Starts the page: as quickly as it can be, where all that is asked for is a fresh run. A worker has no use for half a page. */
+/** Starts the page with as few parts as it needs. A worker has no use for less than all. */
 export default async ({ module_or_path: url }) => {
-  const object = imports();
-  if (LATE) object.late = { load: placeNow };
-  const both = LATE && !(inPage && fresh());
-  const [module, late] = await Promise.all([compiled(url), both ? second(compiled) : null, learn(WORDS)]);
+  const object = { ...imports(), late: { load: placeNow } };
+  const parts = PARTS.slice(0, inPage ? needed() : PARTS.length).map((part) => fetchPart(part, compiled));
+  const [module, , ...modules] = await Promise.all([compiled(url), learn(WORDS), ...parts]);
   const instance = new WebAssembly.Instance(module, object);
-  shared = { ...object, "": instance.exports };
-  if (late) place(late);
+  const { exports } = instance;
+  shared = { ...object, "": new Proxy({}, { get: (_, name) => exports[name] ?? exports.$t0.get(+name) }) };
+  modules.forEach((part, index) => place(index, part));
   await nextTask();
-  if (LATE && inPage && !late) {
+  if (inPage && placed < PARTS.length) {
     HELD.forEach((kind) => addEventListener(kind, hold, { capture: true, passive: false }));
-    // Unpacking and validating the second half would take the processor from the first frames.
-    addEventListener("wavetank-drawn", () => requestAnimationFrame(() => setTimeout(firstAttempt)), { once: true });
-    // A tab in the background has no frames.
-    setTimeout(firstAttempt, 3000);
-  } else if (inPage && !LATE) {
+    fetchRest();
+  } else if (inPage && !PARTS.length) {
     style();
     stay();
   }
   begin(instance, module);
 };
 
-/** Whether the page begins anew, in English: no run in the address, none in this tab, nothing preferred, and nothing set up but by a seed. */
-const fresh = () => {
+/** How many of PARTS the page needs before it starts. */
+const needed = () => {
+  const names = [...new URLSearchParams(location.search).keys()];
+  if (location.hash.length > 1 || names.some((name) => !/^(seed|servers|lesson|step)$/.test(name))) return 2;
   try {
-    // What every visit leaves, a theme and its own language, the first half knows.
-    const ours = Object.keys(localStorage).filter((key) => !/^wavetank\.(journal\.|(theme|language)$)/.test(key));
-    if (sessionStorage.length > 0 || ours.length > 0) return false;
+    // The run that a tab goes on with may have anything in it.
+    if (localStorage["wavetank.tools"] === "on" || sessionStorage["wavetank.tab"]) return 2;
+    // The first part knows a theme, its own language, and what every visit leaves. Other projects may share the origin.
+    if (Object.keys(localStorage).some((key) => /^wavetank\.(?!journal\.|(theme|language)$)/.test(key))) return 1;
   } catch {
     // Forbidden: then there is nothing in it either.
   }
-  const names = [...new URLSearchParams(location.search).keys()];
-  return document.documentElement.lang === "en" && location.hash.length < 2 && names.every((name) => name === "seed");
+  return document.documentElement.lang === "en" && names.every((name) => name === "seed") ? 0 : 1;
 };
 
-/** Looks for the second half in the background, and says if it does not come. */
-const attempt = async (options) => {
-  if (arriving || told.state === "here") return;
-  try {
-    await arrive(options);
-  } catch (error) {
-    if (told.state === "here") return;
-    told.state = "failed";
-    console.info(`The second half of the page did not load: ${error.message}`);
-    if (await replaced()) return sayReplaced();
-    say("alert", "Part of Wavetank did not load. The cluster keeps running, but panels and tools are missing. Check the connection.", "Try again", again);
+/** Resolves when the page has drawn what it can draw by now. */
+const drawn = () =>
+  new Promise((resolve) => {
+    addEventListener("wavetank-drawn", () => requestAnimationFrame(() => setTimeout(resolve)), { once: true });
+    // A tab in the background has no frames.
+    setTimeout(resolve, 3000);
+  });
+
+/** Fetches the missing parts in turn. Fetched together, they would share the line; fetched earlier, they would delay frames. */
+const fetchRest = async () => {
+  for (let index = placed; index < PARTS.length; index += 1) {
+    await drawn();
+    let options;
+    while (placed <= index) {
+      try {
+        place(index, await fetchPart(PARTS[index], compiledAside, options));
+      } catch (error) {
+        if (placed <= index) await failed(error, [arrived, complete][index]);
+        // What a cache holds may be what was wrong.
+        options = { cache: "reload" };
+      }
+    }
   }
 };
 
-/** After a failure, people decide when to try again. */
-const firstAttempt = () => told.state === "waiting" && attempt();
-
-const again = () => {
-  if (told.state !== "failed") return;
-  told.state = "waiting";
-  say("status", WAITING);
-  // What a cache holds may be what was wrong.
-  attempt({ cache: "reload" });
+/** Says that a part did not come. Resolves when somebody wants to try again, or at its `arrival` by the last resort. */
+const failed = async (error, arrival) => {
+  console.info(`A part of the page did not load: ${error.message}`);
+  told.state = "failed";
+  const before = placed;
+  const isReplaced = await replaced();
+  if (placed === before) {
+    const text = "Part of Wavetank did not load. The cluster keeps running, but panels and tools are missing. Check the connection.";
+    await Promise.race([arrival, new Promise((again) => (isReplaced ? sayReplaced() : say("alert", text, "Try again", again)))]);
+  }
+  if (placed < PARTS.length) told.state = "waiting";
+  if (placed === before) say("status", WAITING);
 };
 
-/** Whether what is published now is another build: its page names another second half. */
+/** Whether what is published now is another build: its page names another script than this one. */
 const replaced = async () => {
   try {
     const response = await fetch(new URL(".", document.baseURI), { cache: "no-store" });
-    return response.ok && !(await response.text()).includes(LATE);
+    return response.ok && !(await response.text()).includes(import.meta.url.split("/").pop());
   } catch {
     return false;
   }
 };
 
-/* What somebody does before the second half is there would need it. It waits, and is done then. */
+/* Input that would need a missing part waits, and is handled when that has arrived. */
 
 const WAITING = "One moment: the rest of Wavetank is still loading.";
-/** Done again when the second half is there. */
+/** Dispatched again later. */
 const KEPT = ["click", "dblclick", "auxclick", "contextmenu", "keydown", "keyup", "input", "change", "submit", "hashchange", "popstate"];
 /** Of no use later. */
 const DROPPED = [
@@ -193,42 +201,68 @@ const DROPPED = [
   ..."touchstart touchmove touchend dragstart dragenter dragover drop paste".split(" "),
 ];
 const HELD = [...KEPT, ...DROPPED];
+/** The controls that the learner's part handles (tests/page/learner.mjs). */
+const LEARNER = "main,[data-do=show-lessons],[data-do=show-examples],[data-do=explore],[data-do=start-course]";
+/** The events that wait, each with its target. */
 const held = [];
 
-const isField = (target) => target instanceof Element && target.matches("input, textarea, select, [contenteditable]");
+const isField = (target) => target.matches?.("input:not([type=range]), textarea, select, [contenteditable]");
+
+/** Whether an event may need the tools: files, another address, a shortcut, or a control that is not the learner's. */
+const needsTools = ({ type, key, ctrlKey, metaKey }, target) => {
+  if (/^(dr|paste|hash|pop)/.test(type)) return true;
+  if (type === "keydown") return isField(target) ? (ctrlKey || metaKey) && key === "k" : /^[^\d ]$/.test(key);
+  const control = type !== "keyup" && KEPT.includes(type) && target.closest?.("button, input, select");
+  return control && (!control.closest(LEARNER) || control.matches("[data-do=show-story]"));
+};
 
 const hold = (event) => {
-  if (!(event.target instanceof Node) && !KEPT.includes(event.type)) return;
-  event.stopImmediatePropagation();
-  // The notice's own button works at once. The module must not hear of it, since its listeners need the second half.
-  if (event.target.closest?.("#late button") && !/^(dragover|drop)$/.test(event.type)) return event.type === "click" && event.target.onclick();
-  // Else the browser would open the file.
-  if (["dragover", "drop"].includes(event.type)) event.preventDefault();
-  if (!KEPT.includes(event.type)) return;
   const { target, type } = event;
+  const own = target.closest?.("#late button") && !/^(dragover|drop)$/.test(type);
+  // Once something waits, all that follows does, so that the order is kept.
+  if (!own && placed && !held.length && !needsTools(event, target)) return;
+  if (!(target instanceof Node) && !KEPT.includes(type)) return;
+  event.stopImmediatePropagation();
+  // The notice's own button works at once. The module must not hear of it, since its listeners may be missing.
+  if (own) return type === "click" && target.onclick();
+  // Else the browser would open the file.
+  if (["dragover", "drop"].includes(type)) event.preventDefault();
+  if (!KEPT.includes(type)) return;
   // Keys that write into a field, move through the page or belong to the browser do so now.
   const writes = type.startsWith("key") && (isField(target) || event.ctrlKey || event.metaKey || event.altKey || event.key === "Tab");
   if (event.cancelable && !writes) event.preventDefault();
-  held.push(() => target.isConnected !== false && target.dispatchEvent(new event.constructor(type, event)));
+  held.push([event, target]);
   if (told.state === "waiting") say("status", WAITING);
 };
 
-/** Everything is there: what was held is done, in its order. */
-const arrived = () => {
-  if (!inPage) return;
-  HELD.forEach((kind) => removeEventListener(kind, hold, { capture: true }));
+/** A part has arrived: dispatches what was held, in its order. What needs a further part is held again. */
+const release = () => {
   document.getElementById("late")?.remove();
+  if (placed === PARTS.length) {
+    HELD.forEach((kind) => removeEventListener(kind, hold, { capture: true }));
+    stay();
+  }
   style();
-  stay();
-  held.splice(0).forEach((event) => event());
+  for (const [event, target] of held.splice(0)) {
+    if (target.isConnected !== false) target.dispatchEvent(new event.constructor(event.type, event));
+  }
 };
 
-/** Has the page kept for a visit without a network (static/offline.js). Some browsers and frames don't allow it: then it needs one. */
-const stay = () => navigator.serviceWorker?.register(new URL("offline.js", document.baseURI)).catch(() => {});
+/**
+ * Has the page kept for a visit without a network (static/offline.js). Some browsers and frames don't allow it: then it needs one.
+ * Storing all files costs frames on a slow machine, so it waits for the first election to pass, or for the first input.
+ */
+const stay = async () => {
+  await new Promise((resolve) => {
+    setTimeout(resolve, 10_000);
+    for (const kind of ["pointerup", "keyup"]) addEventListener(kind, resolve, { once: true });
+  });
+  await navigator.serviceWorker?.register(new URL("offline.js", document.baseURI)).catch(() => {});
+};
 
 let styling = null;
 
-/** Fetches the styles of what only the second half shows. The page works without them, and after a failure the next call tries again. */
+/** Fetches the styles of what only the later parts show. The page works without them, and after a failure the next call tries again. */
 const style = () =>
   (styling ??= new Promise((resolve) => {
     const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href: beside(STYLE), onload: resolve });
@@ -264,6 +298,6 @@ const say = (role, text, name, act) => {
 /** A piece that is fetched on demand did not come: was it that the page was published anew? */
 if (inPage) {
   addEventListener("wavetank-missing", async () => {
-    if (LATE && (await replaced())) sayReplaced();
+    if (PARTS.length && (await replaced())) sayReplaced();
   });
 }

@@ -1,50 +1,65 @@
-// The service worker of the published page: once Wavetank was open, it opens without a network as well. `cargo xtask dist`
-// fills in FILES, the names of what the page consists of. Lessons and examples are kept when they are first fetched.
+// The service worker of the published page: after one visit, all of Wavetank works without a network. `cargo xtask dist` fills in
+// FILES, the paths of all files beside index.html. Other projects may share the origin and even lie within the scope, so this
+// touches only its own files.
 "use strict";
 
-const kept = () => caches.open("wavetank");
+const { scope } = registration;
+const CACHE = `wavetank ${scope}`;
+/** The cache that earlier versions shared among all copies of Wavetank on an origin. */
+const SHARED_CACHE = "wavetank";
 
-/** Whether a file's name tells its content, so that it never changes. */
-const isFinal = (url) => /-[0-9a-f]{16}\.\w+$/.test(new URL(url).pathname);
+/** The part of a file's name that tells its content. Such a file never changes. */
+const HASH = /-[0-9a-f]{16}(?=\.\w+$)/;
+/** The page itself is kept under the empty path. */
+const PATHS = ["", ...FILES];
+const STEMS = new Set(PATHS.map((path) => path.replace(HASH, "")));
 
-/** The address without what it asks of the page: a seed, a lesson. */
-const plain = (url) => url.split("?")[0];
+/** The path within the scope, without what an address asks of the page: a seed, a lesson. */
+const pathOf = (url) => url.slice(scope.length).split(/[?#]/)[0].replace(/^index\.html$/, "");
 
-/** Keeps the page of this build. What an earlier one consists of stays as long as a tab shows it. */
-const keep = async () => (await kept()).addAll([new Request(".", { cache: "no-cache" }), ...FILES]);
+/** Whether a file belongs to this copy of Wavetank, in this build or another. */
+const isOwn = (url) => url.startsWith(scope) && STEMS.has(pathOf(url).replace(HASH, ""));
+
+/** Keeps this build, all or nothing. The files of an earlier one stay as long as a tab shows it. */
+const keep = async () => {
+  const requests = PATHS.map((path) => new Request(scope + path, { cache: HASH.test(path) ? "default" : "no-cache" }));
+  await (await caches.open(CACHE)).addAll(requests);
+};
+
+/** Deletes the entries whose address `goes`, and the cache if none is left. */
+const prune = async (name, goes) => {
+  const cache = await caches.open(name);
+  await Promise.all((await cache.keys()).filter(({ url }) => goes(url)).map((request) => cache.delete(request)));
+  if ((await cache.keys()).length === 0) await caches.delete(name);
+};
 
 /** Files of earlier builds go. */
 const tidy = async () => {
-  const cache = await kept();
-  const gone = (await cache.keys()).filter(({ url }) => isFinal(url) && !FILES.some((name) => url.endsWith(`/${name}`)));
-  await Promise.all(gone.map((request) => cache.delete(request)));
+  await prune(CACHE, (url) => !PATHS.includes(pathOf(url)));
+  await prune(SHARED_CACHE, isOwn);
   await clients.claim();
 };
 
-/** From the network, and what came is kept; without a network, what was kept. */
-const fetched = async (request) => {
-  const cache = await kept();
+/** From the network, or without one from the cache. What never changes is not asked for twice, unless the page doubts it. */
+const answer = async (request) => {
+  const path = pathOf(request.url);
+  const cache = await caches.open(CACHE);
+  const kept = await cache.match(scope + path);
+  if (kept && HASH.test(path) && request.cache !== "reload") return kept;
   try {
     const response = await fetch(request);
-    // A full storage keeps no more, and the page works all the same.
-    if (response.status === 200) cache.put(plain(request.url), response.clone()).catch(() => {});
+    // The page is not among FILES: a newer one would name files that are not kept yet. A full storage keeps no more.
+    if (response.status === 200 && FILES.includes(path)) cache.put(scope + path, response.clone()).catch(() => {});
     return response;
   } catch (error) {
-    const found = await cache.match(plain(request.url));
-    if (found) return found;
+    if (kept) return kept;
     throw error;
   }
-};
-
-/** What never changes need not be asked for twice, unless the page doubts what it was given. */
-const answer = async (request) => {
-  const found = isFinal(request.url) && request.cache !== "reload" && (await (await kept()).match(request));
-  return found || fetched(request);
 };
 
 addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(tidy()));
 addEventListener("fetch", (event) => {
   const { method, url } = event.request;
-  if (method === "GET" && url.startsWith(registration.scope)) event.respondWith(answer(event.request));
+  if (method === "GET" && isOwn(url)) event.respondWith(answer(event.request));
 });

@@ -43,10 +43,10 @@ async function visits() {
     ["bytes of everything together", (_, at) => [together[at]]],
     ["slow: first paint with a drawn cluster, ms", ({ slow }) => slow.map(({ drawn }) => drawn)],
     ["slow: request to a running cluster, ms", ({ slow }) => slow.map(({ running }) => running)],
-    ["slow: second half there, ms", ({ slow }) => slow.map(({ late }) => late)],
+    ["slow: all parts there, ms", ({ slow }) => slow.map(({ late }) => late)],
     ["localhost: request to a running cluster, ms", ({ local }) => local.map(({ running }) => running)],
-    ["localhost: second half there, ms", ({ local }) => local.map(({ late }) => late)],
-    ["synchronous fetches of the second half", (visits) => [...visits.slow, ...visits.local].map(({ asked }) => asked)],
+    ["localhost: all parts there, ms", ({ local }) => local.map(({ late }) => late)],
+    ["synchronous fetches of later parts", (visits) => [...visits.slow, ...visits.local].map(({ asked }) => asked)],
   ];
   console.log("slow: 1.6 Mbit/s, 150 ms round trip, processor 4 times slower");
   print(names, rows.map(([name, of]) => [name, ...seen.map(of)]));
@@ -132,7 +132,7 @@ async function opened(server) {
 
 /**
  * Opens the page with nothing cached. Gives milliseconds since the request: `drawn` (the first paint that shows five
- * servers), `running` (virtual time has moved twice), `late` (the second half is there, `null` if there is none); how
+ * servers), `running` (virtual time has moved twice), `late` (the last part is there, `null` if there is none); how
  * often it was `asked` for synchronously; and the `bytes` of bodies that were there when the cluster ran.
  */
 async function visit({ server }, slow) {

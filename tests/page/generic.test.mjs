@@ -37,15 +37,15 @@ test("neither a file nor the first load is heavier than its bound", { skip: Bool
   assert.deepEqual(tooHeavy(await sizes(DIST), await readBounds(), BETWEEN_BUILDS), []);
 });
 
-test("a cluster runs once the first load is there, and nothing else was sent by then", async (t) => {
+test("a cluster runs once the first load is there, and nothing else but the typeface was sent by then", async (t) => {
   const { answers } = await server("/first/");
   // Later pieces are asked for, and do not come.
   // A synchronous request that is never answered would stop the page, and this test, for ever.
   const prepare = (page) => page.route(/\/late[-.][^/]*$/, (route) => route.request().resourceType() === "xhr" && route.continue());
   await running(await open(t, { base: "/first/", query: "?seed=7", prepare, ready: false }));
   const first = inGroup(await sizes(DIST), "first load");
-  // A route turns the browser's cache off, so the worker that compiles the second half fetches the page's script again.
-  const once = [...new Map(answers.map((answer) => [answer.path, answer])).values()];
+  // A route turns the browser's cache off, so the worker that compiles a later part fetches the page's script again.
+  const once = [...new Map(answers.map((answer) => [answer.path, answer])).values()].filter(({ path }) => !path.endsWith(".woff2"));
   const names = once.map(({ path }) => path.slice("/first/".length) || "index.html");
   // A browser without a window has no use for an icon.
   const icon = first.filter(({ name }) => name.endsWith(".svg") && !names.includes(name));

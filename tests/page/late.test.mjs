@@ -1,26 +1,28 @@
-// The page in two halves (docs/two-halves.md): what happens while the second one is not there, and when it does not come.
+// The page in three parts (docs/loading.md): what happens while one is not there, and when it does not come.
 
 import assert from "node:assert/strict";
-import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { DIST, SIZES, UNLESS_LONG, call, harness, mounted, poll, running, showPanel, started } from "./lib.mjs";
-import { serve } from "./serve.mjs";
+import { deployed, publishAgain } from "./deployed.mjs";
+import { EXPLORE, LESSONS, follow } from "./learner.mjs";
+import { DIST, SIZES, UNLESS_LONG, call, eventually, harness, mounted, running, showPanel, started } from "./lib.mjs";
+import { readBounds } from "./sizes.mjs";
 
-const { open } = harness({ newTabs: true });
+const { open, server: serverAt } = harness({ newTabs: true });
 const LATE = "**/late-*.wasm";
+const TOOLS = "**/tools-*.wasm";
 const whole = !(await readdir(DIST)).some((name) => /^late-\w+\.wasm$/.test(name));
 const options = { skip: whole && "this page ships whole" };
 
-/** Holds the second half back until `let go` is called with what is to become of it; further requests go through. */
-function held() {
+/** Holds a part back until `letGo` is called with what is to become of it; further requests go through. */
+function held(file = LATE) {
   let letGo = null;
   const decided = new Promise((resolve) => (letGo = resolve));
   let asked = 0;
   const prepare = (page) =>
-    page.route(LATE, async (route) => {
+    page.route(file, async (route) => {
       asked += 1;
       // A synchronous request that is held would hang the page, and the test with it.
       if (asked > 1 || route.request().resourceType() === "xhr") return route.continue();
@@ -46,16 +48,32 @@ async function runs(page) {
   await page.waitForFunction((before) => document.querySelector(".clock output").textContent !== before, before);
 }
 
-/** The page as it is before its second half is there. */
+/** The page while a part is held back: the learner's, unless `more.file` names another. */
 async function early(t, more = {}) {
-  const half = held();
+  const part = held(more.file);
   const page = await open(t, { query: "?seed=7", ready: false, ...more, prepare: async (page, context) => {
-    await half.prepare(page);
+    await part.prepare(page);
     await more.prepare?.(page, context);
   } });
   await mounted(page);
   assert.equal(await state(page), "waiting");
-  return { page, half };
+  return { page, part };
+}
+
+/** The page with the learner's part drawn, and without the tools. */
+async function withoutTools(t, more = {}) {
+  const { page, part } = await early(t, { file: TOOLS, ...more });
+  await eventually(part.asked, "the tools are asked for");
+  return { page, part };
+}
+
+const asked = (page) => page.evaluate(() => window.wavetankLate.asked);
+
+/** 1.6 Mbit/s, and 150 ms for a round trip. */
+async function slowLine(page) {
+  const session = await page.context().newCDPSession(page);
+  await session.send("Network.enable");
+  await session.send("Network.emulateNetworkConditions", { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 });
 }
 
 test("before anything runs, the page shows five servers in their place", options, async (t) => {
@@ -67,7 +85,7 @@ test("before anything runs, the page shows five servers in their place", options
 /** The centres of the servers that can be seen, in pixels. One task finds and measures them: a new role replaces a server's shape. */
 const places = (page) =>
   page.evaluate(() => {
-    const bodies = [...document.querySelectorAll("#app svg .server .body")];
+    const bodies = [...document.querySelectorAll("#app .stage .body")];
     const boxes = bodies.map((body) => body.getBoundingClientRect()).filter(({ width }) => width > 10);
     return boxes.map(({ left, top, width, height }) => [left + width / 2, top + height / 2].map(Math.round));
   });
@@ -77,7 +95,7 @@ for (const size of [SIZES.wide, SIZES.phone]) {
     const first = await open(t, { size, ready: false, prepare: (page) => page.route("**/page-*.wasm", () => {}) });
     const before = await places(first);
     const { page } = await early(t, { size });
-    await page.locator("#app svg .server .body").nth(4).waitFor();
+    await page.locator("#app .stage .body").nth(4).waitFor();
     const after = await places(page);
     assert.deepEqual([before.length, after.length], [5, 5]);
     const moved = before.flatMap((place, n) => place.map((pixel, k) => Math.abs(pixel - after[n][k])));
@@ -85,32 +103,32 @@ for (const size of [SIZES.wide, SIZES.phone]) {
   });
 }
 
-test("a window of a size that the profile has not seen needs no second half", options, async (t) => {
+test("a window of a size that the profile has not seen needs no learner's part", options, async (t) => {
   // Here, the position of a server is a number that Rust prints by its fallback algorithm.
   const { page } = await early(t, { size: { width: 1350, height: 940 } });
   await running(page);
-  assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+  assert.deepEqual(await asked(page), []);
 });
 
 // Time is fast here, so the code that runs depends on the frames, and a busy machine can make a profile that misses some.
-test("a first election that ends in a split vote needs no second half", { skip: options.skip || UNLESS_LONG }, async (t) => {
+test("a first election that ends in a split vote needs no learner's part", { skip: options.skip || UNLESS_LONG }, async (t) => {
   const { page } = await early(t, { query: "?seed=63" });
   await page.locator(".caption-text", { hasText: "becomes leader in term 2" }).waitFor({ timeout: 30_000 });
-  assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+  assert.deepEqual(await asked(page), []);
 });
 
-test("what is done before the second half is there waits for it, and is done then in its order", options, async (t) => {
-  const { page, half } = await early(t);
+test("what is done before the learner's part is there waits for it, and is done then in its order", options, async (t) => {
+  const { page, part } = await early(t);
   await runs(page);
   await page.getByRole("button", { name: "Pause" }).click();
   await page.keyboard.press("c");
-  await page.getByPlaceholder("x=1").click();
+  await page.getByPlaceholder("x = 1").click();
   await page.keyboard.type("y=2");
   await page.keyboard.press("Enter");
   assert.match(await notice(page).textContent(), /^One moment: the rest of Wavetank/);
   assert.equal(await notice(page).getAttribute("role"), "status");
   await runs(page);
-  half.letGo((route) => route.continue());
+  part.letGo((route) => route.continue());
   await started(page);
   await page.getByRole("button", { name: "Play" }).waitFor();
   assert.equal(await notice(page).count(), 0);
@@ -121,18 +139,18 @@ test("what is done before the second half is there waits for it, and is done the
   );
 });
 
-test("the second half shows nothing before its styles have arrived", options, async (t) => {
+test("the learner's part shows nothing before its styles have arrived", options, async (t) => {
   let letGo = null;
   const allowed = new Promise((resolve) => (letGo = resolve));
   const prepare = (page) => page.route("**/late-*.css", (route) => allowed.then(() => route.continue()));
-  const { page, half } = await early(t, { prepare });
+  const { page, part } = await early(t, { prepare });
   const fetched = page.waitForEvent("requestfinished", (request) => /late-\w+\.wasm$/.test(request.url()));
-  half.letGo((route) => route.continue());
+  part.letGo((route) => route.continue());
   await fetched;
   await page.waitForTimeout(1000);
-  assert.equal(await page.locator(".invitation").count(), 0);
+  assert.equal(await page.locator(".tip").count(), 0);
   letGo();
-  await page.locator(".invitation").waitFor();
+  await page.locator(".tip").waitFor();
 });
 
 const failures = {
@@ -145,30 +163,31 @@ const failures = {
   "that is something else": (route) => route.fulfill({ body: "<p>Hotel Wi-Fi</p>", contentType: "text/html" }),
 };
 
-for (const [name, answer] of Object.entries(failures)) {
-  test(`a second half ${name} gives a sentence; the cluster runs on, and trying again helps`, options, async (t) => {
-    const { page, half } = await early(t, { expected: [/late-\w+\.wasm/, /Failed to load resource/] });
-    half.letGo(answer);
+const failing = [...Object.entries(failures).map((failure) => [LATE, ...failure]), [TOOLS, ...Object.entries(failures)[0]]];
+for (const [file, name, answer] of failing) {
+  test(`a ${file === LATE ? "second" : "third"} part ${name} gives a sentence; the cluster runs on, and trying again helps`, options, async (t) => {
+    const { page, part } = await early(t, { file, expected: [/(late|tools)-\w+\.wasm/, /Failed to load resource/] });
+    part.letGo(answer);
     await page.getByRole("alert").filter({ hasText: "did not load" }).waitFor();
     await runs(page);
-    await page.getByRole("tab", { name: "What if" }).click();
+    await page.locator("[data-do=share]").click();
     await runs(page);
     await notice(page).getByRole("button", { name: "Try again" }).click();
     await started(page);
-    assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+    assert.deepEqual(await asked(page), []);
     assert.equal(await notice(page).count(), 0);
-    assert.equal(await page.getByRole("tab", { name: "What if" }).getAttribute("aria-selected"), "true");
+    await page.locator(".share-link").waitFor();
   });
 }
 
-test("a worker compiles the second half, and ends then", options, async (t) => {
+test("workers compile the later parts, and end then", options, async (t) => {
   const count = () => {
     const { compileStreaming } = WebAssembly;
     window.compiled = 0;
     WebAssembly.compileStreaming = (response) => ((window.compiled += 1), compileStreaming(response));
   };
   const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(count) });
-  assert.equal(await page.evaluate(() => window.compiled), 1, "the page compiles only the first half");
+  assert.equal(await page.evaluate(() => window.compiled), 1, "the page compiles only the first part");
   await Promise.all(page.workers().map((worker) => new Promise((closed) => worker.once("close", closed))));
 });
 
@@ -177,37 +196,37 @@ const without = {
   "don't load": () => (window.Worker = class extends Worker { constructor() { super("./formats.md", { type: "module" }); } }),
 };
 for (const [name, spoil] of Object.entries(without)) {
-  test(`where workers ${name}, the page compiles the second half itself`, options, async (t) => {
+  test(`where workers ${name}, the page compiles the later parts itself`, options, async (t) => {
     const page = await open(t, { query: "?seed=7", expected: [/MIME type|formats\.md/], prepare: (page) => page.addInitScript(spoil) });
     assert.equal(await state(page), "here");
-    assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+    assert.deepEqual(await asked(page), []);
   });
 }
 
-test("the worker begins with both halves, and never stands still for the second", options, async (t) => {
+test("the worker begins with all parts, and never stands still for one", options, async (t) => {
   const page = await open(t);
-  const halves = [];
-  page.on("request", (request) => /late-\w+\.wasm/.test(request.url()) && halves.push(request.resourceType()));
+  const parts = [];
+  page.on("request", (request) => /(late|tools)-\w+\.wasm/.test(request.url()) && parts.push(request.resourceType()));
   const log = fileURLToPath(new URL("../foreign/ovsdb/healthy/a.db", import.meta.url));
   await page.locator("#open-files").setInputFiles(log);
   await page.locator(".foreign-tape").waitFor();
-  assert.deepEqual(halves, ["fetch"]);
+  assert.deepEqual(parts, ["fetch", "fetch"]);
 });
 
-test("a second half that comes twice is put in place once", options, async (t) => {
-  const { page, half } = await early(t, { stands: true });
-  // The last resort fetches it while it is on its way.
+test("a part that comes twice is put in place once", options, async (t) => {
+  const { page, part } = await early(t, { stands: true });
+  // The last resort fetches it while it is on its way, and the tools after it.
   const answers = await page.evaluate(() => window.wavetank.state().servers.length);
   assert.equal(answers, 5);
   assert.equal(await state(page), "here");
-  assert.equal(await page.evaluate(() => window.wavetankLate.asked.length), 1);
-  half.letGo((route) => route.continue());
+  assert.equal(await page.evaluate(() => window.wavetankLate.asked.length), 2);
+  part.letGo((route) => route.continue());
   await page.waitForLoadState("networkidle");
   const before = await call(page, "state");
   await page.waitForFunction((events) => window.wavetank.state().events > events, before.events);
 });
 
-test("leaving the page before its second half came stores the run, without waiting for it", options, async (t) => {
+test("leaving the page before its learner's part came stores the run, without waiting for it", options, async (t) => {
   const { page } = await early(t);
   await runs(page);
   const stored = await page.evaluate(async () => {
@@ -226,7 +245,7 @@ test("leaving the page before its second half came stores the run, without waiti
   assert.equal(await state(page), "waiting");
 });
 
-test("a reload before the second half came goes on where the run was", options, async (t) => {
+test("a reload before the learner's part came goes on where the run was", options, async (t) => {
   const { page } = await early(t);
   await runs(page);
   const before = await seconds(page);
@@ -236,7 +255,7 @@ test("a reload before the second half came goes on where the run was", options, 
   assert.ok((await seconds(page)) >= before, "time goes on");
 });
 
-test("a page that begins with a run fetches both halves before it begins, and never stands still", options, async (t) => {
+test("a page that begins with a run fetches all parts before it begins, and never stands still", options, async (t) => {
   const link = await open(t, { query: "?seed=7" });
   await call(link, "pause");
   const { url } = await link.evaluate(async () => {
@@ -253,65 +272,129 @@ test("a page that begins with a run fetches both halves before it begins, and ne
 
 test("on a slow line the cluster runs long before everything is there, and never stands still", options, async (t) => {
   // A seed that the profile has seen: another one may have an election that no visit had.
-  const page = await open(t, {
-    query: "?seed=7",
-    ready: false,
-    prepare: async (page) => {
-      const session = await page.context().newCDPSession(page);
-      await session.send("Network.enable");
-      const line = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
-      await session.send("Network.emulateNetworkConditions", line);
-    },
-  });
+  const page = await open(t, { query: "?seed=7", ready: false, prepare: slowLine });
   await mounted(page);
   await runs(page);
   assert.equal(await state(page), "waiting");
   await page.waitForFunction(() => window.wavetankLate.state === "here", null, { timeout: 60_000 });
-  assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+  assert.deepEqual(await asked(page), []);
 });
 
-/** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. */
-async function deployed(t) {
-  const folder = await mkdtemp(join(tmpdir(), "wavetank-"));
-  await cp(DIST, folder, { recursive: true });
-  const server = await serve(folder, { base: "/wavetank/" });
-  t.after(async () => {
-    await server.close();
-    await rm(folder, { recursive: true });
+/** What shows that the page is of use, with the address and what has to be done for it. */
+const FIRST_USES = {
+  "a first write shows in a log": ["?seed=7", (page) => page.locator("[data-do=ask]").click(), (page) => page.locator(".cell", { hasText: "x" })],
+  "a lesson's link shows its question": ["?lesson=votes&step=3", () => {}, (page) => page.locator(".lesson [data-choice]")],
+};
+
+// The tools are withheld: how much of them has come by then depends on the speed of the machine, and nothing waits for it.
+for (const [name, [query, act, shown]] of Object.entries(FIRST_USES)) {
+  test(`on a slow line, ${name} within the bound of bytes, and the tools are asked for last`, options, async (t) => {
+    const base = `/use${query.length}/`;
+    const { answers } = await serverAt(base);
+    const requests = [];
+    const prepare = async (page) => {
+      await slowLine(page);
+      await page.route("**/tools-*.ftl", (route) => route.request().resourceType() === "xhr" && route.continue());
+      page.on("request", (request) => /tools-/.test(request.url()) && requests.push("tools"));
+      page.on("request", (request) => /\.md$/.test(request.url()) && requests.push("lesson"));
+      page.on("requestfinished", (request) => /late-/.test(request.url()) && requests.push("learner's part"));
+    };
+    const { page, part } = await early(t, { base, query, file: TOOLS, prepare });
+    await act(page);
+    await shown(page).first().waitFor({ timeout: 60_000 });
+    // A route turns the browser's cache off, so each worker fetches the page's script again.
+    const bytes = [...new Map(answers.map(({ path, bytes }) => [path, bytes])).values()].reduce((sum, more) => sum + more);
+    t.diagnostic(`${bytes} bytes, ${Math.round(await page.evaluate(() => performance.now()))} ms`);
+    assert.deepEqual(await asked(page), []);
+    if (!process.env.WAVETANK_RUBBISH) assert.ok(bytes <= (await readBounds()).firstUse.bound, `${bytes} bytes`);
+    await eventually(part.asked, "the tools are asked for");
+    assert.deepEqual(requests.slice(requests.indexOf("tools")), ["tools", "tools"]);
   });
-  return { folder, server };
 }
 
-/** Publishes another build in its place: all hashed files have other names, and the old ones are gone. */
-async function publishAgain(folder) {
-  let html = await readFile(join(folder, "index.html"), "utf8");
-  const hashed = (await readdir(folder)).filter((name) => /-[0-9a-f]{16}\.\w+$/.test(name));
-  const renamed = new Map(hashed.map((name) => [name, name.replace(/-[0-9a-f]{16}\./, (hash) => `-${[...hash.slice(1, 17)].reverse().join("")}.`)]));
-  for (const [old, name] of renamed) {
-    await rename(join(folder, old), join(folder, name));
-    html = html.replaceAll(old, name);
+test("a learner writes, crashes, partitions and goes back in time without the tools", options, async (t) => {
+  const { page } = await withoutTools(t);
+  await follow(page, EXPLORE);
+  assert.deepEqual([await asked(page), await notice(page).count(), await state(page)], [[], 0, "waiting"]);
+});
+
+test("every lesson opens without the tools", options, async (t) => {
+  const { page } = await withoutTools(t, { query: "?lesson=votes" });
+  for (const lesson of LESSONS) {
+    await page.locator("[data-do=lesson-close]").click();
+    await page.locator("[data-do=show-lessons]").click();
+    await page.locator(`[data-lesson="${lesson}"]`).click();
+    await page.locator(".lesson").waitFor();
+    assert.deepEqual(await asked(page), [], lesson);
   }
-  for (const name of [...renamed.values(), "offline.js"]) {
-    if (!name.endsWith(".js")) continue;
-    let script = await readFile(join(folder, name), "utf8");
-    for (const [old, name] of renamed) script = script.replaceAll(old, name);
-    await writeFile(join(folder, name), script);
-  }
-  await writeFile(join(folder, "index.html"), html);
+});
+
+test("what needs the tools waits for them, and so does what comes after it", options, async (t) => {
+  const { page, part } = await withoutTools(t);
+  await page.getByRole("button", { name: "Pause" }).click();
+  await page.getByRole("button", { name: "Play" }).waitFor();
+  await page.locator("[data-do=share]").click();
+  await page.locator("[data-do=ask]").click();
+  assert.match(await notice(page).textContent(), /^One moment/);
+  assert.deepEqual([await asked(page), await page.locator(".share-link").count()], [[], 0]);
+  part.letGo((route) => route.continue());
+  await page.locator(".share-link").waitFor();
+  assert.equal((await call(page, "recording")).actions.length, 1);
+});
+
+/** What the page fetches before it starts, by what is stored and by its address. */
+const STARTS = [
+  ["keys of other projects", { "mdbook-theme": "coal" }, "?seed=7", ["page"]],
+  ["preferences", { "wavetank.shortcuts": "off" }, "?seed=7", ["late", "page"]],
+  ["a lesson", {}, "?lesson=votes", ["late", "page"]],
+  ["Chinese", {}, "?lang=zh", ["late", "page"]],
+  ["the tools open", { "wavetank.tools": "on" }, "?seed=7", ["late", "page", "tools"]],
+  ["an act in its address", {}, "?do=diagram", ["late", "page", "tools"]],
+];
+for (const [name, stored, query, parts] of STARTS) {
+  test(`a page with ${name} starts when it has ${parts.join(", ")}`, options, async (t) => {
+    const watch = (stored) => {
+      Object.assign(localStorage, stored);
+      sessionStorage.setItem("another-project", "1");
+      const { compileStreaming } = WebAssembly;
+      window.compiled = [];
+      WebAssembly.compileStreaming = (response) => (window.compiled.push(/(\w+)-\w+\.wasm$/.exec(response.url)[1]), compileStreaming(response));
+    };
+    const page = await open(t, { query, tools: false, prepare: (page) => page.addInitScript(watch, stored) });
+    // Workers compile the parts that come after the start.
+    assert.deepEqual(await page.evaluate(() => window.compiled.toSorted()), parts);
+    assert.deepEqual(await asked(page), []);
+  });
+}
+
+/** Browsers that lack something, as scripts that take it away. */
+const OLD_BROWSERS = {
+  "light-dark()": () => (CSS.supports = (...query) => !query.join().includes("light-dark")),
+  popovers: () => delete HTMLElement.prototype.popover,
+};
+for (const [name, takeAway] of Object.entries(OLD_BROWSERS)) {
+  test(`a browser without ${name} is told which versions have it, and shows no picture`, async (t) => {
+    for (const [query, start] of [["", "This browser is too old"], ["?lang=zh", "浏览器版本过旧"]]) {
+      // Chromium warns of files that were preloaded in vain.
+      const page = await open(t, { query, ready: false, expected: [/preloaded/], prepare: (page) => page.addInitScript(takeAway) });
+      assert.match(await page.getByRole("alert").textContent(), new RegExp(`^${start}.*Chrome 123, Edge 123, Firefox 125, Safari 17\\.5`));
+      assert.equal(await page.locator("#app svg").count(), 0);
+    }
+  });
 }
 
 test("a tab that is open across a new deployment is told to reload, and its run is kept", options, async (t) => {
   const { folder, server } = await deployed(t);
   const first = await open(t, { expected: [/./] });
   const page = await first.context().newPage();
-  const half = held();
-  await half.prepare(page);
+  const part = held();
+  await part.prepare(page);
   await page.goto(`${server.url}?seed=7`);
   await mounted(page);
   await runs(page);
   await publishAgain(folder);
   const before = await seconds(page);
-  half.letGo((route) => route.continue());
+  part.letGo((route) => route.continue());
   await page.getByRole("alert").filter({ hasText: "A new version of Wavetank has been published" }).waitFor();
   await runs(page);
   await notice(page).getByRole("button", { name: "Reload" }).click();
@@ -319,7 +402,7 @@ test("a tab that is open across a new deployment is told to reload, and its run 
   await started(page);
   // A moment is sought for a part of each frame; a program sees it found.
   assert.ok((await call(page, "state")).nowUs / 1e6 >= before, "the run goes on");
-  assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
+  assert.deepEqual(await asked(page), []);
 });
 
 test("a piece that is gone after a new deployment is told of as such", options, async (t) => {
@@ -334,60 +417,8 @@ test("a piece that is gone after a new deployment is told of as such", options, 
   await page.getByRole("alert").filter({ hasText: "A new version of Wavetank has been published" }).waitFor();
 });
 
-/** A page that is kept for a visit without a network, from a server of its own. */
-async function keptPage(t) {
-  const { folder, server } = await deployed(t);
-  const first = await open(t, { kept: true, expected: [/./] });
-  const page = await first.context().newPage();
-  await page.goto(`${server.url}?seed=7`);
-  await started(page);
-  await page.evaluate(() => navigator.serviceWorker.ready.then(({ active }) => active.state));
-  await page.waitForFunction(() => navigator.serviceWorker.controller);
-  return { folder, server, page };
-}
-
-test("without a network the page opens again, with the lesson that was read", async (t) => {
-  const { server, page } = await keptPage(t);
-  await page.goto(`${server.url}?lesson=votes`);
-  const title = page.locator(".lesson h2").first();
-  const text = await title.textContent();
-  await server.close();
-  await page.goto(`${server.url}?lesson=votes`);
-  await started(page);
-  assert.equal(await title.textContent(), text);
-  await page.goto(`${server.url}?seed=8`);
-  await started(page);
-  await running(page);
-});
-
-test("with a network a new version is shown at once, and nothing of the old one is kept", async (t) => {
-  const { folder, server, page } = await keptPage(t);
-  await publishAgain(folder);
-  await page.goto(`${server.url}?seed=8`);
-  await started(page);
-  const wasm = await page.locator("meta[name=page-wasm]").getAttribute("content");
-  assert.ok((await readdir(folder)).includes(wasm.replace("./", "")), "the new one");
-  // Chromium looks for a new service worker only once the page is idle.
-  await call(page, "pause");
-  await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
-  // The old version goes when no tab shows it any more. A tab that opened the page too early would keep it in use.
-  const again = await page.context().newPage();
-  await again.goto(new URL("/", server.url).href);
-  await page.close();
-  const published = await readdir(folder);
-  const tidy = async (published) => {
-    const keys = await (await caches.open("wavetank")).keys();
-    const names = keys.map(({ url }) => url.split("/").pop()).filter((name) => /-[0-9a-f]{16}\./.test(name));
-    return names.length > 5 && names.every((name) => published.includes(name));
-  };
-  await poll(again, tidy, published);
-  await again.goto(server.url);
-  await started(again);
-  assert.ok(await again.evaluate(tidy, published));
-});
-
 test("on a first visit the stage comes first, and the other parts are drawn one at a time", options, async (t) => {
-  const parts = [".stage .servers", ".clock", ".hands", ".tabs", ".top nav", ".tape", ".rail .feed"];
+  const parts = [".stage .servers", ".clock", ".ask", ".top nav", ".logs", ".tip"];
   const watch = (parts) => {
     const batches = (window.batches = []);
     new MutationObserver(() => {
@@ -395,7 +426,7 @@ test("on a first visit the stage comes first, and the other parts are drawn one 
       if (fresh.length > 0) batches.push(fresh);
     }).observe(document, { childList: true, subtree: true });
   };
-  const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(watch, parts) });
+  const page = await open(t, { query: "?seed=7", tools: false, prepare: (page) => page.addInitScript(watch, parts) });
   const batches = await page.evaluate(() => window.batches);
   assert.deepEqual(batches[0], [parts[0]]);
   assert.ok(batches[1].includes(".clock"), JSON.stringify(batches));

@@ -1,12 +1,13 @@
-// What runs in the first minutes of the page, as numbers of stretches of code: the profile by which the module is cut
-// in two (docs/two-halves.md).
-// node profile.mjs FOLDER MODULE OUT: FOLDER is the whole page, MODULE the same module, telling of what it runs.
+// What runs in the first minutes of the page, as numbers of stretches of code: the profiles by which the module is cut
+// in three (docs/loading.md).
+// node profile.mjs first|learner FOLDER MODULE OUT: FOLDER is the whole page, MODULE the same module, telling of what it runs.
 
 import { readFile, writeFile } from "node:fs/promises";
-import { launch, watch } from "./lib.mjs";
+import * as learner from "./learner.mjs";
+import { SIZES, launch, watch } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
-const [folder, module, out] = process.argv.slice(2);
+const [kind, folder, module, out] = process.argv.slice(2);
 
 /** How people come to the page: each stays so long, in milliseconds, and leaves. */
 const VISITS = [
@@ -29,31 +30,31 @@ const VISITS = [
   { query: "", size: [1280, 720], theme: "dark", stay: 300 },
   // Browsers that store nothing: a sentence says so.
   ...["refused", "failing"].map((storage) => ({ query: "", size: [1280, 720], theme: "light", stay: 2_000, storage })),
-  // Elections go otherwise with each seed. Time goes slowly at first: an election needs eight seconds.
-  ...Array.from({ length: 24 }, (_, n) => ({ query: `?seed=${n + 20}`, size: [1366, 768], theme: n % 2 ? "dark" : "light", stay: 9_000, once: true })),
+  // Elections go otherwise with each seed.
+  ...Array.from({ length: 24 }, (_, n) => ({ query: `?seed=${n + 20}`, size: [1366, 768], theme: n % 2 ? "dark" : "light", stay: 5_000, once: true })),
 ];
 /** Visits that have the machine to themselves. Only they have short frames, in which nothing or little happens. */
 const ALONE = [
   { query: "?seed=7", size: [1440, 900], theme: "dark", stay: 9_000, once: true },
   { query: "?seed=7", size: [412, 823], theme: "light", stay: 5_000, once: true, touch: true },
-  // The first election fails, as with 18 of the first 1,000 seeds. Time speeds up after five seconds, which slow frames take longer to reach.
+  // The first election fails, as with 18 of the first 1,000 seeds.
   ...[63, 64].map((seed) => ({ query: `?seed=${seed}`, size: [1440, 900], theme: "dark", stay: 12_000, once: true })),
 ];
 /** How many visits run at a time. */
 const TOGETHER = 6;
+const LEARNERS = 3;
 
 const server = await serve(folder);
 const browser = await launch();
 const told = await readFile(module);
 const ran = new Set();
 const troubles = [];
-const waiting = [...VISITS];
-await Promise.all(
-  Array.from({ length: TOGETHER }, async () => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) await visit(next);
-  }),
-);
-for (const next of ALONE) await visit(next);
+if (kind === "first") {
+  await together(TOGETHER, VISITS, visit);
+  await together(1, ALONE, visit);
+} else {
+  await together(LEARNERS, learner.VISITS, learn);
+}
 await browser.close();
 await server.close();
 if (troubles.length) {
@@ -61,18 +62,50 @@ if (troubles.length) {
   process.exit(1);
 }
 await writeFile(out, [...ran].sort((one, other) => one - other).join("\n"));
-console.log(`${ran.size} stretches of code ran in ${VISITS.length + ALONE.length} visits`);
+console.log(`${ran.size} stretches of code ran for the profile \`${kind}\` in ${Math.round(performance.now() / 1000)} s`);
+if (learner.notFound.size) console.log(`tests/page/learner.mjs found nothing for: ${[...learner.notFound].join("; ")}`);
+
+/** Makes all visits, `count` at a time. */
+function together(count, visits, make) {
+  const waiting = [...visits];
+  const worker = async () => {
+    for (let next = waiting.shift(); next; next = waiting.shift()) await make(next);
+  };
+  return Promise.all(Array.from({ length: count }, worker));
+}
+
+/** A browser's context whose pages run the module that tells. */
+async function profiling(settings) {
+  const context = await browser.newContext({ ...settings, serviceWorkers: "block" });
+  await context.route("**/*.wasm", (route) => route.fulfill({ body: told, contentType: "application/wasm" }));
+  await context.addInitScript(tell, kind);
+  return context;
+}
+
+/** One visit of a learner, and perhaps a second one in a new tab. */
+async function learn({ query, size = SIZES.wide, steps, again }) {
+  const context = await profiling({ viewport: size, hasTouch: size === SIZES.phone });
+  for (const [address, some] of again ? [[query, steps], ["", again]] : [[query, steps]]) {
+    const page = await context.newPage();
+    troubles.push(...watch(page, server.url));
+    await page.goto(server.url + address, { timeout: 120_000 });
+    await page.waitForSelector("#boot", { state: "detached", timeout: 120_000 });
+    await page.waitForSelector("[data-drawing]", { state: "detached", timeout: 120_000 });
+    await learner.follow(page, some);
+    for (const number of await page.evaluate(leave)) ran.add(number);
+    await page.close();
+  }
+  await context.close();
+}
 
 /** One visit, and a second one in a new tab, which finds what the first has kept. */
 async function visit({ query, size: [width, height], theme, stay, touch = false, reduced = false, slower = 1, once = false, storage, chosen }) {
-  const context = await browser.newContext({
+  const context = await profiling({
     viewport: { width, height },
     colorScheme: theme,
     hasTouch: touch,
     reducedMotion: reduced ? "reduce" : "no-preference",
   });
-  await context.route("**/*.wasm", (route) => route.fulfill({ body: told, contentType: "application/wasm" }));
-  await context.addInitScript(tell);
   if (chosen) await context.addInitScript((theme) => localStorage.setItem("wavetank.theme", theme), chosen);
   if (storage) await context.addInitScript(forbid, storage);
   for (const ms of once ? [stay] : [stay, Math.min(stay, 2_000)]) {
@@ -90,10 +123,19 @@ async function visit({ query, size: [width, height], theme, stay, touch = false,
   await context.close();
 }
 
-/** In the page, before anything else: gives the module the function that it tells; what waits for a second half waits on. */
-function tell() {
-  // The loader of a whole page says that everything is here; then what waits would be drawn.
-  globalThis.wavetankLate = { arrived: new Promise(() => {}), get state() { return "waiting"; }, set state(_) {} };
+/** In the page, before anything else: gives the module the function that it tells; what waits for a later part waits on. */
+function tell(kind) {
+  // The loader of a whole page would say that everything is here, and then what waits would be drawn.
+  const never = new Promise(() => {});
+  const drawn = new Promise((resolve) => addEventListener("wavetank-drawn", resolve));
+  globalThis.wavetankLate = { state: "waiting", arrived: kind === "first" ? never : drawn, complete: never };
+  // A page that starts with the learner's part has two files of words to take.
+  if (kind === "learner") globalThis.wavetankWords = ["second-file = ."];
+  // A worker starts with all parts, so what it runs does not matter here.
+  globalThis.Worker = class {
+    postMessage() {}
+    terminate() {}
+  };
   const marks = (globalThis.wavetankMarks = new Uint8Array(1 << 20));
   const Instance = WebAssembly.Instance;
   WebAssembly.Instance = function (module, imports) {

@@ -21,6 +21,7 @@ const TYPES = {
   ".txt": "text/plain; charset=utf-8",
   ".wasm": "application/wasm",
   ".webmanifest": "application/manifest+json; charset=utf-8",
+  ".woff2": "font/woff2",
 };
 
 /**
@@ -66,7 +67,7 @@ async function found(file, zip) {
     "content-type": TYPES[extname(file)] ?? "application/octet-stream",
     "cache-control": "max-age=600",
   };
-  if (!zip || extname(file) === ".png") return { status: 200, headers, body: await readFile(file) };
+  if (!zip || [".png", ".woff2"].includes(extname(file))) return { status: 200, headers, body: await readFile(file) };
   const { mtimeMs, size } = await stat(file);
   const key = `${file} ${mtimeMs} ${size}`;
   if (!compressed.has(key)) compressed.set(key, readFile(file).then(zipped));

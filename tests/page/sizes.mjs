@@ -11,8 +11,10 @@ import { gzipSync } from "node:zlib";
 /** When the files of the published page are fetched. What fits none of the patterns belongs to the first load. */
 const GROUPS = {
   "first load": null,
-  "later pieces": /^(late[-.]|offline\.js$)/,
-  "on demand": /^(worker[-.]|wavetank-run\.js$|formats\.md$|\w+\.rs$|language-|broken\/|figures\/|together\/|lessons\/|[^/]*\.schema\.json$)/,
+  typeface: /^fonts\/.*\.woff2$/,
+  "learner's part": /^late[-.]/,
+  tools: /^(tools[-.]|offline\.js$)/,
+  "on demand": /^(worker[-.]|wavetank-run\.js$|formats\.md$|\w+\.rs$|language-|broken\/|figures\/|together\/|lessons\/|fonts\/|[^/]*\.schema\.json$)/,
 };
 
 /** A body as it goes over the wire. */
@@ -48,6 +50,11 @@ export function inGroup(files, wanted) {
   return files.filter(({ name }) => group(name) === wanted);
 }
 
+/** The bytes of gzip that a learner's first click waits for. */
+function firstUse(files) {
+  return total(["first load", "typeface", "learner's part"].flatMap((name) => inGroup(files, name))).gzip;
+}
+
 /** A file's name without what follows from its content: `page-0123456789abcdef_bg.wasm` is `page.wasm`. */
 export function stem(name) {
   return name.replace(/-[0-9a-f]{8,}(_bg)?(?=\.)/, "");
@@ -66,12 +73,16 @@ export const BETWEEN_BUILDS = 1.01;
 
 /**
  * What is heavier than `slack` times what `bounds` allow, in sentences; none if all is well. `bounds.pieces` has a
- * bound for each file of the first load and of the later pieces; a file without one is a sentence too, and so is a
- * bound without a file.
+ * bound for each file of the first load and of the later parts; a file without one is a sentence too, and so is a
+ * bound without a file. The typeface and the first use have one bound each, without slack.
  */
 export function tooHeavy(files, bounds, slack = 1) {
-  const pieces = new Map(files.filter(({ name }) => group(name) !== "on demand").map(({ name, gzip }) => [stem(name), gzip]));
+  const pieces = new Map(files.filter(({ name }) => !["typeface", "on demand"].includes(group(name))).map(({ name, gzip }) => [stem(name), gzip]));
   const first = total(inGroup(files, "first load")).gzip;
+  const sums = [
+    ["the typeface", total(inGroup(files, "typeface")).gzip, bounds.typeface.bound],
+    ["the first use", firstUse(files), bounds.firstUse.bound],
+  ];
   const why = "whoever sets a bound in tests/page/bounds.json says in the commit what the bytes are for";
   const room = (name, gzip) => (bounds.pieces[name] ?? 0) - gzip;
   const tightest = [...pieces].sort(([name, gzip], [other, bytes]) => room(name, gzip) - room(other, bytes)).slice(0, 3);
@@ -85,6 +96,7 @@ export function tooHeavy(files, bounds, slack = 1) {
     ...(first > slack * bounds.firstLoad.bound
       ? [`the first load has ${first} bytes of gzip, more than the bound of ${bounds.firstLoad.bound} (nearest to theirs: ${nearest}): ${why}`]
       : []),
+    ...sums.filter(([, gzip, bound]) => gzip > bound).map(([name, gzip, bound]) => `${name} has ${gzip} bytes of gzip, more than the bound of ${bound}: ${why}`),
   ];
 }
 
@@ -98,7 +110,8 @@ function table(files, bounds) {
   const groups = Object.keys(GROUPS).map((name) => [name, folded(inGroup(files, name))]);
   const blocks = groups.filter(([, some]) => some.length).flatMap(([name, some]) => block(name, some));
   const aim = `first load: at most ${bounds.firstLoad.bound} bytes of gzip; the aim is ${bounds.firstLoad.aim}`;
-  return [head, ...blocks, "", line(total(files, "everything together")), "", aim, ...tooHeavy(files, bounds)];
+  const use = `first use, with typeface and learner's part: ${firstUse(files)}; at most ${bounds.firstUse.bound}; the aim is ${bounds.firstUse.aim}`;
+  return [head, ...blocks, "", line(total(files, "everything together")), "", aim, use, ...tooHeavy(files, bounds)];
 }
 
 /** Folders as one line each: nobody looks at each of 55 recordings. */

@@ -1,4 +1,4 @@
-//! The words of the published page (`crates/base/src/i18n`), in two files: what its first half can say, and the rest.
+//! The words of the published page (`crates/base/src/i18n`), in one file for each part of its module.
 
 use crate::project;
 use crate::run::Outcome;
@@ -44,18 +44,15 @@ pub fn messages(file: &str) -> Vec<String> {
     found
 }
 
-/// The messages that a module can name, since their names stand in its data, and the others. A name that is there by chance costs
-/// a few bytes and nothing else.
-pub fn split(messages: &[String], module: &[u8]) -> (String, String) {
+/// Takes out the messages whose names stand in a module's memory, as a file. A name that is there by chance costs a few bytes
+/// and nothing else.
+pub fn take_named(messages: &mut Vec<String>, memory: &[u8]) -> String {
     // Text without anything that can't be part of a name, so that looking through it is quick.
     let is_of_name = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'-';
-    let runs = module.split(|byte| !is_of_name(byte)).filter(|run| run.len() > 2);
+    let runs = memory.split(|byte| !is_of_name(byte)).filter(|run| run.len() > 2);
     let text: String = runs.flat_map(|run| [std::str::from_utf8(run).unwrap_or_default(), " "]).collect();
     let name = |message: &str| message.split([' ', '=']).next().unwrap_or_default().to_string();
-    let (first, late): (Vec<&String>, Vec<&String>) =
-        messages.iter().partition(|message| text.contains(&name(message)));
-    let file = |messages: Vec<&String>| messages.into_iter().map(String::as_str).collect();
-    (file(first), file(late))
+    messages.extract_if(.., |message| text.contains(&name(message))).collect()
 }
 
 #[cfg(test)]
@@ -65,14 +62,13 @@ mod tests {
     const FILE: &str = "# Remark\n\nrole-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n## Group\nvote = Vote\nnever = No\n";
 
     #[test]
-    fn the_first_file_has_what_the_first_half_can_say() {
-        let all = messages(FILE);
-        assert_eq!(all.len(), 3);
-        let (first, late) = split(&all, b"\0asm\x01vote\0xrole-namey\xff");
+    fn a_part_gets_the_messages_that_it_can_name_and_no_earlier_part_has() {
+        let mut left = messages(FILE);
+        assert_eq!(take_named(&mut left, b"\0\x01vote\0"), "vote = Vote\n");
         assert_eq!(
-            first,
-            "role-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\nvote = Vote\n"
+            take_named(&mut left, b"\0\x01vote\0xrole-namey\xff"),
+            "role-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n"
         );
-        assert_eq!(late, "never = No\n");
+        assert_eq!(left, ["never = No\n"]);
     }
 }

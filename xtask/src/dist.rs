@@ -1,4 +1,4 @@
-//! `cargo xtask dist`: the optimised page as a folder of files, cut in two halves (docs/two-halves.md).
+//! `cargo xtask dist`: the optimised page as a folder of files, cut in three parts (docs/loading.md).
 
 use crate::catalogue::{self, ENGLISH};
 use crate::options::Options;
@@ -13,12 +13,15 @@ use std::process::Command;
 /// What the linker leaves for the cut: where code and data point at data, and names that tell copies of one function apart.
 const RECORDS: &str = "-Clink-args=--emit-relocs -Cstrip=none -Csymbol-mangling-version=v0";
 
+/// The parts after the first, in order, as `wasm-split` names them.
+const LATER: [&str; 2] = ["late", "tools"];
+
 /// How the page is put together.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Way<'a> {
     /// Where it will be published; without, all paths are relative, so that the folder works wherever it is put.
     pub public_url: Option<&'a str>,
-    /// Whether data of the second half is rubbish until it comes: a check of the cut, never published.
+    /// Whether data of a later part is rubbish until it comes: a check of the cut, never published.
     pub rubbish: bool,
 }
 
@@ -35,12 +38,12 @@ pub fn build(tools: &Tools, way: Way) -> Outcome {
     step("building the optimised page into dist/", "10 minutes", || {
         let work = Work::new(tools, way)?;
         work.module()?;
-        let whole = work.site("whole", &Pieces::whole(&work))?;
+        let whole = work.site("whole", &WHOLE)?;
         let pieces = match browser::chrome() {
-            Ok(chrome) => work.halves(&whole, &chrome)?,
+            Ok(chrome) => work.parts(&whole, &chrome)?,
             Err(sentence) => {
                 println!("xtask: the page ships whole, since its profile needs a browser: {sentence}");
-                Pieces::whole(&work)
+                WHOLE
             }
         };
         work.site("site", &pieces)?.publish(&project::root().join("dist"))
@@ -51,21 +54,17 @@ pub fn build(tools: &Tools, way: Way) -> Outcome {
 pub fn whole(tools: &Tools) -> Outcome<PathBuf> {
     let work = Work::new(tools, Way::default())?;
     work.module()?;
-    Ok(work.site("whole", &Pieces::whole(&work))?.folder().to_path_buf())
+    Ok(work.site("whole", &WHOLE)?.folder().to_path_buf())
 }
 
-/// The modules of a page.
+/// The modules of a page, by the names of their files in [`Work`].
 struct Pieces {
-    first: PathBuf,
-    late: Option<PathBuf>,
-    glue: PathBuf,
+    first: &'static str,
+    later: &'static [&'static str],
+    glue: &'static str,
 }
 
-impl Pieces {
-    fn whole(work: &Work) -> Pieces {
-        Pieces { first: work.path("whole.wasm"), late: None, glue: work.path("bound/glue.js") }
-    }
-}
+const WHOLE: Pieces = Pieces { first: "whole", later: &[], glue: "bound/glue.js" };
 
 /// Everything on the way is in target/page/.
 struct Work<'a> {
@@ -127,20 +126,39 @@ impl<'a> Work<'a> {
         run(&mut cut)
     }
 
-    /// Runs the page to see what its first minute needs, and cuts it accordingly.
-    fn halves(&self, whole: &Site, chrome: &Path) -> Outcome<Pieces> {
+    /// Runs the page to see what it needs when it is left alone and what a learner needs, and cuts it accordingly.
+    fn parts(&self, whole: &Site, chrome: &Path) -> Outcome<Pieces> {
         setup::node_modules("tests/page")?;
         self.cut(&["instrument", "whole.named.wasm", "told.wasm"], None)?;
-        let mut profile = command("node");
-        profile.arg("tests/page/profile.mjs").arg(whole.folder());
-        run(profile.arg(self.path("told.wasm")).arg(self.path("profile.txt")).env("CHROME", chrome))?;
-        let words = ["halves", "whole.named.wasm", "linked.wasm", "profile.txt", "bound/glue.js", ""];
+        for (kind, file) in [("first", "profile.txt"), ("learner", "learner.txt")] {
+            let mut profile = command("node");
+            profile.args(["tests/page/profile.mjs", kind]).arg(whole.folder());
+            run(profile.arg(self.path("told.wasm")).arg(self.path(file)).env("CHROME", chrome))?;
+        }
+        let words =
+            ["parts", "whole.named.wasm", "linked.wasm", "profile.txt", "learner.txt", "bound/glue.js", ""];
         self.cut(&words, self.way.rubbish.then_some("--rubbish"))?;
-        Ok(Pieces {
-            first: self.path("first.wasm"),
-            late: Some(self.path("late.wasm")),
-            glue: self.path("glue.js"),
-        })
+        Ok(Pieces { first: "first", later: &LATER, glue: "glue.js" })
+    }
+
+    /// Puts the module of a part into the site, and the words that it can name; the `last` part gets all that are left. The
+    /// names of both files.
+    fn put_part(
+        &self,
+        site: &Site,
+        part: &str,
+        last: bool,
+        messages: &mut Vec<String>,
+    ) -> Outcome<[String; 2]> {
+        let words = match last {
+            true => std::mem::take(messages).concat(),
+            false => catalogue::take_named(messages, &read(&self.path(&format!("{part}.memory")))?),
+        };
+        let (module_stem, words_stem) = if LATER.contains(&part) { (part, part) } else { ("page", "words") };
+        Ok([
+            site.put(&format!("{module_stem}.wasm"), &read(&self.path(&format!("{part}.wasm")))?)?,
+            site.put(&format!("{words_stem}.ftl"), words.as_bytes())?,
+        ])
     }
 
     /// A folder with the page, of these modules.
@@ -148,11 +166,10 @@ impl<'a> Work<'a> {
         let parts = Parts::read(&project::read("index.html")?)?;
         let site = Site::new(self.path(name))?;
         let root = project::root();
-        let read = |path: &Path| {
-            fs::read(path).map_err(|error| format!("{} cannot be read: {error}.", path.display()))
-        };
-        let first = site.put("page.wasm", &read(&pieces.first)?)?;
-        let late = pieces.late.as_ref().map(|late| site.put("late.wasm", &read(late)?)).transpose()?;
+        let mut messages = catalogue::language(ENGLISH)?;
+        let [first, words] = self.put_part(&site, pieces.first, pieces.later.is_empty(), &mut messages)?;
+        let put_later = |part| self.put_part(&site, part, pieces.later.last() == Some(&part), &mut messages);
+        let later = pieces.later.iter().copied().map(put_later).collect::<Outcome<Vec<_>>>()?;
         let all = |styles: &[String]| -> Outcome<Vec<u8>> {
             let texts = styles.iter().map(project::read).collect::<Outcome<Vec<String>>>()?;
             self.minified(&texts.concat(), "css")
@@ -160,13 +177,6 @@ impl<'a> Work<'a> {
         let icon = site.put("icon.svg", &read(&root.join(&parts.icon))?)?;
         let style = site.put("page.css", &all(&parts.styles)?)?;
         let late_style = site.put("late.css", &all(&parts.late_styles)?)?;
-        let (first_words, late_words) = match &pieces.late {
-            Some(_) => catalogue::split(&catalogue::language(ENGLISH)?, &read(&pieces.first)?),
-            None => (catalogue::language(ENGLISH)?.concat(), String::new()),
-        };
-        let words = site.put("words.ftl", first_words.as_bytes())?;
-        let late_words =
-            pieces.late.as_ref().map(|_| site.put("late.ftl", late_words.as_bytes())).transpose()?;
         let at = self.way.public_url.unwrap_or("./");
         let at = if at.ends_with('/') { at.to_string() } else { format!("{at}/") };
         // Each other language is one file, fetched by those who choose it.
@@ -177,12 +187,11 @@ impl<'a> Work<'a> {
             languages += &format!("<meta name=\"words-{code}\" content=\"{at}{file}\">");
         }
         let files = [
-            ("LATE", late.as_deref().unwrap_or_default()),
-            ("STYLE", &late_style),
-            ("WORDS", &words),
-            ("LATE_WORDS", late_words.as_deref().unwrap_or_default()),
+            ("PARTS", format!("{later:?}")),
+            ("STYLE", format!("{late_style:?}")),
+            ("WORDS", format!("{words:?}")),
         ];
-        let page = site.put("page.js", &self.loader(&pieces.glue, &files)?)?;
+        let page = site.put("page.js", &self.loader(&self.path(pieces.glue), &files)?)?;
         let scripts = parts.scripts.iter().map(project::read).collect::<Outcome<Vec<String>>>()?;
         let boot = site.put("boot.js", &self.minified(&scripts.concat(), "js")?)?;
         let worker = site.put("worker.js", &self.minified(&project::read("static/worker.js")?, "js")?)?;
@@ -191,26 +200,21 @@ impl<'a> Work<'a> {
         }
         let head = format!(
             "<meta name=\"page-module\" content=\"{at}{page}\"><meta name=\"page-wasm\" content=\"{at}{first}\">\
-             <meta name=\"page-worker\" content=\"{at}{worker}\">{}{languages}\n\
+             <meta name=\"page-worker\" content=\"{at}{worker}\">{languages}\n\
              <link rel=\"stylesheet\" href=\"{at}{style}\">\n\
              <link rel=\"preload\" href=\"{at}{first}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
              <link rel=\"preload\" href=\"{at}{words}\" as=\"fetch\" crossorigin>\n\
              <link rel=\"modulepreload\" href=\"{at}{page}\">\n\
              <link rel=\"icon\" href=\"{at}{icon}\" type=\"image/svg+xml\">\n\
              <script src=\"{at}{boot}\" defer></script>",
-            late.as_ref()
-                .map(|late| format!("<meta name=\"page-late\" content=\"{at}{late}\">"))
-                .unwrap_or_default(),
         );
+        site.put_as("offline.js", &self.minified(&offline(&site.paths())?, "js")?)?;
         site.put_as("index.html", parts.html(&head).as_bytes())?;
-        let whole = [Some(page), Some(first), late, Some(style), Some(late_style), Some(words), late_words];
-        let whole: Vec<String> = whole.into_iter().flatten().chain([boot, worker, icon]).collect();
-        site.put_as("offline.js", &self.minified(&offline(&whole)?, "js")?)?;
         Ok(site)
     }
 
-    /// wasm-bindgen's glue and the loader of the halves, as one script that knows the names of its files.
-    fn loader(&self, glue: &Path, files: &[(&str, &str)]) -> Outcome<Vec<u8>> {
+    /// wasm-bindgen's glue and the loader of the parts, as one script that knows the names of its files.
+    fn loader(&self, glue: &Path, files: &[(&str, String)]) -> Outcome<Vec<u8>> {
         let source = self.path("loader");
         fs::create_dir_all(&source)
             .map_err(|error| format!("{} cannot be made: {error}.", source.display()))?;
@@ -232,7 +236,7 @@ impl<'a> Work<'a> {
             "--format=esm",
             "--log-level=warning",
         ]);
-        bundle.args(files.iter().map(|(name, file)| format!("--define:{name}={file:?}")));
+        bundle.args(files.iter().map(|(name, value)| format!("--define:{name}={value}")));
         printed(&mut bundle)
     }
 
@@ -241,6 +245,10 @@ impl<'a> Work<'a> {
         project::write(&source, text)?;
         printed(command(&self.esbuild).args(["--minify", "--log-level=warning"]).arg(source))
     }
+}
+
+fn read(path: &Path) -> Outcome<Vec<u8>> {
+    fs::read(path).map_err(|error| format!("{} cannot be read: {error}.", path.display()))
 }
 
 /// The service worker, which keeps these files.

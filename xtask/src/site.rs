@@ -1,6 +1,7 @@
 //! The published page out of its parts: index.html says which there are, as it says to Trunk, and every file is named by
 //! what is in it.
 
+use crate::project;
 use crate::run::Outcome;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,7 +10,7 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Parts {
     pub icon: String,
-    /// Styles that the first frame needs, and those that come with the second half.
+    /// Styles that the first frame needs, and those that come with the learner's part.
     pub styles: Vec<String>,
     pub late_styles: Vec<String>,
     pub scripts: Vec<String>,
@@ -104,6 +105,14 @@ impl Site {
     pub fn copy(&self, from: &Path) -> Outcome {
         let name = from.file_name().ok_or_else(|| format!("{} has no name.", from.display()))?;
         copy(from, &self.folder.join(name))
+    }
+
+    /// The paths of all files in it so far, as they stand in addresses.
+    #[must_use]
+    pub fn paths(&self) -> Vec<String> {
+        let files = project::files(&self.folder, "");
+        let paths = files.iter().filter_map(|file| file.strip_prefix(&self.folder).ok()?.to_str());
+        paths.map(|path| path.replace('\\', "/")).collect()
     }
 
     /// Takes the place of another folder, in which nothing is left of what was there.

@@ -141,6 +141,7 @@ fn kind(ending: &str) -> &'static str {
         "svg" => "image/svg+xml; charset=utf-8",
         "txt" => "text/plain; charset=utf-8",
         "wasm" => "application/wasm",
+        "woff2" => "font/woff2",
         _ => "application/octet-stream",
     }
 }
@@ -157,6 +158,7 @@ mod tests {
         fs::write(outside.join("secret.txt"), "a secret").unwrap();
         fs::write(folder.join("index.html"), "<head></head>").unwrap();
         fs::write(folder.join("page.wasm"), b"\0asm").unwrap();
+        fs::write(folder.join("inter.woff2"), b"wOF2").unwrap();
         fs::write(folder.join("broken/one.json"), "{}").unwrap();
         folder
     }
@@ -168,6 +170,7 @@ mod tests {
             ("GET", "/", "200 OK", "text/html; charset=utf-8"),
             ("HEAD", "/index.html", "200 OK", "text/html; charset=utf-8"),
             ("GET", "/page.wasm", "200 OK", "application/wasm"),
+            ("GET", "/inter.woff2", "200 OK", "font/woff2"),
             ("GET", "/broken/one.json", "200 OK", "application/json; charset=utf-8"),
             ("GET", "/reload.js", "200 OK", "text/javascript; charset=utf-8"),
             ("GET", "/broken", "404 Not Found", "text/plain; charset=utf-8"),

@@ -36,8 +36,10 @@ fn modules(folder: &Path) -> Outcome<Vec<(&'static str, PathBuf)>> {
             |path: &&PathBuf| path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(start));
         files.iter().find(begins).cloned()
     };
-    match (find("page-"), find("late-")) {
-        (Some(first), Some(late)) => Ok(vec![("first.named.wasm", first), ("late.named.wasm", late)]),
+    match (find("page-"), find("late-").zip(find("tools-"))) {
+        (Some(first), Some((late, tools))) => {
+            Ok(vec![("first.named.wasm", first), ("late.named.wasm", late), ("tools.named.wasm", tools)])
+        }
         (Some(whole), None) => Ok(vec![("whole.named.wasm", whole)]),
         (None, _) => Err("there is no page in dist/ to weigh: `cargo xtask dist` builds it.".into()),
     }
@@ -49,7 +51,7 @@ mod tests {
     use std::fs;
 
     #[test]
-    fn a_page_is_weighed_whole_or_in_halves() {
+    fn a_page_is_weighed_whole_or_in_parts() {
         let folder = std::env::temp_dir().join(format!("wavetank-weigh-{}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
         let names =
@@ -58,7 +60,8 @@ mod tests {
         fs::write(folder.join("page-01.wasm"), "").unwrap();
         assert_eq!(names().unwrap(), ["whole.named.wasm"]);
         fs::write(folder.join("late-01.wasm"), "").unwrap();
-        assert_eq!(names().unwrap(), ["first.named.wasm", "late.named.wasm"]);
+        fs::write(folder.join("tools-01.wasm"), "").unwrap();
+        assert_eq!(names().unwrap(), ["first.named.wasm", "late.named.wasm", "tools.named.wasm"]);
         fs::remove_dir_all(folder).unwrap();
     }
 }

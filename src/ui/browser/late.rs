@@ -1,5 +1,5 @@
-//! The second half of a page that was cut in two (`docs/two-halves.md`), as far as the page has to know of it:
-//! work that has time waits for it. A page that ships whole has everything from the beginning.
+//! The later parts of a page that was cut in three (`docs/loading.md`), as far as the page has to know of them:
+//! work that has time waits for them. A page that ships whole has everything from the beginning.
 
 use super::later::wait;
 use crate::i18n;
@@ -15,13 +15,18 @@ fn state() -> Option<String> {
     Reflect::get(&loader, &"state".into()).ok()?.as_string()
 }
 
-/// Resolves when everything is there. `static/late.js` keeps the promise; without it there is nothing to wait for.
-pub async fn here() {
+/// Awaits a promise of `static/late.js`; without it there is nothing to wait for.
+async fn promised(name: &str) {
     let loader = Reflect::get(&js_sys::global(), &"wavetankLate".into()).unwrap_or(JsValue::UNDEFINED);
-    let arrived = Reflect::get(&loader, &"arrived".into()).ok().and_then(|it| it.dyn_into::<Promise>().ok());
-    if let Some(arrived) = arrived {
-        let _ = JsFuture::from(arrived).await;
+    let promise = Reflect::get(&loader, &name.into()).ok().and_then(|it| it.dyn_into::<Promise>().ok());
+    if let Some(promise) = promise {
+        let _ = JsFuture::from(promise).await;
     }
+}
+
+/// Resolves when everything is there.
+pub async fn here() {
+    promised("complete").await;
 }
 
 /// When a part is drawn on a first visit. Parts with the same turn are drawn in the order of the page.
@@ -29,11 +34,13 @@ pub async fn here() {
 pub enum Turn {
     /// Ahead of all other parts: the stage, and the buttons that stop its time.
     First,
-    /// With the first half.
+    /// With the first load.
     Soon,
-    /// Once the second half is there.
+    /// Once the learner's part is there.
     #[default]
     Late,
+    /// Once everything is there.
+    Tools,
 }
 
 thread_local! {
@@ -71,7 +78,7 @@ fn mark_drawing(drawing: bool) {
     }
 }
 
-/// Whether a part may be drawn: at once if the page has both halves, otherwise in its turn.
+/// Whether a part may be drawn: at once if everything is there, otherwise in its turn.
 #[hook]
 fn use_turn(turn: Turn) -> bool {
     let due = use_state_eq(|| state().is_none_or(|state| state == "here"));
@@ -79,9 +86,9 @@ fn use_turn(turn: Turn) -> bool {
     use_effect_with((), move |()| {
         if waits {
             spawn_local(async move {
-                if turn == Turn::Late {
-                    here().await;
-                    // Indexing the second half's messages is a task of its own.
+                if matches!(turn, Turn::Late | Turn::Tools) {
+                    promised(if turn == Turn::Late { "arrived" } else { "complete" }).await;
+                    // Indexing the new messages is a task of its own.
                     wait(0).await;
                     i18n::take_more();
                 }
@@ -92,7 +99,7 @@ fn use_turn(turn: Turn) -> bool {
     *due
 }
 
-/// Whether everything is there: what is drawn only then takes no code of the first half.
+/// Whether the learner's part is there: what is drawn only then adds no code to the first load.
 #[hook]
 pub fn use_late() -> bool {
     use_turn(Turn::Late)
@@ -101,7 +108,7 @@ pub fn use_late() -> bool {
 /// What a [`Late`] holds.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LateProps {
-    /// What is drawn once everything is there.
+    /// What is drawn in its turn.
     pub children: Html,
     /// What is drawn until then.
     #[prop_or_default]
@@ -111,7 +118,7 @@ pub struct LateProps {
     pub turn: Turn,
 }
 
-/// Draws what it holds once everything is there.
+/// Draws what it holds in its turn.
 #[component]
 pub fn Late(props: &LateProps) -> Html {
     if use_turn(props.turn) { props.children.clone() } else { props.meanwhile.clone() }

@@ -53,6 +53,14 @@ impl<'a> Body<'a> {
         &self.bytes[op.from..op.to]
     }
 
+    /// The functions that the body calls directly.
+    pub fn callees(&self) -> impl Iterator<Item = u32> {
+        self.ops.iter().filter_map(|op| match op.what {
+            Operator::Call { function_index } => Some(function_index),
+            _ => None,
+        })
+    }
+
     /// The body with some instructions replaced: `edit` writes what stands in for one and says so, or leaves it.
     pub fn edited(&self, mut edit: impl FnMut(usize, &Op<'a>, &mut Vec<u8>) -> bool) -> Vec<u8> {
         let start = self.ops.first().map_or(self.bytes.len(), |op| op.from);

@@ -1,5 +1,5 @@
-//! Which bytes of the memory the first half needs from the beginning: those that its code, or data that it needs, can
-//! point at. All else comes with the second half.
+//! Which bytes of the memory some functions need: those that their code, or data that they need, can point at. All else
+//! can come with a later part.
 
 use crate::body::Body;
 use crate::linked::{Cover, Linked};
@@ -10,7 +10,7 @@ use wasmparser::Operator;
 /// A shorter gap is not worth two more segments, whose places take bytes as well.
 const GAP: usize = 20;
 
-/// What the first half can point at.
+/// What some functions can point at.
 #[derive(Clone, Debug, Default)]
 pub struct Early {
     /// What the linker knows of the memory, and which of it is needed.
@@ -21,7 +21,7 @@ pub struct Early {
 }
 
 impl Early {
-    /// Looks through the bodies of the first half, and from them through the data.
+    /// Looks through the bodies, and from them through the data.
     ///
     /// # Errors
     /// If a body is broken.
@@ -63,9 +63,9 @@ impl Early {
         owners.peek().is_none() || owners.any(|owner| self.needed.contains(&owner))
     }
 
-    /// The data of both halves.
+    /// The data that is needed, and the rest.
     #[must_use]
-    pub fn halves(&self, data: &[Segment]) -> (Vec<Segment>, Vec<Segment>) {
+    pub fn divide(&self, data: &[Segment]) -> (Vec<Segment>, Vec<Segment>) {
         let (mut first, mut late) = (Vec::new(), Vec::new());
         for segment in data {
             let mut needed: Vec<bool> =
@@ -76,9 +76,9 @@ impl Early {
                 }
             }
             for run in runs(&needed) {
-                let half = if needed[run.start] { &mut first } else { &mut late };
+                let side = if needed[run.start] { &mut first } else { &mut late };
                 let address = segment.address + run.start as u32;
-                half.push(Segment { address, bytes: segment.bytes[run].to_vec() });
+                side.push(Segment { address, bytes: segment.bytes[run].to_vec() });
             }
         }
         (first, late)

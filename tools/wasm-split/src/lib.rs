@@ -1,8 +1,8 @@
-//! Cuts the page's module in two: the code and the data that the first minute needs, and the rest, which comes after the
-//! first frame. See `docs/two-halves.md`.
+//! Cuts the page's module in three: what a page that is left alone needs, what a learner needs next, and the
+//! rest. See `docs/loading.md`.
 //!
-//! **Whatever the profile says, both halves together do what the module did.** The profile decides only what comes
-//! first; code that it has missed costs a wait.
+//! **Whatever the profiles say, all parts together do what the module did.** Profiles decide only what comes
+//! first; code that they have missed costs a wait.
 //!
 //! It also says what the modules consist of ([`weigh`]).
 
@@ -10,13 +10,13 @@
 
 pub mod body;
 pub mod data;
-pub mod halves;
 mod inside;
 pub mod kinds;
 pub mod linked;
 pub mod module;
 pub mod names;
 pub mod outline;
+pub mod parts;
 pub mod profile;
 mod shape;
 pub mod weigh;

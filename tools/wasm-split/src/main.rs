@@ -5,14 +5,16 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::ExitCode;
-use wasm_split::data::Early;
-use wasm_split::halves::{Told, Way, halves, unhashed};
 use wasm_split::linked::{Linked, without_records};
 use wasm_split::module::{Module, Outcome};
 use wasm_split::names::shortened;
-use wasm_split::outline::outlined;
+use wasm_split::outline::{Outlined, outlined};
+use wasm_split::parts::{Needs, Way, parts, unhashed};
 use wasm_split::profile::{Profile, instrumented};
 use wasm_split::weigh::{Weighed, report, same_code};
+
+/// The names of the parts, in order.
+const PARTS: [&str; 3] = ["first", "late", "tools"];
 
 /// Functions that come first as a whole, because no profile can be trusted to see all of their usual paths.
 const WHOLE: &[&str] = &[
@@ -33,6 +35,9 @@ const WHOLE: &[&str] = &[
     // On collisions in the hash table by which Yew compares attributes.
     "&yew::virtual_dom::AttributeOrProperty",
     "<hashbrown::raw::RawTableInner>::find",
+    // On how the messages are divided among the parts. A profile gets them all at once.
+    "wavetank_base::collections::exchanges",
+    "<wavetank_base::i18n::catalogue::Catalogue>::add",
     // On the contents of memory.
     "dlmalloc::",
     "__rustc::__rust_",
@@ -43,16 +48,29 @@ const WHOLE: &[&str] = &[
     "core::num::bignum::",
 ];
 
+/// The same for the learner's part: which sentence is said next depends on the seed and on the moment of a click.
+const WHOLE_FOR_LEARNERS: &[&str] = &[
+    "wavetank_explain::explain::sentence::",
+    "wavetank_explain::explain::situation::",
+    "wavetank_explain::explain::client::",
+    "wavetank_explain::explain::append::",
+    "wavetank_explain::explain::votes::",
+    "wavetank_explain::questions::status::",
+    "wavetank::ui::tank::pace::",
+];
+
 const USAGE: &str = "\
 Usage: wasm-split <command>
 
   plain MODULE OUT                      the module without what the linker left in it
   bare MODULE OUT                       the module without names
   instrument MODULE OUT                 the module, telling which stretches of its code run
-  halves MODULE LINKED PROFILE GLUE DIR both halves, the same with names, and the glue, in DIR;
-                                        MODULE has names, LINKED is what the linker made
-         [--rubbish]                    data of the second half are rubbish until it comes
-  weigh FIRST [LATE]                    bytes by floor, family and function; modules with names
+  parts MODULE LINKED FIRST LEARNER GLUE DIR
+                                        the three parts, the same with names, the memory after each, and the glue,
+                                        in DIR; MODULE has names, LINKED is what the linker made, FIRST and LEARNER
+                                        are profiles
+        [--rubbish]                     data of a later part are rubbish until it comes
+  weigh FIRST [LATE TOOLS]              bytes by floor, family and function; modules with names
   same MODULE OTHER                     fails if two modules have different code, whatever their names";
 
 fn main() -> ExitCode {
@@ -63,14 +81,11 @@ fn main() -> ExitCode {
         (["plain", module, out], []) => plain(module, out),
         (["bare", module, out], []) => bare(module, out),
         (["instrument", module, out], []) => instrument(module, out),
-        (["halves", module, linked, profile, glue, folder], []) => {
-            cut([module, linked, profile, glue], folder, false)
-        }
-        (["halves", module, linked, profile, glue, folder], ["--rubbish"]) => {
-            cut([module, linked, profile, glue], folder, true)
+        (["parts", module, linked, first, learner, glue, folder], [] | ["--rubbish"]) => {
+            cut([module, linked, first, learner, glue], folder, !flags.is_empty())
         }
         (["weigh", whole], []) => weigh(&[("whole", whole)]),
-        (["weigh", first, late], []) => weigh(&[("first half", first), ("second half", late)]),
+        (["weigh", first, late, tools], []) => weigh(&[("first", first), ("late", late), ("tools", tools)]),
         (["same", one, other], []) => same(one, other),
         _ => Err(USAGE.into()),
     };
@@ -126,27 +141,29 @@ fn same(one: &str, other: &str) -> Outcome {
     }
 }
 
-fn cut([module, linked, profile, glue]: [&str; 4], folder: &str, rubbish: bool) -> Outcome {
+fn cut([module, linked, first, learner, glue]: [&str; 5], folder: &str, rubbish: bool) -> Outcome {
     let mut module = Module::read(&read(module)?)?;
-    check_patterns(WHOLE, module.names.values())?;
+    check_patterns(&[WHOLE, WHOLE_FOR_LEARNERS].concat(), module.names.values())?;
     let glue = shortened(&mut module, &String::from_utf8_lossy(&read(glue)?));
-    let profile = Profile::read(&String::from_utf8_lossy(&read(profile)?))?;
-    let outlined =
-        outlined(&module, &profile, |name| WHOLE.iter().any(|part| unhashed(name).contains(part)))?;
+    let profile = |path| Profile::read(&String::from_utf8_lossy(&read(path)?));
+    let whole = |name: &str| {
+        let name = unhashed(name);
+        [WHOLE, WHOLE_FOR_LEARNERS].iter().position(|all| all.iter().any(|part| name.contains(part)))
+    };
+    let Outlined { module, kept } = outlined(&module, &[profile(first)?, profile(learner)?], whole)?;
     let linked = Linked::read(&read(linked)?)?;
-    let bodies = outlined.kept.iter().map(|number| outlined.module.functions[*number].body.as_slice());
-    let early = Early::of(&linked, bodies)?;
-    let halves = halves(&outlined.module, &outlined.kept, &early, Way { rubbish, ..Way::default() })?;
-    let regions = outlined.module.functions.len() - module.functions.len();
-    let Told { kept, late, .. } = halves.told;
-    println!(
-        "wasm-split: {kept} functions first, {late} later, {regions} of these out of functions that come first"
-    );
+    let needs = kept.into_iter().map(|functions| Needs::of(&module, &linked, functions));
+    let parts = parts(&module, &needs.collect::<Outcome<Vec<_>>>()?, Way { rubbish, ..Way::default() })?;
     let folder = Path::new(folder);
-    write(&folder.join("first.wasm"), &halves.first)?;
-    write(&folder.join("late.wasm"), &halves.late)?;
-    write(&folder.join("first.named.wasm"), &halves.first_named)?;
-    write(&folder.join("late.named.wasm"), &halves.late_named)?;
+    let mut memory = Vec::new();
+    for (name, part) in PARTS.iter().zip(&parts) {
+        println!("wasm-split: {} functions in {name}.wasm", part.functions);
+        write(&folder.join(format!("{name}.wasm")), &part.bytes)?;
+        write(&folder.join(format!("{name}.named.wasm")), &part.named)?;
+        // Strings can overlap, so one of them may lie in two parts. Only the memory has all of them in one piece.
+        part.data.iter().for_each(|segment| segment.copy_to(&mut memory));
+        write(&folder.join(format!("{name}.memory")), &memory)?;
+    }
     write(&folder.join("glue.js"), glue.as_bytes())
 }
 

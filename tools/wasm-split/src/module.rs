@@ -64,6 +64,15 @@ pub struct Segment {
     pub bytes: Vec<u8>,
 }
 
+impl Segment {
+    /// Writes the bytes into an image of the memory, which grows as needed.
+    pub fn copy_to(&self, memory: &mut Vec<u8>) {
+        let (start, end) = (self.address as usize, self.address as usize + self.bytes.len());
+        memory.resize(memory.len().max(end), 0);
+        memory[start..end].copy_from_slice(&self.bytes);
+    }
+}
+
 /// A module as the page's compiler, wasm-bindgen and wasm-opt leave it: imports are functions, there is one
 /// memory, and functions in the first table. Anything else is refused.
 #[derive(Clone, Debug, Default)]
@@ -267,14 +276,40 @@ impl Module {
         }))
     }
 
+    /// The memory, the tables and the globals, under the names by which parts share them.
+    pub(crate) fn state(&self) -> impl Iterator<Item = Export> {
+        let all = |kind, letter, length| {
+            (0..count(length)).map(move |index| Export { name: format!("${letter}{index}"), kind, index })
+        };
+        all(ExternalKind::Memory, 'm', self.memory.iter().len())
+            .chain(all(ExternalKind::Table, 't', self.tables.len()))
+            .chain(all(ExternalKind::Global, 'g', self.globals.len()))
+    }
+
     /// Writes the module, with names if it has any.
     #[must_use]
     pub fn write(&self) -> Vec<u8> {
+        self.write_with(&[])
+    }
+
+    /// Writes the module so that it imports its [`state`](Self::state) from another one.
+    pub(crate) fn write_importing(&self, from: &str) -> Vec<u8> {
+        let types = (self.memory.iter().map(|ty| enc::EntityType::from(memory(*ty))))
+            .chain(self.tables.iter().map(|ty| table(ty).into()))
+            .chain(self.globals.iter().map(|own| global(own).into()));
+        let state: Vec<_> = self.state().zip(types).map(|(export, ty)| (from, export.name, ty)).collect();
+        Module { memory: None, tables: Vec::new(), globals: Vec::new(), ..self.clone() }.write_with(&state)
+    }
+
+    fn write_with(&self, more_imports: &[(&str, String, enc::EntityType)]) -> Vec<u8> {
         let mut file = enc::Module::new();
         file.section(&types(&self.types));
         let mut imports = enc::ImportSection::new();
         for import in &self.imports {
             imports.import(&import.module, &import.name, enc::EntityType::Function(import.ty));
+        }
+        for (module, name, ty) in more_imports {
+            imports.import(module, name, *ty);
         }
         file.section(&imports);
         let mut functions = enc::FunctionSection::new();
@@ -364,7 +399,7 @@ fn reference(ty: RefType) -> enc::RefType {
 }
 
 /// The section of types.
-pub(crate) fn types(types: &[FuncType]) -> enc::TypeSection {
+fn types(types: &[FuncType]) -> enc::TypeSection {
     let mut section = enc::TypeSection::new();
     for ty in types {
         let (params, results) = (ty.params().iter().copied(), ty.results().iter().copied());
@@ -373,7 +408,7 @@ pub(crate) fn types(types: &[FuncType]) -> enc::TypeSection {
     section
 }
 
-pub(crate) fn table(ty: &TableType) -> enc::TableType {
+fn table(ty: &TableType) -> enc::TableType {
     enc::TableType {
         element_type: reference(ty.element_type),
         table64: false,
@@ -383,7 +418,7 @@ pub(crate) fn table(ty: &TableType) -> enc::TableType {
     }
 }
 
-pub(crate) fn memory(ty: MemoryType) -> enc::MemoryType {
+fn memory(ty: MemoryType) -> enc::MemoryType {
     enc::MemoryType {
         minimum: ty.initial,
         maximum: ty.maximum,
@@ -393,11 +428,11 @@ pub(crate) fn memory(ty: MemoryType) -> enc::MemoryType {
     }
 }
 
-pub(crate) fn global(own: &Global) -> enc::GlobalType {
+fn global(own: &Global) -> enc::GlobalType {
     enc::GlobalType { val_type: value_type(own.ty), mutable: own.mutable, shared: false }
 }
 
-pub(crate) fn export_kind(kind: ExternalKind) -> enc::ExportKind {
+fn export_kind(kind: ExternalKind) -> enc::ExportKind {
     match kind {
         ExternalKind::Table => enc::ExportKind::Table,
         ExternalKind::Memory => enc::ExportKind::Memory,
@@ -407,7 +442,7 @@ pub(crate) fn export_kind(kind: ExternalKind) -> enc::ExportKind {
 }
 
 /// Functions in the first table.
-pub(crate) fn elements<'a>(lists: impl IntoIterator<Item = &'a Slots>) -> enc::ElementSection {
+fn elements<'a>(lists: impl IntoIterator<Item = &'a Slots>) -> enc::ElementSection {
     let mut section = enc::ElementSection::new();
     for list in lists {
         let place = enc::ConstExpr::i32_const(list.first.cast_signed());
@@ -417,7 +452,7 @@ pub(crate) fn elements<'a>(lists: impl IntoIterator<Item = &'a Slots>) -> enc::E
 }
 
 /// The section of bodies.
-pub(crate) fn code<'a>(bodies: impl IntoIterator<Item = &'a [u8]>) -> enc::CodeSection {
+fn code<'a>(bodies: impl IntoIterator<Item = &'a [u8]>) -> enc::CodeSection {
     let mut section = enc::CodeSection::new();
     bodies.into_iter().for_each(|body| {
         section.raw(body);
@@ -426,7 +461,7 @@ pub(crate) fn code<'a>(bodies: impl IntoIterator<Item = &'a [u8]>) -> enc::CodeS
 }
 
 /// The section of data.
-pub(crate) fn data(segments: &[Segment]) -> enc::DataSection {
+fn data(segments: &[Segment]) -> enc::DataSection {
     let mut section = enc::DataSection::new();
     for segment in segments {
         let place = enc::ConstExpr::i32_const(segment.address.cast_signed());
@@ -436,7 +471,7 @@ pub(crate) fn data(segments: &[Segment]) -> enc::DataSection {
 }
 
 /// The section of names.
-pub(crate) fn names(functions: &BTreeMap<u32, String>) -> enc::NameSection {
+fn names(functions: &BTreeMap<u32, String>) -> enc::NameSection {
     let mut map = enc::NameMap::new();
     functions.iter().for_each(|(index, name)| map.append(*index, name));
     let mut section = enc::NameSection::new();

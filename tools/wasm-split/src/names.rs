@@ -1,7 +1,7 @@
 //! Short names between the module and wasm-bindgen's glue: what these call each other nobody sees, and everybody fetches.
 
-use crate::halves::short;
 use crate::module::Module;
+use crate::parts::short;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How names begin that wasm-bindgen has made up.

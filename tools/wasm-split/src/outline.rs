@@ -1,5 +1,5 @@
 //! Code that did not run, taken out of functions that did: each such region becomes a function of its own, which
-//! the second half can hold.
+//! a later part can hold.
 //!
 //! A region is the rest of a sequence of instructions (a block's, an arm's, a loop's, a function's) from a place on
 //! at which nothing of that sequence is on the stack. What it reads of the function's locals becomes parameters, what
@@ -15,49 +15,79 @@ use std::collections::{BTreeMap, BTreeSet};
 use wasm_encoder::{Encode, Instruction};
 use wasmparser::{FuncType, Operator, ValType};
 
-/// A region is taken out if that shortens its function by at least this many bytes.
-const GAIN: usize = 24;
+/// A region is taken out of the first part if that shortens its function by at least this many bytes.
+const GAIN_FIRST: usize = 24;
+
+/// The same for later parts. They handle input, which no profile covers as well as an idle page, so short branches stay.
+const GAIN_LATER: usize = 120;
+
+/// A later part also takes each function of at most this many bytes that it calls, for the sake of those branches.
+const SMALL: usize = 60;
 
 /// A region that takes or leaves more locals stays: engines allow a function 1,000 parameters and as many results.
 const MANY: usize = 990;
 
-/// The module with regions as functions of their own behind all others, and the functions that the first half keeps,
-/// by their number among the module's own.
+/// The module with regions as functions of their own behind all others.
 #[derive(Clone, Debug)]
 pub struct Outlined {
     pub module: Module,
-    pub kept: BTreeSet<usize>,
+    /// For each profile, the functions that it and the earlier ones need, by their number among the module's own.
+    pub kept: Vec<BTreeSet<usize>>,
 }
 
-/// Takes all regions that did not run out of the functions that did. Functions of which the name is `whole` are kept as they are,
-/// whether they ran or not.
+/// Takes out of each function the regions that did not run in the first profile in which the function did. For a function's
+/// name, `whole` may give a profile by which all of it is needed, whether it ran or not.
 ///
 /// # Errors
 /// If the module is broken.
-pub fn outlined(module: &Module, profile: &Profile, whole: impl Fn(&str) -> bool) -> Outcome<Outlined> {
-    let mut result = Outlined { module: module.clone(), kept: BTreeSet::new() };
+pub fn outlined(
+    module: &Module,
+    profiles: &[Profile],
+    whole: impl Fn(&str) -> Option<usize>,
+) -> Outcome<Outlined> {
+    let mut result = module.clone();
+    // The first profile in which each function or region has run.
+    let (mut homes, mut region_homes) = (Vec::new(), Vec::new());
+    let home_of = |stretch: u32| profiles.iter().position(|profile| profile.ran.contains(&stretch));
     let mut first = 0;
     let shapes = Shapes::of(module)?;
     for (number, function) in module.functions.iter().enumerate() {
         let body = Body::read(&function.body)?;
         let stretches = body.stretches();
-        let numbers = first..first + count(stretches.len());
-        first = numbers.end;
+        let start = first;
+        first += count(stretches.len());
         let name = module.names.get(&(module.imported() + count(number)));
-        let whole = name.is_some_and(|name| whole(name));
-        if whole || profile.ran.contains(&numbers.start) {
-            result.kept.insert(number);
-        }
-        if whole || !result.kept.contains(&number) {
-            continue;
-        }
-        let idle = stretches.iter().zip(numbers).filter(|(_, number)| !profile.ran.contains(number));
+        let whole = name.and_then(|name| whole(name));
+        let home_of = |stretch| home_of(stretch).into_iter().chain(whole).min();
+        let home = home_of(start);
+        homes.push(home);
+        let Some(home) = home.filter(|home| Some(*home) != whole) else { continue };
+        let idle = stretches.iter().zip(start..).filter(|(_, number)| !profiles[home].ran.contains(number));
         let idle: BTreeSet<usize> = idle.map(|(place, _)| *place).collect();
         if !idle.is_empty() {
-            Surgeon::new(&mut result.module, &shapes, number, &body, idle).operate()?;
+            let gain = if home == 0 { GAIN_FIRST } else { GAIN_LATER };
+            let places = Surgeon::new(&mut result, &shapes, number, &body, idle, gain).operate()?;
+            let stretch = |place| start + count(stretches.partition_point(|from| *from <= place)) - 1;
+            region_homes.extend(places.into_iter().map(|place| home_of(stretch(place))));
         }
     }
-    Ok(result)
+    homes.extend(region_homes);
+    let kept = (0..profiles.len()).map(|part| {
+        let kept =
+            (0..homes.len()).filter(|number| homes[*number].is_some_and(|home| home <= part)).collect();
+        if part == 0 { Ok(kept) } else { with_small_callees(&result, kept) }
+    });
+    Ok(Outlined { kept: kept.collect::<Outcome<_>>()?, module: result })
+}
+
+fn with_small_callees(module: &Module, mut functions: BTreeSet<usize>) -> Outcome<BTreeSet<usize>> {
+    let mut open: Vec<usize> = functions.iter().copied().collect();
+    while let Some(function) = open.pop() {
+        let body = Body::read(&module.functions[function].body)?;
+        let own = body.callees().filter_map(|callee| Some(callee.checked_sub(module.imported())? as usize));
+        open.extend(own.filter(|own| module.functions[*own].body.len() <= SMALL && functions.insert(*own)));
+    }
+    Ok(functions)
 }
 
 /// Works on one function.
@@ -71,6 +101,8 @@ pub(crate) struct Surgeon<'a> {
     sequences: &'a [Sequence],
     /// Where stretches begin that did not run.
     idle: BTreeSet<usize>,
+    /// A region is taken out if that shortens the function by at least this many bytes.
+    gain: usize,
     /// For each place at which a region begins, its end and what stands there instead.
     removed: BTreeMap<usize, (usize, Vec<u8>)>,
     /// Types of locals that the function gets besides.
@@ -106,6 +138,7 @@ impl<'a> Surgeon<'a> {
         number: usize,
         body: &'a Body<'a>,
         idle: BTreeSet<usize>,
+        gain: usize,
     ) -> Surgeon<'a> {
         let params = module.types[module.functions[number].ty as usize].params().to_vec();
         let mut reads = BTreeMap::new();
@@ -123,16 +156,18 @@ impl<'a> Surgeon<'a> {
             states,
             sequences,
             idle,
+            gain,
             removed: BTreeMap::new(),
             fresh: Vec::new(),
             reads,
         }
     }
 
-    fn operate(mut self) -> Outcome {
+    /// Returns the places at which the regions began, in the order of the functions that they have become.
+    fn operate(mut self) -> Outcome<Vec<usize>> {
         self.look_through(0)?;
         if self.removed.is_empty() {
-            return Ok(());
+            return Ok(Vec::new());
         }
         let mut code = Vec::new();
         let mut place = 0;
@@ -147,7 +182,7 @@ impl<'a> Surgeon<'a> {
         }
         let locals: Vec<ValType> = self.body.locals.iter().chain(&self.fresh).copied().collect();
         self.module.functions[self.number].body = assembled(&locals, &code);
-        Ok(())
+        Ok(self.removed.into_keys().collect())
     }
 
     /// Looks for regions in a sequence that runs, and in those inside it.
@@ -215,7 +250,7 @@ impl<'a> Surgeon<'a> {
         let sequence = self.sequences[sequence].clone();
         let (end, depth) = (sequence.end, self.states[from].depth);
         let left = !self.states[end].unreachable || self.states[end].height == 0;
-        if bytes(self.body, from, end) < GAIN || sequence.results.len() > 1 || !left {
+        if bytes(self.body, from, end) < self.gain || sequence.results.len() > 1 || !left {
             return None;
         }
         let mut region = Region {
@@ -357,9 +392,9 @@ impl<'a> Surgeon<'a> {
         Instruction::Call(callee).encode(&mut code);
         region.out.iter().rev().for_each(|local| Instruction::LocalSet(*local).encode(&mut code));
         self.dispatch(region, told, &mut code);
-        // A call into the other half is longer than one within, by a constant and a new type now and then.
+        // A call into another part is longer than one within, by a constant and a new type now and then.
         let cost = code.len() + 4 + if self.module.types.len() > known { 6 } else { 0 };
-        if cost + GAIN > bytes(self.body, region.from, region.end) {
+        if cost + self.gain > bytes(self.body, region.from, region.end) {
             self.module.types.truncate(known);
             return Ok(None);
         }

@@ -49,7 +49,7 @@ pub fn all_files() -> Outcome<Vec<PathBuf>> {
     Ok([node::files("tests/page")?, node::files(JOURNEYS)?].concat())
 }
 
-/// Builds dist/. With `rubbish`, the data of its second half is garbage until that half arrives.
+/// Builds dist/. With `rubbish`, the data of a later part is garbage until that part arrives.
 pub fn build(rubbish: bool) -> Outcome<Environment> {
     let mut environment = environment(project::root().join("dist"))?;
     browser::others();

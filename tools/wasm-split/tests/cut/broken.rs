@@ -3,11 +3,10 @@
 use crate::dice::Dice;
 use crate::{linked, made};
 use wasm_split::body::Body;
-use wasm_split::data::Early;
-use wasm_split::halves::{Way, halves};
 use wasm_split::linked::{Linked, without_records};
 use wasm_split::module::Module;
 use wasm_split::outline::outlined;
+use wasm_split::parts::{Needs, Way, parts};
 use wasm_split::profile::{Profile, instrumented};
 
 #[test]
@@ -92,7 +91,7 @@ fn a_region_that_would_take_more_locals_than_a_function_may_stays() {
             "(module (func (param i32) (local {declared}) (loop (if (local.get 0) (then {sum})) (br_if 0 (local.get 1)))))"
         );
         let module = Module::read(&wat::parse_str(text).expect("text")).expect("a module");
-        let outlined = outlined(&module, &Profile { ran: [0, 1, 3].into() }, |_| false).expect("valid");
+        let outlined = outlined(&module, &[Profile { ran: [0, 1, 3].into() }], |_| None).expect("valid");
         crate::run::valid(&outlined.module.write());
         assert_eq!(outlined.module.functions.len() - 1, regions, "{locals} locals");
     }
@@ -111,11 +110,12 @@ fn a_profile_is_numbers() {
 fn all_of_it(bytes: &[u8], linked: &[u8]) -> Result<(), String> {
     let module = Module::read(&without_records(bytes)?)?;
     instrumented(&module)?;
-    let outlined = outlined(&module, &Profile { ran: (0..200).step_by(2).collect() }, |_| false)?;
+    let profiles = [2, 3].map(|step| Profile { ran: (0..200).step_by(step).collect() });
+    let outlined = outlined(&module, &profiles, |_| None)?;
     let linked = Linked::read(linked)?;
-    let bodies = outlined.kept.iter().map(|number| outlined.module.functions[*number].body.as_slice());
-    let early = Early::of(&linked, bodies)?;
-    halves(&outlined.module, &outlined.kept, &early, Way { rubbish: true, ..Way::default() }).map(drop)
+    let needs = outlined.kept.into_iter().map(|functions| Needs::of(&outlined.module, &linked, functions));
+    let needs = needs.collect::<Result<Vec<_>, _>>()?;
+    parts(&outlined.module, &needs, Way { rubbish: true, ..Way::default() }).map(drop)
 }
 
 /// Bytes with a few of them changed, or the end missing.

@@ -115,12 +115,12 @@ fn in_section(symbol: u32) -> u32 {
     1 + 6 + offset + if segment == 1 { 100 + 6 } else { 0 }
 }
 
-/// The symbols of which bytes are in the first half, and the slots that may be called.
+/// The symbols of which bytes are in the first part, and the slots that may be called.
 fn early(linked: &Linked, numbers: &[i32]) -> (Vec<&'static str>, BTreeSet<u32>) {
     let bodies = [body(numbers)];
     let early = Early::of(linked, bodies.iter().map(Vec::as_slice)).expect("a body");
     let all = wasm_split::module::Segment { address: READ, bytes: vec![0; 108] };
-    let (first, _) = early.halves(&[all]);
+    let (first, _) = early.divide(&[all]);
     let has = |address: u32| {
         first
             .iter()
@@ -208,7 +208,7 @@ fn numbers_in_loads_and_long_constants_are_addresses_too() {
         let all = wasm_split::module::Segment { address: READ, bytes: vec![0; 100] };
         let number = SYMBOLS.iter().position(|symbol| symbol.0 == name).expect("a symbol");
         let address = linked.symbols[number].address;
-        let (first, _) = early.halves(&[all]);
+        let (first, _) = early.divide(&[all]);
         assert!(first.iter().any(|segment| segment.address == address), "{code}: {first:?}");
     }
 }

@@ -1,11 +1,11 @@
-//! Whatever the profile says, both halves together do what the module did.
+//! Whatever the profile says, all parts together do what the module did.
 
 mod broken;
 mod dice;
-mod halves;
 mod linked;
 mod made;
 mod names;
+mod parts;
 mod random;
 mod run;
 mod shapes;

@@ -1,9 +1,9 @@
 //! Names that module and glue share get shorter in both alike.
 
 use std::collections::BTreeSet;
-use wasm_split::halves::{bare, short, unhashed};
 use wasm_split::module::Module;
 use wasm_split::names::shortened;
+use wasm_split::parts::{bare, short, unhashed};
 
 fn module() -> Module {
     let text = "(module

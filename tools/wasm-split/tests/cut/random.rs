@@ -2,7 +2,7 @@
 
 use crate::dice::Dice;
 use crate::made;
-use crate::run::{When, cut, exposed, in_halves, profiled, random_calls, same, stretches, valid, whole};
+use crate::run::{When, cut, exposed, in_parts, profiled, random_calls, same, stretches, valid, whole};
 use arbitrary::Unstructured;
 use wasm_smith::{Config, InstructionKind, InstructionKinds};
 use wasm_split::module::Module;
@@ -26,7 +26,7 @@ fn random_profile(module: &Module, dice: &mut Dice) -> Profile {
 }
 
 #[test]
-fn random_code_does_in_halves_what_it_did_as_a_whole() {
+fn random_code_does_in_parts_what_it_did_as_a_whole() {
     let mut regions = 0;
     for seed in 0..times(300) {
         let mut dice = Dice(seed);
@@ -36,12 +36,19 @@ fn random_code_does_in_halves_what_it_did_as_a_whole() {
         let calls = random_calls(&module, 6, &mut dice);
         let whole = whole(&module, &calls).expect("it starts");
         for _ in 0..2 {
-            let profile = random_profile(&module, &mut dice);
-            regions += same(&module, &profile, &calls, &whole);
+            let profiles = [(); 2].map(|()| random_profile(&module, &mut dice));
+            regions += same(&module, &profiles, &calls, &whole);
         }
-        let (halves, _) = cut(&module, &profiled(&module, &calls));
-        let (seen, asked) = in_halves(&module, &halves, &calls, When::Asked);
-        assert_eq!((seen, asked), (whole, 0), "what has run never asks for the second half: {seed}");
+        let (parts, _) = cut(&module, &[profiled(&module, &calls)]);
+        let seen = in_parts(&module, &parts, &calls, When::Asked);
+        assert_eq!(seen, (whole.clone(), 0), "what has run never asks for a later part: {seed}");
+        let (parts, _) = cut(&module, &[profiled(&module, &calls[..1]), profiled(&module, &calls)]);
+        let seen = in_parts(&module, &parts, &calls, When::SecondAtOnce);
+        assert_eq!(
+            seen,
+            (whole, 0),
+            "what the second profile has seen never asks for the third part: {seed}"
+        );
     }
     assert!(regions as u64 > times(300), "{regions} regions are too few to say anything");
 }
@@ -93,7 +100,7 @@ fn config(references: bool) -> Config {
 }
 
 #[test]
-fn modules_of_a_fuzzer_do_in_halves_what_they_did_as_a_whole() {
+fn modules_of_a_fuzzer_do_in_parts_what_they_did_as_a_whole() {
     let (mut cuts, mut regions) = (0, 0);
     for seed in 0..times(2000) {
         let mut dice = Dice(seed);
@@ -108,18 +115,18 @@ fn modules_of_a_fuzzer_do_in_halves_what_they_did_as_a_whole() {
         if module.tables[0].element_type != RefType::FUNCREF {
             continue;
         }
-        // The halves have names of their own.
+        // The parts have names of their own.
         for (place, export) in module.exports.iter_mut().enumerate() {
             export.name = format!("e{place}");
         }
         let module = exposed(module);
         let calls = random_calls(&module, 6, &mut dice);
         let Some(mut whole) = whole(&module, &calls) else { continue };
-        // The first half's table is longer, so what lies behind its end may be another thing.
+        // The first part's table is longer, so what lies behind its end may be another thing.
         let behind = whole.iter().position(|seen| seen.contains("out of bounds table access"));
         whole.truncate(behind.unwrap_or(whole.len()));
-        let profile = random_profile(&module, &mut dice);
-        regions += same(&module, &profile, &calls[..whole.len()], &whole);
+        let profiles = [(); 2].map(|()| random_profile(&module, &mut dice));
+        regions += same(&module, &profiles, &calls[..whole.len()], &whole);
         cuts += 1;
     }
     assert!(cuts > times(2000) / 3, "{cuts} modules are too few to say anything");

@@ -1,12 +1,12 @@
-//! Runs a module as a whole and in halves, and notes what can be seen of it.
+//! Runs a module as a whole and in parts, and notes what can be seen of it.
 
 use crate::dice::Dice;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 use wasm_split::data::Early;
-use wasm_split::halves::{Halves, Way, halves};
 use wasm_split::module::{Export, Module};
 use wasm_split::outline::outlined;
+use wasm_split::parts::{Needs, Part, Way, parts};
 use wasm_split::profile::{Profile, instrumented};
 use wasmi::{
     AsContextMut, Caller, Engine, Error, Extern, ExternRef, Func, Instance, Ref, Store, Val, ValType,
@@ -15,7 +15,7 @@ use wasmparser::{ExternalKind, Validator, WasmFeatures};
 
 static ENGINE: LazyLock<Engine> = LazyLock::new(|| {
     let mut config = wasmi::Config::default();
-    // Calls into the other half are deeper by a function; no test is about the depth.
+    // Calls into another part are deeper by a function; no test is about the depth.
     config.set_max_recursion_depth(100_000).set_max_stack_height(1 << 24);
     config.compilation_mode(wasmi::CompilationMode::LazyTranslation);
     Engine::new(&config)
@@ -39,10 +39,13 @@ pub fn exposed(mut module: Module) -> Module {
     module
 }
 
-/// When the second half comes.
+/// When the later parts come, unless they are asked for earlier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
+    /// All of them, before the call with this number.
     Before(usize),
+    /// Only the second, before the first call.
+    SecondAtOnce,
     Asked,
 }
 
@@ -116,8 +119,10 @@ pub struct Host {
     log: Vec<String>,
     functions: BTreeMap<(String, String), Func>,
     first: Option<Instance>,
-    late: Option<Vec<u8>>,
-    /// How often the second half had to be fetched at once.
+    later: Vec<Vec<u8>>,
+    /// How many of the later parts are in place.
+    placed: usize,
+    /// How often a part had to be fetched at once.
     asked: usize,
     /// Stretches that have told that they run.
     ran: BTreeSet<u32>,
@@ -169,7 +174,7 @@ fn hash(bytes: &[u8]) -> u64 {
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3))
 }
 
-/// The function that stands for an import. Both halves get the same.
+/// The function that stands for an import. All parts get the same.
 fn import(store: &mut Store<Host>, module: &str, name: &str, ty: wasmi::FuncType) -> Func {
     let key = (module.to_owned(), name.to_owned());
     if let Some(function) = store.data().functions.get(&key) {
@@ -177,11 +182,10 @@ fn import(store: &mut Store<Host>, module: &str, name: &str, ty: wasmi::FuncType
     }
     let called = name.to_owned();
     let function = match (module, name) {
-        ("late", "load") => Func::wrap(&mut *store, |mut caller: Caller<Host>| {
-            if caller.data().late.is_some() {
-                caller.data_mut().asked += 1;
-            }
-            place(caller)
+        ("late", "load") => Func::wrap(&mut *store, |mut caller: Caller<Host>, part: i32| {
+            let host = caller.data_mut();
+            host.asked += (part as usize).saturating_sub(host.placed);
+            place(caller, part as usize)
         }),
         ("profile", "mark") => Func::wrap(&mut *store, |mut caller: Caller<Host>, number: i32| {
             caller.data_mut().ran.insert(number.cast_unsigned());
@@ -194,20 +198,27 @@ fn import(store: &mut Store<Host>, module: &str, name: &str, ty: wasmi::FuncType
     function
 }
 
-/// Puts the second half in place, once.
-fn place(mut store: impl AsContextMut<Data = Host>) {
+/// Puts the parts up to this one in place, each once.
+fn place(mut store: impl AsContextMut<Data = Host>, part: usize) {
     let mut store = store.as_context_mut();
-    let Some(late) = store.data_mut().late.take() else { return };
-    let late = wasmi::Module::new(&ENGINE, late).expect("the second half is a module");
-    let first = store.data().first.expect("the first half is there");
-    let externs: Vec<Extern> = late
-        .imports()
-        .map(|import| match import.module() {
-            "" => first.get_export(&store, import.name()).expect("the first half offers it"),
-            module => store.data().functions[&(module.to_owned(), import.name().to_owned())].into(),
-        })
-        .collect();
-    Instance::new(&mut store, &late, &externs).expect("the second half fits");
+    while store.data().placed < part {
+        let bytes = &store.data().later[store.data().placed];
+        let next = wasmi::Module::new(&ENGINE, bytes).expect("a part is a module");
+        let first = store.data().first.expect("the first part is there");
+        let externs: Vec<Extern> = next
+            .imports()
+            .map(|import| match (import.module(), import.name().parse()) {
+                ("", Ok(slot)) => match first.get_table(&store, "$t0").and_then(|it| it.get(&store, slot)) {
+                    Some(Val::FuncRef(Ref::Val(function))) => function.into(),
+                    other => panic!("slot {slot} has {other:?}"),
+                },
+                ("", _) => first.get_export(&store, import.name()).expect("the first part offers it"),
+                (module, _) => store.data().functions[&(module.to_owned(), import.name().to_owned())].into(),
+            })
+            .collect();
+        Instance::new(&mut store, &next, &externs).expect("the part fits");
+        store.data_mut().placed += 1;
+    }
 }
 
 /// A module that runs.
@@ -217,9 +228,9 @@ pub struct Running {
 }
 
 impl Running {
-    /// Starts a module, for which `late` may be the rest. `imports` are of the module before it was cut: the
-    /// second half may need functions that the first does not. Nothing if it can't be started.
-    pub fn start(bytes: &[u8], late: Option<&[u8]>, imports: &Module) -> Option<Running> {
+    /// Starts a module, for which `later` may be the rest. `imports` are of the module before it was cut: a
+    /// later part may need functions that the first does not. Nothing if it can't be started.
+    pub fn start(bytes: &[u8], later: &[Part], imports: &Module) -> Option<Running> {
         let mut store = Store::new(&ENGINE, Host::default());
         let file = wasmi::Module::new(&ENGINE, bytes).expect("a module");
         for own in &imports.imports {
@@ -239,7 +250,7 @@ impl Running {
             .collect();
         let instance = Instance::new(&mut store, &file, &externs).ok()?;
         store.data_mut().first = Some(instance);
-        store.data_mut().late = late.map(<[u8]>::to_vec);
+        store.data_mut().later = later.iter().map(|part| part.bytes.clone()).collect();
         Some(Running { store, instance })
     }
 
@@ -269,7 +280,7 @@ impl Running {
         seen
     }
 
-    /// How often the second half was asked for.
+    /// How often a part was asked for.
     pub fn asked(&self) -> usize {
         self.store.data().asked
     }
@@ -288,18 +299,21 @@ fn value_type(ty: wasmparser::ValType) -> ValType {
 
 /// What is seen of the whole module; nothing if it can't be started.
 pub fn whole(module: &Module, calls: &[Call]) -> Option<Vec<String>> {
-    let mut running = Running::start(&module.write(), None, module)?;
+    let mut running = Running::start(&module.write(), &[], module)?;
     Some(calls.iter().map(|call| running.call(call)).collect())
 }
 
-/// What is seen of the halves, and how often the second was asked for.
-pub fn in_halves(module: &Module, halves: &Halves, calls: &[Call], when: When) -> (Vec<String>, usize) {
+/// What is seen of the parts, and how often one was asked for.
+pub fn in_parts(module: &Module, parts: &[Part], calls: &[Call], when: When) -> (Vec<String>, usize) {
     let mut running =
-        Running::start(&halves.first, Some(&halves.late), module).expect("it starts as the whole does");
+        Running::start(&parts[0].bytes, &parts[1..], module).expect("it starts as the whole does");
+    if when == When::SecondAtOnce {
+        place(&mut running.store, 1);
+    }
     let mut seen = Vec::new();
     for (number, call) in calls.iter().enumerate() {
         if when == When::Before(number) {
-            place(&mut running.store);
+            place(&mut running.store, parts.len() - 1);
         }
         seen.push(running.call(call));
     }
@@ -310,7 +324,7 @@ pub fn in_halves(module: &Module, halves: &Halves, calls: &[Call], when: When) -
 pub fn profiled(module: &Module, calls: &[Call]) -> Profile {
     let (told, _) = instrumented(module).expect("the module was read");
     valid(&told.write());
-    let mut running = Running::start(&told.write(), None, module).expect("it starts as the whole does");
+    let mut running = Running::start(&told.write(), &[], module).expect("it starts as the whole does");
     calls.iter().for_each(|call| drop(running.call(call)));
     Profile { ran: running.store.data().ran.clone() }
 }
@@ -326,30 +340,35 @@ pub fn valid(bytes: &[u8]) {
     Validator::new_with_features(features).validate_all(bytes).expect("a valid module");
 }
 
-/// The halves by a profile, all of its data in the first, and how many regions were taken out.
-pub fn cut(module: &Module, profile: &Profile) -> (Halves, usize) {
-    let outlined = outlined(module, profile, |_| false).expect("the module was read");
-    valid(&outlined.module.write());
-    let early = Early::all(&outlined.module);
-    // With small functions in both halves, or without.
-    let twin_max = [0, 100][profile.ran.len() % 2];
-    let way = Way { twin_max, ..Way::default() };
-    let halves = halves(&outlined.module, &outlined.kept, &early, way).expect("the cut knows all of it");
-    for half in [&halves.first, &halves.late, &halves.first_named, &halves.late_named] {
-        valid(half);
-    }
-    (halves, outlined.module.functions.len() - module.functions.len())
+/// Parts with these functions, and all data in the first.
+pub fn divided(module: &Module, kept: &[BTreeSet<usize>], twin_max: usize) -> Result<Vec<Part>, String> {
+    let needs =
+        |functions: &BTreeSet<usize>| Needs { functions: functions.clone(), early: Early::all(module) };
+    let parts =
+        parts(module, &kept.iter().map(needs).collect::<Vec<_>>(), Way { twin_max, ..Way::default() })?;
+    parts.iter().flat_map(|part| [&part.bytes, &part.named]).for_each(|bytes| valid(bytes));
+    Ok(parts)
 }
 
-/// Cuts by a profile and compares with the whole, whenever the second half comes. How many regions there were.
-pub fn same(module: &Module, profile: &Profile, calls: &[Call], whole: &[String]) -> usize {
-    let (halves, regions) = cut(module, profile);
-    for when in [When::Before(0), When::Asked, When::Before(calls.len() / 2)] {
-        let (seen, asked) = in_halves(module, &halves, calls, when);
+/// The parts by some profiles, and how many regions were taken out.
+pub fn cut(module: &Module, profiles: &[Profile]) -> (Vec<Part>, usize) {
+    let outlined = outlined(module, profiles, |_| None).expect("the module was read");
+    valid(&outlined.module.write());
+    // With copies of small functions, or without.
+    let twin_max = [0, 100][profiles[0].ran.len() % 2];
+    let parts = divided(&outlined.module, &outlined.kept, twin_max).expect("the cut knows all of it");
+    (parts, outlined.module.functions.len() - module.functions.len())
+}
+
+/// Cuts by profiles and compares with the whole, whenever the later parts come. How many regions there were.
+pub fn same(module: &Module, profiles: &[Profile], calls: &[Call], whole: &[String]) -> usize {
+    let (parts, regions) = cut(module, profiles);
+    for when in [When::Before(0), When::Asked, When::SecondAtOnce, When::Before(calls.len() / 2)] {
+        let (seen, asked) = in_parts(module, &parts, calls, when);
         for (seen, whole) in seen.iter().zip(whole) {
-            assert_eq!(seen, whole, "{profile:?}, {when:?}");
+            assert_eq!(seen, whole, "{profiles:?}, {when:?}");
         }
-        assert!(when != When::Before(0) || asked == 0, "it was there: {profile:?}");
+        assert!(when != When::Before(0) || asked == 0, "it was there: {profiles:?}");
     }
     regions
 }

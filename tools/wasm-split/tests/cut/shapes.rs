@@ -1,7 +1,7 @@
 //! Each shape of code that a region can have, cut by every profile.
 
 use crate::dice::Dice;
-use crate::run::{self, Arg, Call, When, cut, in_halves, module, profiled, same, stretches, whole};
+use crate::run::{self, Arg, Call, When, cut, in_parts, module, profiled, same, stretches, whole};
 use std::collections::BTreeSet;
 use wasm_split::module::Module;
 use wasm_split::profile::Profile;
@@ -394,21 +394,21 @@ fn profiles(count: u32) -> Vec<Profile> {
 }
 
 #[test]
-fn every_shape_does_in_halves_what_it_did_as_a_whole() {
+fn every_shape_does_in_parts_what_it_did_as_a_whole() {
     let mut others = Vec::new();
     for (name, regions, text) in SHAPES {
         let module = shape(text);
         let calls = calls(text);
         let whole = whole(&module, &calls).expect("it starts");
         let beginning = Profile { ran: [0].into() };
-        let found = same(&module, &beginning, &calls, &whole);
+        let found = same(&module, &[beginning], &calls, &whole);
         if found != *regions {
             others.push(format!("{name} has {found} regions"));
         }
         let mut cuts = BTreeSet::new();
-        for profile in profiles(stretches(&module)) {
-            // Many profiles lead to the same halves.
-            if cuts.insert(cut(&module, &profile).0.first) {
+        for profile in profiles(stretches(&module)).into_iter().map(|profile| [profile]) {
+            // Many profiles lead to the same parts.
+            if cuts.insert(cut(&module, &profile).0.swap_remove(0).bytes) {
                 same(&module, &profile, &calls, &whole);
             }
         }
@@ -417,15 +417,15 @@ fn every_shape_does_in_halves_what_it_did_as_a_whole() {
 }
 
 #[test]
-fn code_that_has_told_that_it_runs_never_asks_for_the_second_half() {
+fn code_that_has_told_that_it_runs_never_asks_for_a_later_part() {
     for (name, _, text) in SHAPES {
         let module = shape(text);
         let calls = calls(text);
         for from in [0, calls.len() / 2] {
             let calls = &calls[from..][..calls.len() / 2];
             let whole = whole(&module, calls).expect("it starts");
-            let (halves, _) = cut(&module, &profiled(&module, calls));
-            let (seen, asked) = in_halves(&module, &halves, calls, When::Asked);
+            let (parts, _) = cut(&module, &[profiled(&module, calls)]);
+            let (seen, asked) = in_parts(&module, &parts, calls, When::Asked);
             assert_eq!((&seen, asked), (&whole, 0), "{name}");
         }
     }
@@ -437,7 +437,7 @@ fn a_module_that_tells_what_runs_does_what_it_did() {
         let module = shape(text);
         let calls = calls(text);
         let (told, stretches) = wasm_split::profile::instrumented(&module).expect("the module was read");
-        let mut running = run::Running::start(&told.write(), None, &module).expect("it starts");
+        let mut running = run::Running::start(&told.write(), &[], &module).expect("it starts");
         let seen: Vec<String> = calls.iter().map(|call| running.call(call)).collect();
         assert_eq!(Some(seen), whole(&module, &calls), "{name}");
         let ran = profiled(&module, &calls).ran;

@@ -1,41 +1,42 @@
-//! What the halves share, and what each has for itself.
+//! What the parts share, and what each has for itself.
 
-use crate::run::{Arg, Call, When, cut, in_halves, module, whole};
+use crate::run::{Arg, Call, When, cut, divided, in_parts, module, valid, whole};
 use std::collections::BTreeSet;
-use wasm_split::data::Early;
-use wasm_split::halves::{Halves, Told, Way, halves};
 use wasm_split::linked::{Linked, Symbol};
 use wasm_split::module::Module;
 use wasm_split::outline::outlined;
+use wasm_split::parts::{Needs, Part, Way, parts};
 use wasm_split::profile::Profile;
 
 fn call(export: &str, args: &[i32]) -> Call {
     Call { export: export.into(), args: args.iter().map(|arg| Arg::I32(*arg)).collect() }
 }
 
-/// Cuts so that only these functions of the module's own are in the first half, whenever the second comes.
-fn compare(module: &Module, kept: &[usize], calls: &[Call]) -> Told {
+/// Cuts into three parts, with each of the module's own functions in its `home`, and compares with the whole, whenever the
+/// later parts come.
+fn compare(module: &Module, homes: &[usize], calls: &[Call]) {
     let whole = whole(module, calls).expect("it starts");
-    let kept: BTreeSet<usize> = kept.iter().copied().collect();
-    let cut = |twin_max| {
-        halves(module, &kept, &Early::all(module), Way { twin_max, ..Way::default() }).expect("known")
-    };
-    // Small functions stand in both halves, or all are called across.
-    for halves in [cut(0), cut(100)] {
-        for when in (0..=calls.len()).map(When::Before).chain([When::Asked]) {
-            assert_eq!(in_halves(module, &halves, calls, when).0, whole, "{kept:?}, {when:?}");
+    let kept = [0, 1].map(|part| (0..homes.len()).filter(|function| homes[*function] <= part).collect());
+    // Small functions are copied, or all are called across.
+    for twin_max in [0, 100] {
+        let parts = divided(module, &kept, twin_max).expect("known");
+        for (number, part) in parts.iter().enumerate() {
+            assert_eq!(part.functions, homes.iter().filter(|home| **home == number).count());
+        }
+        for when in (0..=calls.len()).step_by(3).map(When::Before).chain([When::Asked, When::SecondAtOnce]) {
+            assert_eq!(in_parts(module, &parts, calls, when).0, whole, "{homes:?}, {when:?}");
         }
     }
-    cut(0).told
 }
 
-/// Every way to divide the given number of functions.
-fn divisions(functions: usize) -> impl Iterator<Item = Vec<usize>> {
-    (0..1_usize << functions).map(move |bits| (0..functions).filter(|place| bits >> place & 1 == 1).collect())
+/// Every way to divide the given number of functions among three parts.
+fn divisions(functions: u32) -> impl Iterator<Item = Vec<usize>> {
+    let digits = move |number: usize| (0..functions).map(|place| number / 3_usize.pow(place) % 3).collect();
+    (0..3_usize.pow(functions)).map(digits)
 }
 
 #[test]
-fn functions_call_each_other_across_the_halves_however_they_are_divided() {
+fn functions_call_each_other_across_the_parts_however_they_are_divided() {
     let module = module(
         "(module
            (import \"host\" \"a\" (func $a (param i32)))
@@ -69,14 +70,13 @@ fn functions_call_each_other_across_the_halves_however_they_are_divided() {
     // A slot that is empty, one of another type, and functions.
     calls.extend((0..6).map(|slot| call("by pointer", &[slot, 5])));
     calls.extend([call("deep", &[0]), call("deep", &[2]), call("deep", &[3]), call("outer", &[3, 4])]);
-    for kept in divisions(6) {
-        let told = compare(&module, &kept, &calls);
-        assert_eq!(told.kept + told.late, 6);
+    for homes in divisions(6) {
+        compare(&module, &homes, &calls);
     }
 }
 
 #[test]
-fn exports_of_the_second_half_have_it_fetched() {
+fn exports_of_a_later_part_have_it_fetched() {
     let module = module(
         "(module
            (table 0 funcref)
@@ -86,8 +86,8 @@ fn exports_of_the_second_half_have_it_fetched() {
            (func (export \"calls\") (result i32) (call $shared)))",
     );
     let calls = [call("late", &[7]), call("_a", &[]), call("calls", &[]), call("late", &[8])];
-    for kept in divisions(4) {
-        compare(&module, &kept, &calls);
+    for homes in divisions(4) {
+        compare(&module, &homes, &calls);
     }
 }
 
@@ -106,14 +106,14 @@ fn an_import_goes_where_it_is_used() {
            (func (export \"a\") (call $first) (call $both))
            (func (export \"b\") (call $late) (call $both) (call $placed) (call $offered)))",
     );
-    let halves = halves(&module, &[0].into(), &Early::all(&module), Way::default()).expect("known");
+    let parts = divided(&module, &[[0].into()], 100).expect("known");
     let names = |bytes: &[u8]| -> Vec<String> {
         let file = wasmi::Module::new(&wasmi::Engine::default(), bytes).expect("a module");
         file.imports().filter(|import| import.module() == "host").map(|import| import.name().into()).collect()
     };
-    assert_eq!(names(&halves.first), ["first", "both", "placed", "offered", "nobody"]);
-    assert_eq!(names(&halves.late), ["late", "both", "placed", "offered"]);
-    compare(&module, &[0], &[call("a", &[]), call("b", &[]), call("offered", &[])]);
+    assert_eq!(names(&parts[0].bytes), ["first", "both", "placed", "offered", "nobody"]);
+    assert_eq!(names(&parts[1].bytes), ["late", "both", "placed", "offered"]);
+    compare(&module, &[0, 1], &[call("a", &[]), call("b", &[]), call("offered", &[])]);
 }
 
 #[test]
@@ -128,8 +128,8 @@ fn of_two_functions_that_are_placed_in_one_slot_the_later_has_it() {
            (func (export \"g\") (result i32) (call $one)))",
     );
     let calls = [call("g", &[]), call("f", &[0]), call("f", &[1]), call("f", &[2])];
-    for kept in divisions(4) {
-        compare(&module, &kept, &calls);
+    for homes in divisions(4) {
+        compare(&module, &homes, &calls);
     }
 }
 
@@ -137,26 +137,27 @@ fn of_two_functions_that_are_placed_in_one_slot_the_later_has_it() {
 fn a_module_without_memory_or_table_is_cut_if_it_can_be() {
     let text = "(module (func $f (result i32) (i32.const 1)) (func (export \"g\") (result i32) (call $f)))";
     let module = Module::read(&wat::parse_str(text).expect("text")).expect("a module");
-    compare(&module, &[0, 1], &[call("g", &[])]);
-    let sentence = halves(&module, &[1].into(), &Early::all(&module), Way::default()).expect_err("no table");
+    compare(&module, &[0, 0], &[call("g", &[])]);
+    let sentence = divided(&module, &[[1].into()], 100).expect_err("no table");
     assert!(sentence.contains("no table of functions"), "{sentence}");
 }
 
 #[test]
-fn names_that_the_halves_need_for_each_other_are_refused() {
+fn names_that_the_parts_need_for_each_other_are_refused() {
     for (text, word) in [
         ("(module (import \"\" \"f\" (func)))", "import"),
         ("(module (import \"late\" \"f\" (func)))", "import"),
         ("(module (memory (export \"$m\") 1))", "export"),
+        ("(module (memory (export \"1\") 1))", "export"),
     ] {
         let module = Module::read(&wat::parse_str(text).expect("text")).expect("a module");
-        let sentence = halves(&module, &[].into(), &Early::default(), Way::default()).expect_err(text);
+        let sentence = parts(&module, &[Needs::default()], Way::default()).expect_err(text);
         assert!(sentence.contains(word), "{sentence}");
     }
 }
 
-/// A module with data from 100 to 300, and its halves: without the data of the second, and with rubbish in their place.
-fn data() -> (Module, Halves, Halves) {
+/// A module with data from 100 to 300, and its two parts: without the data of the second, and with rubbish in their place.
+fn data() -> (Module, Vec<Part>, Vec<Part>) {
     let text: String = (0..200_u8).map(|byte| format!("\\{:02x}", byte.max(1))).collect();
     let module = module(&format!(
         "(module (memory 1) (table 1 funcref) (data (i32.const 100) \"{text}\") (data (i32.const 400) \"tail\")
@@ -179,23 +180,22 @@ fn data() -> (Module, Halves, Halves) {
     ];
     let linked = Linked { symbols, ..Linked::default() };
     let profile = Profile { ran: [0, 1, 2].into() };
-    let outlined = outlined(&module, &profile, |_| false).expect("a module");
-    let early = Early::of(&linked, []).expect("bodies");
-    let cut = |rubbish| {
-        halves(&outlined.module, &outlined.kept, &early, Way { rubbish, ..Way::default() }).expect("known")
-    };
+    let outlined = outlined(&module, &[profile], |_| None).expect("a module");
+    let nothing = Needs::of(&module, &linked, BTreeSet::new()).expect("bodies");
+    let needs = [Needs { functions: outlined.kept[0].clone(), ..nothing }];
+    let cut = |rubbish| parts(&outlined.module, &needs, Way { rubbish, ..Way::default() }).expect("known");
     (module, cut(false), cut(true))
 }
 
 #[test]
-fn data_that_the_first_half_does_not_need_come_with_the_second_and_leave_gaps() {
+fn data_that_the_first_part_does_not_need_come_with_the_second_and_leave_gaps() {
     let (module, gaps, rubbish) = data();
     let bytes: Vec<Call> = (1..=200).map(|place| call("f", &[place])).collect();
     let calls: Vec<Call> = bytes.iter().cloned().chain([call("late", &[])]).chain(bytes.clone()).collect();
     let whole = whole(&module, &calls).expect("it starts");
-    for (halves, missing) in [(&gaps, 0), (&rubbish, 0xa5)] {
-        assert_eq!(in_halves(&module, halves, &calls, When::Before(0)).0, whole);
-        let seen = in_halves(&module, halves, &calls, When::Asked).0;
+    for (parts, missing) in [(&gaps, 0), (&rubbish, 0xa5)] {
+        assert_eq!(in_parts(&module, parts, &calls, When::Before(0)).0, whole);
+        let seen = in_parts(&module, parts, &calls, When::Asked).0;
         let value =
             |line: &String| line.split([';', '=']).nth(1).expect("a value").trim().parse::<i32>().unwrap();
         let late = |address: i32| matches!(address, 180..290);
@@ -203,7 +203,37 @@ fn data_that_the_first_half_does_not_need_come_with_the_second_and_leave_gaps() 
             let expected = if late(100 + place as i32) { missing } else { value(&whole[place]) };
             assert_eq!(value(line), expected, "byte {}", 100 + place);
         }
-        assert_eq!(seen[200..], whole[200..], "all is there after the second half");
+        assert_eq!(seen[200..], whole[200..], "all is there after the second part");
+    }
+}
+
+#[test]
+fn data_and_stubs_come_with_the_first_part_that_can_reach_them() {
+    let module = module(&format!(
+        "(module (memory 1) (table 2 funcref) (elem (i32.const 1) $third) (data (i32.const 100) \"{}\")
+           (func (export \"first\") (result i32) (i32.load (i32.const 100)))
+           (func (export \"second\") (result i32) (i32.load (i32.const 140)))
+           (func (export \"pointer\") (result i32) (call_indirect (result i32) (i32.const 1)))
+           (func $third (result i32) (i32.load (i32.const 180))))",
+        ["a", "b", "c"].map(|letter| letter.repeat(40)).concat()
+    ));
+    let symbols = [100, 140, 180].map(|address| Symbol { address, size: 40, written: false }).to_vec();
+    let linked = Linked { symbols, in_code: [1].into(), ..Linked::default() };
+    let needs = [[0].into(), [0, 1, 2].into()].map(|kept| Needs::of(&module, &linked, kept).expect("bodies"));
+    let parts = parts(&module, &needs, Way { rubbish: true, ..Way::default() }).expect("known");
+    for (part, letter) in parts.iter().zip(*b"abc") {
+        valid(&part.bytes);
+        assert_eq!(part.data.iter().map(|it| it.bytes.clone()).collect::<Vec<_>>(), [[letter; 40]]);
+    }
+    let calls = ["first", "second", "pointer"].map(|export| call(export, &[]));
+    // The memory differs while it has rubbish.
+    let results = |seen: Vec<String>| -> Vec<String> {
+        seen.iter().filter_map(|line| Some(line.split_once(';')?.0.to_owned())).collect()
+    };
+    for length in 1..=3 {
+        let (seen, asked) = in_parts(&module, &parts, &calls[..length], When::Asked);
+        assert_eq!(results(seen), results(whole(&module, &calls[..length]).expect("it starts")));
+        assert_eq!(asked, length - 1, "no part is fetched before it is needed");
     }
 }
 
@@ -216,9 +246,12 @@ fn functions_that_stay_whole_come_first_even_if_they_did_not_run() {
              (i32.const 1))
            (func $b (export \"b\") (result i32) (call $a (i32.const 5))))",
     );
-    let none = Profile::default();
-    assert_eq!(outlined(&module, &none, |_| false).expect("a module").kept, [].into());
-    let kept = outlined(&module, &none, |name| name == "a").expect("a module");
-    assert_eq!((kept.kept, &kept.module.functions), ([0].into(), &module.functions));
-    assert_eq!(cut(&module, &none).0.told.kept, 0);
+    let none = [Profile::default()];
+    assert_eq!(outlined(&module, &none, |_| None).expect("a module").kept, [[].into()]);
+    let kept = outlined(&module, &none, |name| (name == "a").then_some(0)).expect("a module");
+    assert_eq!((kept.kept, &kept.module.functions), (vec![[0].into()], &module.functions));
+    assert_eq!(cut(&module, &none).0[0].functions, 0);
+    let two = [Profile::default(), Profile::default()];
+    let later = outlined(&module, &two, |name| (name == "a").then_some(1)).expect("a module");
+    assert_eq!(later.kept, [[].into(), [0].into()]);
 }

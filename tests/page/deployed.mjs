@@ -1,0 +1,37 @@
+// Copies of the published page that a test may change.
+
+import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { DIST } from "./lib.mjs";
+import { serve } from "./serve.mjs";
+
+/** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. */
+export async function deployed(t, base = "/wavetank/") {
+  const folder = await mkdtemp(join(tmpdir(), "wavetank-"));
+  await cp(DIST, folder, { recursive: true });
+  const server = await serve(folder, { base });
+  t.after(async () => {
+    await server.close();
+    await rm(folder, { recursive: true });
+  });
+  return { folder, server };
+}
+
+/** Publishes another build in its place: all hashed files have other names, and the old ones are gone. */
+export async function publishAgain(folder) {
+  let html = await readFile(join(folder, "index.html"), "utf8");
+  const hashed = (await readdir(folder)).filter((name) => /-[0-9a-f]{16}\.\w+$/.test(name));
+  const renamed = new Map(hashed.map((name) => [name, name.replace(/-[0-9a-f]{16}\./, (hash) => `-${hash.slice(1, 17).split("").toReversed().join("")}.`)]));
+  for (const [old, name] of renamed) {
+    await rename(join(folder, old), join(folder, name));
+    html = html.replaceAll(old, name);
+  }
+  for (const name of [...renamed.values(), "offline.js"]) {
+    if (!name.endsWith(".js")) continue;
+    let script = await readFile(join(folder, name), "utf8");
+    for (const [old, name] of renamed) script = script.replaceAll(old, name);
+    await writeFile(join(folder, name), script);
+  }
+  await writeFile(join(folder, "index.html"), html);
+}

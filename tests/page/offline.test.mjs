@@ -1,0 +1,137 @@
+// The service worker (static/offline.js): what works without a network, and what it leaves alone.
+
+import assert from "node:assert/strict";
+import { cp, mkdir, readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { deployed, publishAgain } from "./deployed.mjs";
+import { DIST, call, harness, poll, running, started } from "./lib.mjs";
+import { sizes } from "./sizes.mjs";
+
+const { open } = harness({ newTabs: true });
+
+/** An empty tab that may have service workers. */
+async function newTab(t) {
+  // The harness opens its own copy of the page, on another origin, which must not take the processor.
+  const first = await open(t, { kept: true, ready: false, expected: [/./], prepare: (page) => page.route("**/*.wasm", () => {}) });
+  return first.context().newPage();
+}
+
+/** Visits a copy of the page, and waits until its service worker has kept it and tidied up. */
+async function visit(page, url) {
+  await page.goto(`${url}?seed=7`);
+  await started(page);
+  await page.keyboard.press("Space");
+  await page.waitForFunction((url) => navigator.serviceWorker.controller?.scriptURL === `${url}offline.js`, url);
+}
+
+/** A page that is kept for a visit without a network, from a server of its own. */
+async function keptPage(t, base) {
+  const { folder, server } = await deployed(t, base);
+  const page = await newTab(t);
+  await visit(page, server.url);
+  return { folder, server, page };
+}
+
+/** Ends the server, and empties the browser's own cache, which would answer in its place. */
+async function disconnect(page, server) {
+  await server.close();
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+}
+
+/** The paths in each of the origin's caches. */
+const cached = (page) =>
+  page.evaluate(async () => {
+    const paths = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => new URL(url).pathname).toSorted();
+    return Object.fromEntries(await Promise.all((await caches.keys()).map(async (name) => [name, await paths(name)])));
+  });
+
+test("after one visit, every file is there without a network", async (t) => {
+  const { server, page } = await keptPage(t);
+  await disconnect(page, server);
+  const files = (await sizes(DIST)).filter(({ name }) => name !== "offline.js");
+  const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
+  assert.deepEqual(await page.evaluate(length, files.map(({ name }) => name)), files.map(({ raw }) => raw));
+});
+
+test("without a network the page opens, also as index.html, with a lesson, an example and a language that are new to it", async (t) => {
+  const { server, page } = await keptPage(t);
+  await disconnect(page, server);
+  await page.goto(`${server.url}index.html?seed=8`);
+  await started(page);
+  await running(page);
+  await page.goto(`${server.url}?show=figure-8`);
+  await page.locator(".playback").waitFor();
+  await page.goto(`${server.url}?lesson=votes&lang=zh`);
+  assert.match(await page.locator(".lesson h2").first().textContent(), /任期/);
+});
+
+test("nothing is fetched for later until all parts are there", async (t) => {
+  const { server } = await keptPage(t);
+  const paths = server.answers.map(({ path }) => path);
+  const tools = paths.findIndex((path) => /tools-\w+\.wasm/.test(path));
+  assert.deepEqual(paths.slice(0, tools).filter((path) => /offline\.js|lessons\/zh|broken\//.test(path)), []);
+});
+
+test("with a network a new version is shown at once, and nothing of the old one is kept", async (t) => {
+  const { folder, server, page } = await keptPage(t);
+  await publishAgain(folder);
+  await page.goto(`${server.url}?seed=8`);
+  await started(page);
+  const wasm = await page.locator("meta[name=page-wasm]").getAttribute("content");
+  assert.ok((await readdir(folder)).includes(wasm.replace("./", "")), "the new one");
+  // Chromium looks for a new service worker only once the page is idle.
+  await call(page, "pause");
+  await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
+  // The old version goes when no tab shows it any more. A tab that opened the page too early would keep it in use.
+  const again = await page.context().newPage();
+  await again.goto(new URL("/", server.url).href);
+  await page.close();
+  const published = await readdir(folder);
+  const tidy = async ([url, published]) => {
+    const keys = await (await caches.open(`wavetank ${url}`)).keys();
+    const names = keys.map(({ url }) => url.split("/").pop()).filter((name) => /-[0-9a-f]{16}\./.test(name));
+    return names.length > 5 && names.every((name) => published.includes(name));
+  };
+  await poll(again, tidy, [server.url, published]);
+  await again.goto(server.url);
+  await started(again);
+  assert.ok(await again.evaluate(tidy, [server.url, published]));
+});
+
+test("two builds on one origin both open without a network", async (t) => {
+  const { folder, server } = await deployed(t, "/");
+  for (const name of ["a", "b"]) await cp(DIST, join(folder, name), { recursive: true });
+  await publishAgain(join(folder, "b"));
+  const page = await newTab(t);
+  for (const name of ["a", "b"]) await visit(page, `${server.url}${name}/`);
+  await disconnect(page, server);
+  for (const [name, seed] of [["a", 8], ["b", 9]]) {
+    await page.goto(`${server.url}${name}/?seed=${seed}`);
+    await running(page);
+  }
+});
+
+test("files of other projects within the scope are not kept", async (t) => {
+  const { folder, page } = await keptPage(t, "/");
+  const before = await cached(page);
+  await mkdir(join(folder, "book"));
+  const foreign = ["book/index.html", "book/page-0123456789abcdef.js", "app-0123456789abcdef.js"];
+  for (const name of foreign) await writeFile(join(folder, name), "foreign");
+  const texts = await page.evaluate((names) => Promise.all(names.map(async (name) => (await fetch(name)).text())), foreign);
+  assert.deepEqual(texts, foreign.map(() => "foreign"));
+  assert.deepEqual(await cached(page), before);
+});
+
+test("of the cache that earlier versions shared, only this copy's own files are removed", async (t) => {
+  const { server } = await deployed(t);
+  const page = await newTab(t);
+  const own = ["/wavetank/", "/wavetank/late-0123456789abcdef.wasm", "/wavetank/lessons/en/votes.md"];
+  const others = ["/other/late-0123456789abcdef.wasm", "/wavetank/book/index.html", "/wavetank/next/late-0123456789abcdef.wasm"];
+  await page.goto(new URL("/", server.url).href);
+  await page.evaluate(async (paths) => {
+    for (const path of paths) await (await caches.open("wavetank")).put(path, new Response("old"));
+  }, [...own, ...others]);
+  await visit(page, server.url);
+  assert.deepEqual((await cached(page)).wavetank, others);
+});
