@@ -198,7 +198,7 @@ fn exports_are_in_the_format_that_was_asked_for() {
     );
     let shiviz = ends(&["export", &file(HOLDS), "--to", "shiviz"], 0);
     assert!(shiviz.starts_with("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n"));
-    assert!(shiviz.contains("It becomes a candidate in term 1"), "events are told in words");
+    assert!(shiviz.contains("times out and becomes a candidate in term 1"), "events are told in words");
     let paper = ends(&["export", &file(HOLDS), "--to", "trace", "--paper"], 0);
     let header: serde_json::Value = serde_json::from_str(paper.lines().next().unwrap()).unwrap();
     assert_eq!(header["setup"]["options"]["paper"], true);
@@ -225,10 +225,10 @@ fn histories_are_judged() {
         (
             1,
             "2 operations: not linearizable.\n\
-             C2's x? (called at 20 µs, returned ‘(nothing)’ at 30 µs) does not fit anywhere among the operations on ‘x’. In the \
-             longest valid order, C1's x←1 (called at 0 µs, returned ‘OK’ at 10 µs) leaves ‘1’.\n\
+             C2's ‘get x’ (called at 20 µs, returned nothing at 30 µs) does not fit anywhere among the operations on ‘x’. In the \
+             longest valid order, C1's x = 1 (called at 0 µs, returned ‘OK’ at 10 µs) leaves ‘1’.\n\
              The longest valid order found has 1 of the 2 operations on ‘x’:\n  \
-             C1's x←1 (called at 0 µs, returned ‘OK’ at 10 µs)\nEvery key was assumed to be empty at the start. If not, use --initial VALUE.\n"
+             C1's x = 1 (called at 0 µs, returned ‘OK’ at 10 µs)\nEvery key was assumed to be empty at the start. If not, use --initial VALUE.\n"
         )
     );
     let (code, out) = judged(stale, &["--steps", "0"]);

@@ -371,8 +371,10 @@ fn no_lesson_panics_and_what_is_none_says_where() {
             Err(flaws) => flaws,
         };
         prop_assert!(!flaws.is_empty());
+        // A lone carriage return ends a line too.
+        let lines = text.replace("\r\n", "\n").replace('\r', "\n").lines().count();
         for flaw in flaws {
-            prop_assert!((1..=text.lines().count() + 1).contains(&flaw.line), "{}", flaw);
+            prop_assert!((1..=lines + 1).contains(&flaw.line), "{}", flaw);
             prop_assert!((10..500).contains(&flaw.to_string().chars().count()), "{}", flaw);
         }
         Ok(false)

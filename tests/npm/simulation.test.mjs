@@ -133,7 +133,7 @@ test("what a sentence claims is given as data", () => {
   const run = new Simulation({ servers: 3, seed: 1n });
   run.runUntil("leaders = 1");
   const won = run.eventCount - 1;
-  assert.equal(run.explain(won), "S2 becomes leader in term 1 with the votes of S1 and S2, 2 of 3 servers (§5.2).");
+  assert.equal(run.explain(won), "S2 becomes leader in term 1. It was elected by 2 of 3 servers: S1 and S2 (§5.2).");
   assert.deepEqual(run.claims(won), [
     { claim: "votes", candidate: "S2", voters: ["S1", "S2"], stale: [], counted: 2, majority: true, pre: false },
     { claim: "role", server: "S2", role: "leader", term: 1, because: { why: "votes" } },

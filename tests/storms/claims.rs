@@ -6,6 +6,7 @@
 //! `WAVETANK_CLAIMS_US` at longer ones, and `WAVETANK_CLAIMS_SHOWN` shows more of what is wrong.
 
 mod judge;
+mod situations;
 mod witness;
 
 use crate::common::seeds;

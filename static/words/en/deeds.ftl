@@ -1,64 +1,64 @@
 # What people and schedules do, and what it is called when they ask for it; what clients do.
 
-# Each deed has a variant for the person ("you"), one for a schedule where schedules do it, and a name to ask for it by, which
-# follows "You could not".
+# Each deed has a variant that tells it ("done"), one for a schedule where schedules do it, and a name to ask for it by, which
+# follows "Cannot". None says "you": lessons, examples and recordings act too.
 deed-crash = { $by ->
-    [you] You crashed { $server }
-    [schedule] A schedule crashed { $server }
+    [done] { $server } crashes
+    [schedule] A schedule crashes { $server }
    *[ask] crash { $server }
 }
 deed-restart = { $by ->
-    [you] You restarted { $server }
-    [schedule] A schedule restarted { $server }
+    [done] { $server } restarts
+    [schedule] A schedule restarts { $server }
    *[ask] restart { $server }
 }
 deed-pause = { $by ->
-    [you] You paused { $server }
-    [schedule] A schedule paused { $server }
+    [done] { $server } is paused
+    [schedule] A schedule pauses { $server }
    *[ask] pause { $server }
 }
 deed-resume = { $by ->
-    [you] You resumed { $server }
-    [schedule] A schedule resumed { $server }
+    [done] { $server } resumes
+    [schedule] A schedule resumes { $server }
    *[ask] resume { $server }
 }
 deed-cut = { $by ->
-    [you] You cut the link from { $from } to { $to }
-    [schedule] A schedule cut the link from { $from } to { $to }
+    [done] The link from { $from } to { $to } is cut
+    [schedule] A schedule cuts the link from { $from } to { $to }
    *[ask] cut the link from { $from } to { $to }
 }
 deed-restore = { $by ->
-    [you] You restored the link from { $from } to { $to }
-    [schedule] A schedule restored the link from { $from } to { $to }
+    [done] The link from { $from } to { $to } works again
+    [schedule] A schedule restores the link from { $from } to { $to }
    *[ask] restore the link from { $from } to { $to }
 }
 deed-partition = { $by ->
-    [you] You partitioned the network into { $groups }
-    [schedule] A schedule partitioned the network into { $groups }
+    [done] The network splits into { $groups }
+    [schedule] A schedule partitions the network into { $groups }
    *[ask] partition the network into { $groups }
 }
 deed-heal = { $by ->
-    [you] You restored all links
-    [schedule] A schedule restored all links
+    [done] The network heals: all links work again
+    [schedule] A schedule restores all links
    *[ask] restore all links
 }
 deed-link-preset = { $by ->
-    [you] You cut links in the pattern ‘{ $preset }’
-    [schedule] A schedule cut links in the pattern ‘{ $preset }’
+    [done] Links are cut in the pattern ‘{ $preset }’
+    [schedule] A schedule cuts links in the pattern ‘{ $preset }’
    *[ask] cut links in the pattern ‘{ $preset }’
 }
 deed-transfer = { $by ->
-    [you] You requested a leadership transfer to { $to }
-    [schedule] A schedule requested a leadership transfer to { $to }
+    [done] A leadership transfer to { $to } begins
+    [schedule] A schedule requests a leadership transfer to { $to }
    *[ask] transfer leadership to { $to }
 }
 deed-stall-disk = { $by ->
-    [you] You stalled { $server }'s disk for { $time }
-    [schedule] A schedule stalled { $server }'s disk for { $time }
+    [done] { $server }'s disk stalls for { $time }
+    [schedule] A schedule stalls { $server }'s disk for { $time }
    *[ask] stall { $server }'s disk for { $time }
 }
 deed-fire = { $by ->
-    [you] You fired { $server }'s { $timer } timer
+    [done] { $server }'s { $timer } timer is fired early
    *[ask] fire { $server }'s { $timer } timer
 }
 deed-timer = { $timer ->
@@ -71,94 +71,95 @@ deed-timer = { $timer ->
    *[catchUp] catch-up
 }
 deed-step-down = { $by ->
-    [you] You made { $server } step down
+    [done] { $server } is made to step down
    *[ask] make { $server } step down
 }
 deed-send = { $by ->
-    [you] You made { $from } send its next request to { $to }
+    [done] { $from } sends its next request to { $to }
    *[ask] make { $from } send its next request to { $to }
 }
 deed-send-heartbeat = { $by ->
-    [you] You made { $from } send a heartbeat to { $to }
+    [done] { $from } sends a heartbeat to { $to }
    *[ask] make { $from } send a heartbeat to { $to }
 }
 deed-drop = { $by ->
-    [you] You dropped a message from { $from } to { $to }
+    [done] A message from { $from } to { $to } is dropped
    *[ask] drop a message from { $from } to { $to }
 }
 deed-deliver = { $by ->
-    [you] You delivered a message from { $from } to { $to }
+    [done] A message from { $from } to { $to } is delivered
    *[ask] deliver a message from { $from } to { $to }
 }
 deed-hold = { $by ->
-    [you] You held back a message from { $from } to { $to }
+    [done] A message from { $from } to { $to } is held back
    *[ask] hold back a message from { $from } to { $to }
 }
 deed-release = { $by ->
-    [you] You released a message from { $from } to { $to }
+    [done] A message from { $from } to { $to } is released
    *[ask] release a message from { $from } to { $to }
 }
 deed-duplicate = { $by ->
-    [you] You duplicated a message from { $from } to { $to }
+    [done] A message from { $from } to { $to } is duplicated
    *[ask] duplicate a message from { $from } to { $to }
 }
 deed-set-link = { $by ->
-    [you] You changed the latency and loss rate of messages from { $from } to { $to }
+    [done] The link from { $from } to { $to } gets a new latency and loss rate
    *[ask] change the latency and loss rate of messages from { $from } to { $to }
 }
 deed-set-links = { $by ->
-    [you] You changed the default latency and loss rate of messages
+    [done] The default latency and loss rate change
    *[ask] change the default latency and loss rate of messages
 }
 deed-mislead = { $by ->
-    [you] You set { $leader }'s nextIndex for { $follower } to { $next }
+    [done] { $leader }'s nextIndex for { $follower } is set to { $next }
    *[ask] set { $leader }'s nextIndex for { $follower } to { $next }
 }
 deed-options = { $by ->
-    [you] You changed the options
+    [done] The options change
    *[ask] change the options
 }
-deed-options-set = You changed the options. Now { $options }
+deed-options-set = The options change. Now { $options }
 deed-option-value = ‘{ $option }’ is { $value }
 deed-rules-on = { $by ->
-    [you] You turned all rules on
+    [done] All rules are on again
    *[ask] turn all rules on
 }
 deed-rules = { $by ->
-    [you] You changed the rules. Now off: { $rules }
+    [done] The rules change. Now off: { $rules }
    *[ask] run with only { $rules } turned off
 }
 deed-manual = { $by ->
-    [you] You switched to manual mode. Nothing happens until you fire a timer or deliver a message
+    [done] Manual mode is on. Nothing happens until a timer is fired or a message is delivered
    *[ask] switch to manual mode
 }
 deed-automatic = { $by ->
-    [you] You left manual mode. Time is running again
+    [done] Manual mode is off. Time is running again
    *[ask] leave manual mode
 }
 deed-propose = { $by ->
-    [you] You appended the { $request } directly to { $server }'s log
-   *[ask] append the { $request } directly to { $server }'s log
+    [done] { $server } appends { $command } to its log
+   *[ask] append { $command } directly to { $server }'s log
 }
+deed-some-command = a command
 deed-submit = send the { $request }
 deed-boot = { $by ->
-    [you] You started { $server }
+    [done] { $server } starts
    *[ask] start { $server }
 }
 deed-snapshot = { $by ->
-    [you] You made { $server } take a snapshot
+    [done] { $server } takes a snapshot
    *[ask] make { $server } take a snapshot
 }
 deed-tear = { $by ->
-    [you] You crashed { $server } in the middle of a write
+    [done] { $server } crashes in the middle of a write
    *[ask] crash { $server } in the middle of a write
 }
 deed-wipe = { $by ->
-    [you] You wiped { $server }'s disk
+    [done] { $server }'s disk is wiped
    *[ask] wipe { $server }'s disk
 }
 deed-clock = { $by ->
-    [you] You made { $server }'s clock run { $speed }
+    [done] { $server }'s clock now runs { $speed }
    *[ask] make { $server }'s clock run { $speed }
 }
 deed-speed = { $speed ->
@@ -167,7 +168,7 @@ deed-speed = { $speed ->
    *[right] at normal speed
 }
 deed-disk = { $by ->
-    [you] You changed the settings of { $server }'s disk
+    [done] The settings of { $server }'s disk change
    *[ask] { $how ->
         [lies] make { $server }'s disk report writes too early
         [slow] make each write to { $server }'s disk take { $time }
@@ -175,11 +176,11 @@ deed-disk = { $by ->
     }
 }
 deed-schedule = { $by ->
-    [you] From now on, { $fault } every { $every }
+    [done] From now on, { $fault } every { $every }
    *[ask] set up a schedule in which { $fault } every { $every }
 }
 deed-schedule-for = { $by ->
-    [you] From now on, { $fault } every { $every }, for { $time } each time
+    [done] From now on, { $fault } every { $every }, for { $time } each time
    *[ask] set up a schedule in which { $fault } every { $every }, for { $time } each time
 }
 # What a schedule does each time.
@@ -194,11 +195,11 @@ deed-fault = { $fault ->
    *[stallDisk] a random server's disk stalls
 }
 deed-schedule-end = { $by ->
-    [you] You ended the schedule ‘{ $fault }’. Faults already in progress last as long as planned
+    [done] The schedule ‘{ $fault }’ ends. Faults already in progress last as long as planned
    *[ask] end the schedule ‘{ $fault }’
 }
 deed-calm = { $by ->
-    [you] You ended all schedules. Faults already in progress last as long as planned
+    [done] All schedules end. Faults already in progress last as long as planned
    *[ask] end all schedules
 }
 deed-workload = { $clients ->
@@ -206,9 +207,9 @@ deed-workload = { $clients ->
     [one] start a workload of 1 client
    *[other] start a workload of { $clients } clients
 }
-# A change of the configuration that the person asks the leader for.
+# A change of the configuration that the leader is asked for.
 deed-change = { $by ->
-    [you] You asked the leader to { $change }
+    [done] The leader is asked to { $change }
    *[ask] { $change }
 }
 deed-change-add = add { $server }
@@ -219,8 +220,8 @@ deed-change-leave = leave the joint configuration
 
 deed-schedule-idle = The schedule ‘{ $fault }’ has no effect this time: { $why }
 deed-refused = { $by ->
-    [schedule] A schedule could not { $deed }: { $why }
-   *[you] You could not { $deed }: { $why }
+    [schedule] A schedule cannot { $deed }: { $why }
+   *[done] Cannot { $deed }: { $why }
 }
 
 # What follows from a deed, in sentences of their own.
@@ -229,13 +230,13 @@ deed-lost = { $one ->
    *[no] Entries { $from }–{ $to } were not on disk yet and are lost
 }
 deed-lost-vote = Its latest term or vote was not on disk yet and is lost
-deed-lost-memory = Its memory is lost, but the data on its disk remains
+deed-led = It was the leader of term { $term }
 # `state` lists what it has: term, vote, entries.
-deed-restarted = It has { $state }, and its commitIndex starts at { $commit } again
+deed-restarted = From its disk it recovers { $state }
 deed-state-term = term { $term }
 deed-state-vote = { $itself ->
-    [yes] a vote for itself
-   *[no] a vote for { $candidate }
+    [yes] its vote for itself
+   *[no] its vote for { $candidate }
 }
 deed-state-snapshot = a snapshot up to entry { $index }
 deed-state-entries = { $count ->
@@ -244,7 +245,7 @@ deed-state-entries = { $count ->
    *[other] { $count } log entries
 }
 deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
-deed-vote-waits = A leader may hold a lease, so for the minimum election timeout the server acts as if it had just heard from one
+deed-vote-waits = Since a leader may still hold a lease, it will refuse votes for one minimum election timeout
 deed-torn = { $index ->
     [0] Its disk has at most part of the first entry
    *[other] Its disk has complete entries up to index { $index } and at most part of the next one
@@ -282,7 +283,7 @@ deed-in-force = { $how ->
     [committed] It takes effect once it is committed
     [catchUp] It takes effect immediately. { $server } receives the log and becomes a voter once it has caught up
     [joint] It takes effect immediately. Until it is committed, majorities of both the old and the new voters are required
-    [manual] It takes effect immediately. Until you leave it, majorities of both the old and the new voters are required
+    [manual] It takes effect immediately. Until it is left, majorities of both the old and the new voters are required
     [stepsDown] It takes effect immediately, and { $server } steps down
     [counted] It takes effect immediately. { $server } leads until the configuration is committed, and still counts itself towards a majority
     [notCounted] It takes effect immediately. { $server } leads until the configuration is committed, but no longer counts itself towards a majority
@@ -326,9 +327,9 @@ deed-dropped = { $reason ->
     [lost] { $from }'s { $what } is lost on the way to { $to }
     [cut] { $from }'s { $what } does not reach { $to } because the link was cut
     [down] { $from }'s { $what } does not reach { $to }, which is down
-   *[byHand] { $from }'s { $what } does not reach { $to } because you dropped it
+   *[byHand] { $from }'s { $what } does not reach { $to } because it was dropped
 }
-deed-awaits-timeout = Without a reply, { $client } waits for its timeout and then tries again or gives up
+deed-awaits-timeout = { $client } waits for a reply until it times out
 deed-queued = { $from }'s { $what } waits because { $to } is paused
 deed-message = { $kind ->
     [response] reply
@@ -353,28 +354,32 @@ deed-entries = { $one ->
 }
 
 # Clients. A request follows "C1's" or "the".
-deed-request = { $kind ->
-    [session] request for a session
-    [readIndex] request { $op } (by ReadIndex)
-    [lease] request { $op } (under the leader's lease)
-    [local] request { $op } (local read)
-    [follower] request { $op } (follower read)
-   *[log] request { $op }
+deed-request = { $session ->
+    [yes] request for a session
+   *[no] request { $command }
 }
-deed-submitted = { $client } sends { $server } the { $request }
-deed-submitted-later = { $client } will send the { $request } after its current one
-deed-submitted-later-to = { $client } will send { $server } the { $request } after its current one
+deed-command = { $kind ->
+    [session] a request for a session
+    [readIndex] { $op } (by ReadIndex)
+    [lease] { $op } (under the leader's lease)
+    [local] { $op } (local read)
+    [follower] { $op } (follower read)
+   *[log] { $op }
+}
+deed-submitted = { $client } sends { $command } to { $server }
+deed-submitted-later = { $client } will send { $command } after its current request
+deed-submitted-later-to = { $client } will send { $command } to { $server } after its current request
 deed-read-local = { $server } answers { $client }'s { $request } immediately from its own state, which may be stale. It has applied its log up to entry { $applied }
 deed-read-follower = { $waits ->
     [yes] { $server } handles { $client }'s { $request } itself. It will ask { $leader } for a ReadIndex once its disk write finishes
    *[no] { $server } handles { $client }'s { $request } itself and first asks { $leader } for a ReadIndex
 }
-deed-redirects = { $server } is not the leader and redirects { $client }'s { $request } to { $leader }
-deed-turns-away = { $server } is not the leader, does not know who is, and rejects { $client }'s { $request }
+deed-redirects = { $server } redirects { $client } to { $leader }. Only the leader can accept { $command }
+deed-turns-away = { $server } turns { $client } away: it knows of no leader. Only a leader can accept { $command }
 deed-waits-for-transfer = { $server } is transferring its leadership to { $to }, so { $client }'s { $request } waits
 deed-appended = { $sent ->
-    [yes] { $server } appends { $client }'s { $request } to its log as entry { $index } (term { $term }) and sends it to { $to }
-   *[no] { $server } appends { $client }'s { $request } to its log as entry { $index } (term { $term })
+    [yes] { $server } appends { $command } to its log as entry { $index }. It sends the entry to { $to }
+   *[no] { $server } appends { $command } to its log as entry { $index }
 }
 deed-index-asked = { $how ->
     [deposed] { $follower } asks { $leader } for a ReadIndex in term { $term }, which is newer than { $leader }'s term, so { $leader } becomes a follower
@@ -389,14 +394,18 @@ deed-index-came = { $how ->
    *[none] { $leader } has no ReadIndex for { $follower } because it does not lead term { $term }
 }
 deed-read = { $how ->
-    [lease] { $server } holds a lease and answers { $client }'s { $request } immediately, without checking that it is still the leader
+    [lease] { $server } answers { $client }'s read at once. It holds a lease, so it need not check that it still leads
     [now] { $server } answers { $client }'s { $request } immediately
     [ownTerm] { $client }'s { $request } waits until { $server } has committed an entry of its own term
     [nextRound] { $server } records commitIndex { $commit } for { $client }'s { $request }. After the current round of heartbeats it checks that it is still the leader
     [noLease] { $server } has no valid lease. It records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
    *[round] { $server } records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
 }
-deed-answered = { $client } receives { $server }'s reply ‘{ $output }’ to its { $request }
+deed-answered = { $how ->
+    [done] { $server } tells { $client } that { $command } succeeded
+    [nothing] { $server } answers { $client }'s { $command }: there is no value
+   *[other] { $server } answers { $client }'s { $command } with { $output }
+}
 deed-answered-ended = { $server } tells { $client } that its session has expired
 deed-answered-last = { $server } replies to { $client }, which does not try again
 deed-answered-late = { $server }'s reply reaches { $client }, which is no longer waiting for it
@@ -406,13 +415,13 @@ deed-told-erased = { $server } tells { $client } that another entry has replaced
 deed-told-session-ended = { $server } tells { $client } that its session has expired. { $client } asks { $next } for a new one
 deed-told-session = { $server } has opened a session for { $client }, which now sends its command to { $next }
 deed-outcome = { $outcome ->
-    [done] { $client }'s { $request } returned ‘{ $output }’
-    [failed] { $client }'s { $request } has failed. It was not executed and never will be
-   *[unknown] { $client } gives up on its { $request } without knowing the outcome. It may have been executed, may still be executed, or may never be executed
+    [done] { $client }'s { $command } returned { $output }
+    [failed] { $client }'s request { $command } has failed. It was not executed and never will be
+   *[unknown] { $client } gives up on { $command } without knowing the outcome. It may have been executed, may still be, or may never be
 }
 deed-woke-asks = { $timed_out ->
-    [yes] { $client }'s request { $serial } has timed out, so { $client } retries it with { $server }
-   *[no] After a pause, { $client } retries request { $serial } with { $server }
+    [yes] { $client } times out and retries with { $server }
+   *[no] { $client } retries with { $server }
 }
 deed-ticked = The background client { $client } sends { $server } a new request
 deed-ticked-busy = The background client { $client } is still busy with its last request and does not send a new one

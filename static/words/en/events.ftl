@@ -1,12 +1,13 @@
 # What happens to servers, messages and clients: a sentence for each event.
-# Sentences have no full stop at the end. Clauses have no subject: several of them follow the name of a server.
+# Sentences have no full stop at the end. Clauses have no subject: they follow the name of a server, or "It".
+# The first sentence of an event is its news, and the caption shows it alone: keep it under 70 characters.
 
 # Another sentence about the same event.
 event-more = { $first }. { $next }
-# "S4 receives S3's heartbeat, abandons its candidacy in term 1 and resets its election timer": $does is a list of clauses.
+# $does is a clause. The first of an event follows the server's name, and each further one is a sentence of its own.
 event-does = { $server } { $does }
-# A clause.
-event-replies-later = sends its reply after its disk write
+event-does-too = It { $does }
+event-waits-for-disk = { $server }'s messages have to wait for its slow disk
 # Stands behind everything else. $rule is the title of a rule.
 event-rule-off = A rule is off here: { $rule }
 event-bare = Something happened, but no details are known
@@ -27,21 +28,21 @@ event-share-joint = { $some } of { $all } new and { $some_old } of { $all_old } 
 
 ## What a server gives up because of a message: clauses
 
-event-steps-down = steps down as leader of term { $term }
-event-abandons-candidacy = abandons its candidacy in term { $term }
-event-abandons-pre-vote = abandons its PreVote
+event-steps-down = steps down
+event-abandons-candidacy = gives up its candidacy
+event-abandons-pre-vote = gives up its PreVote
 # $does is one of the three clauses above.
-event-for-higher-term = { $does } (term { $term } is higher)
+event-for-higher-term = { $does }: term { $term } has begun
 event-for-older-leader = { $does } (it follows { $leader }, the leader of the older term { $term })
 
 ## Terms
 
 event-higher-term = { $then ->
-    [leader] { $to } sees the higher term { $term } in { $from }'s reply and steps down
-    [candidate] { $to } sees the higher term { $term } in { $from }'s reply and abandons its candidacy
-    [pre-candidate] { $to } sees the higher term { $term } in { $from }'s reply and abandons its PreVote
-    [follower] { $to } sees the higher term { $term } in { $from }'s reply and adopts it
-   *[keeps-role] { $to } sees the higher term { $term } in { $from }'s reply and adopts it, but keeps its role
+    [leader] { $to } steps down: it learns from { $from } that term { $term } has begun
+    [candidate] { $to } gives up its candidacy: it learns of term { $term } from { $from }
+    [pre-candidate] { $to } gives up its PreVote: it learns of term { $term } from { $from }
+    [follower] { $to } learns from { $from } that term { $term } has begun
+   *[keeps-role] { $to } adopts term { $term } from { $from }'s reply, but keeps its role
 }
 # $request is the name of a request, such as AppendEntries.
 event-stale-reply = { $to } ignores { $from }'s { $request } reply: the reply answers a request from term { $asked }, and { $to } is now in term { $term }
@@ -54,32 +55,29 @@ event-two-leaders = { $same ->
 ## Election timers, candidates
 
 event-election-timeout = { $manual ->
-    [yes] { $server }'s election timeout was triggered manually
-   *[no] { $role ->
-        [candidate] { $server }'s election timeout expired before { $server } won the election in term { $term }
-        [pre-candidate] { $server }'s election timeout expired before it had enough PreVotes
-       *[other] { $server }'s election timeout expired
-    }
+    [yes] { $server } times out early
+   *[no] { $server } times out
 }
-# The next seven follow an election timeout; "it" is the server.
-event-becomes-candidate = { $waits ->
-    [yes] { $again ->
-        [yes] It becomes a candidate again in term { $term } and requests votes once its term and vote are on disk
-       *[no] It becomes a candidate in term { $term } and requests votes once its term and vote are on disk
-    }
+event-starts-election = { $manual ->
+    [yes] { $server } times out early and becomes a candidate in term { $term }
    *[no] { $again ->
-        [yes] It becomes a candidate again in term { $term }
-       *[no] It becomes a candidate in term { $term }
+        [yes] { $server } times out again and becomes a candidate in term { $term }
+       *[no] { $server } times out and becomes a candidate in term { $term }
     }
 }
-event-after-split-vote = This follows a split vote: no candidate has a majority in term { $term }
+# The next seven follow a timeout or a request to start an election; "it" is the server.
+event-becomes-candidate = { $again ->
+    [yes] It becomes a candidate again in term { $term }
+   *[no] It becomes a candidate in term { $term }
+}
+event-after-split-vote = Term { $term } ended in a split vote
 event-keeps-waiting = { $heard ->
     [yes] It does not start an election: it has recently heard from a leader, which may still hold a lease
    *[no] It does not start an election: it has only just started, and a leader may still hold a lease
 }
 event-asks-for-pre-votes = { $again ->
-    [yes] It starts another PreVote round to find out whether it would win an election in term { $term }
-   *[no] It starts a PreVote round to find out whether it would win an election in term { $term }
+    [yes] It asks again for PreVotes for term { $term }
+   *[no] It asks for PreVotes before it starts an election for term { $term }
 }
 event-knows-no-cluster = It does not belong to a cluster yet and waits to be added
 event-has-no-vote = It is not a voter, so it does not start an election
@@ -117,34 +115,26 @@ event-heard-leader = it has recently heard from a leader
 event-just-started = it has only just started, and a leader may still hold a lease
 event-is-in-term = it is already in term { $term }
 event-voted-already = { $itself ->
-    [yes] it has already voted for itself in its current term
-   *[no] it has already voted for { $other } in its current term
+    [yes] it has voted for itself
+   *[no] it has voted for { $other }
 }
 event-log-taken-for-old = it wrongly considers { $candidate }'s log out of date
+event-log-behind = { $candidate }'s log is out of date
+# How it is out of date, in a sentence of its own.
 event-log-empty = { $candidate }'s log is empty, but { $voter }'s is not
 event-log-of-older-term = { $candidate }'s last entry is from term { $term }, and { $voter }'s is from term { $own_term }
-event-log-shorter = both logs end in term { $term }, { $candidate }'s at entry { $last } and { $voter }'s at entry { $own_last }
+event-log-shorter = Both logs end in term { $term }, { $candidate }'s at entry { $last } and { $voter }'s at entry { $own_last }
 
 event-wins = { $majority ->
-    [yes] { $candidate } becomes leader in term { $term } with the { $votes ->
-        [one] vote
-       *[other] votes
-    } of { $voters }, { $share }
-   *[no] { $candidate } becomes leader in term { $term } although it has only the { $votes ->
-        [one] vote
-       *[other] votes
-    } of { $voters }, { $share }
+    [yes] { $candidate } becomes leader in term { $term }. It was elected by { $share }: { $voters }
+   *[no] { $candidate } becomes leader in term { $term } without a majority. It was elected by only { $share }: { $voters }
 }
 event-wins-somehow = { $candidate } has enough votes and becomes leader in term { $term }
+# Stands in the story for an election without a winner.
+event-candidates = { $candidates } compete to lead term { $term }
 event-would-win = { $majority ->
-    [yes] { $candidate } has the { $votes ->
-        [one] PreVote
-       *[other] PreVotes
-    } of { $voters }, { $share }
-   *[no] { $candidate } has only the { $votes ->
-        [one] PreVote
-       *[other] PreVotes
-    } of { $voters }, { $share }
+    [yes] { $candidate } wins the PreVote round with { $share }: { $voters }
+   *[no] { $candidate } ends the PreVote round with only { $share }: { $voters }
 }
 event-would-win-somehow = { $candidate } has enough PreVotes
 event-majority-of-answers = That is a majority of the servers that have replied: { $answered }
@@ -186,30 +176,34 @@ event-no-heartbeats = { $waits ->
    *[no] { $server } has no followers to send heartbeats to
 }
 
-event-rejects-old-append = { $to } rejects { $from }'s AppendEntries: the request is from term { $sent }, and { $to } is already in term { $term }
+event-rejects-old-append = { $to } rejects { $from }'s AppendEntries from term { $sent }: it is already in term { $term }
 # Clauses about the follower.
 event-rejects-append = rejects { $from }'s AppendEntries: { $why }
-event-receives-append = { $heartbeat ->
-    [yes] receives { $from }'s heartbeat
-   *[no] receives { $from }'s AppendEntries
+event-hears-leader = { $new ->
+    [yes] now follows { $from }
+   *[no] resets its election timer on { $from }'s heartbeat
 }
-event-resets-timer = resets its election timer
-event-advances-commit = advances its commitIndex from { $from } to { $to }
+event-learns-commit = { $one ->
+    [yes] learns from { $leader } that { $entries } is committed
+   *[no] learns from { $leader } that { $entries } are committed
+}
+event-discards-command = discards { $command } from term { $term } (entry { $index })
 # $entries is "entry 3" or "entries 3–5".
 event-entries = { $fate ->
-    [stored] appends { $entries }
-    [deleted] deletes { $entries } because of a conflict
-    [cut] deletes { $entries } without checking for a conflict
-    [kept] keeps { $entries } despite a conflict
-   *[present] finds that it already has { $entries }
+    [stored] appends { $entries } from { $leader }
+    [replacing] takes { $leader }'s { $entries } instead
+    [deleted] discards { $entries } to match { $leader }'s log
+    [cut] discards { $entries } without checking for a conflict with { $leader }'s log
+    [kept] keeps { $entries } despite a conflict with { $leader }'s log
+   *[present] already has { $entries } from { $leader }
 }
 
 # Why an AppendEntries is rejected; "it" is the follower.
 event-log-too-short = { $last ->
-    [0] its log is empty, and prevLogIndex is { $prev }
-   *[other] its log ends at entry { $last }, before prevLogIndex { $prev }
+    [0] its log is empty, so it lacks entry { $prev }
+   *[other] it lacks entry { $prev }. Its log ends at entry { $last }
 }
-event-other-term = its entry { $prev } is from term { $own }, and the leader's is from term { $leaders }
+event-other-term = their logs differ at entry { $prev }. Its own is from term { $own }, and the leader's from term { $leaders }
 
 event-heartbeat-answered = { $leader } receives { $follower }'s reply to its heartbeat
 event-log-matches = { $follower } confirms to { $leader } that their logs match up to entry { $upto }
@@ -227,12 +221,17 @@ event-stale-refusal = { $follower } rejected a request from { $leader } because 
 ## Commits
 
 event-commits = { $majority ->
-    [yes] { $leader } commits { $entries }: it counts copies on { $on }, { $share }
-   *[no] { $leader } commits { $entries } although it counts copies only on { $on }, { $share }
+    [yes] { $assumed ->
+        [yes] { $leader } commits { $entries }. It counts { $share }: { $on }
+       *[no] { $leader } commits { $entries }. It has confirmations from { $share }: { $on }
+    }
+   *[no] { $leader } commits { $entries } without a majority. It counts only { $share }: { $on }
 }
-event-commits-somehow = { $leader } commits { $entries }: it counts copies on enough servers
+event-commits-somehow = { $leader } commits { $entries }
+# Stands for $entries where the command is known.
+event-command-at = { $command } (entry { $index })
 event-commits-early = { $leader } commits { $entries } before it knows that a majority has a copy
-event-commits-no-old-term = { $follower } confirms to { $leader } that their logs match up to entry { $upto }. { $leader } commits nothing yet: the last entry with enough copies is from term { $old }, not from the current term { $term }
+event-commits-no-old-term = { $leader } commits nothing yet, although { $follower } confirms its log up to entry { $upto }. The last entry with enough copies is from term { $old }, not from the current term { $term }
 
 ## Snapshots
 
@@ -246,7 +245,7 @@ event-installs-snapshot = replaces its state machine with { $from }'s snapshot u
 event-log-under-snapshot = { $log ->
     [kept] keeps any later entries in its log
     [lost] discards its whole log, including any later entries
-   *[differs] discards its whole log because the log lacks the snapshot's last entry
+   *[differs] lacks the snapshot's last entry, so it discards its whole log
 }
 
 event-snapshot-installed = { $sends ->
@@ -340,8 +339,11 @@ event-appends-what-waited = { $server } appends the commands that were waiting: 
 event-turns-waiting-away = { $server } is no longer leader and rejects the pending commands from { $clients }
 
 event-quorum-check = { $leads_on ->
-    [yes] { $leader } counts { $share } as recently active ({ $heard }) and remains leader
-   *[no] { $leader } counts only { $share } as recently active ({ $heard }) and steps down
+    [yes] { $leader } remains leader: it is in touch with { $share } ({ $heard })
+   *[no] { $alone ->
+        [yes] { $leader } steps down: it has not heard from another voter recently
+       *[no] { $leader } steps down: it is in touch with only { $share } ({ $heard })
+    }
 }
 event-quorum-check-needless = { $server } no longer needs to check whether it can reach a majority
 event-considers-votes-again = { $manual ->
@@ -356,9 +358,9 @@ event-reads = { $confirmed ->
 }
 event-reads-by-lease = { $server } answers the reads from { $clients } under its lease
 event-command-skipped = { $why ->
-    [applied] A command that was already applied is not applied again
-    [late] A command that arrived too late is not applied
-   *[no-session] A command without a session is not applied
+    [applied] It skips a duplicate command, which it has already applied
+    [late] It skips a command that has arrived too late
+   *[no-session] It skips a command that has no session
 }
 
 ## Runs that were written down
@@ -372,3 +374,44 @@ event-run-differs = { $earlier ->
    *[no] This run replays differently from when it was saved. The first difference comes { $place }. The run was made with this version's semantics ({ $semantics }), so either the file was changed or there is a bug.
 }
 event-run-unmarked = An earlier version made this run (semantics { $made_by }; this version's is { $semantics }) and stored no digests to compare with, so the run may replay differently here.
+
+## Situations: what is true now. The first sentence is the headline.
+
+situation-too-few = { $count ->
+    [0] No voter is running
+    [one] Only { $share } is running
+   *[other] Only { $share } are running
+}: { $leads ->
+    [yes] nothing can be committed
+   *[no] no leader can be elected
+}
+situation-not-connected = No server can reach a majority: { $leads ->
+    [yes] nothing can be committed
+   *[no] no leader can be elected
+}
+situation-needs = { $joint ->
+    [yes] Joint consensus needs a majority of both the old and the new voters
+   *[no] It takes { $enough } to make a majority
+}
+situation-stuck = { $alone ->
+    [yes] { $leader } cannot commit { $what }: it cannot reach any other server
+   *[no] { $leader } cannot commit { $what }: it reaches only { $share }
+}
+situation-replaced = It does not yet know that { $new } leads term { $term }
+# Stands for $what if no write waits.
+situation-new-writes = new writes
+situation-leaders = { $count ->
+    [2] There are two leaders: { $leaders }
+   *[other] There are { $count } leaders: { $leaders }
+}
+situation-leader = { $server } in term { $term }
+situation-leaders-allowed = Raft allows this: { $old } has not heard of term { $term } yet, but it cannot commit new writes
+situation-client-waits = { $client } is waiting for { $server }, which has crashed
+situation-client-timeout = It has to time out before it can try another server
+situation-client-misses = { $leader } is the leader now, but { $client } has to time out before it can try again
+situation-split = The vote is split: no candidate can win term { $term }. The next timeout starts a new election
+situation-never-committed = { $count ->
+    [one] It was never committed, so Raft allows this
+   *[other] They were never committed, so Raft allows this
+}
+situation-violated = { $property } is violated. { $what }

@@ -550,9 +550,10 @@ panel-feed = Events, oldest first
 panel-feed-earlier = Earlier events
 panel-feed-later = Later events
 panel-feed-show = Show this moment
+panel-feed-steps = { $count } steps
+panel-feed-sections = Source: { $sections }
 panel-feed-newest = Latest events ↓
 # The story begins with it; index.html shows the same while the page loads.
-panel-feed-recorded = This run is a recording, so ‘you’ means the person who made it.
 panel-feed-begin = A Raft cluster keeps one log on several servers. It elects a leader, which appends every command to its log, replicates it, and commits it once a majority has stored it.
 panel-feed-filtered = No recent event matches the filter.
 panel-feed-routine = Since then, only routine events such as heartbeats.
@@ -1009,39 +1010,16 @@ panel-outcome-unknown = ? outcome unknown
 
 # The line under the stage.
 panel-caption = Caption
-# No candidate can get a majority in this term.
-panel-caption-split = Split vote: the running servers cannot give any candidate a majority in term { $term }. After the next election timeout, a server tries again.
-panel-caption-deleted = Raft allows this: only committed entries are permanent.
 panel-caption-begin = { $first ->
-    [yes] These Raft servers replicate the same data. They elect a leader to put all writes in order.
-   *[no] This run starts from a given state. Press Play, or do something to the cluster.
+    [yes] Raft keeps the same log on every server. First, the servers elect a leader.
+   *[no] This Raft run starts from a given state. Press Play, or do something to the cluster.
 }
 panel-caption-steps = This run is told in steps. Go to the next step to begin.
-panel-caption-disk = { $server }'s disk is slow enough to make elections time out.
+panel-caption-disk = { $server }'s disk is slow enough to make elections time out
 panel-feed-warning = If CheckQuorum is off, PreVote or stickiness lets a leader that receives nothing block all elections.
 panel-feed-warning-example = Show me
 panel-caption-why = Why?
-panel-caption-why-hint = Show the decisions behind this event
-# What somebody who is here for the first time can try, one thing after another.
-panel-invitation-text = { $offer ->
-    [write] Or type x=1 below and press Enter.
-    [crash] Now crash the leader. Can the others elect a new one?
-    [partition] Drag the leader away from the others. Which side can still commit?
-    [leaders] Keep only the leader cut off, and wait. Can there be two leaders?
-    [back] Go back in time: click anywhere on the term tape.
-    [why] Select a server and ask it why. Every decision has a reason.
-   *[examples] The examples and lessons show the rest.
-}
-panel-invitation-write = Write a value
-panel-invitation-crash = Crash the leader
-panel-invitation-choose = Choose an example
-panel-invitation-examples = Examples
-panel-invitation-dismiss = Don't show this tip again
-# More than one server leads, each in a term of its own.
-panel-caption-leaders = { $count ->
-    [one] { $older } still believes that it is the leader, in an older term. Raft allows that, but an old leader cannot commit any entry that it appends now.
-   *[other] { $older } still believe that they are leaders, in older terms. Raft allows that, but an old leader cannot commit any entry that it appends now.
-}
+panel-caption-why-hint = Show the reasons for this
 
 panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. The name of a rule works too, and shows what is violated without it.
 panel-step-number = enter a number of steps

@@ -32,7 +32,7 @@ property-sentence = { $property ->
    *[Liveness] Once faults end, a leader is soon elected, the logs converge and requests are served.
 }
 
-# What stands in a log, in a few words: “term 3, x←1”.
+# What stands in a log, in a few words: “term 3, x = 1”.
 property-entry = term { $term }, { $content }
 property-noop = no-op
 property-no-command = bytes that are not a command
@@ -138,7 +138,7 @@ property-fact-sent = sent at
 property-fact-reply = reply to { $client }'s { $op }
 property-fact-could-be = possible value of { $key }
 
-# Linearizability. An operation is written x←1 (put), x? (get) and so on.
+# Linearizability. An operation is written as it is typed: x = 1, ‘get x’.
 property-request = { $client }'s { $op } (sent at { $at })
 property-proposal = the proposed { $op } (at { $at })
 property-the-value = the unnamed key
@@ -150,15 +150,15 @@ property-state-after = { $state } after { $request }
 property-state-from-start = { $state }, as at the start
 property-or = { $some }, or { $next }
 property-reply-impossible = { $more ->
-    [0] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. At that point, { $key } could only be { $either }.
-    [one] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or one other.
-   *[other] { $request } returned ‘{ $output }’ at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or { $more } others.
+    [0] { $request } returned { $output } at { $at }, which no order of operations explains. At that point, { $key } could only be { $either }.
+    [one] { $request } returned { $output } at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or one other.
+   *[other] { $request } returned { $output } at { $at }, which no order of operations explains. Possible values of { $key }: { $either }, or { $more } others.
 }
-property-reply-against-others = { $request } returned ‘{ $output }’ at { $at }, but earlier replies to other clients only allow ‘{ $seen }’.
+property-reply-against-others = { $request } returned { $output } at { $at }, but earlier replies to other clients only allow { $seen }.
 
 # Linearizability of a history from a file.
 property-operation-of = { $client }'s { $op }
-property-operation-done = { $op } (called at { $call }, returned ‘{ $answer }’ at { $ret })
+property-operation-done = { $op } (called at { $call }, returned { $answer } at { $ret })
 property-operation-open = { $op } (called at { $call }, never returned)
 property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations that began before its return produces { $value }.
 property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves { $value }.

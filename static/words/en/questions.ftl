@@ -198,19 +198,19 @@ answer-empty-term = { $later ->
 
 ## Timeouts and leaders that step down
 
-answer-timed-out = { $server }'s election timer expired at { $at }. It had been running for { $after }, since { $why ->
-    [heard] { $server } last heard from the leader { $from }
-    [voted] { $server } voted for { $from }
-    [refused] { $server } refused to vote for { $from }
-    [stood] { $server } last timed out
-    [candidate] { $server } started its previous election
-    [started] { $server } was started
-    [began] the run began
-   *[followed] { $server } became a follower
+answer-timed-out = { $server } timed out at { $at }{ $why ->
+    [heard] , { $after } after it last heard from the leader { $from }
+    [voted] , { $after } after it voted for { $from }
+    [refused] , { $after } after it refused to vote for { $from }
+    [stood] , { $after } after it last timed out
+    [candidate] , { $after } after it started its previous election
+    [started] , { $after } after it was started
+    [began] . Nothing had reset its election timer since the run began
+   *[followed] , { $after } after it became a follower
 }.
 answer-timed-out-by-hand = { $server }'s election timeout was triggered manually at { $at }.
 answer-no-majority = In that time, the server did not win the election in term { $term }.
-answer-knew-no-leader = The server knew of no leader.
+answer-knew-no-leader = { $server } knew of no leader.
 answer-silence = { $why ->
     [down] { $leader } went down at { $at }, so no more heartbeats came.
     [paused] { $leader } was paused at { $at }, so no more heartbeats came.
@@ -333,12 +333,15 @@ answer-nothing-erased = { $server ->
 }
 answer-overwritten = { $server } deleted its entry { $index } at { $at }, because { $leader }'s AppendEntries had a different entry at that index, from term { $term }.
 answer-entry-was = { $op ->
-    [none] { $creator } had appended the lost entry in term { $term } at { $at }.
-   *[other] { $creator } had appended the lost entry ({ $op }) in term { $term } at { $at }.
-} The entry had been stored on { $copies }.
+    [none] { $creator } had created the lost entry in term { $term }, at { $at }.
+   *[other] The lost entry held { $op }. { $creator } had created it in term { $term }, at { $at }.
+} { $alone ->
+    [yes] No other server had stored it.
+   *[no] It had reached { $copies }.
+}
 answer-entry-had = The lost entry was from term { $term }.
 answer-honest-loss = { $lost ->
-    [yes] That entry has not been committed, and Raft protects only committed entries. A client's retry may put the same command into a new entry.
+    [yes] It has not been committed, and Raft protects only committed entries. If the client retries, the command gets a new entry.
    *[no] It is committed. In correct Raft, every future leader has it, even if a server loses its copy.
 }
 
@@ -375,7 +378,7 @@ answer-client-waits = { $client } sent { $op } at { $at }. { $asked ->
    *[no] It will try { $server } after a short pause.
 }
 answer-client-knows = { $outcome ->
-    [done] After { $after }, { $client } learned that { $op } was carried out. The reply was ‘{ $output }’.
+    [done] After { $after }, { $client } learned that { $op } was carried out. The reply was { $output }.
     [failed] After { $after }, { $client } learned that { $op } was not carried out and never will be.
    *[unknown] { $client } gave up after { $after } and does not know whether { $op } was carried out: a server may have accepted an attempt that went unanswered.
 }
@@ -390,10 +393,7 @@ answer-command-nowhere = No log contains the command at the moment.
 answer-manual = In manual mode, time stands still and nothing happens by itself.
 answer-progress = Yes. { $leader } leads term { $term } and can count on a majority ({ $reached }), so new entries can be committed.
 answer-leader-paused = Not at the moment: { $leader } leads term { $term }, but it is paused.
-answer-no-quorum = Not at the moment. { $leader } leads term { $term } but { $any ->
-    [yes] can count only on { $reached }
-   *[no] reaches no voter
-}. To commit an entry, it needs { $needed }, and it gets no replies from { $missing }.
+answer-no-quorum = Not at the moment. { $leader } leads term { $term } and needs { $needed } to commit an entry, but it gets no replies from { $missing }.
 answer-leader-outdated = Not at the moment. { $leader } still leads term { $term }, but { $later } { $one ->
     [yes] is
    *[no] are
@@ -406,7 +406,10 @@ answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
    *[no] { $servers } could each win an election now.
 }
 answer-next-election = Among the servers that could win, the next election timer expires on { $server } at { $at }.
-answer-nobody-can-win = No. There is no leader, and no server could win an election now. Servers running: { $active } of { $of }.
+answer-nobody-can-win = { $all ->
+    [yes] No. There is no leader, and no server could win an election now.
+   *[no] No. There is no leader, and with { $active } of { $of } servers running, none could win an election now.
+}
 answer-terms-without-leader = { $one ->
     [yes] No leader has been elected in term { $terms }.
    *[no] No leader has been elected in terms { $terms }.
@@ -432,8 +435,7 @@ answer-what-if = { $count ->
 ## Events
 
 answer-event-forgotten = That event is no longer in memory.
-# $reason is a clause about what was compared.
-answer-because = The deciding check: { $reason }.
+answer-because = What decided it: { $reason }.
 
 ## Figure 2 of the paper, in our words
 
@@ -516,9 +518,6 @@ palette-ever = can that ever happen possible
 ## Requests of clients, in the box and in the console
 
 # $line is what was typed.
-console-not-a-request = ‘{ $line }’ is a command for the console, not a request from a client. Press / to open the console.
-console-no-request = { $near ->
-    [none] ‘{ $line }’ was not sent, because it is not a request.
-   *[other] ‘{ $line }’ was not sent, because it is not a request. Did you mean ‘{ $near }’?
-} ‘x=1’ writes, ‘x?’ reads, and ‘delete x’ deletes. Text in quotes is replicated verbatim.
+console-not-a-request = ‘{ $line }’ is a command for the console, not a request from a client.
+console-no-request = ‘{ $line }’ was not sent. Did you mean ‘{ $near }’? To replicate the text as it is, put it in quotes.
 console-taken-as-key = This sets the key ‘{ $key }’ to ‘{ $value }’. To make { $server } a { $role }, type ‘state { $server } { $role }’ in the console.

@@ -177,7 +177,7 @@ recording-without-rule = { $recording ->
     [snapshotCarriesSessions] S2 installs a snapshot without the client's session. It skips a command that was acknowledged, and later becomes leader.
     [sessions] A reply is lost, the client repeats its command, and x is incremented twice.
     [readConfirmed] S1 does not know that S3 is the new leader and has written x. S1 answers a read with the old value.
-    [readAfterOwnTermCommit] S2 is the new leader and does not know yet that x←1 in its log is committed. It answers a read without that write.
+    [readAfterOwnTermCommit] S2 is the new leader and does not know yet that x = 1 in its log is committed. It answers a read without that write.
     [leaseBoundedByDrift] S1's clock is slow and the other clocks are fast, so S1's lease outlasts their election timeouts. They elect S3, and S1 answers a read with the old value.
     [leaseGivenUpOnTransfer] S1 transfers its leadership to S3 but does not learn that S3 is the leader. It answers a read under the lease it still holds.
     [leaseNeedsStickiness] S2 has just heard from S1 but votes for S3 anyway. S1 then answers a read under its lease.
@@ -186,20 +186,6 @@ recording-without-rule = { $recording ->
    *[preVoteLogUpToDate] S3 lacks an entry and does not receive the infrequent heartbeats from S1, the leader. When S2 has not heard from S1 for a while, it grants S3 a PreVote. S3's higher term then deposes S1, although S3 can never win.
 }
 
-# Small words.
-rule-number = { $n ->
-    [0] none
-    [1] one
-    [2] two
-    [3] three
-    [4] four
-    [5] five
-    [6] six
-    [7] seven
-    [8] eight
-    [9] nine
-   *[other] { $n }
-}
 rule-no-server = no server
 # A configuration by its members.
 rule-members = { $kind ->
@@ -614,26 +600,31 @@ why-old-term = Entry { $index } is stored by a majority ({ $voters }), but it is
    *[no] The rule against committing it by counting replicas is off, so the next acknowledgement of new entries will commit it (§5.4.2).
 }
 why-not-stored = { $known ->
-    [yes] Entry { $index } is known to be stored only on { $servers }.
-   *[no] Entry { $index } is not known to be stored on any server.
+    [yes] As far as { $leader } knows, entry { $index } is stored only on { $servers }.
+   *[no] As far as { $leader } knows, no server has stored entry { $index } yet.
 }
 why-needed = { $joint ->
-    [yes] It needs { $of ->
+    [yes] Committing it takes { $of ->
         [one] the only new voter
        *[other] { $enough } of the { $of } new voters
     } and { $of_old ->
         [one] the only old voter
        *[other] { $enough_old } of the { $of_old } old voters
-    }, and there is no acknowledgement yet from { $missing } (§5.3, §6).
-   *[no] It needs { $of ->
+    }. No confirmation has come from { $missing } (§5.3, §6).
+   *[no] Committing it takes { $of ->
         [one] the only voter
        *[other] { $enough } of { $of } voters
-    }, and there is no acknowledgement yet from { $missing } (§5.3).
+    }. No confirmation has come from { $missing } (§5.3).
 }
 why-absent = { $why ->
     [down] { $server } (down)
     [paused] { $server } (paused)
    *[cut] { $server } (cut off)
+}
+why-all-absent = { $why ->
+    [down] { $servers }, which are down
+    [paused] { $servers }, which are paused
+   *[cut] { $servers }, which are cut off
 }
 why-learners = Non-voting members do not count: { $learners } (D4.2.1).
 why-leader-outside = { $leader } leads without being a voter, so its own copy does not count (§6).
@@ -691,7 +682,7 @@ why-no-value = missing
 why-request-state = { $state ->
     [notSent] was not sent
     [waiting] is still waiting
-    [done] returned ‘{ $output }’
+    [done] returned { $output }
     [failed] failed
    *[unknown] has an unknown outcome
 }

@@ -21,6 +21,9 @@ stage-role = { $role ->
    *[retired] retired
 }
 stage-handing = leader → { $to }
+# Above a leader that has no majority.
+stage-reaches = reaches { $have } of { $of }, needs { $needs }
+stage-partition = partition
 
 # Parts of a server's description: "S5, leader, disk stalled, term 1, 0 of 0 entries known to be committed".
 stage-place = { $place ->
@@ -50,58 +53,77 @@ stage-writes = Writing to disk
 stage-waits = Message to { $to }, sent once the disk write completes
 
 stage-message = { $kind } from { $from } to { $to }
+# What is written on a message: one short word.
+stage-message-word = { $kind ->
+    [vote] vote?
+    [preVote] pre-vote?
+    [yes] yes
+    [no] no
+    [ok] ok
+    [snapshot] snapshot
+    [timeoutNow] take over
+    [readIndex] read index?
+    [notLeader] not leader
+   *[lost] lost
+}
+stage-message-ask = ask { $leader }
+stage-actions = Actions for the selection
+stage-details = Details
+stage-why-entry = Is it committed, and why?
 stage-more-messages = { $count ->
     [one] and 1 more message
    *[other] and { $count } more messages
 }
 
 stage-client = client { $client }, asks { $leader } first; { $says }
-stage-client-believes = { $client } thinks { $leader } leads
 stage-client-idle = no requests yet
+stage-client-name = client { $client }
 
-# One line under the stage: what one can do, or what is being done.
-stage-hint = { $alone ->
-    [yes] Click the server or a message to inspect or change it.
-   *[no] Click a server, message or link to inspect or change it. Drag a server away from the others to cut it off.
-}
+# One line under the stage, about what is being done.
 stage-hint-sides = Click the servers that belong on side B, then cut the links.
 stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
-stage-hint-manual = Manual mode: time is stopped. Select a message to deliver it, or a server to fire its timer.
-stage-hint-flow = Too fast to show individual messages; brighter links carry more traffic. Slow down to see each message.
-stage-hint-cut = Some links are cut. Drag a server back to the others, click a cut link to restore it, or heal the network.
-stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } (left bracket on the stage) and a majority of the new voters { $new } (dashed bracket, right).
+stage-hint-manual = Time is stopped. Select a message to deliver it, or a server to time it out.
+stage-hint-flow = Too fast to show single messages. Thicker links carry more.
+stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } and a majority of the new voters { $new }.
+stage-hint-joint = Joint consensus needs a majority of both the old and the new voters.
+# Under a server during joint consensus: in which configurations it votes.
+stage-votes-in = { $place ->
+    [old] old
+    [new] new
+   *[both] old + new
+}
 stage-drag-further = Drag { $server } further away to cut it off.
 stage-drop-heals = Drop here to reconnect all servers.
 stage-drop-cuts = Drop here to cut { $server } off from { $others }.
 stage-drop-joins = Drop here to put { $servers } on one side, cut off from all other servers.
 
 stage-legend-of-signs = { $sign ->
-    [follower] Follower, in the colour of its term
+    [follower] Follower. Its badge has the number and the colour of its term
     [candidate] Candidate. ● vote received, ○ pending, ✕ refused
     [preCandidate] Pre-candidate: checks whether it could win an election
     [leader] Leader
     [learner] Learner (non-voting member): receives the log, has no vote
     [outside] Server that is not in the configuration
-    [joint] Joint consensus: left bracket = votes in the old configuration, right = in the new one
     [crashed] Crashed server
-    [timer] Election timer: expires when the arc is empty. Thin arc: heartbeat or retry timer
+    [timer] Election timer: expires when the arc is empty
     [vote] RequestVote
     [preVote] PreVote: trial vote, no state changes
-    [append] AppendEntries, one square per entry. Small dot: heartbeat
-    [reply] Replies are hollow: + accepted, − refused
+    [append] AppendEntries, with a copy of its first entry
+    [reply] Reply: yes, no or ok
+    [heartbeat] Heartbeat. Its reply is grey
     [snapshot] InstallSnapshot. The box beside a server fills as chunks arrive
     [timeoutNow] TimeoutNow: the leader transfers leadership
     [readIndex] ReadIndex: a follower asks how far to apply its log before it answers a read
     [client] Message between a client and a server
     [disk] Disk write. Messages that depend on it wait at the edge, in a dashed ring
     [cut] Cut link. With an arrow, only that direction is cut
-    [committed] Solid outline: this server knows that the entry is committed. The green line marks commitIndex
-    [open] Dashed outline: not known to be committed. The coloured number in an entry is its term
+    [committed] Filled: this server knows that the entry is committed
+    [open] Hollow: not known to be committed. Colour and number give the term
     [volatile] Entry that is not on disk yet
     [configuration] Configuration entry: + new voter, ~ new learner, − removed server
     [compacted] Entries replaced by a snapshot
     [progress] Leader's view of a follower: ▲ nextIndex, ● matchIndex
-    [ghost] Entry that was just deleted. If another took its place, only a corner remains. Click it to ask why
+    [ghost] Entry that was just deleted. Click it to ask why
     [tapeRoles] Thin = follower, hatched = candidate, full = leader, with the term number
     [tapeCut] A line above a lane = on the larger side, but cut off from at least one server
     [tapeDown] Crash; slanted lines = cut off from the larger side
@@ -132,11 +154,24 @@ stage-request-over = Request { $number }, { $text }, after { $time }
 
 log-title = Logs
 log-index = index
-log-entries = Log entries; they are also in a table under State
 log-all = Logs of all servers
-log-all-empty = Empty. Type x=1 and press Enter.
+log-all-empty = No entries yet. Write a value below.
+log-key = filled = committed
+log-values = Values
+log-term = term
+log-no-command = no command
+# A log for a screen reader: "S1: terms 1 1 2".
+log-spoken = { $server }: terms { $terms }
+log-spoken-empty = { $server }: no entries
+log-older = Show older entries
+log-newer = Show newer entries
+# Beside the leader's last entry, while it is not committed.
+log-needs = on { $have } of { $of }, needs { $needs }
+log-needs-replies = on { $have } of { $of }, awaits replies
+log-needs-joint = on { $old } of { $olds } old, { $new } of { $news } new
+log-needs-term = waits for an entry of term { $term }
 log-disk-lost = disk lost
-log-snapshot = snapshot 1–{ $index }
+log-snapshot = snapshot
 log-snapshot-about = { $server }: a snapshot replaces the log up to entry { $index }
 log-entry = { $server }, index { $index }: { $entry }, term { $term }; { $state ->
     [committed] committed
@@ -157,7 +192,6 @@ log-mode = { $mode ->
     [busy] replicate { $entries }
    *[snapshot] snapshot
 }
-log-mode-about = How the leader replicates to this server, and how many entries are in flight
 log-next = nextIndex { $index }: the leader will send entries from here on
 log-match = matchIndex { $index }: as far as the leader knows, the logs match up to here
 
@@ -445,8 +479,6 @@ page-send-about = Client C1 sends this to { $leader }, its best guess for the le
 
 page-divider = Width of the panels
 page-divider-hint = Drag to resize the panels, double-click to hide or show them
-page-logs-divider = Height of the logs
-page-logs-divider-hint = Drag to resize the logs, double-click to restore their height
 page-keys = Help
 page-keys-list = Keys
 page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and you are watching a real run of it.
@@ -516,7 +548,7 @@ run-repair-refused-nothing = { $held ->
    *[no] The whole run was replayed. No rule that you turned on refused anything, yet a property is violated: the cause is something else.
 }
 
-run-from-link = Shared run. In its story so far, ‘you’ means the sender. Your changes stay on this computer.
+run-from-link = Shared run. Your changes stay on this computer.
 run-link-note = The sender wrote: ‘{ $note }’
 run-link-not-opened = The link could not be opened. { $why }
 run-cannot-pack = This browser is too old to pack a run into a link. Save the run as a file instead.
@@ -698,12 +730,10 @@ export-too-long = The file would exceed { $megabytes } MB, the limit for exports
 page-hands = Cluster
 page-show = Steps
 page-open-outside = Open in Wavetank
-page-tagline-short = Raft, live
 page-skip = { $to ->
     [controls] Skip to the controls
    *[explanations] Skip to the explanations
 }
-page-tagline = Raft, live: servers that agree on one log
 page-rail = Story, details and tools
 page-rail-handle = Raise or lower the panels
 page-rail-lower = Collapse
@@ -716,6 +746,25 @@ page-topic = { $name ->
    *[flaws] Errors
 }
 page-topic-back = Return to: { $topic }
+page-places-main = Main
+page-explore = Explore
+page-course = { $begun ->
+    [yes] Continue the course
+   *[no] New to Raft? Start here
+}
+page-story = What happened so far
+page-time-bar = Go back in time
+page-slow-motion = slow motion
+page-speed-automatic = Auto
+page-speed-automatic-hint = Play slowly when something happens, and skip the waiting
+page-tip = { $tip ->
+    [write] Type x = 1 and press Enter. Who gets it first?
+    [crash] Now crash the leader. Can the others elect a new one?
+    [partition] Drag the leader away from the others. Which side can still commit?
+    [leaders] Keep the leader cut off, and wait. Can there be two leaders?
+    [back] Drag the bar below to go back in time.
+   *[why] Press Why? Every decision has a reason.
+}
 page-files = File
 page-files-hint = Open, save and export runs
 page-guarantees = { $violated ->
@@ -724,5 +773,4 @@ page-guarantees = { $violated ->
    *[other] { $violated } guarantees violated
 }
 
-# A server's term in so few letters that they fit on its badge.
-stage-term = t{ $term }
+stage-term = term { $term }

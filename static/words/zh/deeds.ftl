@@ -1,62 +1,62 @@
 # 人和定时故障做了什么，以及请求时如何称呼；客户端做了什么。
 
 deed-crash = { $by ->
-    [you] 你使 { $server } 崩溃
+    [done] { $server } 崩溃
     [schedule] 定时故障使 { $server } 崩溃
    *[ask] 使 { $server } 崩溃
 }
 deed-restart = { $by ->
-    [you] 你重启了 { $server }
+    [done] { $server } 重启
     [schedule] 定时故障结束，{ $server } 重启
    *[ask] 重启 { $server }
 }
 deed-pause = { $by ->
-    [you] 你暂停了 { $server }
+    [done] { $server } 暂停
     [schedule] 定时故障暂停了 { $server }
    *[ask] 暂停 { $server }
 }
 deed-resume = { $by ->
-    [you] 你恢复了 { $server }
+    [done] { $server } 恢复运行
     [schedule] 定时故障结束，{ $server } 恢复运行
    *[ask] 恢复 { $server }
 }
 deed-cut = { $by ->
-    [you] 你切断了从 { $from } 到 { $to } 的链路
+    [done] 从 { $from } 到 { $to } 的链路被切断
     [schedule] 定时故障切断了从 { $from } 到 { $to } 的链路
    *[ask] 切断从 { $from } 到 { $to } 的链路
 }
 deed-restore = { $by ->
-    [you] 你恢复了从 { $from } 到 { $to } 的链路
+    [done] 从 { $from } 到 { $to } 的链路恢复
     [schedule] 定时故障结束，从 { $from } 到 { $to } 的链路恢复
    *[ask] 恢复从 { $from } 到 { $to } 的链路
 }
 deed-partition = { $by ->
-    [you] 你把网络分成 { $groups }
+    [done] 网络分成 { $groups }
     [schedule] 定时故障把网络分成 { $groups }
    *[ask] 把网络分成 { $groups }
 }
 deed-heal = { $by ->
-    [you] 你恢复了所有链路
+    [done] 网络恢复：所有链路重新连通
     [schedule] 定时故障结束，所有链路恢复
    *[ask] 恢复所有链路
 }
 deed-link-preset = { $by ->
-    [you] 你按“{ $preset }”模式切断了链路
+    [done] 链路按“{ $preset }”模式被切断
     [schedule] 定时故障按“{ $preset }”模式切断了链路
    *[ask] 按“{ $preset }”模式切断链路
 }
 deed-transfer = { $by ->
-    [you] 你请求把领导权转移给 { $to }
+    [done] 开始把领导权转移给 { $to }
     [schedule] 定时任务请求把领导权转移给 { $to }
    *[ask] 把领导权转移给 { $to }
 }
 deed-stall-disk = { $by ->
-    [you] 你使 { $server } 的磁盘卡住 { $time }
+    [done] { $server } 的磁盘卡住 { $time }
     [schedule] 定时故障使 { $server } 的磁盘卡住 { $time }
    *[ask] 使 { $server } 的磁盘卡住 { $time }
 }
 deed-fire = { $by ->
-    [you] 你触发了 { $server } 的{ $timer }定时器
+    [done] { $server } 的{ $timer }定时器被提前触发
    *[ask] 触发 { $server } 的{ $timer }定时器
 }
 deed-timer = { $timer ->
@@ -69,94 +69,95 @@ deed-timer = { $timer ->
    *[catchUp] 追赶
 }
 deed-step-down = { $by ->
-    [you] 你使 { $server } 退位
+    [done] { $server } 被要求退位
    *[ask] 使 { $server } 退位
 }
 deed-send = { $by ->
-    [you] 你让 { $from } 向 { $to } 发送下一个请求
+    [done] { $from } 向 { $to } 发送下一个请求
    *[ask] 让 { $from } 向 { $to } 发送下一个请求
 }
 deed-send-heartbeat = { $by ->
-    [you] 你让 { $from } 向 { $to } 发送心跳
+    [done] { $from } 向 { $to } 发送心跳
    *[ask] 让 { $from } 向 { $to } 发送心跳
 }
 deed-drop = { $by ->
-    [you] 你丢弃了 { $from } 发给 { $to } 的一条消息
+    [done] { $from } 发给 { $to } 的一条消息被丢弃
    *[ask] 丢弃 { $from } 发给 { $to } 的一条消息
 }
 deed-deliver = { $by ->
-    [you] 你送达了 { $from } 发给 { $to } 的一条消息
+    [done] { $from } 发给 { $to } 的一条消息被送达
    *[ask] 送达 { $from } 发给 { $to } 的一条消息
 }
 deed-hold = { $by ->
-    [you] 你扣留了 { $from } 发给 { $to } 的一条消息
+    [done] { $from } 发给 { $to } 的一条消息被扣留
    *[ask] 扣留 { $from } 发给 { $to } 的一条消息
 }
 deed-release = { $by ->
-    [you] 你放行了 { $from } 发给 { $to } 的一条消息
+    [done] { $from } 发给 { $to } 的一条消息被放行
    *[ask] 放行 { $from } 发给 { $to } 的一条消息
 }
 deed-duplicate = { $by ->
-    [you] 你重复发送了 { $from } 发给 { $to } 的一条消息
+    [done] { $from } 发给 { $to } 的一条消息被复制
    *[ask] 重复发送 { $from } 发给 { $to } 的一条消息
 }
 deed-set-link = { $by ->
-    [you] 你更改了从 { $from } 到 { $to } 的消息延迟和丢失率
+    [done] 从 { $from } 到 { $to } 的消息延迟和丢失率已更改
    *[ask] 更改从 { $from } 到 { $to } 的消息延迟和丢失率
 }
 deed-set-links = { $by ->
-    [you] 你更改了默认的消息延迟和丢失率
+    [done] 默认的消息延迟和丢失率已更改
    *[ask] 更改默认的消息延迟和丢失率
 }
 deed-mislead = { $by ->
-    [you] 你把 { $leader } 对 { $follower } 的 nextIndex 设为 { $next }
+    [done] { $leader } 对 { $follower } 的 nextIndex 被设为 { $next }
    *[ask] 把 { $leader } 对 { $follower } 的 nextIndex 设为 { $next }
 }
 deed-options = { $by ->
-    [you] 你更改了选项
+    [done] 选项已更改
    *[ask] 更改选项
 }
-deed-options-set = 你更改了选项：{ $options }
+deed-options-set = 选项已更改：{ $options }
 deed-option-value = “{ $option }”设为 { $value }
 deed-rules-on = { $by ->
-    [you] 你启用了所有规则
+    [done] 所有规则均已启用
    *[ask] 启用所有规则
 }
 deed-rules = { $by ->
-    [you] 你更改了规则。从现在起停用：{ $rules }
+    [done] 规则已更改。从现在起停用：{ $rules }
    *[ask] 只停用 { $rules }
 }
 deed-manual = { $by ->
-    [you] 你切换到手动模式。在你触发定时器或送达消息之前，什么都不会发生
+    [done] 已进入手动模式。在触发定时器或送达消息之前，什么都不会发生
    *[ask] 切换到手动模式
 }
 deed-automatic = { $by ->
-    [you] 你离开了手动模式。时间继续流逝
+    [done] 已离开手动模式。时间继续流逝
    *[ask] 离开手动模式
 }
 deed-propose = { $by ->
-    [you] 你向 { $server } 的日志直接追加了{ $request }
-   *[ask] 向 { $server } 的日志直接追加{ $request }
+    [done] { $server } 把 { $command } 追加到日志
+   *[ask] 向 { $server } 的日志直接追加 { $command }
 }
+deed-some-command = 一条命令
 deed-submit = 发送{ $request }
 deed-boot = { $by ->
-    [you] 你启动了 { $server }
+    [done] { $server } 启动
    *[ask] 启动 { $server }
 }
 deed-snapshot = { $by ->
-    [you] 你让 { $server } 生成快照
+    [done] { $server } 生成快照
    *[ask] 让 { $server } 生成快照
 }
 deed-tear = { $by ->
-    [you] 你在 { $server } 写入的中途使它崩溃
+    [done] { $server } 在写入的中途崩溃
    *[ask] 在 { $server } 写入的中途使它崩溃
 }
 deed-wipe = { $by ->
-    [you] 你清空了 { $server } 的磁盘
+    [done] { $server } 的磁盘被清空
    *[ask] 清空 { $server } 的磁盘
 }
 deed-clock = { $by ->
-    [you] 你让 { $server } 的时钟{ $speed }
+    [done] { $server } 的时钟现在{ $speed }
    *[ask] 让 { $server } 的时钟{ $speed }
 }
 deed-speed = { $speed ->
@@ -165,7 +166,7 @@ deed-speed = { $speed ->
    *[right] 恢复准确
 }
 deed-disk = { $by ->
-    [you] 你更改了 { $server } 的磁盘设置
+    [done] { $server } 的磁盘设置已更改
    *[ask] { $how ->
         [lies] 使 { $server } 的磁盘过早确认写入
         [slow] 使 { $server } 的每次写盘耗时 { $time }
@@ -173,11 +174,11 @@ deed-disk = { $by ->
     }
 }
 deed-schedule = { $by ->
-    [you] 从现在起，每隔 { $every } { $fault }
+    [done] 从现在起，每隔 { $every } { $fault }
    *[ask] 设置定时故障：每隔 { $every } { $fault }
 }
 deed-schedule-for = { $by ->
-    [you] 从现在起，每隔 { $every } { $fault }，每次持续 { $time }
+    [done] 从现在起，每隔 { $every } { $fault }，每次持续 { $time }
    *[ask] 设置定时故障：每隔 { $every } { $fault }，每次持续 { $time }
 }
 deed-fault = { $fault ->
@@ -191,11 +192,11 @@ deed-fault = { $fault ->
    *[stallDisk] 使一台随机服务器的磁盘卡住
 }
 deed-schedule-end = { $by ->
-    [you] 你停止了定时故障“{ $fault }”。已经开始的故障会持续到原定的时间；永久的故障不会结束
+    [done] 定时故障“{ $fault }”已停止。已经开始的故障会持续到原定的时间；永久的故障不会结束
    *[ask] 停止定时故障“{ $fault }”
 }
 deed-calm = { $by ->
-    [you] 你停止了所有定时故障。已经开始的故障会持续到原定的时间；永久的故障不会结束
+    [done] 所有定时故障已停止。已经开始的故障会持续到原定的时间；永久的故障不会结束
    *[ask] 停止所有定时故障
 }
 deed-workload = { $clients ->
@@ -203,7 +204,7 @@ deed-workload = { $clients ->
    *[other] 启动 { $clients } 个客户端的负载
 }
 deed-change = { $by ->
-    [you] 你请求领导者{ $change }
+    [done] 领导者被要求{ $change }
    *[ask] { $change }
 }
 deed-change-add = 添加 { $server }
@@ -215,7 +216,7 @@ deed-change-leave = 离开联合配置
 deed-schedule-idle = 定时故障“{ $fault }”这次没有起作用：{ $why }
 deed-refused = { $by ->
     [schedule] 定时故障未能{ $deed }：{ $why }
-   *[you] 你未能{ $deed }：{ $why }
+   *[done] 无法{ $deed }：{ $why }
 }
 
 deed-lost = { $one ->
@@ -223,8 +224,8 @@ deed-lost = { $one ->
    *[no] 条目 { $from }–{ $to } 尚未落盘，因此丢失
 }
 deed-lost-vote = 它最新的任期或投票尚未落盘，因此丢失
-deed-lost-memory = 内存内容丢失，但磁盘上的内容仍在
-deed-restarted = 它拥有{ $state }，其 commitIndex 重新从 { $commit } 开始
+deed-led = 它原是任期 { $term } 的领导者
+deed-restarted = 它从磁盘恢复{ $state }
 deed-state-term = 任期 { $term }
 deed-state-vote = { $itself ->
     [yes] 投给自己的选票
@@ -274,7 +275,7 @@ deed-in-force = { $how ->
     [committed] 它在提交之后生效
     [catchUp] 它立即生效。{ $server } 接收日志，追上之后成为投票成员
     [joint] 它立即生效。在它提交之前，需要新旧投票成员各自的多数派
-    [manual] 它立即生效。在你离开它之前，需要新旧投票成员各自的多数派
+    [manual] 它立即生效。在离开它之前，需要新旧投票成员各自的多数派
     [stepsDown] 它立即生效，{ $server } 退位
     [counted] 它立即生效。{ $server } 继续领导到它提交为止，并仍计入自己
     [notCounted] 它立即生效。{ $server } 继续领导到它提交为止，但不再计入自己
@@ -317,9 +318,9 @@ deed-dropped = { $reason ->
     [lost] 网络丢失了 { $from } 发给 { $to } 的{ $what }
     [cut] 链路已切断，{ $to } 收不到 { $from } 的{ $what }
     [down] { $to } 已停机，收不到 { $from } 的{ $what }
-   *[byHand] 你丢弃了 { $from } 发给 { $to } 的{ $what }
+   *[byHand] { $from } 发给 { $to } 的{ $what }被丢弃
 }
-deed-awaits-timeout = 收不到答复时，{ $client } 会等到超时，然后重试或放弃
+deed-awaits-timeout = { $client } 会等待答复，直到超时
 deed-queued = { $to } 已暂停，稍后才会处理 { $from } 的{ $what }
 deed-message = { $kind ->
     [response] 答复
@@ -344,28 +345,32 @@ deed-entries = { $one ->
 }
 
 # 客户端。请求接在“C1 的”之后，或单独出现。
-deed-request = { $kind ->
-    [session] 会话请求
-    [readIndex] ReadIndex 读请求 { $op }
-    [lease] 租约读请求 { $op }
-    [local] 本地读请求 { $op }
-    [follower] 跟随者读请求 { $op }
-   *[log] 请求 { $op }
+deed-request = { $session ->
+    [yes] 会话请求
+   *[no] 请求 { $command }
 }
-deed-submitted = { $client } 向 { $server } 发送{ $request }
-deed-submitted-later = { $client } 将在当前请求之后发送{ $request }
-deed-submitted-later-to = { $client } 将在当前请求之后向 { $server } 发送{ $request }
+deed-command = { $kind ->
+    [session] 建立会话的请求
+    [readIndex] { $op }（ReadIndex 读）
+    [lease] { $op }（租约读）
+    [local] { $op }（本地读）
+    [follower] { $op }（跟随者读）
+   *[log] { $op }
+}
+deed-submitted = { $client } 向 { $server } 发送 { $command }
+deed-submitted-later = { $client } 将在当前请求之后发送 { $command }
+deed-submitted-later-to = { $client } 将在当前请求之后向 { $server } 发送 { $command }
 deed-read-local = { $server } 根据自己的状态立即回答 { $client } 的{ $request }，返回的可能是旧值。它已应用到条目 { $applied } 为止的日志
 deed-read-follower = { $waits ->
     [yes] { $server } 自己处理 { $client } 的{ $request }。它向 { $leader } 请求 ReadIndex 的消息正在等待自己的磁盘
    *[no] { $server } 自己处理 { $client } 的{ $request }，并先向 { $leader } 请求 ReadIndex
 }
-deed-redirects = { $server } 不是领导者，让 { $client } 到 { $leader } 重发{ $request }
-deed-turns-away = { $server } 不是领导者，也不知道谁是领导者，因此拒绝 { $client } 的{ $request }
+deed-redirects = { $server } 让 { $client } 改问 { $leader }。只有领导者才能接受 { $command }
+deed-turns-away = { $server } 拒绝 { $client }：它不知道谁是领导者。只有领导者才能接受 { $command }
 deed-waits-for-transfer = { $server } 正在把领导权转移给 { $to }，因此推迟处理 { $client } 的{ $request }
 deed-appended = { $sent ->
-    [yes] { $server } 收到 { $client } 的{ $request }，把它追加到日志，作为任期 { $term } 的条目 { $index }，并发送给 { $to }
-   *[no] { $server } 收到 { $client } 的{ $request }，把它追加到日志，作为任期 { $term } 的条目 { $index }
+    [yes] { $server } 把 { $command } 追加到日志，作为条目 { $index }。它把该条目发送给 { $to }
+   *[no] { $server } 把 { $command } 追加到日志，作为条目 { $index }
 }
 deed-index-asked = { $how ->
     [deposed] { $follower } 在任期 { $term } 中向 { $leader } 请求 ReadIndex，该任期高于 { $leader } 的任期，因此 { $leader } 变为跟随者
@@ -380,14 +385,18 @@ deed-index-came = { $how ->
    *[none] { $leader } 没有可以给 { $follower } 的 ReadIndex，因为它不是任期 { $term } 的领导者
 }
 deed-read = { $how ->
-    [lease] { $server } 持有租约，不确认自己是否仍是领导者，就立即回答 { $client } 的{ $request }
+    [lease] { $server } 持有租约，不确认自己是否仍是领导者，就立即回答 { $client } 的读请求
     [now] { $server } 立即回答 { $client } 的{ $request }
     [ownTerm] 在提交自己任期内的条目之前，{ $server } 推迟回答 { $client } 的{ $request }
     [nextRound] { $server } 记下 commitIndex { $commit }，用于 { $client } 的{ $request }。当前这轮心跳之后，它会确认自己仍是领导者
     [noLease] { $server } 没有有效的租约。它记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
    *[round] { $server } 记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
 }
-deed-answered = { $client } 收到 { $server } 的答复“{ $output }”，对应它的{ $request }
+deed-answered = { $how ->
+    [done] { $server } 告诉 { $client }：{ $command } 已成功
+    [nothing] { $server } 答复 { $client } 的 { $command }：没有值
+   *[other] { $server } 以{ $output }答复 { $client } 的 { $command }
+}
 deed-answered-ended = { $server } 告诉 { $client } 它的会话已过期
 deed-answered-last = { $server } 答复 { $client }，后者不再重试
 deed-answered-late = { $server } 的答复到达 { $client }，但后者已不再等待它
@@ -397,13 +406,13 @@ deed-told-erased = { $server } 告诉 { $client } 它的命令在日志中已被
 deed-told-session-ended = { $server } 告诉 { $client } 它的会话已过期。{ $client } 向 { $next } 请求新的会话
 deed-told-session = { $server } 为 { $client } 打开了会话，后者接下来把命令发送给 { $next }
 deed-outcome = { $outcome ->
-    [done] { $client } 得到“{ $output }”，这是对{ $request } 的答复
-    [failed] { $client } 得知请求失败：{ $request }。它没有执行，以后也不会执行
-   *[unknown] { $client } 放弃{ $request }，不知道其结果。它可能已经执行，可能以后执行，也可能永远不会执行
+    [done] { $client } 的 { $command } 返回了{ $output }
+    [failed] { $client } 的请求 { $command } 失败。它没有执行，以后也不会执行
+   *[unknown] { $client } 放弃 { $command }，不知道其结果。它可能已经执行，可能以后执行，也可能永远不会执行
 }
 deed-woke-asks = { $timed_out ->
-    [yes] { $client } 的请求 { $serial } 超时，因此询问 { $server }
-   *[no] 等待片刻后，{ $client } 再次发送请求 { $serial }，这次发给 { $server }
+    [yes] { $client } 超时，改向 { $server } 重试
+   *[no] { $client } 向 { $server } 重试
 }
 deed-ticked = 后台客户端 { $client } 向 { $server } 发送新的请求
 deed-ticked-busy = 后台客户端 { $client } 仍在等待上一个请求，因此不发送新的请求

@@ -2,7 +2,8 @@
 
 event-more = { $first }。{ $next }
 event-does = { $server } { $does }
-event-replies-later = 等写盘完成后再回复
+event-does-too = 它{ $does }
+event-waits-for-disk = { $server } 的磁盘很慢，它的消息要等写盘完成
 event-rule-off = 这里有一条规则已停用：{ $rule }
 event-bare = 发生了某件事，但没有已知的细节
 
@@ -16,20 +17,20 @@ event-share-joint = { $all } 个新投票成员中的 { $some } 个，{ $all_old
 
 ## 服务器因一条消息而放弃什么：分句
 
-event-steps-down = 不再担任任期 { $term } 的领导者
-event-abandons-candidacy = 放弃任期 { $term } 的竞选
+event-steps-down = 退位
+event-abandons-candidacy = 放弃竞选
 event-abandons-pre-vote = 放弃预投票
-event-for-higher-term = { $does }（任期 { $term } 更高）
+event-for-higher-term = { $does }：任期 { $term } 已经开始
 event-for-older-leader = { $does }（它追随较早任期 { $term } 的领导者 { $leader }）
 
 ## 任期
 
 event-higher-term = { $then ->
-    [leader] { $to } 在 { $from } 的回复中看到更高的任期 { $term }，于是退位
-    [candidate] { $to } 在 { $from } 的回复中看到更高的任期 { $term }，于是放弃竞选
-    [pre-candidate] { $to } 在 { $from } 的回复中看到更高的任期 { $term }，于是放弃预投票
-    [follower] { $to } 在 { $from } 的回复中看到更高的任期 { $term }，并采用该任期
-   *[keeps-role] { $to } 在 { $from } 的回复中看到更高的任期 { $term }，采用了该任期，但保持原来的角色
+    [leader] { $to } 退位：它从 { $from } 得知任期 { $term } 已经开始
+    [candidate] { $to } 放弃竞选：它从 { $from } 得知任期 { $term } 已经开始
+    [pre-candidate] { $to } 放弃预投票：它从 { $from } 得知任期 { $term } 已经开始
+    [follower] { $to } 从 { $from } 得知任期 { $term } 已经开始
+   *[keeps-role] { $to } 采用了 { $from } 回复中的任期 { $term }，但保持原来的角色
 }
 event-stale-reply = { $to } 忽略 { $from } 对 { $request } 的回复：它回复的是任期 { $asked } 的请求，而 { $to } 已处于任期 { $term }
 event-leads-on = { $to } 收到 { $from } 来自更高任期 { $term } 的 { $request }。它采用了该任期，但没有回复，仍然担任领导者。在正确的 Raft 中，它会退位
@@ -41,31 +42,28 @@ event-two-leaders = { $same ->
 ## 选举定时器和候选人
 
 event-election-timeout = { $manual ->
-    [yes] { $server } 的选举超时由手动触发
-   *[no] { $role ->
-        [candidate] { $server } 在赢得任期 { $term } 的选举之前发生选举超时
-        [pre-candidate] { $server } 在获得多数派的预投票之前发生选举超时
-       *[other] { $server } 发生选举超时
-    }
+    [yes] { $server } 提前超时
+   *[no] { $server } 超时
 }
-event-becomes-candidate = { $waits ->
-    [yes] { $again ->
-        [yes] 它再次成为候选人，任期为 { $term }，待任期和选票落盘后请求投票
-       *[no] 它成为任期 { $term } 的候选人，待任期和选票落盘后请求投票
-    }
+event-starts-election = { $manual ->
+    [yes] { $server } 提前超时，成为任期 { $term } 的候选人
    *[no] { $again ->
-        [yes] 它再次成为候选人，任期为 { $term }
-       *[no] 它成为任期 { $term } 的候选人
+        [yes] { $server } 再次超时，成为任期 { $term } 的候选人
+       *[no] { $server } 超时，成为任期 { $term } 的候选人
     }
 }
-event-after-split-vote = 此前发生了选票瓜分：任期 { $term } 中没有候选人获得多数票
+event-becomes-candidate = { $again ->
+    [yes] 它再次成为候选人，任期为 { $term }
+   *[no] 它成为任期 { $term } 的候选人
+}
+event-after-split-vote = 任期 { $term } 以选票瓜分告终
 event-keeps-waiting = { $heard ->
     [yes] 它不发起选举：它最近收到过领导者的消息，而该领导者可能仍持有租约
    *[no] 它不发起选举：它刚刚启动，而某个领导者可能仍持有租约
 }
 event-asks-for-pre-votes = { $again ->
-    [yes] 它再次通过预投票询问自己能否赢得任期 { $term } 的选举
-   *[no] 它先通过预投票询问自己能否赢得任期 { $term } 的选举
+    [yes] 它再次请求任期 { $term } 的预投票
+   *[no] 它在发起任期 { $term } 的选举之前先请求预投票
 }
 event-knows-no-cluster = 它还不属于任何集群，正在等待被添加
 event-has-no-vote = 它不是投票成员，所以不发起选举
@@ -101,19 +99,21 @@ event-heard-leader = 它最近收到过领导者的消息
 event-just-started = 它刚刚启动，而某个领导者可能仍持有租约
 event-is-in-term = 它已处于任期 { $term }
 event-voted-already = { $itself ->
-    [yes] 它在当前任期中已经投票给自己
-   *[no] 它在当前任期中已经投票给 { $other }
+    [yes] 它已投票给自己
+   *[no] 它已投票给 { $other }
 }
 event-log-taken-for-old = 它认为 { $candidate } 的日志陈旧，但事实并非如此
+event-log-behind = { $candidate } 的日志不够新
 event-log-empty = { $candidate } 的日志为空，而 { $voter } 的不为空
 event-log-of-older-term = { $candidate } 的最后一个条目来自任期 { $term }，而 { $voter } 的来自任期 { $own_term }
 event-log-shorter = 两份日志的最后任期都是 { $term }，但 { $candidate } 的日志止于条目 { $last }，而 { $voter } 的止于条目 { $own_last }
 
 event-wins = { $majority ->
-    [yes] { $candidate } 凭 { $voters } 的选票（{ $share }）成为任期 { $term } 的领导者
-   *[no] { $candidate } 成为任期 { $term } 的领导者，尽管只有 { $voters } 的选票（{ $share }）
+    [yes] { $candidate } 成为任期 { $term } 的领导者。{ $voters } 投票给它（{ $share }）
+   *[no] { $candidate } 未获多数票却成为任期 { $term } 的领导者。只有 { $voters } 投票给它（{ $share }）
 }
 event-wins-somehow = { $candidate } 获得足够的选票，成为任期 { $term } 的领导者
+event-candidates = { $candidates } 竞选任期 { $term } 的领导者
 event-would-win = { $majority ->
     [yes] { $candidate } 已获得 { $voters } 的预投票（{ $share }）
    *[no] { $candidate } 只获得了 { $voters } 的预投票（{ $share }）
@@ -157,25 +157,26 @@ event-no-heartbeats = { $waits ->
 
 event-rejects-old-append = { $to } 拒绝 { $from } 的 AppendEntries：它来自任期 { $sent }，而 { $to } 已处于任期 { $term }
 event-rejects-append = 拒绝 { $from } 的 AppendEntries：{ $why }
-event-receives-append = { $heartbeat ->
-    [yes] 收到 { $from } 的心跳
-   *[no] 收到 { $from } 的 AppendEntries
+event-hears-leader = { $new ->
+    [yes] 现在跟随 { $from }
+   *[no] 收到 { $from } 的心跳，重置选举定时器
 }
-event-resets-timer = 重置选举定时器
-event-advances-commit = 把 commitIndex 从 { $from } 推进到 { $to }
+event-learns-commit = 从 { $leader } 得知{ $entries } 已提交
+event-discards-command = 丢弃任期 { $term } 的 { $command }（条目 { $index }）
 event-entries = { $fate ->
-    [stored] 追加{ $entries }
-    [deleted] 因冲突删除{ $entries }
-    [cut] 未检查冲突就删除{ $entries }
-    [kept] 不顾冲突，保留{ $entries }
-   *[present] 发现已经有{ $entries }
+    [stored] 追加来自 { $leader } 的{ $entries }
+    [replacing] 改用 { $leader } 的{ $entries }
+    [deleted] 丢弃{ $entries }，以便与 { $leader } 的日志一致
+    [cut] 未检查是否与 { $leader } 的日志冲突就丢弃{ $entries }
+    [kept] 不顾与 { $leader } 的日志冲突，保留{ $entries }
+   *[present] 已经有来自 { $leader } 的{ $entries }
 }
 
 event-log-too-short = { $last ->
-    [0] 它的日志为空，而 prevLogIndex 为 { $prev }
-   *[other] 它的日志止于条目 { $last }，未到 prevLogIndex { $prev }
+    [0] 它的日志为空，缺少条目 { $prev }
+   *[other] 它缺少条目 { $prev }。它的日志止于条目 { $last }
 }
-event-other-term = 它的条目 { $prev } 来自任期 { $own }，而领导者的来自任期 { $leaders }
+event-other-term = 两者的日志在条目 { $prev } 处不同。它的条目来自任期 { $own }，而领导者的来自任期 { $leaders }
 
 event-heartbeat-answered = { $leader } 收到 { $follower } 对心跳的回复
 event-log-matches = { $follower } 向 { $leader } 确认两者的日志到条目 { $upto } 为止一致
@@ -193,12 +194,16 @@ event-stale-refusal = { $follower } 因 { $leader } 的任期较早而拒绝了�
 ## 提交
 
 event-commits = { $majority ->
-    [yes] { $leader } 提交{ $entries }：它统计到 { $on } 上有副本（{ $share }）
-   *[no] { $leader } 提交{ $entries }，尽管它只统计到 { $on } 上有副本（{ $share }）
+    [yes] { $assumed ->
+        [yes] { $leader } 提交{ $entries }。它计入了 { $on }（{ $share }）
+       *[no] { $leader } 提交{ $entries }。{ $on } 已确认（{ $share }）
+    }
+   *[no] { $leader } 未获多数派确认就提交{ $entries }。它只计入了 { $on }（{ $share }）
 }
-event-commits-somehow = { $leader } 提交{ $entries }：它统计到足够多的服务器上有副本
+event-commits-somehow = { $leader } 提交{ $entries }
+event-command-at = 命令 { $command }（条目 { $index }）
 event-commits-early = { $leader } 在得知多数派拥有副本之前就提交{ $entries }
-event-commits-no-old-term = { $follower } 向 { $leader } 确认两者的日志到条目 { $upto } 为止一致。{ $leader } 没有提交任何条目：它可能提交的最后一个条目来自任期 { $old }，而不是当前任期 { $term }
+event-commits-no-old-term = { $follower } 确认了到条目 { $upto } 为止的日志，但 { $leader } 还不能提交。副本足够的最后一个条目来自任期 { $old }，而不是当前任期 { $term }
 
 ## 快照
 
@@ -301,8 +306,11 @@ event-appends-what-waited = { $server } 追加此前等待的命令：{ $entries
 event-turns-waiting-away = { $server } 已不是领导者，因此拒绝 { $clients } 等待中的命令
 
 event-quorum-check = { $leads_on ->
-    [yes] { $leader } 统计到最近有响应的投票成员：{ $heard }（{ $share }），继续担任领导者
-   *[no] { $leader } 统计到最近有响应的投票成员：{ $heard }（{ $share }），因此退位
+    [yes] { $leader } 继续担任领导者：它与 { $share }（{ $heard }）保持着联系
+   *[no] { $alone ->
+        [yes] { $leader } 退位：它最近没有收到其他投票成员的消息
+       *[no] { $leader } 退位：它只与 { $share }（{ $heard }）保持着联系
+    }
 }
 event-quorum-check-needless = { $server } 不再需要检查自己能否联系到多数派
 event-considers-votes-again = { $manual ->
@@ -332,3 +340,36 @@ event-run-differs = { $earlier ->
    *[no] 本次运行的重放与保存时不同。第一处差异出现的位置：{ $place }。它与当前版本使用相同的语义（{ $semantics }），所以要么文件被改动过，要么程序有缺陷。
 }
 event-run-unmarked = 本次运行由较早的版本创建（语义版本 { $made_by }；当前版本为 { $semantics }），且没有保存可供比较的摘要，因此在这里的运行可能有所不同。
+
+## 当前的状况。第一句是标题。
+
+situation-too-few = { $count ->
+    [0] 没有投票成员在运行
+   *[other] 只有 { $share }在运行
+}：{ $leads ->
+    [yes] 无法提交任何条目
+   *[no] 无法选出领导者
+}
+situation-not-connected = 没有服务器能联系到多数派：{ $leads ->
+    [yes] 无法提交任何条目
+   *[no] 无法选出领导者
+}
+situation-needs = { $joint ->
+    [yes] 联合共识需要新旧投票成员各自的多数派
+   *[no] 多数派需要 { $enough } 台
+}
+situation-stuck = { $alone ->
+    [yes] { $leader } 无法提交 { $what }：它联系不到其他任何服务器
+   *[no] { $leader } 无法提交 { $what }：它只能联系到 { $share }
+}
+situation-replaced = 它还不知道 { $new } 已是任期 { $term } 的领导者
+situation-new-writes = 新的写入
+situation-leaders = 现在有 { $count } 个领导者：{ $leaders }
+situation-leader = { $server }（任期 { $term }）
+situation-leaders-allowed = Raft 允许这种情况：{ $old } 还不知道任期 { $term }，但它无法提交新的写入
+situation-client-waits = { $client } 在等待已崩溃的 { $server }
+situation-client-timeout = 它要等到超时才能尝试其他服务器
+situation-client-misses = 现在的领导者是 { $leader }，但 { $client } 要等到超时才能重试
+situation-split = 选票被瓜分：没有候选人能赢得任期 { $term }。下一次超时会发起新的选举
+situation-never-committed = 被丢弃的内容从未提交，所以 Raft 允许这样做
+situation-violated = { $property }被违反。{ $what }

@@ -464,8 +464,9 @@ panel-feed = 事件，最新的在最后
 panel-feed-earlier = 更早的事件
 panel-feed-later = 更晚的事件
 panel-feed-show = 显示这一时刻
+panel-feed-steps = { $count } 步
+panel-feed-sections = 出处：{ $sections }
 panel-feed-newest = 最新事件 ↓
-panel-feed-recorded = 这次运行是一段记录，其中的“你”指录制它的人。
 panel-feed-begin = Raft 集群在多台服务器上保存同一份日志。它选出一个领导者，由领导者把每条命令追加到日志、复制给其他服务器，并在多数服务器存下后提交。
 panel-feed-filtered = 最近没有符合筛选条件的事件。
 panel-feed-routine = 此后只有心跳等例行事件。
@@ -891,33 +892,16 @@ panel-outcome-failed = ✕ 失败
 panel-outcome-unknown = ? 结果未知
 
 panel-caption = 说明
-panel-caption-split = 选票瓜分：在任期 { $term } 中，运行中的服务器已无法让任何候选人获得多数票。下一次选举超时后，会有服务器再次尝试。
-panel-caption-deleted = Raft 允许这样做：只有已提交的条目才是永久的。
 panel-caption-begin = { $first ->
-    [yes] 这些 Raft 服务器保存同一份数据的副本，并选出一个领导者来决定所有修改的顺序。
-   *[no] 这次运行从给定的状态开始。按“播放”，或对集群做点什么。
+    [yes] Raft 让每台服务器保存同一份日志。它们先要选出一个领导者。
+   *[no] 这次 Raft 运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
 panel-caption-steps = 这次运行分步讲解。请进入下一步开始。
-panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时。
+panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时
 panel-feed-warning = 没有 CheckQuorum 时，预投票或领导者粘性会让一个收不到消息的领导者阻止所有选举。
 panel-feed-warning-example = 演示
 panel-caption-why = 为什么？
-panel-caption-why-hint = 显示此事件背后的判断
-panel-invitation-text = { $offer ->
-    [write] 也可以在下方输入 x=1 并按回车键。
-    [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
-    [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
-    [leaders] 只隔开领导者，然后等一等。会同时有两位领导者吗？
-    [back] 回到过去：点击任期带上的任意位置。
-    [why] 选中一台服务器并问它为什么。每个决定都有理由。
-   *[examples] 其余内容见示例和课程。
-}
-panel-invitation-write = 写入一个值
-panel-invitation-crash = 让领导者崩溃
-panel-invitation-choose = 选择一个示例
-panel-invitation-examples = 示例
-panel-invitation-dismiss = 不再显示此邀请
-panel-caption-leaders = { $older } 仍以为自己是较早任期的领导者。Raft 允许这种情况，但旧的领导者无法提交它此后追加的任何条目。
+panel-caption-why-hint = 显示其中的原因
 
 panel-example-unknown = 没有名为“{ $name }”的示例。示例有：{ $names }。也可以写规则名，显示关闭它会违反什么。
 panel-step-number = 请输入步数

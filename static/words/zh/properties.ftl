@@ -143,13 +143,13 @@ property-state-after = { $request }之后为{ $state }
 property-state-from-start = { $state }，与开始时相同
 property-or = { $some }，或{ $next }
 property-reply-impossible = { $more ->
-    [0] { $request }在 { $at } 返回了“{ $output }”，任何操作顺序都无法解释这一结果。{ $key } 的可能值：{ $either }。
-   *[other] { $request }在 { $at } 返回了“{ $output }”，任何操作顺序都无法解释这一结果。{ $key } 的可能值：{ $either }，或另外 { $more } 个值。
+    [0] { $request }在 { $at } 返回了{ $output }，任何操作顺序都无法解释这一结果。{ $key } 的可能值：{ $either }。
+   *[other] { $request }在 { $at } 返回了{ $output }，任何操作顺序都无法解释这一结果。{ $key } 的可能值：{ $either }，或另外 { $more } 个值。
 }
-property-reply-against-others = { $request }在 { $at } 返回了“{ $output }”，但先前给其他客户端的答复只允许“{ $seen }”。
+property-reply-against-others = { $request }在 { $at } 返回了{ $output }，但先前给其他客户端的答复只允许{ $seen }。
 
 property-operation-of = { $client } 的 { $op }
-property-operation-done = { $op }（调用于 { $call }，在 { $ret } 返回“{ $answer }”）
+property-operation-done = { $op }（调用于 { $call }，在 { $ret } 返回{ $answer }）
 property-operation-open = { $op }（调用于 { $call }，从未返回）
 property-value-impossible = { $operation }无法排入对“{ $key }”的操作序列。在它返回之前调用的操作，无论如何排序都不会产生{ $value }。
 property-no-place-after = { $operation }无法排入对“{ $key }”的操作序列。在最长的有效顺序中，{ $before }之后的值为{ $value }。

@@ -189,7 +189,7 @@ answer-timed-out = { $server } 的选举定时器于 { $at } 到期。它已计�
 }。
 answer-timed-out-by-hand = { $server } 的选举超时于 { $at } 由手动触发。
 answer-no-majority = 在这段时间内，它没有赢得任期 { $term } 的选举。
-answer-knew-no-leader = 它当时不知道有领导者。
+answer-knew-no-leader = { $server } 当时不知道有领导者。
 answer-silence = { $why ->
     [down] { $leader } 于 { $at } 停机，因此不再有心跳到达。
     [paused] { $leader } 于 { $at } 暂停，因此不再有心跳到达。
@@ -313,7 +313,10 @@ answer-overwritten = { $server } 于 { $at } 删除了自己的条目 { $index }
 answer-entry-was = { $op ->
     [none] 丢失的条目由 { $creator } 于 { $at } 在任期 { $term } 中追加。
    *[other] 丢失的条目（{ $op }）由 { $creator } 于 { $at } 在任期 { $term } 中追加。
-}它曾存储在 { $copies } 上。
+}{ $alone ->
+    [yes] 其他服务器都没有存储过它。
+   *[no] 它曾存储在 { $copies } 上。
+}
 answer-entry-had = 丢失的条目来自任期 { $term }。
 answer-honest-loss = { $lost ->
     [yes] 该条目没有提交，而 Raft 只保护已提交的条目。客户端重试时，同一命令可能进入新的条目。
@@ -347,7 +350,7 @@ answer-client-waits = { $client } 于 { $at } 请求 { $op }。{ $asked ->
    *[no] 它稍后会尝试 { $server }。
 }
 answer-client-knows = { $outcome ->
-    [done] { $client } 在 { $after } 后得知 { $op } 已执行。答复是“{ $output }”。
+    [done] { $client } 在 { $after } 后得知 { $op } 已执行。答复是{ $output }。
     [failed] { $client } 在 { $after } 后得知 { $op } 没有执行，以后也不会执行。
    *[unknown] { $client } 在 { $after } 后放弃，不知道 { $op } 是否已执行：某次没有得到答复的尝试可能已被服务器接受。
 }
@@ -362,10 +365,7 @@ answer-command-nowhere = 目前没有日志含有该命令。
 answer-manual = 在手动模式下，时间停止，没有任何事情会自行发生。
 answer-progress = 能。{ $leader } 是任期 { $term } 的领导者，可以依靠多数派 { $reached }，因此可以提交新条目。
 answer-leader-paused = 目前不能：{ $leader } 领导任期 { $term }，但它已暂停。
-answer-no-quorum = 目前不能。{ $leader } 是任期 { $term } 的领导者，但{ $any ->
-    [yes] 只能依靠 { $reached }
-   *[no] 联系不到任何投票成员
-}。提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
+answer-no-quorum = 目前不能。{ $leader } 是任期 { $term } 的领导者，提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
 answer-leader-outdated = 目前不能。{ $leader } 仍是任期 { $term } 的领导者，但 { $later } 已处于更高的任期，而没有{ $one ->
     [yes] 这台服务器
    *[no] 这些服务器
@@ -375,7 +375,10 @@ answer-no-leader-yet = 目前不能，因为没有领导者。{ $one ->
    *[no] { $servers } 现在都能赢得选举。
 }
 answer-next-election = 在能赢得选举的服务器中，下一个到期的选举定时器是 { $server } 的，时间为 { $at }。
-answer-nobody-can-win = 不能。目前没有领导者，也没有服务器能赢得选举。{ $of } 台服务器中有 { $active } 台在运行。
+answer-nobody-can-win = { $all ->
+    [yes] 不能。目前没有领导者，也没有服务器能赢得选举。
+   *[no] 不能。目前没有领导者，{ $of } 台服务器中有 { $active } 台在运行，没有服务器能赢得选举。
+}
 answer-terms-without-leader = 任期 { $terms } 中没有选出领导者。
 
 ## 消息
@@ -396,7 +399,7 @@ answer-what-if = { $count ->
 ## 事件
 
 answer-event-forgotten = 该事件已无从得知。
-answer-because = 这由一次比较决定：{ $reason }。
+answer-because = 原因是：{ $reason }。
 
 ## 论文的 Figure 2（转述）
 
@@ -475,9 +478,6 @@ palette-ever = 会不会 可能 发生
 
 ## 客户端的请求，用于输入框和控制台
 
-console-not-a-request = “{ $line }”是控制台的命令，不是客户端的请求。按 / 打开控制台。
-console-no-request = { $near ->
-    [none] “{ $line }”不是请求，因此没有发送。
-   *[other] “{ $line }”不是请求，因此没有发送。您是不是想输入“{ $near }”？
-}“x=1”写入，“x?”读取，“delete x”删除。引号中的文本会原样复制。
+console-not-a-request = “{ $line }”是控制台的命令，不是客户端的请求。
+console-no-request = “{ $line }”没有发送。您是不是想输入“{ $near }”？要原样复制这段文本，请加引号。
 console-taken-as-key = 这会把键“{ $key }”设为“{ $value }”。要让 { $server } 成为 { $role }，请在控制台中输入“state { $server } { $role }”。

@@ -174,7 +174,7 @@ recording-without-rule = { $recording ->
     [snapshotCarriesSessions] S2 安装了不含客户端会话的快照。它跳过了一条已经得到确认的命令，后来成为领导者。
     [sessions] 答复丢失，客户端重复发送命令，于是 x 递增了两次。
     [readConfirmed] S1 不知道 S3 已是新的领导者，并且写入了 x。S1 用旧值回答了读请求。
-    [readAfterOwnTermCommit] S2 是新的领导者，还不知道自己日志中的 x←1 已经提交。它回答读请求时没有包含这一写入。
+    [readAfterOwnTermCommit] S2 是新的领导者，还不知道自己日志中的 x = 1 已经提交。它回答读请求时没有包含这一写入。
     [leaseBoundedByDrift] S1 的时钟偏慢，其他时钟偏快，因此 S1 的租约比它们的选举超时更长。它们选出了 S3，而 S1 用旧值回答了读请求。
     [leaseGivenUpOnTransfer] S1 把领导权转移给 S3，但不知道 S3 已成为领导者。它凭仍然持有的租约回答了读请求。
     [leaseNeedsStickiness] S2 刚刚收到 S1 的消息，却仍投票给 S3。S1 随后凭租约回答了读请求。
@@ -183,7 +183,6 @@ recording-without-rule = { $recording ->
    *[preVoteLogUpToDate] S3 缺少一个条目，又收不到领导者 S1 稀少的心跳。S2 有一段时间没有收到 S1 的消息，于是同意了 S3 的预投票。S3 更高的任期随后使 S1 下台，尽管 S3 永远无法获胜。
 }
 
-rule-number = { $n }
 rule-no-server = 没有服务器
 rule-members = { $kind ->
     [joint] { $voters } 加上旧成员 { $outgoing }
@@ -584,8 +583,8 @@ why-old-term = 条目 { $index } 已存储在多数派上（{ $voters }），但
    *[no] 禁止通过统计副本来提交它的规则已停用，所以下一次对新条目的确认就会提交它（§5.4.2）。
 }
 why-not-stored = { $known ->
-    [yes] 已知条目 { $index } 只存储在 { $servers } 上。
-   *[no] 尚不知条目 { $index } 存储在任何服务器上。
+    [yes] 据 { $leader } 所知，条目 { $index } 只存储在 { $servers } 上。
+   *[no] 据 { $leader } 所知，还没有服务器存储条目 { $index }。
 }
 why-needed = { $joint ->
     [yes] 它需要 { $of } 个新投票成员中的 { $enough } 个，以及 { $of_old } 个旧投票成员中的 { $enough_old } 个，而 { $missing } 尚未确认（§5.3、§6）。
@@ -595,6 +594,11 @@ why-absent = { $why ->
     [down] { $server }（已停机）
     [paused] { $server }（已暂停）
    *[cut] { $server }（链路已切断）
+}
+why-all-absent = { $why ->
+    [down] { $servers }（均已停机）
+    [paused] { $servers }（均已暂停）
+   *[cut] { $servers }（链路均已切断）
 }
 why-learners = 学习者不计入：{ $learners }（D4.2.1）。
 why-leader-outside = { $leader } 是领导者但不是投票成员，因此不计入它自己的副本（§6）。
@@ -644,7 +648,7 @@ why-no-value = 无值
 why-request-state = { $state ->
     [notSent] 没有发送
     [waiting] 仍在等待
-    [done] 返回“{ $output }”
+    [done] 返回{ $output }
     [failed] 失败
    *[unknown] 结果未知
 }

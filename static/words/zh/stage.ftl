@@ -20,6 +20,8 @@ stage-role = { $role ->
    *[retired] 已退役
 }
 stage-handing = 领导者 → { $to }
+stage-reaches = 仅连通 { $have }/{ $of }，需要 { $needs }
+stage-partition = 分区
 
 stage-place = { $place ->
     [old] 在旧配置中投票
@@ -44,54 +46,71 @@ stage-writes = 正在写入磁盘
 stage-waits = 发给 { $to } 的消息，写盘完成后发送
 
 stage-message = { $from } 发给 { $to } 的消息：{ $kind }
+stage-message-word = { $kind ->
+    [vote] 投票？
+    [preVote] 预投票？
+    [yes] 同意
+    [no] 拒绝
+    [ok] 收到
+    [snapshot] 快照
+    [timeoutNow] 请接任
+    [readIndex] 读索引？
+    [notLeader] 非领导者
+   *[lost] 已丢失
+}
+stage-message-ask = 请问 { $leader }
+stage-actions = 对所选对象的操作
+stage-details = 详情
+stage-why-entry = 它提交了吗？为什么？
 stage-more-messages = 另有 { $count } 条消息
 
 stage-client = 客户端 { $client }，会先询问 { $leader }；{ $says }
-stage-client-believes = { $client } 认为 { $leader } 是领导者
 stage-client-idle = 还没有请求
+stage-client-name = 客户端 { $client }
 
-stage-hint = { $alone ->
-    [yes] 点击服务器或消息，即可查看或更改。
-   *[no] 点击服务器、消息或链路，即可查看或更改。把一台服务器拖离其他服务器，即可将其隔离。
-}
 stage-hint-sides = 点击应归入 B 侧的服务器，然后切断链路。
 stage-hint-side-b = B 侧：{ $servers }。现在可以切断链路，或继续点击其他服务器。
 stage-hint-manual = 手动模式：时间已停住。选中一条消息来送达它，或选中一台服务器来触发它的定时器。
-stage-hint-flow = 速度太快，无法显示单条消息；链路越亮，流量越大。放慢速度即可看到每条消息。
-stage-hint-cut = 部分链路已切断。把服务器拖回其他服务器旁边，点击被切断的链路，或恢复整个网络。
-stage-joint = 联合共识：每个决定都需要旧投票成员 { $old } 的多数派（舞台上的左括线）和新投票成员 { $new } 的多数派（右侧虚括线）。
+stage-hint-flow = 速度太快，无法显示单条消息。链路越粗，流量越大。
+stage-joint = 联合共识：每个决定都需要旧投票成员 { $old } 的多数派和新投票成员 { $new } 的多数派。
+stage-hint-joint = 联合共识需要新旧投票成员各自的多数派。
+stage-votes-in = { $place ->
+    [old] 旧
+    [new] 新
+   *[both] 旧 + 新
+}
 stage-drag-further = 把 { $server } 拖得更远一些，即可将其隔离。
 stage-drop-heals = 在此松开，重新连通所有服务器。
 stage-drop-cuts = 在此松开，把 { $server } 与 { $others } 隔开。
 stage-drop-joins = 在此松开，把 { $servers } 归入同一侧，并与其他服务器隔开。
 
 stage-legend-of-signs = { $sign ->
-    [follower] 跟随者，颜色即任期的颜色
+    [follower] 跟随者。徽标给出其任期的编号和颜色
     [candidate] 候选人。● 已获选票，○ 等待答复，✕ 被拒绝
     [preCandidate] 预候选人：先确认自己能否赢得选举
     [leader] 领导者
     [learner] 学习者（无投票权的成员）：接收日志，但不投票
     [outside] 不在配置中的服务器
-    [joint] 联合共识：左括线 = 在旧配置中投票，右括线 = 在新配置中投票
     [crashed] 已崩溃的服务器
-    [timer] 选举定时器：圆弧走空时到期。细圆弧：心跳或重试定时器
+    [timer] 选举定时器：圆弧走空时到期
     [vote] RequestVote
     [preVote] PreVote：预投票，不改变任何状态
-    [append] AppendEntries，每个方块是一个条目。小圆点：心跳
-    [reply] 空心表示回复：+ 接受，− 拒绝
+    [append] AppendEntries，带有其第一个条目的副本
+    [reply] 回复：同意、拒绝或收到
+    [heartbeat] 心跳。它的回复是灰色的
     [snapshot] InstallSnapshot。服务器旁的方框随分块到达而填满
     [timeoutNow] TimeoutNow：领导者转移领导权
     [readIndex] ReadIndex：跟随者在回答读请求之前，询问应把日志应用到哪里
     [client] 客户端与服务器之间的消息
     [disk] 写盘。依赖这次写入的消息在边缘的虚线圈中等待
     [cut] 被切断的链路。带箭头时只切断该方向
-    [committed] 实线框：这台服务器已知该条目已提交。绿线标出 commitIndex
-    [open] 虚线框：尚不知是否已提交。条目中带颜色的数字是它的任期
+    [committed] 实心：这台服务器已知该条目已提交
+    [open] 空心：尚不知是否已提交。颜色和数字表示任期
     [volatile] 尚未落盘的条目
     [configuration] 配置条目：+ 新投票成员，~ 新学习者，− 被移除的服务器
     [compacted] 已被快照替换的条目
     [progress] 领导者眼中的跟随者：▲ nextIndex，● matchIndex
-    [ghost] 刚被删除的条目。若已有其他条目取代它，则只留下一角。点击可询问原因
+    [ghost] 刚被删除的条目。点击可询问原因
     [tapeRoles] 细 = 跟随者，斜纹 = 候选人，满 = 领导者，并标有任期号
     [tapeCut] 上方的细线 = 位于较大的一侧，但与至少一台服务器隔开
     [tapeDown] 崩溃；斜线 = 与较大的一侧隔开
@@ -118,11 +137,22 @@ stage-request-over = 请求 { $number }，{ $text }，耗时 { $time }
 
 log-title = 日志
 log-index = 索引
-log-entries = 日志条目；“状态”面板中也有对应的表格
 log-all = 所有服务器的日志
-log-all-empty = 日志为空。输入 x=1 并按 Enter。
+log-all-empty = 还没有条目。请在下方写入一个值。
+log-key = 实心 = 已提交
+log-values = 值
+log-term = 任期
+log-no-command = 无命令
+log-spoken = { $server }：任期 { $terms }
+log-spoken-empty = { $server }：没有条目
+log-older = 显示更早的条目
+log-newer = 显示更新的条目
+log-needs = 已有 { $have }/{ $of }，需要 { $needs }
+log-needs-replies = 已有 { $have }/{ $of }，等待回复
+log-needs-joint = 旧 { $old }/{ $olds }，新 { $new }/{ $news }
+log-needs-term = 等待任期 { $term } 的条目
 log-disk-lost = 磁盘已丢失
-log-snapshot = 快照 1–{ $index }
+log-snapshot = 快照
 log-snapshot-about = { $server }：快照替换了条目 1 到 { $index }
 log-entry = { $server }，索引 { $index }：{ $entry }，任期 { $term }；{ $state ->
     [committed] 已提交
@@ -140,7 +170,6 @@ log-mode = { $mode ->
     [busy] 复制 { $entries }
    *[snapshot] 快照
 }
-log-mode-about = 领导者以何种方式向这台服务器复制，以及有多少条目在途
 log-next = nextIndex { $index }：领导者接下来从这里开始发送条目
 log-match = matchIndex { $index }：据领导者所知，两份日志到这里为止一致
 
@@ -399,8 +428,6 @@ page-send-about = 客户端 C1 把请求发送给 { $leader }，它猜测对方�
 
 page-divider = 面板宽度
 page-divider-hint = 拖动以调整面板宽度，双击以隐藏或显示
-page-logs-divider = 日志高度
-page-logs-divider-hint = 拖动以调整日志高度，双击以恢复默认高度
 page-keys = 帮助
 page-keys-list = 按键
 page-help = 多台服务器保存同一份数据的副本。它们选出一位领导者，由它把所有写入排成同一个顺序；只要多数服务器正常运行并能互相通信，集群就能继续工作。这就是共识算法 Raft，你看到的是它的一次真实运行。
@@ -465,7 +492,7 @@ run-repair-refused-nothing = { $held ->
    *[no] 已重放整个运行。重新启用的规则没有拒绝任何操作，但仍有性质被违反：原因在别处。
 }
 
-run-from-link = 这是分享的运行，已有事件中的“你”指分享者。你的更改只保留在这台电脑上。
+run-from-link = 这是分享的运行。你的更改只保留在这台电脑上。
 run-link-note = 发送者留言：“{ $note }”
 run-link-not-opened = 无法打开链接。{ $why }
 run-cannot-pack = 此浏览器太旧，无法把运行打包成链接。请改为保存到文件。
@@ -615,12 +642,10 @@ export-too-long = 文件会超过 { $megabytes } MB，即页面写出的上限�
 page-hands = 集群操作
 page-show = 步骤
 page-open-outside = 在 Wavetank 中打开
-page-tagline-short = Raft 实况
 page-skip = { $to ->
     [controls] 跳到控制按钮
    *[explanations] 跳到说明
 }
-page-tagline = Raft 实况：多台服务器就同一份日志达成一致
 page-rail = 经过、详情和工具
 page-rail-handle = 面板：升高或降低
 page-rail-lower = 收起
@@ -633,6 +658,25 @@ page-topic = { $name ->
    *[flaws] 错误
 }
 page-topic-back = 返回：{ $topic }
+page-places-main = 主导航
+page-explore = 探索
+page-course = { $begun ->
+    [yes] 继续课程
+   *[no] 初学 Raft？从这里开始
+}
+page-story = 到目前为止的经过
+page-time-bar = 回到过去
+page-slow-motion = 慢放
+page-speed-automatic = 自动
+page-speed-automatic-hint = 有事发生时慢放，并跳过等待
+page-tip = { $tip ->
+    [write] 输入 x = 1 并按回车键。谁最先收到它？
+    [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
+    [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
+    [leaders] 保持领导者被隔离，然后等一等。会同时有两位领导者吗？
+    [back] 拖动下方的进度条，回到过去。
+   *[why] 点击“为什么？”。每个决定都有理由。
+}
 page-files = 文件
 page-files-hint = 打开、保存和导出运行
 page-guarantees = { $violated ->
@@ -640,4 +684,4 @@ page-guarantees = { $violated ->
    *[other] { $violated } 项保证被违反
 }
 
-stage-term = t{ $term }
+stage-term = 任期 { $term }

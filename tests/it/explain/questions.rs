@@ -637,7 +637,7 @@ fn a_question_without_names_means_the_last_time_that_it_happened() {
     run.act(Action::Propose { server: s(2), op: Op::Increment { key: "n".into() } }).unwrap();
     run.act(Action::Crash { server: s(2) }).unwrap();
     assert_eq!(found(&run, "why was the entry lost"), "Why did S2 lose entry 4?");
-    assert!(answer_to(&run, "why was the entry lost").starts_with("You crashed S2"));
+    assert!(answer_to(&run, "why was the entry lost").starts_with("S2 crashes"));
     assert_eq!(found(&run, "why did S3 lose the entry"), "Why did S3 lose entry 2?");
     assert_eq!(found(&run, "why did the leader step down"), "Why did S2 stop being leader?");
 }
@@ -722,7 +722,7 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
     }
     assert!(told[0].starts_with(&format!("S{new} was elected leader of term 2 ")), "{told:#?}");
     assert!(told[1].contains(&format!("S{old} went down at 400.00 ms")), "{told:#?}");
-    assert!(told[2].starts_with(&format!("You crashed S{old}")), "{told:#?}");
+    assert!(told[2].starts_with(&format!("S{old} crashes")), "{told:#?}");
 }
 
 #[test]
@@ -798,7 +798,7 @@ fn a_message_is_tried_before_it_arrives() {
     let (event, text) = arrival(&run, request).unwrap();
     assert_eq!(
         text,
-        "S2 refuses to vote for S1 in term 3: S1's last entry is from term 1, and S2's is from term 2 (§5.4.1)."
+        "S2 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1)."
     );
     assert!(!event.guards.is_empty() && run.digest() == digest);
     act(&mut run, Action::Crash { server: s(2) });

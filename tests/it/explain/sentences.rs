@@ -10,6 +10,7 @@ use wavetank::raft::{Guard, Index, Rule, Rules, ServerId, ServerSet, Timer};
 use wavetank::sim::{Action, Event, Setup, What};
 use wavetank::timeline::{Run, Start};
 
+mod caption;
 mod matters;
 mod stories;
 mod storms;
@@ -124,7 +125,7 @@ const SLICES: &[Slice] = &[
             deliver(run, 3, 2);
         },
         because: "the voter has already voted for S1 in this term, so it does not vote for S2 as well",
-        on: "S3 refuses to vote for S2 in term 2: it has already voted for S1 in its current term (§5.2).",
+        on: "S3 refuses to vote for S2 in term 2: it has voted for S1 (§5.2).",
         falls: Some(Property::ElectionSafety),
     },
     Slice {
@@ -136,7 +137,7 @@ const SLICES: &[Slice] = &[
             deliver(run, 3, 1);
         },
         because: "the candidate's last entry has term 1 and the voter's has term 2, which makes the candidate's log less up to date",
-        on: "S3 refuses to vote for S1 in term 3: S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
+        on: "S3 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
         falls: Some(Property::LeaderCompleteness),
     },
     Slice {
@@ -174,7 +175,7 @@ const SLICES: &[Slice] = &[
             deliver(run, 3, 2);
         },
         because: "the vote on disk is for S1, so the server is still bound by it",
-        on: "You restarted S3. It has term 2, a vote for S1 and 1 log entry",
+        on: "S3 restarts. From its disk it recovers term 2, its vote for S1 and 1 log entry",
         falls: Some(Property::ElectionSafety),
     },
 ];
@@ -279,7 +280,7 @@ fn every_event_of_a_busy_run_is_one_sentence_of_a_known_kind() {
         let first = text.chars().next().unwrap();
         assert!(first.is_uppercase() && text.ends_with('.') && begins_in_capitals(&text), "{text}");
         assert!(!text.contains("..") && !text.contains("  "), "{text}");
-        assert!(!text.contains("none has") && !text.contains("votes of none"), "{text} {event:?}");
+        assert!(!text.contains("none has") && !text.contains(": none"), "{text} {event:?}");
         assert_eq!(sentence.about.event, event.id);
         let raft = event.server.is_some() && !matches!(event.what, What::Acted { .. });
         assert!(!raft || !sentence.sections.is_empty(), "{text} has its section");
@@ -299,22 +300,18 @@ fn an_election_and_a_write_tell_their_story() {
     let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
     let leader = run.world().servers().iter().find(|server| server.node.is_leader()).unwrap().node.id();
     for expected in [
-        format!(
-            "{leader}'s election timeout expired. It becomes a candidate in term 1 and requests votes once its term and vote are on disk (§5.2)."
-        ),
+        format!("{leader} times out and becomes a candidate in term 1 (§5.2)."),
         format!("{leader} has written its vote for itself in term 1 to disk. It requests votes from S"),
-        format!(" votes for {leader} in term 1 and sends its reply after its disk write (§5.2, §5.4.1)."),
+        format!(" votes for {leader} in term 1 (§5.2, §5.4.1)."),
         format!(" to disk. It sends its vote to {leader} (§5.1, D3.8)."),
-        format!("{leader} becomes leader in term 1 with the votes of S"),
-        ", 2 of 3 servers (§5.2).".to_string(),
-        format!("{leader} appends C1's request x←1 to its log as entry 1 (term 1) and sends it to S"),
+        format!("{leader} becomes leader in term 1. It was elected by 2 of 3 servers: S1 and S2 (§5.2)."),
+        format!("{leader} appends x = 1 to its log as entry 1. It sends the entry to S"),
+        format!(" appends entry 1 from {leader} (§5.3)."),
         format!(
-            " receives {leader}'s AppendEntries, appends entry 1 and sends its reply after its disk write (§5.3)."
+            "{leader} commits x = 1 (entry 1). It has confirmations from 2 of 3 servers: S1 and S2 (§5.3, §5.4.2)."
         ),
-        format!("{leader} commits entry 1: it counts copies on S"),
-        ", 2 of 3 servers (§5.3, §5.4.2).".to_string(),
-        format!("C1 receives {leader}'s reply ‘OK’ to its request x←1 (§8)."),
-        " and advances its commitIndex from 0 to 1 (§5.3).".to_string(),
+        format!("{leader} tells C1 that x = 1 succeeded (§8)."),
+        format!(" learns from {leader} that entry 1 is committed (§5.3)."),
     ] {
         assert!(all.iter().any(|text| text.contains(&expected)), "missing: {expected}\n{}", all.join("\n"));
     }
@@ -333,7 +330,7 @@ fn a_commit_names_those_whose_copies_counted_then_and_not_those_of_today() {
     let text = sentences(&run).iter().find(|s| s.kind == Kind::Commit).unwrap().to_string();
     assert_eq!(
         text,
-        "S1 commits entries 1–2: it counts copies on S1, S2 and S4, 3 of 5 servers (§5.3, §5.4.2)."
+        "S1 commits entries 1–2. It has confirmations from 3 of 5 servers: S1, S2 and S4 (§5.3, §5.4.2)."
     );
 }
 
@@ -349,7 +346,7 @@ fn a_sentence_concerns_the_servers_that_it_names_and_no_others() {
     let won = all.iter().find(|sentence| sentence.text.name() == "event-wins").unwrap();
     assert_eq!(
         won.text.to_string(),
-        "S1 becomes leader in term 2 with the votes of S1, S2 and S4, 3 of 5 servers"
+        "S1 becomes leader in term 2. It was elected by 3 of 5 servers: S1, S2 and S4"
     );
     assert_eq!(won.servers, [s(1), s(2), s(4)].into_iter().collect());
 }
@@ -360,7 +357,7 @@ fn a_refused_action_says_why_nothing_came_of_it() {
     run.act(Action::Restart { server: s(1) }).unwrap_err();
     run.act(Action::Crash { server: s(7) }).unwrap_err();
     let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
-    assert!(all[0].starts_with("You could not restart S1: S1 has not crashed"), "{}", all[0]);
+    assert!(all[0].starts_with("Cannot restart S1: S1 has not crashed"), "{}", all[0]);
     assert!(all[1].contains("there is no S7; the servers are S1 to S3"), "{}", all[1]);
 }
 
@@ -372,7 +369,7 @@ fn a_refusal_of_appendentries_names_the_index_and_the_end_of_the_log() {
     let event = deciding(&run, Rule::PrevLogIndex);
     assert_eq!(
         said(&run, event),
-        "S2 rejects S1's AppendEntries: its log ends at entry 2, before prevLogIndex 4 (§5.3)."
+        "S2 rejects S1's AppendEntries: it lacks entry 4. Its log ends at entry 2 (§5.3)."
     );
     assert_eq!(decided_by(event), Some(Rule::PrevLogIndex));
 }
@@ -384,7 +381,7 @@ fn why_an_entry_is_not_committed_names_who_is_missing_or_the_old_term() {
     assert_eq!(why(1), "Entry 1 is committed. S1's commitIndex is 1.");
     assert_eq!(
         why(2),
-        "Entry 2 is known to be stored only on S1. It needs three of five voters, and there is no acknowledgement yet \
+        "As far as S1 knows, entry 2 is stored only on S1. Committing it takes 3 of 5 voters. No confirmation has come \
          from S2, S3, S4 (down) and S5 (§5.3)."
     );
     assert_eq!(why(3), "S1 is the leader but has no entry 3. Its log ends at index 2.");
@@ -404,7 +401,7 @@ fn why_an_entry_is_not_committed_names_who_is_missing_or_the_old_term() {
     assert_eq!(decided_by(event), Some(Rule::CommitOnlyCurrentTerm));
     assert!(
         said(&run, event)
-            .contains("the last entry with enough copies is from term 2, not from the current term 4")
+            .contains("The last entry with enough copies is from term 2, not from the current term 4")
     );
 
     let run = by_hand("S1:F4 12 / S2:F2 12 / S3:F2 12", &[]);
@@ -472,37 +469,33 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         (
             "S1:L1 / S2:L2 / S3:F2",
             &heartbeat,
-            "S1 receives S2's heartbeat, steps down as leader of term 1 (term 2 is higher), resets its election timer and sends its reply after its disk write (§5.1, §5.2).",
+            "S1 steps down: term 2 has begun. It now follows S2 (§5.1, §5.2).",
         ),
         (
             "S1:C1 / S2:L2 / S3:F2",
             &heartbeat,
-            "S1 receives S2's heartbeat, abandons its candidacy in term 1 (term 2 is higher), resets its election timer and sends its reply after its disk write (§5.1, §5.2).",
+            "S1 gives up its candidacy: term 2 has begun. It now follows S2 (§5.1, §5.2).",
         ),
-        (
-            "S1:C2 / S2:L2 / S3:F2",
-            &heartbeat,
-            "S1 receives S2's heartbeat, abandons its candidacy in term 2 and resets its election timer (§5.2).",
-        ),
+        ("S1:C2 / S2:L2 / S3:F2", &heartbeat, "S1 gives up its candidacy. It now follows S2 (§5.2)."),
         (
             "S1:P1 / S2:L2 / S3:F2",
             &heartbeat,
-            "S1 receives S2's heartbeat, abandons its PreVote (term 2 is higher), resets its election timer and sends its reply after its disk write (§5.1, §5.2).",
+            "S1 gives up its PreVote: term 2 has begun. It now follows S2 (§5.1, §5.2).",
         ),
         (
             "S1:C1 / S2:L2 1 / S3:F2 1",
             &heartbeat,
-            "S1 abandons its candidacy in term 1 (term 2 is higher) and rejects S2's AppendEntries: its log is empty, and prevLogIndex is 1 (§5.1, §5.3).",
+            "S1 gives up its candidacy: term 2 has begun. It rejects S2's AppendEntries: its log is empty, so it lacks entry 1 (§5.1, §5.3).",
         ),
         (
             "S1:L1 / S2:F1 / S3:F1",
             &election,
-            "S1 steps down as leader of term 1 (term 2 is higher), votes for S2 in term 2 and sends its reply after its disk write (§5.1, §5.2, §5.4.1).",
+            "S1 steps down: term 2 has begun. It votes for S2 in term 2 (§5.1, §5.2, §5.4.1).",
         ),
         (
             "S1:L1 1 / S2:F1 / S3:F1",
             &election,
-            "S1 steps down as leader of term 1 (term 2 is higher) and refuses to vote for S2 in term 2: S2's log is empty, but S1's is not",
+            "S1 steps down: term 2 has begun. It refuses to vote for S2 in term 2: S2's log is out of date. S2's log is empty, but S1's is not",
         ),
     ] {
         let mut run = by_hand(state, &[]);

@@ -132,7 +132,7 @@ fn operations_for_porcupine_and_lines_of_ones_own_are_read() {
     assert!(matches!(verdict(&OPERATIONS.replace("\"ab\"", "\"b\"")), Verdict::No(_)));
     let account = read(LINES).unwrap();
     assert_eq!(account.clients, ["alice", "bob"]);
-    assert_eq!(lines(&account)[1], "bob's 7? (called at 6 µs, returned ‘1’ at 9 µs)");
+    assert_eq!(lines(&account)[1], "bob's ‘get 7’ (called at 6 µs, returned ‘1’ at 9 µs)");
     assert_eq!((account.history.0.len(), account.remarks.len()), (2, 1));
     assert_eq!(verdict(LINES), Verdict::Yes);
 }

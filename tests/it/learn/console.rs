@@ -214,11 +214,11 @@ fn logs_are_shown_side_by_side_and_one_by_one() {
     let (_, rows) = table(&mut run, "show_log");
     let term = run.world().servers()[0].node.term();
     for row in &rows {
-        assert_eq!(row[1..], ["2".to_string(), "2".into(), format!("{term}:x←1 · {term}:x←<b>2</b>")]);
+        assert_eq!(row[1..], ["2".to_string(), "2".into(), format!("{term}:x = 1 · {term}:x = <b>2</b>")]);
     }
     let (head, rows) = table(&mut run, "show_log S3");
     assert_eq!(head, ["Index", "Term", "Command", "State"]);
-    assert_eq!(rows[1], ["2".to_string(), term.to_string(), "x←<b>2</b>".into(), "applied".into()]);
+    assert_eq!(rows[1], ["2".to_string(), term.to_string(), "x = <b>2</b>".into(), "applied".into()]);
     assert!(answer(&mut run, "show_log S9").unwrap_err().contains("This cluster has S1 to S5"));
 }
 
@@ -235,18 +235,18 @@ fn a_long_log_is_shown_from_its_end() {
 #[test]
 fn servers_crash_restart_pause_and_resume_one_or_several_at_a_time() {
     let mut run = cluster();
-    assert!(answer(&mut run, "kill S2").unwrap().starts_with("You crashed S2."));
+    assert!(answer(&mut run, "kill S2").unwrap().starts_with("S2 crashes"));
     assert!(!run.world().server(s(2)).unwrap().up);
     assert_eq!(answer(&mut run, "crash s2").unwrap_err(), "Nothing was done: S2 has already crashed.");
     assert_eq!(
         answer(&mut run, "pause 2").unwrap_err(),
         "Nothing was done: S2 has crashed; restart it first."
     );
-    assert!(answer(&mut run, "restart S2").unwrap().starts_with("You restarted S2."));
+    assert!(answer(&mut run, "restart S2").unwrap().starts_with("S2 restarts."));
     assert!(run.world().server(s(2)).unwrap().up);
-    assert!(answer(&mut run, "pause S3").unwrap().starts_with("You paused S3."));
+    assert!(answer(&mut run, "pause S3").unwrap().starts_with("S3 is paused."));
     assert!(run.world().server(s(3)).unwrap().paused);
-    assert!(answer(&mut run, "resume S3").unwrap().starts_with("You resumed S3."));
+    assert!(answer(&mut run, "resume S3").unwrap().starts_with("S3 resumes."));
     assert_eq!(answer(&mut run, "resume S3").unwrap_err(), "Nothing was done: S3 is not paused.");
     assert_eq!(say(&mut run, "kill S1, S2 S4").len(), 3);
     assert_eq!(run.world().servers().iter().filter(|server| server.up).count(), 2);
@@ -261,15 +261,15 @@ fn the_network_is_cut_and_healed_as_typed() {
     };
     assert_eq!(
         answer(&mut run, "partition S1 S2 | S3 S4 S5").unwrap(),
-        "You partitioned the network into {S1, S2} and {S3, S4, S5}."
+        "The network splits into {S1, S2} and {S3, S4, S5}."
     );
     assert!(cut(&run, 1, 3) && cut(&run, 3, 1) && !cut(&run, 1, 2) && !cut(&run, 3, 5));
-    assert!(answer(&mut run, "heal").unwrap() == "You restored all links.");
+    assert!(answer(&mut run, "heal").unwrap() == "The network heals: all links work again.");
     assert!(!run.world().network().any_cut());
     assert_eq!(answer(&mut run, "heal").unwrap_err(), "Nothing to do: that is already the case.");
     assert_eq!(
         answer(&mut run, "partition s1,s4").unwrap(),
-        "You partitioned the network into {S1, S4} and {S2, S3, S5}.",
+        "The network splits into {S1, S4} and {S2, S3, S5}.",
         "a single group stands against the others"
     );
     answer(&mut run, "heal").unwrap();
@@ -289,7 +289,7 @@ fn a_timeout_starts_an_election() {
     let leader = leader(&run).unwrap();
     let other = run.world().ids().find(|&id| id != leader).unwrap();
     let text = answer(&mut run, &format!("timeout {other}")).unwrap();
-    assert!(text.contains("It becomes a candidate in term"), "{text}");
+    assert!(text.starts_with(&format!("{other} times out early and becomes a candidate in term")), "{text}");
     assert_eq!(role(&run, other), RoleName::Candidate);
     let why = answer(&mut run, &format!("timeout {leader}")).unwrap_err();
     assert!(why.contains("leaders have none"), "{why}");
@@ -439,6 +439,10 @@ fn the_box_and_the_console_speak_one_language_for_clients() {
         ("x=1", put("x", "1")),
         (" x = a b ", put("x", "a b")),
         ("put x 1", put("x", "1")),
+        ("set x = 1", put("x", "1")),
+        ("UPDATE status=active", put("status", "active")),
+        ("update heartbeat = 5", put("heartbeat", "5")),
+        ("update=1", put("update", "1")),
         ("x?", Op::Get { key: own("x") }),
         ("get x", Op::Get { key: own("x") }),
         ("delete x", Op::Delete { key: own("x") }),
@@ -449,10 +453,15 @@ fn the_box_and_the_console_speak_one_language_for_clients() {
         assert_eq!(parse(line), Ok(Command::Ask(op.clone(), None, None)), "{line}");
         assert_eq!(request(line), Ok((op, None, None)), "{line}");
     }
+    for line in ["hello", "x", "dog", "cats", "a b c", "buy  milk", "UPDATE users SET a=1", "你好"] {
+        assert_eq!(request(line), Ok((Op::Submit { text: own(line) }, None, None)), "{line}");
+        assert!(parse(line).is_err(), "the console replicates no unknown command: {line}");
+    }
+    assert_eq!(request("status = active"), Ok((put("status", "active"), None, None)));
     let refused = [
-        ("UPDATE s", "‘UPDATE s’ was not sent, because it is not a request. Did you mean ‘UPDATE=s’?"),
-        ("x", "‘x’ was not sent, because it is not a request. Did you mean ‘x?’?"),
-        ("a b c", "‘a b c’ was not sent, because it is not a request. ‘x=1’ writes"),
+        ("stauts", "‘stauts’ was not sent. Did you mean ‘status’?"),
+        ("gte x", "‘gte x’ was not sent. Did you mean ‘get x’?"),
+        ("heartbeat = 20", "Did you mean ‘option heartbeat 20’?"),
         ("kill S1", "‘kill S1’ is a command for the console, not a request from a client."),
         ("put x", "Usage: put KEY VALUE"),
         ("\"open", "A closing quote is missing"),

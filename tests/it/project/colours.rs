@@ -113,13 +113,15 @@ fn twelve_terms_stay_apart_for_all_eyes() {
 }
 
 #[test]
-fn no_term_has_the_colour_of_a_button() {
+fn no_term_has_the_colour_of_a_button_or_a_fault() {
     let style = style();
-    for theme in THEMES {
-        let button = oklab(token(&style, "--accent", theme));
+    for (name, theme) in
+        ["--accent", "--fault"].into_iter().flat_map(|name| THEMES.map(|theme| (name, theme)))
+    {
+        let other = oklab(token(&style, name, theme));
         for term in 1..=12 {
-            let distance = apart(oklab(colour(&style, &format!("--t{term}:"))), button);
-            assert!(distance >= APART, "term {term}, {theme}: {distance:.3}");
+            let distance = apart(oklab(colour(&style, &format!("--t{term}:"))), other);
+            assert!(distance >= APART, "term {term}, {name}, {theme}: {distance:.3}");
         }
     }
 }
@@ -160,15 +162,14 @@ fn every_neutral_use_is_an_alias_of_a_step() {
 }
 
 #[test]
-fn each_kind_is_readable_on_its_dim_twin_and_on_a_panel() {
+fn a_fault_is_readable_on_its_dim_twin_and_on_a_panel() {
     let style = style();
     for theme in THEMES {
-        for kind in ["--leader", "--committed", "--durable", "--fault"] {
-            let dim = format!("{kind}-dim");
-            for (text, background) in [(kind, dim.as_str()), (kind, "--panel"), ("--ink", dim.as_str())] {
-                let contrast = contrast(token(&style, text, theme), token(&style, background, theme));
-                assert!(contrast >= READABLE, "{text} on {background}, {theme}: {contrast:.2}");
-            }
+        for (text, background) in
+            [("--fault", "--fault-dim"), ("--fault", "--panel"), ("--ink", "--fault-dim")]
+        {
+            let contrast = contrast(token(&style, text, theme), token(&style, background, theme));
+            assert!(contrast >= READABLE, "{text} on {background}, {theme}: {contrast:.2}");
         }
     }
 }

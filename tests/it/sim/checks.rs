@@ -543,8 +543,8 @@ fn asked_twice(sessions: bool) -> Run {
 fn a_command_that_takes_effect_twice_is_named_with_both_entries() {
     let expected = "
         {S1} index 4: C1's command 2 took effect twice on S1: at index 3 and again at index 4.
-        entry 3: term 2, x++
-        entry 4: term 2, x++
+        entry 3: term 2, ‘increment x’
+        entry 4: term 2, ‘increment x’
         → S1 commits 3, applies 3
         → S1 commits 4, applies 4";
     says(&shipped("sessions"), Property::AtMostOnce, expected);

@@ -127,14 +127,14 @@ fn a_failure_names_what_fits_nowhere_and_what_is_in_its_way() {
     assert_eq!(found.operations, history("1 x put 1 2000 3500; 2 x get _ 4000 5250").0);
     assert_eq!(
         found.sentence,
-        "C2's x? (called at 4,000 µs, returned ‘(nothing)’ at 5,250 µs) does not fit anywhere among the operations on ‘x’. \
-         In the longest valid order, C1's x←1 (called at 2,000 µs, returned ‘OK’ at 3,500 µs) leaves ‘1’."
+        "C2's ‘get x’ (called at 4,000 µs, returned nothing at 5,250 µs) does not fit anywhere among the operations on ‘x’. \
+         In the longest valid order, C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 3,500 µs) leaves ‘1’."
     );
     let found = failure("2 x get 1 4000 5000");
     assert_eq!(found.operations.len(), 1);
     assert_eq!(
         found.sentence,
-        "C2's x? (called at 4,000 µs, returned ‘1’ at 5,000 µs) does not fit anywhere among the operations on ‘x’. No order \
+        "C2's ‘get x’ (called at 4,000 µs, returned ‘1’ at 5,000 µs) does not fit anywhere among the operations on ‘x’. No order \
          of the operations that began before its return produces ‘1’."
     );
     let found = failure("2 x incr 4000 5000 2");

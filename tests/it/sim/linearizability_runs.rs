@@ -112,8 +112,8 @@ fn a_stale_read_breaks_the_promise_and_the_violation_names_what_was_overlooked()
     let values: Vec<String> =
         violation.values.iter().map(|fact| format!("{}: {}", fact.label, fact.text)).collect();
     assert_eq!(values.len(), 2, "{values:?}");
-    assert_eq!(values[0], "reply to C1's x?: (nothing)");
-    assert!(values[1].starts_with("possible value of x: ‘1’ after C1's x←1 (sent at "), "{values:?}");
+    assert_eq!(values[0], "reply to C1's ‘get x’: (nothing)");
+    assert!(values[1].starts_with("possible value of x: ‘1’ after C1's x = 1 (sent at "), "{values:?}");
     // When the write was asked for, when the read was, and when it was answered.
     let [wrote, asked, answered] = violation.events[..] else { panic!("{:?}", violation.events) };
     assert!(wrote < asked && asked < answered && answered == violation.event);

@@ -178,7 +178,7 @@ fn the_event_says_which_links_are_left_and_the_tape_knows_the_cuts() {
     let event = run.event(id).unwrap();
     let told = sentence(event, Scene::of(run)).to_string();
     assert!(
-        told.starts_with("You cut links in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3"),
+        told.starts_with("Links are cut in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3"),
         "{told}"
     );
     assert_eq!(event.cuts.as_deref(), Some(run.world().network().cuts()));

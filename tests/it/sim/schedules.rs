@@ -190,12 +190,12 @@ fn each_thing_that_is_set_and_done_is_said_in_words() {
     );
     assert_eq!(
         say(every(Fault::Crash, 0, None)),
-        "You ended the schedule ‘crash’. Faults already in progress last as long as planned."
+        "The schedule ‘crash’ ends. Faults already in progress last as long as planned."
     );
     run.run_until(260_000);
     let event = run.events().iter().find(|event| event.is_scheduled()).unwrap();
     let told = sentence(event, Scene::of(&run)).to_string();
-    assert!(told.starts_with("A schedule cut links in the pattern ‘one way’"), "{told}");
+    assert!(told.starts_with("A schedule cuts links in the pattern ‘one way’"), "{told}");
 }
 
 #[test]

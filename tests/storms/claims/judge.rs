@@ -3,9 +3,11 @@
 use super::witness::{Past, counted};
 use std::collections::BTreeMap;
 use wavetank::explain::{Because, Claim, Fate, Written};
+use wavetank::i18n::{Arg, Said};
+use wavetank::kv::{Command, Op};
 use wavetank::raft::{
-    AppendOutcome, Body, Configuration, Index, Message, Node, ReadMode, RoleName, Rule, ServerId, ServerSet,
-    Term, Timer,
+    AppendOutcome, Body, Configuration, Index, Message, Node, Payload, ReadMode, RoleName, Rule, ServerId,
+    ServerSet, Term, Timer,
 };
 use wavetank::sim::{Action, Content, Endpoint, Event, Server, What, World};
 
@@ -198,6 +200,31 @@ pub fn judge(moment: &Moment, claim: &Claim) -> Verdict {
             so(moment.was(server)?.up != up && moment.now(server)?.up == up, || "it is not".into())
         }
     }
+}
+
+/// Commands that a sentence gives for entries, and that the server's log did not hold there before the event.
+pub fn wrong_commands(moment: &Moment, said: &Said) -> Vec<String> {
+    let arg = |wanted: &str| said.args().iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
+    if !["event-command-at", "event-discards-command"].contains(&said.name()) {
+        let inner = said.args().iter().flat_map(|(_, arg)| match arg {
+            Arg::All(all) => all.as_slice(),
+            one => std::slice::from_ref(one),
+        });
+        let inner = inner.filter_map(|arg| if let Arg::Said(said) = arg { Some(said) } else { None });
+        return inner.flat_map(|said| wrong_commands(moment, said)).collect();
+    }
+    let index = Index(arg("index").unwrap().to_string().replace(',', "").parse().unwrap());
+    let entry = moment.before[&moment.event.server.unwrap()].node.log().get(index);
+    let is_right = entry.is_some_and(|entry| {
+        let Payload::Command(bytes) = &entry.payload else { return false };
+        let typed: String = match Command::decode(bytes).unwrap().op {
+            Op::Register { .. } => "a request for a session".into(),
+            op => op.as_typed().chars().take(40).collect(),
+        };
+        arg("command").unwrap().to_string().contains(&typed)
+            && arg("term").is_none_or(|term| *term == entry.term.into())
+    });
+    if is_right { Vec::new() } else { vec![format!("entry {index} was {entry:?}")] }
 }
 
 /// The words name whom and what the claim is about.

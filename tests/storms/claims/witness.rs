@@ -1,6 +1,6 @@
 //! Watches a world: keeps the servers as they were before each event, and asks the judge about every claim.
 
-use super::judge::{Moment, judge, lacks};
+use super::judge::{Moment, judge, lacks, wrong_commands};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use wavetank::check::{Checker, Property, Violation};
@@ -87,7 +87,7 @@ impl Watch for Witness {
             .claims
             .iter()
             .filter_map(|claim| judge(&moment, claim).err().map(|why| format!("{claim:?}: {why}")));
-        let found = found.chain(lacks(&moment, &said.claims));
+        let found = found.chain(lacks(&moment, &said.claims)).chain(wrong_commands(&moment, &said.text));
         let skipped = is_routine(&event) && matters(&said);
         let found = found.chain(skipped.then(|| "it matters, but is skipped as routine".into()));
         let found: Vec<String> =

@@ -9,7 +9,7 @@ use super::kind::Kind;
 use super::phrases::{By, deed, links, option_value, percent};
 use super::roles::role_change;
 use super::scene::Scene;
-use super::words::{members, request, span};
+use super::words::{command, members, span};
 use crate::i18n::{Arg, Said, all, say};
 use crate::kv::Op;
 use crate::raft::{Change, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
@@ -18,7 +18,7 @@ use crate::sim::{Action, Brief, ClientId, Event, Fault, LinkPreset, Options, Ref
 
 /// Somebody has acted, or tried to; or a schedule has.
 pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, scene: Scene) -> Draft {
-    let by = if event.is_scheduled() { "schedule" } else { "you" };
+    let by = if event.is_scheduled() { "schedule" } else { "done" };
     if let Some(why) = refused {
         let why_not = why.to_string();
         let text = match action {
@@ -181,11 +181,11 @@ fn submitted(
     mode: Option<ReadMode>,
 ) -> Draft {
     let mode = mode.filter(|_| matches!(op, Op::Get { .. })).unwrap_or_default();
-    let request = request(op, mode);
+    let command = command(op, mode);
     let text = match (event.sent.first(), to) {
-        (Some(name), _) => say!("deed-submitted", client, server = name.to, request),
-        (None, Some(server)) => say!("deed-submitted-later-to", client, server, request),
-        (None, None) => say!("deed-submitted-later", client, request),
+        (Some(name), _) => say!("deed-submitted", client, server = name.to, command),
+        (None, Some(server)) => say!("deed-submitted-later-to", client, server, command),
+        (None, None) => say!("deed-submitted-later", client, command),
     };
     draft(Kind::Client, if mode == ReadMode::Log { &["§8"] } else { &["D6.4"] }, text)
 }
@@ -275,7 +275,7 @@ fn to_server(done: Draft, event: &Event, action: &Action) -> Draft {
         Action::Crash { server } => crashed(done, *server, before, after),
         Action::Restart { server } => {
             let mut done = done
-                .and(say!("deed-restarted", state = found(*server, after), commit = after.commit))
+                .and(say!("deed-restarted", state = found(*server, after)))
                 .claim([Claim::Up { server: *server, up: true }]);
             if refused(event, Rule::ChecksumEndsLog).is_some() {
                 done = done.and(say!("deed-torn-removed"));
@@ -301,7 +301,13 @@ fn crashed(done: Draft, server: ServerId, before: Brief, after: Brief) -> Draft 
         }]);
     }
     let vote_is_lost = (before.term, before.voted_for) != (after.term, after.voted_for);
-    done.and(if vote_is_lost { say!("deed-lost-vote") } else { say!("deed-lost-memory") })
+    if vote_is_lost {
+        done.and(say!("deed-lost-vote"))
+    } else if before.role == RoleName::Leader {
+        done.and(say!("deed-led", term = before.term))
+    } else {
+        done
+    }
 }
 
 /// A server has lost its disk.

@@ -1,13 +1,14 @@
 //! AppendEntries in words, and its answers (§5.3).
 
 use super::claim::{Claim, Fate};
-use super::draft::{Draft, bare, does, draft, replies_later};
+use super::draft::{Draft, bare, does, draft};
 use super::guards::{of, refused};
 use super::kind::Kind;
 use super::roles::{gives_up, role_change};
-use super::scene::change_of;
+use super::scene::{Scene, change_of};
 use super::terms::{leads_itself, only_a_term, stale_reply};
 use super::words::entries;
+use super::written::command_before;
 use crate::i18n::{Said, say};
 use crate::raft::{
     AppendOutcome, Body, ConflictHint, Guard, Index, Message, RoleName, Rule, ServerId, Term, Value,
@@ -17,7 +18,7 @@ use crate::sim::Event;
 /// The request's name.
 const REQUEST: &str = "AppendEntries";
 
-pub(super) fn came(event: &Event, said: &Message, prev: Index, last: Index) -> Draft {
+pub(super) fn came(event: &Event, said: &Message, prev: Index, last: Index, scene: Scene) -> Draft {
     let (_, after) = change_of(event);
     let (to, from) = (said.to, said.from);
     if let Some(guard) = refused(event, Rule::RefuseStaleAppend) {
@@ -36,7 +37,7 @@ pub(super) fn came(event: &Event, said: &Message, prev: Index, last: Index) -> D
             let refusal = Claim::Append { follower: to, leader: from, accepted: false };
             draft(Kind::Replication, &["§5.3"], text).at(prev).claim([refusal]).claim(role_change(event))
         }
-        None => taken(event, said, prev, last),
+        None => taken(event, said, prev, last, scene),
     }
 }
 
@@ -55,7 +56,7 @@ fn term_of(value: Value) -> Term {
     if let Value::EntryTerm(Some(term)) = value { term } else { Term(0) }
 }
 
-fn taken(event: &Event, said: &Message, prev: Index, last: Index) -> Draft {
+fn taken(event: &Event, said: &Message, prev: Index, last: Index, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
     let (to, from) = (said.to, said.from);
     let rises = after.commit > before.commit;
@@ -63,36 +64,48 @@ fn taken(event: &Event, said: &Message, prev: Index, last: Index) -> Draft {
     if rises {
         claims.push(Claim::Commit { server: to, from: before.commit, to: after.commit });
     }
-    let mut parts: Vec<Said> = claims.iter().filter_map(part).collect();
+    // A loss of entries is bigger news than a change of role.
+    let loses = matches!(claims.first(), Some(Claim::Entries { fate: Fate::Deleted | Fate::Cut, .. }));
+    let mut parts: Vec<Said> =
+        claims.iter().filter_map(|claim| part(event, claim, from, scene, loses)).collect();
     let kind = if rises && last == prev { Kind::Commit } else { Kind::Replication };
     let section = if parts.is_empty() {
         claims.push(Claim::ElectionTimer { server: to });
-        parts.push(say!("event-resets-timer"));
+        parts.push(say!("event-hears-leader", from, new = before.role != after.role));
         "§5.2"
     } else {
         "§5.3"
     };
-    let receives = say!("event-receives-append", from, heartbeat = last == prev);
-    let clauses = [receives].into_iter().chain(gives_up(event)).chain(parts).chain(replies_later(event));
+    if let Some(gives_up) = gives_up(event) {
+        parts.insert(if loses { parts.len() } else { 0 }, gives_up);
+    }
     claims.push(Claim::Append { follower: to, leader: from, accepted: true });
-    let draft =
-        draft(kind, &[section], does(to, clauses)).claim(claims).claim(role_change(event)).waits(event);
+    let draft = draft(kind, &[section], does(to, parts)).claim(claims).claim(role_change(event)).waits(event);
     if last > prev || rises { draft.at(last.max(after.commit)) } else { draft }
 }
 
 /// The clause for what became of entries, or of commitIndex.
-fn part(claim: &Claim) -> Option<Said> {
+fn part(event: &Event, claim: &Claim, leader: ServerId, scene: Scene, loses: bool) -> Option<Said> {
     Some(match *claim {
-        Claim::Commit { from, to, .. } => say!("event-advances-commit", from, to),
+        Claim::Commit { from, to, .. } => {
+            say!("event-learns-commit", leader, entries = entries(from.next(), to), one = from.next() == to)
+        }
+        Claim::Entries { from, to, fate: Fate::Deleted, .. }
+            if from == to
+                && let Some((term, command)) = command_before(event, from, scene) =>
+        {
+            say!("event-discards-command", command, term, index = from)
+        }
         Claim::Entries { from, to, fate, .. } => {
             let fate = match fate {
+                Fate::Stored if loses => "replacing",
                 Fate::Stored => "stored",
                 Fate::Deleted => "deleted",
                 Fate::Cut => "cut",
                 Fate::Present | Fate::Lost => "present",
                 Fate::Kept => "kept",
             };
-            say!("event-entries", entries = entries(from, to), fate)
+            say!("event-entries", entries = entries(from, to), fate, leader)
         }
         _ => return None,
     })

@@ -7,7 +7,7 @@ use super::kind::Kind;
 use super::roles::role_change;
 use super::scene::{Scene, change_of};
 use super::terms::only_a_term;
-use super::words::{request, short};
+use super::words::{command, request, result};
 use crate::i18n::{Said, say};
 use crate::kv::{Op, Output};
 use crate::raft::{Index, Message, ReadMode, RoleName, Rule, ServerSet, Term};
@@ -46,9 +46,9 @@ fn step_of(event: &Event) -> Option<ClientId> {
 /// A request has reached a server.
 pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) -> Draft {
     let (client, server) = (name.from, name.to);
-    let request = request(op, mode);
+    let (request, command) = (request(op, mode), command(op, mode));
     let Some(change) = &event.change else {
-        return draft(Kind::Client, &["§8"], say!("deed-submitted", client, server, request));
+        return draft(Kind::Client, &["§8"], say!("deed-submitted", client, server, command));
     };
     let now = *change.after;
     if mode == ReadMode::Local && matches!(op, Op::Get { .. }) {
@@ -56,7 +56,7 @@ pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) ->
         return draft(Kind::Client, &["D6.4"], text);
     }
     if now.role == RoleName::Leader {
-        return by_leader(event, name, request, mode, *change.before, now);
+        return by_leader(event, name, op, mode, *change.before, now);
     }
     let text = match now.leader {
         Some(leader)
@@ -71,8 +71,8 @@ pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) ->
                 leader
             )
         }
-        Some(leader) => say!("deed-redirects", server, client, leader, request),
-        None => say!("deed-turns-away", server, client, request),
+        Some(leader) => say!("deed-redirects", server, client, leader, command),
+        None => say!("deed-turns-away", server, client, command),
     };
     draft(Kind::Client, &["§8"], text)
 }
@@ -82,15 +82,9 @@ fn asks(event: &Event, to: Endpoint) -> bool {
     event.sent.iter().any(|sent| sent.to == to)
 }
 
-fn by_leader(
-    event: &Event,
-    name: PacketName,
-    request: Said,
-    mode: ReadMode,
-    before: Brief,
-    now: Brief,
-) -> Draft {
+fn by_leader(event: &Event, name: PacketName, op: &Op, mode: ReadMode, before: Brief, now: Brief) -> Draft {
     let (client, server) = (name.from, name.to);
+    let (request, command) = (request(op, mode), command(op, mode));
     if mode != ReadMode::Log {
         return read(event, name, request, mode, now);
     }
@@ -102,7 +96,7 @@ fn by_leader(
     }
     let (index, to) = (now.last_index, sent_to(event));
     let sent = !to.is_empty();
-    let text = say!("deed-appended", sent, server, client, request, index, term = now.term, to);
+    let text = say!("deed-appended", sent, server, command, index, to);
     draft(Kind::Client, &["§5.3"], text).at(index).claim(appended(event, index))
 }
 
@@ -206,8 +200,13 @@ fn last_answer(server: Endpoint, finished: &Finished, ended: bool) -> Draft {
         let text = say!("deed-answered-last", server, client);
         return draft(Kind::Client, &["§8"], text).and(known(finished));
     };
-    let (request, output) = (request(&finished.op, ReadMode::Log), short(&output.to_string()));
-    draft(Kind::Client, &["§8"], say!("deed-answered", server, client, request, output))
+    let how = match output {
+        Output::Done => "done",
+        Output::Value(None) => "nothing",
+        _ => "other",
+    };
+    let (command, output) = (command(&finished.op, ReadMode::Log), result(output));
+    draft(Kind::Client, &["§8"], say!("deed-answered", how, server, client, command, output))
 }
 
 /// Whom a client has asked last, if it waits for an answer still.
@@ -229,22 +228,22 @@ fn claim_of_request(event: &Event, again: bool) -> Option<Claim> {
 /// What a client knows of a request that is over.
 fn known(finished: &Finished) -> Said {
     let (outcome, output) = match &finished.outcome {
-        Outcome::Done(output) => ("done", short(&output.to_string())),
+        Outcome::Done(output) => ("done", result(output)),
         Outcome::Failed => ("failed", String::new()),
         Outcome::Unknown => ("unknown", String::new()),
     };
-    let request = request(&finished.op, ReadMode::Log);
-    say!("deed-outcome", outcome, client = finished.client, request, output)
+    let command = command(&finished.op, ReadMode::Log);
+    say!("deed-outcome", outcome, client = finished.client, command, output)
 }
 
 /// A client has waited long enough.
-pub(super) fn woke(event: &Event, client: ClientId, serial: u32, timed_out: bool) -> Draft {
+pub(super) fn woke(event: &Event, client: ClientId, timed_out: bool) -> Draft {
     if let Some(finished) = &event.finished {
         return draft(Kind::Client, &["§8"], known(finished));
     }
     // A client that does not give up asks again.
     let Some(name) = event.sent.first() else { return bare(Kind::Client, "§8") };
-    let text = say!("deed-woke-asks", timed_out, client, serial, server = name.to);
+    let text = say!("deed-woke-asks", timed_out, client, server = name.to);
     draft(Kind::Client, &["§8"], text).claim(claim_of_request(event, true))
 }
 

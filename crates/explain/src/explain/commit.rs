@@ -7,6 +7,7 @@ use super::kind::Kind;
 use super::quorums::{self, share};
 use super::scene::{Scene, change_of};
 use super::words::entries;
+use super::written::command_before;
 use crate::i18n::say;
 use crate::raft::{RoleName, Rule, ServerId, Value, quorum};
 use crate::sim::Event;
@@ -29,8 +30,12 @@ pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft 
         let text = say!("event-commits-early", leader, entries);
         return draft(Kind::Commit, &["§5.3", "§5.4.2"], text).at(index).claim([rise]);
     }
-    let quorums::Copies { on, complete } = quorums::acknowledged(scene, event, leader, index);
-    let entries = entries(before.commit.next(), index);
+    let quorums::Copies { on, complete, assumed } = quorums::acknowledged(scene, event, leader, index);
+    let single = before.commit.next() == index;
+    let entries = match single.then(|| command_before(event, index, scene)).flatten() {
+        Some((_, command)) => say!("event-command-at", command, index),
+        None => entries(before.commit.next(), index),
+    };
     let off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
     let mut counted = configuration.all_voters();
     if off(Rule::LearnersNotCounted) {
@@ -43,7 +48,7 @@ pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft 
     let majority = quorum::is_quorum(&configuration, on);
     // What counts is what the leader believes: with a rule off, a copy need not be there.
     let text = if complete || majority {
-        say!("event-commits", leader, entries, on, share = share(&configuration, on), majority)
+        say!("event-commits", leader, entries, on, share = share(&configuration, on), majority, assumed)
     } else {
         say!("event-commits-somehow", leader, entries)
     };

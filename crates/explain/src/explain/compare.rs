@@ -1,6 +1,6 @@
 //! What differs at the ends of two runs, in words.
 
-use super::words::{request, short};
+use super::words::{request, result, short};
 use crate::i18n::{Arg, Said, say};
 use crate::raft::{ReadMode, RoleName, ServerId, Term};
 use crate::sim::{Outcome, notation};
@@ -84,7 +84,7 @@ fn knows(knows: &Knows) -> Said {
     let (state, output) = match knows {
         Knows::NotAsked => ("notSent", String::new()),
         Knows::Waits => ("waiting", String::new()),
-        Knows::Over(Outcome::Done(output)) => ("done", short(&output.to_string())),
+        Knows::Over(Outcome::Done(output)) => ("done", result(output)),
         Knows::Over(Outcome::Failed) => ("failed", String::new()),
         Knows::Over(Outcome::Unknown) => ("unknown", String::new()),
     };

@@ -14,6 +14,11 @@ use crate::i18n::{Arg, Said, all, say};
 use crate::raft::{Body, Message, RoleName, Rule, ServerId, TimerRange, Token};
 use crate::sim::{Action, Brief, Change, Content, Event, EventId, What, vote_refused};
 
+/// A write that takes this long is worth a mention, in microseconds.
+const SLOW_US: u64 = 10_000;
+/// The most events that are searched for a sign of a disk's speed.
+const LOOKED_AT_MAX: usize = 2000;
+
 pub(super) fn synced(event: &Event, scene: Scene) -> Draft {
     let Some(server) = event.server.filter(|_| event.change.is_some()) else {
         return bare(Kind::Disk, "§5.1");
@@ -26,8 +31,8 @@ pub(super) fn synced(event: &Event, scene: Scene) -> Draft {
     if after.role == RoleName::Leader && before.role == RoleName::Candidate {
         let (won, claim) = votes::won(event, scene, server);
         let what = say!("event-write-own-vote", term = after.term);
-        return draft(Kind::Election, &["§5.2"], say!("event-written", server, what, lies))
-            .and(won)
+        return draft(Kind::Election, &["§5.2"], won)
+            .and(say!("event-written", server, what, lies))
             .claim(claim)
             .claim(role_change(event));
     }
@@ -60,6 +65,27 @@ pub(super) fn disk_of(scene: Scene, before: EventId, id: ServerId) -> Option<(bo
         }
         _ => None,
     })
+}
+
+/// Whether the disk of the event's server is slow or stalled, judged by the last thing that happened to it.
+pub(super) fn is_slow(event: &Event, scene: Scene) -> bool {
+    let sign = |other: &Event| match &other.what {
+        What::Acted { action: Action::SetDisk { server, fsync, .. }, refused: None }
+            if event.server == Some(*server) =>
+        {
+            Some(fsync.is_some_and(|range| range.max_us >= SLOW_US))
+        }
+        What::Acted { action: Action::StallDisk { server, for_us }, refused: None }
+            if event.server == Some(*server) =>
+        {
+            (other.at_us.saturating_add(*for_us) > event.at_us).then_some(true)
+        }
+        What::Synced { .. } if other.server == event.server => {
+            asked_by(other, scene).map(|(cause, _)| other.at_us - cause.at_us >= SLOW_US)
+        }
+        _ => None,
+    };
+    scene.before(event.id).take(LOOKED_AT_MAX).find_map(sign) == Some(true)
 }
 
 /// What was written, by the event that asked for it.

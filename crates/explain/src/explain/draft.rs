@@ -2,7 +2,7 @@
 
 use super::claim::Claim;
 use super::kind::Kind;
-use crate::i18n::{self, Said, say};
+use crate::i18n::{Said, all, say};
 use crate::raft::{Index, ServerId};
 use crate::sim::Event;
 
@@ -55,14 +55,11 @@ pub(super) fn more(first: Said, next: Said) -> Said {
     say!("event-more", first, next)
 }
 
-/// "S1 does this, does that and does a third thing"; each is a clause without a subject.
+/// "S1 does this. It does that": a sentence for each clause, the most important first.
 pub(super) fn does(server: ServerId, clauses: impl IntoIterator<Item = Said>) -> Said {
-    say!("event-does", server, does = i18n::clauses(clauses))
-}
-
-/// The clause for an answer that waits for the disk, where one does.
-pub(super) fn replies_later(event: &Event) -> Option<Said> {
-    (event.waiting > 0).then(|| say!("event-replies-later"))
+    let mut clauses = clauses.into_iter();
+    let first = say!("event-does", server, does = all(clauses.next()));
+    clauses.fold(first, |text, does| more(text, say!("event-does-too", does)))
 }
 
 /// For what never happens, but could be written into a trace.

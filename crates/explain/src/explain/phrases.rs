@@ -2,7 +2,7 @@
 
 use super::draft::{Draft, draft};
 use super::kind::Kind;
-use super::words::{entries, members, request, rules_off, span};
+use super::words::{command, entries, members, request, rules_off, span};
 use crate::i18n::{Arg, Said, all, say};
 use crate::raft::{
     Body, Change, Configuration, Entries, Index, Message, ReadMode, Rules, ServerId, ServerSet, Timer,
@@ -23,7 +23,7 @@ pub(super) fn links(cuts: &Cuts, servers: u8) -> Vec<String> {
     links.collect()
 }
 
-/// The subject of a deed, by which messages select: a person, a schedule, or a request that is quoted.
+/// The subject of a deed, by which messages select: "done", "schedule", or "ask" for a request that is quoted.
 pub(super) type By = &'static str;
 
 /// An action as one would ask for it: "crash S1".
@@ -32,7 +32,7 @@ pub fn phrase(action: &Action) -> String {
     deed(action, "ask").into()
 }
 
-/// A deed in a sentence: "You crashed S1".
+/// A deed in a sentence: "S1 crashes". It names no actor, since a person, a lesson and a recording act alike.
 pub(super) fn deed(action: &Action, by: By) -> Said {
     match action {
         Action::Crash { server } => say!("deed-crash", by, server = *server),
@@ -67,7 +67,9 @@ pub(super) fn deed(action: &Action, by: By) -> Said {
             say!("deed-fire", by, server = *server, timer)
         }
         Action::Propose { server, op } => {
-            say!("deed-propose", by, server = *server, request = request(op, ReadMode::Log))
+            let command =
+                if op.is_placeholder() { say!("deed-some-command") } else { command(op, ReadMode::Log) };
+            say!("deed-propose", by, server = *server, command)
         }
         Action::Submit { op, mode, .. } => {
             say!("deed-submit", request = request(op, mode.unwrap_or_default()))

@@ -142,10 +142,12 @@ pub(super) struct Copies {
     pub(super) on: ServerSet,
     /// Whether everything since it leads, or has the entry, is still known.
     pub(super) complete: bool,
+    /// Whether a rule was off, so that the leader may count what nobody has confirmed.
+    pub(super) assumed: bool,
 }
 
 pub(super) fn acknowledged(scene: Scene, event: &Event, leader: ServerId, index: Index) -> Copies {
-    let mut copies = Copies { on: ServerSet::EMPTY, complete: false };
+    let mut copies = Copies { on: ServerSet::EMPTY, complete: false, assumed: false };
     let in_memory = guards::of(event, Rule::LeaderCountsSelfWhenDurable).is_some_and(Guard::broken);
     if in_memory {
         copies.on.insert(leader);
@@ -154,6 +156,7 @@ pub(super) fn acknowledged(scene: Scene, event: &Event, leader: ServerId, index:
         if after.durable_index >= index {
             copies.on.insert(leader);
         }
+        copies.assumed |= event.guards.iter().any(|guard| !guard.on);
         copies.on = copies.on.or(stored(event, index).into_iter().collect());
         // Before the leader had the entry, or led, nobody can have acknowledged it.
         if before.role != RoleName::Leader || before.last_index < index {

@@ -56,8 +56,8 @@ pub(super) fn gives_up(event: &Event) -> Option<Said> {
     let Some(Claim::Role { role: RoleName::Follower, because, .. }) = role_change(event) else { return None };
     let (before, after) = event.change.as_ref().map(|change| (*change.before, *change.after))?;
     let does = match before.role {
-        RoleName::Leader => say!("event-steps-down", term = before.term),
-        RoleName::Candidate => say!("event-abandons-candidacy", term = before.term),
+        RoleName::Leader => say!("event-steps-down"),
+        RoleName::Candidate => say!("event-abandons-candidacy"),
         _ => say!("event-abandons-pre-vote"),
     };
     Some(match because {

@@ -85,7 +85,7 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
         What::Dropped { message, content, reason } => phrases::dropped(*message, content, *reason),
         What::Queued { message, content } => phrases::queued(*message, content),
         What::Synced { .. } => disk::synced(event, scene),
-        What::Woke { client, serial, timed_out } => client::woke(event, *client, *serial, *timed_out),
+        What::Woke { client, timed_out, .. } => client::woke(event, *client, *timed_out),
         What::Ticked { client } => client::ticked(event, *client),
     };
     side_effects::add(&mut draft, event, scene);
@@ -132,7 +132,7 @@ fn delivered(event: &Event, said: &Message, scene: Scene) -> Draft {
         Body::ReadIndexReply { asked, index, .. } => client::index_came(event, said, *asked, *index),
         Body::AppendEntries { prev_index, entries, .. } => {
             let last = Index(prev_index.0 + entries.len() as u64);
-            append::came(event, said, *prev_index, last)
+            append::came(event, said, *prev_index, last, scene)
         }
         Body::InstallSnapshot { .. } => snapshots::came(event, said),
         Body::AppendEntriesReply { .. } | Body::InstallSnapshotReply { .. } if commit::commits(event) => {

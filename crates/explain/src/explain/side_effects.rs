@@ -2,6 +2,7 @@
 //! or are committed, reads that are answered, commands that come twice, leadership that is handed over.
 
 use super::claim::{Because, Claim};
+use super::disk::is_slow;
 use super::draft::{Draft, more};
 use super::guards::{of, passed, refused};
 use super::quorums::{commits_configuration, reply};
@@ -29,6 +30,9 @@ pub(super) fn add(draft: &mut Draft, event: &Event, scene: Scene) {
     }
     if !matches!(&event.what, What::Delivered { content: Content::Request { .. }, .. }) {
         answers(draft, event, scene, server, (before, after));
+    }
+    if draft.claims.contains(&Claim::Waits { server }) && is_slow(event, scene) {
+        draft.say("D3.8", say!("event-waits-for-disk", server), []);
     }
     if let Some(guard) = refused(event, Rule::Sessions) {
         draft.say("D6.3", in_session(guard), []);

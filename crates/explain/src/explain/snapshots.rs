@@ -2,7 +2,7 @@
 
 use super::append::{asks_again, leads_no_more, stale_refusal};
 use super::claim::Claim;
-use super::draft::{Draft, bare, does, draft, replies_later};
+use super::draft::{Draft, bare, does, draft};
 use super::guards::{of, refused};
 use super::kind::Kind;
 use super::roles::{gives_up, role_change};
@@ -45,7 +45,7 @@ pub(super) fn came(event: &Event, said: &Message) -> Draft {
         let piece = say!("event-receives-piece", from, upto, first_byte, last_byte = Arg::Number(last_byte));
         (piece, say!("event-asks-for-rest"))
     };
-    let clauses = [first].into_iter().chain(gives_up(event)).chain([then]).chain(replies_later(event));
+    let clauses = gives_up(event).into_iter().chain([first, then]);
     draft(Kind::Replication, &["§7"], does(to, clauses))
         .claim(claim)
         .claim(role_change(event))

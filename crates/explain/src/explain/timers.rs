@@ -56,12 +56,13 @@ fn round(event: &Event, leader: ServerId) -> Draft {
 
 fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
     let (before, now) = change_of(event);
-    let role = match before.role {
-        RoleName::Candidate => "candidate",
-        RoleName::PreCandidate => "pre-candidate",
-        _ => "other",
-    };
-    let expired = say!("event-election-timeout", server, role, term = before.term, manual = is_manual(event));
+    let manual = is_manual(event);
+    if now.term > before.term {
+        let again = before.role == RoleName::Candidate;
+        let text = say!("event-starts-election", server, term = now.term, manual, again);
+        return draft(Kind::Election, &["§5.2"], text).starts_election(event, scene);
+    }
+    let expired = say!("event-election-timeout", server, manual);
     let draft = |sections| draft(Kind::Election, sections, expired);
     if refused(event, Rule::Stickiness).is_some() {
         return draft(&["D6.4.1"]).and(say!("event-keeps-waiting", heard = heard_leader(event, scene)));
@@ -71,9 +72,6 @@ fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
         return draft(&["§5.2", "D9.6"])
             .and(say!("event-asks-for-pre-votes", term = now.term.next(), again))
             .claim(role_change(event));
-    }
-    if now.term > before.term {
-        return draft(&["§5.2"]).becomes_candidate(event, scene);
     }
     if before.configuration.members().is_empty() {
         return draft(&["D4.2.1"]).and(say!("event-knows-no-cluster"));
@@ -136,7 +134,14 @@ fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
     let heard = heard.and(voters);
     let share = share(&change_of(event).0.configuration, heard);
     let leads_on = passed(event, Rule::CheckQuorum).is_some();
-    let text = say!("event-quorum-check", leader, heard, share, leads_on);
+    let text = say!(
+        "event-quorum-check",
+        leader,
+        heard,
+        share,
+        leads_on,
+        alone = heard.iter().all(|id| id == leader)
+    );
     let draft =
         draft(Kind::Election, sections, text).claim([Claim::Heard { leader, heard, majority: guard.held }]);
     let (before, now) = change_of(event);

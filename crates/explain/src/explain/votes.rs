@@ -1,7 +1,7 @@
 //! Votes in words: asked for, given, counted; and what is asked before (D9.6, D3.10).
 
 use super::claim::Claim;
-use super::draft::{Draft, does, draft, more, replies_later};
+use super::draft::{Draft, does, draft, more};
 use super::guards::{of, refused};
 use super::kind::Kind;
 use super::quorums::{self, Tally, share};
@@ -40,14 +40,16 @@ fn behind(
     let voter = all(voter);
     if (term, last) >= (own_term, own_last) {
         // With another rule off, terms or lengths are not looked at.
-        say!("event-log-taken-for-old", candidate)
-    } else if last == Index(0) {
+        return say!("event-log-taken-for-old", candidate);
+    }
+    let how = if last == Index(0) {
         say!("event-log-empty", candidate, voter)
     } else if term < own_term {
         say!("event-log-of-older-term", candidate, term, voter, own_term)
     } else {
         say!("event-log-shorter", candidate, last, voter, own_last, term)
-    }
+    };
+    more(say!("event-log-behind", candidate), how)
 }
 
 /// Whether a server withholds its vote because it has heard from a leader; else because it was just started.
@@ -86,7 +88,7 @@ pub(super) fn asked(event: &Event, said: &Message, scene: Scene) -> Draft {
             let again = (before.term, before.voted_for) == (term, Some(candidate));
             say!("event-votes", candidate, term, again)
         };
-        let clauses = gives_up(event).into_iter().chain([votes]).chain(replies_later(event));
+        let clauses = gives_up(event).into_iter().chain([votes]);
         let in_spite = of(event, Rule::Stickiness)
             .filter(|guard| (guard.left, guard.right) == (Value::Flag(true), Value::Flag(true)));
         let draft = draft(Kind::Election, &["§5.2", "§5.4.1"], does(voter, clauses))
@@ -133,9 +135,9 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
     let (voters, share) =
         (if majority { counted } else { tally.voters }, share(&configuration, tally.voters));
     let mut text = if pre {
-        say!("event-would-win", candidate, voters, votes = voters.len(), share, majority)
+        say!("event-would-win", candidate, voters, share, majority)
     } else {
-        say!("event-wins", candidate, term, voters, votes = voters.len(), share, majority)
+        say!("event-wins", candidate, term, voters, share, majority)
     };
     let answered = of(event, Rule::QuorumOfAll).filter(|guard| guard.broken()).map(|guard| guard.right);
     if let (false, Some(Value::Servers(answered))) = (majority, answered) {
@@ -255,7 +257,7 @@ pub(super) fn told_to_stand(event: &Event, said: &Message, scene: Scene) -> Draf
         _ => "no-vote",
     };
     let stays = say!("event-starts-no-election", why);
-    draft(does(to, [receives].into_iter().chain(gives_up(event)).chain([stays]))).claim(role_change(event))
+    draft(does(to, gives_up(event).into_iter().chain([receives, stays]))).claim(role_change(event))
 }
 
 impl Draft {
@@ -263,9 +265,13 @@ impl Draft {
     pub(super) fn becomes_candidate(self, event: &Event, scene: Scene) -> Draft {
         let (before, after) = change_of(event);
         let again = before.role == RoleName::Candidate;
-        let stands = say!("event-becomes-candidate", term = after.term, again, waits = event.waiting > 0);
-        let split =
-            follows_split_vote(event, scene).then(|| say!("event-after-split-vote", term = before.term));
-        split.into_iter().fold(self.and(stands), Draft::and).claim(role_change(event)).waits(event)
+        self.and(say!("event-becomes-candidate", term = after.term, again)).starts_election(event, scene)
+    }
+
+    /// What goes with the start of an election: its claims, and the split vote before it.
+    pub(super) fn starts_election(self, event: &Event, scene: Scene) -> Draft {
+        let term = change_of(event).0.term;
+        let split = follows_split_vote(event, scene).then(|| say!("event-after-split-vote", term));
+        split.into_iter().fold(self, Draft::and).claim(role_change(event)).waits(event)
     }
 }

@@ -1,7 +1,6 @@
 //! Answers about what is: why a vote went so, why an entry is not committed, who believes who leads.
 
 use super::guards::verdict;
-use super::words::number;
 use crate::i18n::{Arg, Said, all, say};
 use crate::raft::{Body, Configuration, Guard, Index, RoleName, Rule, ServerId, ServerSet, quorum};
 use crate::sim::{Content, Endpoint, Event, Server, What, World, vote_refused};
@@ -75,8 +74,8 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
         return say!("why-old-term", index, voters, entry_term, leader, term, on).into();
     }
     let mut said = vec![
-        say!("why-not-stored", known = !have.is_empty(), index, servers = have),
-        needed(configuration, missing(world, leader, configuration.all_voters().minus(have))),
+        say!("why-not-stored", known = !have.is_empty(), leader, index, servers = have),
+        needed(configuration, all_absent(world, leader, configuration.all_voters().minus(have))),
     ];
     let learners = have.minus(voters).and(configuration.learners);
     if !learners.is_empty() && world.rules().is_on(Rule::LearnersNotCounted) {
@@ -96,29 +95,38 @@ fn needed(configuration: &Configuration, missing: Arg) -> Said {
     say!(
         "why-needed",
         joint = configuration.is_joint(),
-        enough = number(enough),
-        of = number(of),
-        enough_old = number(old / 2 + 1),
-        of_old = number(old),
+        enough,
+        of,
+        enough_old = old / 2 + 1,
+        of_old = old,
         missing
     )
 }
 
-fn missing(world: &World, leader: ServerId, missing: ServerSet) -> Arg {
-    all(missing.iter().map(|server| absent(world, leader, server)))
+/// Servers as a list, with what keeps them out of another one's reach. A reason that all share is given once.
+pub(crate) fn all_absent(world: &World, from: ServerId, servers: ServerSet) -> Arg {
+    let mut reasons = servers.iter().map(|server| absence(world, from, server));
+    match reasons.next().flatten() {
+        Some(why) if servers.len() > 1 && reasons.all(|other| other == Some(why)) => {
+            say!("why-all-absent", servers, why).into()
+        }
+        _ => all(servers.iter().map(|server| absent(world, from, server))),
+    }
 }
 
 /// A server by its name, with what keeps it out of another one's reach if anything does: "S4 (down)".
 #[must_use]
 pub fn absent(world: &World, from: ServerId, server: ServerId) -> Arg {
+    absence(world, from, server).map_or(server.into(), |why| say!("why-absent", server, why).into())
+}
+
+fn absence(world: &World, from: ServerId, server: ServerId) -> Option<&'static str> {
     let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
-    let why = match world.server(server) {
-        Some(there) if there.paused => "paused",
-        Some(there) if there.up && (cut(from, server) || cut(server, from)) => "cut",
-        Some(there) if there.up => return server.into(),
-        _ => "down",
-    };
-    say!("why-absent", server, why).into()
+    match world.server(server) {
+        Some(there) if there.paused => Some("paused"),
+        Some(there) if there.up => (cut(from, server) || cut(server, from)).then_some("cut"),
+        _ => Some("down"),
+    }
 }
 
 /// The servers among these on which a leader knows the entry to be stored.

@@ -1,7 +1,7 @@
 //! Small words: lists of names, ranges, requests, configurations, values.
 
 use crate::i18n::{Arg, Said, all, say};
-use crate::kv::Op;
+use crate::kv::{Op, Output};
 use crate::raft::{Configuration, Index, ReadMode, Round, Rules, ServerSet, TimerRange, Token, Value};
 use crate::sim::options::Choice;
 use std::fmt::Display;
@@ -39,19 +39,24 @@ pub fn rules_off(rules: Rules) -> Arg {
     all(rules.off().map(|rule| say!("quoted", text = rule.title())))
 }
 
-/// A small number as a word.
-pub(super) fn number(n: u32) -> Said {
-    say!("rule-number", n)
-}
-
-/// What a client asks, behind whose request it is: "request x←1".
-pub(super) fn request(op: &Op, mode: ReadMode) -> Said {
+/// What a client asks: "x = 1", "‘get x’ (by ReadIndex)".
+pub(super) fn command(op: &Op, mode: ReadMode) -> Said {
     let kind = match op {
         Op::Register { .. } => "session",
         Op::Get { .. } => mode.name(),
         _ => "log",
     };
-    say!("deed-request", kind, op = op.in_sentence(short(&op.to_string())))
+    say!("deed-command", kind, op = op.in_sentence(short(&op.as_typed())))
+}
+
+/// The same after "C1's" or "the": "request x = 1".
+pub(super) fn request(op: &Op, mode: ReadMode) -> Said {
+    say!("deed-request", session = matches!(op, Op::Register { .. }), command = command(op, mode))
+}
+
+/// What the store has answered: "‘OK’", "nothing".
+pub(super) fn result(output: &Output) -> String {
+    output.in_sentence(short(&output.to_string()))
 }
 
 /// Who is in a configuration: "S1, S2 and S3", "S1 and S4 (new) together with S1, S2 and S3 (old)",
@@ -74,6 +79,32 @@ pub(super) fn short(text: &str) -> String {
         Some((cut, _)) => format!("{}…", &text[..cut]),
         None => text.to_string(),
     }
+}
+
+/// The first sentence of a text without its full stop, and the rest. Every sentence of an event begins with its news, so the first can
+/// stand alone.
+#[must_use]
+pub fn split_headline(text: &str) -> (&str, &str) {
+    let between = say!("event-more", first = "", next = "").to_string();
+    let mut quoted = false;
+    for (at, letter) in text.char_indices() {
+        match letter {
+            '‘' | '“' => quoted = true,
+            '’' | '”' => quoted = false,
+            _ if quoted => {}
+            _ => {
+                // "e.g. this" and "Fig. 8" end no sentence.
+                let goes_on = |next: char| next.is_ascii_lowercase() || next.is_ascii_digit();
+                match text[at..].strip_prefix(between.as_str()) {
+                    Some(rest) if !(between.ends_with(' ') && rest.starts_with(goes_on)) => {
+                        return (&text[..at], rest);
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+    (text.strip_suffix(between.trim_end()).unwrap_or(text), "")
 }
 
 /// A value that a decision looked at. Messages say what it is, and select by "none" where there is none.
@@ -110,7 +141,6 @@ mod tests {
         assert_eq!([850, 1_240_000].map(duration), ["850 µs", "1.2 s"]);
         assert_eq!(entries(Index(3), Index(3)).to_string(), "entry 3");
         assert_eq!(entries(Index(3), Index(5)).to_string(), "entries 3–5");
-        assert_eq!([number(5), number(12)].map(String::from), ["five", "12"]);
         let range = |min_us, max_us| span(TimerRange { min_us, max_us }).to_string();
         assert_eq!([range(500, 1500), range(500, 500)], ["500 µs to 1.5 ms", "500 µs"]);
     }
@@ -127,6 +157,13 @@ mod tests {
             members(&configuration).to_string(),
             "S1, S2 and S3 (new) together with S1, S2, S3 and S4 (old), plus the non-voting S1"
         );
+    }
+
+    #[test]
+    fn a_headline_ends_at_the_first_full_stop_that_ends_a_sentence() {
+        assert_eq!(split_headline("S1 wins. It leads. Good"), ("S1 wins", "It leads. Good"));
+        assert_eq!(split_headline("C1 sends ‘Hi. You’ to S1"), ("C1 sends ‘Hi. You’ to S1", ""));
+        assert_eq!(split_headline("See Fig. 8, e.g. here."), ("See Fig. 8, e.g. here", ""));
     }
 
     #[test]

@@ -48,7 +48,10 @@ impl Shown {
         for event in run.events().iter().filter(|event| event.id.0 >= from) {
             let said = sentence(event, scene);
             if matters(&said) {
-                marks.push(Caption { until: event.id.0 + 1, text: said.to_string() });
+                marks.push(Caption {
+                    until: event.id.0 + 1,
+                    text: format!("{}{}", said.text, say!("full-stop")),
+                });
             }
         }
         Shown { recording: run.recording(), marks, from }

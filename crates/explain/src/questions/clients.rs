@@ -31,9 +31,9 @@ pub(super) fn client(view: View, id: ClientId) -> Answer {
         }
         (None, Some(done)) => {
             let (outcome, output) = match &done.outcome {
-                Outcome::Done(output) => ("done", Arg::from(output)),
-                Outcome::Failed => ("failed", "".into()),
-                Outcome::Unknown => ("unknown", "".into()),
+                Outcome::Done(output) => ("done", output.in_sentence(output.to_string())),
+                Outcome::Failed => ("failed", String::new()),
+                Outcome::Unknown => ("unknown", String::new()),
             };
             let after = Arg::Time(done.returned_us - done.called_us);
             let text = say!("answer-client-knows", outcome, client = id, op = &done.op, output, after);

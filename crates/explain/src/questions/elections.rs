@@ -6,7 +6,7 @@ use super::view::{View, stands};
 use super::{AboutServer, Question, servers};
 use crate::collections::Map;
 use crate::explain::{Ballot, Claim, ballot, split_term, why_vote, would_vote};
-use crate::i18n::{Arg, Said, all, say};
+use crate::i18n::{Arg, Said, say};
 use crate::raft::{
     Body, Configuration, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
 };
@@ -302,9 +302,4 @@ pub(super) fn term(view: View, term: Term) -> Answer {
 pub(super) fn next_election(view: View, of: ServerSet) -> Option<(ServerId, Arg)> {
     let timers = of.iter().filter_map(|id| Some((view.server(id)?.timer(Timer::Election)?.fires_us, id)));
     timers.min().map(|(fires_us, id)| (id, Arg::Moment(fires_us)))
-}
-
-/// Some servers as a list, each with what keeps it out of another one's reach.
-pub(super) fn out_of_reach(view: View, of: ServerId, servers: ServerSet) -> Arg {
-    all(servers.iter().map(|server| crate::explain::absent(view.world(), of, server)))
 }

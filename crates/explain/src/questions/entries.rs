@@ -6,10 +6,10 @@ use super::figure2::Line;
 use super::sound::was_always_sound;
 use super::view::View;
 use super::{AboutServer, Question, Slot};
-use crate::explain::{Claim, Fate, why_not_committed};
+use crate::explain::{Claim, Fate, why_not_committed, written};
 use crate::i18n::{Arg, Said, say};
 use crate::kv::{Command, Op};
-use crate::raft::{Body, Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
+use crate::raft::{Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
 use crate::sim::{Content, Event, EventId, Server, What};
 use crate::timeline::{Recording, Run};
 
@@ -139,37 +139,6 @@ fn outlook(view: View, own: Term) -> Said {
     say!("answer-left-over", never = term > own, index, term)
 }
 
-/// The entry that an event wrote at an index: its term, and its command if the event has it.
-fn written(event: &Event, index: Index) -> Option<(Term, Option<Op>)> {
-    let change = event.change.as_ref()?;
-    let from = change.log_from?;
-    if !(from..=change.after.last_index).contains(&index) {
-        return None;
-    }
-    let said = match &event.what {
-        What::Delivered { content, .. } => Some(content),
-        _ => None,
-    };
-    if let Some(Content::Raft(message)) = said
-        && let Body::AppendEntries { prev_index, entries, .. } = &message.body
-    {
-        let at = index.0.checked_sub(prev_index.0 + 1)?;
-        let entry = entries.get(usize::try_from(at).ok()?)?;
-        let op = match &entry.payload {
-            Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op),
-            _ => None,
-        };
-        return Some((entry.term, op));
-    }
-    let op = match (said, &event.what) {
-        (Some(Content::Request { op, .. }), _) => Some(op.clone()),
-        (_, What::Acted { action: crate::sim::Action::Propose { op, .. }, .. }) => Some(op.clone()),
-        _ => None,
-    };
-    // Apart from that only leaders write to their own logs.
-    (change.after.role == RoleName::Leader).then_some((change.after.term, op))
-}
-
 /// What is known of an entry's origin and its copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
@@ -273,14 +242,14 @@ pub fn had(run: &Run, server: ServerId, index: Index, event: EventId) -> Option<
     let view = View { run, upto: event.0.checked_sub(1).map(EventId) };
     let known = view.upto.and_then(|_| view.of(server).find_map(|(event, ..)| written(event, index)));
     if let Some((term, op)) = known {
-        return Some((term, op.map_or_else(String::new, |op| op.to_string())));
+        return Some((term, op.map_or_else(String::new, |op| op.as_typed())));
     }
     // It was there from the start.
     let Recording { setup, start, .. } = run.recording();
     let world = start.world(&setup).ok().filter(|_| view.is_whole())?;
     let entry = world.server(server)?.node.log().get(index)?;
     let op = match &entry.payload {
-        Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.to_string()),
+        Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.as_typed()),
         _ => None,
     };
     Some((entry.term, op.unwrap_or_default()))
@@ -306,7 +275,17 @@ pub(super) fn erased(view: View, slot: Slot) -> Answer {
     let answer = match created {
         Some((creator, at_us, id)) => {
             let at = Arg::Moment(at_us);
-            answer.and(say!("answer-entry-was", op, creator, term, at, copies)).show([id])
+            answer
+                .and(say!(
+                    "answer-entry-was",
+                    op,
+                    creator,
+                    term,
+                    at,
+                    copies,
+                    alone = copies.iter().eq([creator])
+                ))
+                .show([id])
         }
         None => answer.and(say!("answer-entry-had", term)),
     };

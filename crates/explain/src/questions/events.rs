@@ -6,6 +6,7 @@ use super::offers::about_event;
 use super::view::View;
 use crate::explain::{because, decided_by};
 use crate::i18n::say;
+use crate::raft::{Guard, Rule};
 use crate::sim::{Event, EventId};
 
 /// An event in its sentence, with the decision that counted and what caused it.
@@ -15,6 +16,7 @@ pub(super) fn event(view: View, id: EventId) -> Answer {
     let rule = decided_by(event);
     let guard = event.guards.iter().find(|guard| Some(guard.rule) == rule);
     let answer = match guard {
+        Some(guard) if is_no_reason(guard) => answer.by(rule),
         Some(guard) => answer.and(say!("answer-because", reason = because(guard))).by(rule),
         None => answer,
     };
@@ -28,4 +30,12 @@ pub(super) fn event(view: View, id: EventId) -> Answer {
 fn causes<'a>(view: View<'a>, event: &Event) -> Vec<&'a Event> {
     let earlier = event.causes.into_iter().flatten().filter(|cause| *cause < event.id);
     earlier.filter_map(|cause| view.run.event(cause)).map(|event| &**event).collect()
+}
+
+/// Whether a decision only keeps or counts what the event's sentence has named already.
+fn is_no_reason(guard: &Guard) -> bool {
+    use Rule::*;
+    let keeps = matches!(guard.rule, TermSurvivesCrash | VoteSurvivesCrash | LogSurvivesCrash);
+    let carries = matches!(guard.rule, SnapshotCarriesConfiguration | SnapshotCarriesSessions);
+    guard.on && (keeps || carries || guard.rule == QuorumOfAll)
 }

@@ -48,7 +48,7 @@ fn by_index(run: &Run, text: &str) -> String {
         let index = if names { place_of(view, command) } else { None };
         index.map_or_else(|| word.to_owned(), |index| index.to_string())
     };
-    text.split_whitespace().map(word).collect::<Vec<_>>().join(" ")
+    text.replace(" = ", "=").split_whitespace().map(word).collect::<Vec<_>>().join(" ")
 }
 
 /// The places of the texts in which most of what was typed is found, the best first. What stands before a `|` counts for more

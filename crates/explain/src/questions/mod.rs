@@ -18,6 +18,7 @@ mod replication;
 mod safety;
 mod servers;
 mod sound;
+mod status;
 mod timeouts;
 mod view;
 mod what_if;
@@ -33,6 +34,7 @@ pub use occasions::Occasion;
 pub use offers::{about_client, about_entry, about_event, about_message, about_server, latest, now, why};
 pub use servers::harmless_leaders;
 pub use sound::is_harmless_deletion;
+pub use status::Status;
 pub use timeouts::reset_by;
 pub use what_if::{arrival, reply_to};
 

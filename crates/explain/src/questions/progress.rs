@@ -1,11 +1,11 @@
 //! Whether entries can be committed now, and what is in the way.
 
 use super::answer::Answer;
-use super::elections::{needed, next_election, out_of_reach};
+use super::elections::{needed, next_election};
 use super::figure2::Line;
 use super::view::{View, stands};
 use super::{AboutServer, Question};
-use crate::explain::ballot;
+use crate::explain::{all_absent, ballot};
 use crate::i18n::{Said, all, say};
 use crate::raft::quorum::is_quorum;
 use crate::raft::{Rule, ServerSet, Term};
@@ -44,18 +44,10 @@ pub(super) fn progress(view: View) -> Answer {
             let voters = configuration.all_voters();
             let reached = view.reached_by(leader).and(voters);
             let needed = needed(configuration, "voters", false);
-            let missing = out_of_reach(view, leader, voters.minus(reached));
-            Answer::new(say!(
-                "answer-no-quorum",
-                leader,
-                term,
-                any = !reached.is_empty(),
-                reached,
-                needed,
-                missing
-            ))
-            .line(Line::LeaderCommits)
-            .then(Question::Elections)
+            let missing = all_absent(view.world(), leader, voters.minus(reached));
+            Answer::new(say!("answer-no-quorum", leader, term, needed, missing))
+                .line(Line::LeaderCommits)
+                .then(Question::Elections)
         }
         (None, None) => without_leader(view),
     };
@@ -79,7 +71,7 @@ fn without_leader(view: View) -> Answer {
     if winners.is_empty() {
         let active = world.servers().iter().filter(|server| server.is_active()).count();
         let of = world.servers().len();
-        return Answer::new(say!("answer-nobody-can-win", active, of))
+        return Answer::new(say!("answer-nobody-can-win", all = active == of, active, of))
             .and_some(split)
             .then(Question::Elections);
     }

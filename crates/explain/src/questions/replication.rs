@@ -1,11 +1,11 @@
 //! Replication: why an AppendEntries was rejected, and what a leader sends next.
 
 use super::answer::Answer;
-use super::elections::out_of_reach;
 use super::figure2::Line;
 use super::servers;
 use super::view::View;
 use super::{AboutServer, Question};
+use crate::explain::all_absent;
 use crate::i18n::{Arg, say};
 use crate::raft::{Body, Guard, Index, Rule, ServerId, ServerSet, Timer};
 use crate::sim::{Content, Event, What};
@@ -96,7 +96,7 @@ fn next(view: View, to: ServerId) -> Answer {
     let at = heartbeat.map(|timer| say!("answer-sends-at", at = Arg::Moment(timer.fires_us)));
     let alone: ServerSet = [to].into_iter().collect();
     let lost = !view.reached_by(leader).contains(to);
-    let lost = lost.then(|| say!("answer-will-not-arrive", server = out_of_reach(view, leader, alone)));
+    let lost = lost.then(|| say!("answer-will-not-arrive", server = all_absent(view.world(), leader, alone)));
     Answer::new(text)
         .and_some(at)
         .and_some(lost)

@@ -57,7 +57,7 @@ fn timed_out(view: View, id: ServerId) -> Answer {
             .then_at(Question::Term(before.term), event.id);
     }
     match before.leader.filter(|leader| *leader != id) {
-        None => answer.and(say!("answer-knew-no-leader")),
+        None => answer.and(say!("answer-knew-no-leader", server = id)),
         Some(leader) => silence(view.until(event.id), answer, leader, id, from_us),
     }
 }

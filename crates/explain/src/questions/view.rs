@@ -1,8 +1,8 @@
 //! What an answer looks at: the world as it is, and the events up to a moment.
 
-use crate::explain::{Scene, Sentence, sentence};
+use crate::explain::{Scene, Sentence, reached, sentence};
 use crate::raft::{RoleName, ServerId, ServerSet, quorum};
-use crate::sim::{Brief, Endpoint, Event, EventId, Server, World};
+use crate::sim::{Brief, Event, EventId, Server, World};
 use crate::timeline::Run;
 
 /// A run, and the last event that counts.
@@ -56,12 +56,7 @@ impl<'a> View<'a> {
 
     /// The servers that run and exchange messages with this one in both directions, itself included.
     pub(super) fn reached_by(self, id: ServerId) -> ServerSet {
-        let cut = |from, to| self.world().network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
-        let talks = |other: &Server| {
-            let other_id = other.node.id();
-            other.is_active() && (other_id == id || !cut(id, other_id) && !cut(other_id, id))
-        };
-        self.world().servers().iter().filter(|server| talks(server)).map(|server| server.node.id()).collect()
+        reached(self.world(), id)
     }
 
     /// Whether a server exchanges messages with a majority.

@@ -124,7 +124,7 @@ fn fate(server: &Server, index: Index) -> Said {
 fn command(entry: &Entry) -> String {
     let text = match &entry.payload {
         Payload::Noop => return say!("console-entry-noop").into(),
-        Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.to_string()),
+        Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.as_typed()),
         Payload::Configuration(configuration) => {
             let members = explain::members(configuration);
             Some(say!("console-entry-configuration", members).into())
@@ -199,13 +199,8 @@ pub(super) fn finished(finished: &Finished) -> Line {
 fn spelled(op: &Op) -> String {
     match op {
         Op::Put { key, value } => format!("put {key} {value}"),
-        Op::Get { key } => format!("get {key}"),
-        Op::Delete { key } => format!("delete {key}"),
-        Op::Append { key, value } => format!("append {key} {value}"),
-        Op::Cas { key, expect, value } => format!("cas {key} {} {value}", expect.as_deref().unwrap_or("-")),
-        Op::Set { value } => format!("set {value}"),
         Op::Submit { text } => format!("submit {text}"),
-        Op::Increment { key } => format!("increment {key}"),
         Op::Register { .. } => say!("console-open-session").into(),
+        _ => op.as_typed(),
     }
 }

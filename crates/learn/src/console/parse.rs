@@ -28,7 +28,7 @@ pub fn parse(line: &str) -> Result<Command, Said> {
     }
     let words = split(line)?;
     let Some((first, rest)) = words.split_first() else { return Ok(Command::Nothing) };
-    if let Some(op) = in_short(line, &words) {
+    if let Some(op) = in_short(line, &words, |key| Help::of(key).is_some()).or_else(|| update(line, &words)) {
         return Ok(Command::Ask(op, None, None));
     }
     let help = Help::of(&first.text).filter(|_| !first.quoted).ok_or_else(|| no_command(first, rest))?;
@@ -36,15 +36,15 @@ pub fn parse(line: &str) -> Result<Command, Said> {
 }
 
 /// What a client is asked for in a word: `x=1` writes, `x?` reads, and a text in quotes is replicated as it is. Names of
-/// commands and options stay what they are.
-fn in_short(line: &str, words: &[Word]) -> Option<Op> {
+/// options are no keys, nor are the reserved ones.
+fn in_short(line: &str, words: &[Word], is_reserved: fn(&str) -> bool) -> Option<Op> {
     let text = words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
     if line.trim_start().starts_with(['"', '\'']) {
         return (words.len() == 1).then_some(Op::Submit { text });
     }
     let key = |key: &str| {
         let key = key.trim();
-        let known = Help::of(key).is_some() || options::name(key).is_some();
+        let known = is_reserved(key) || options::name(key).is_some();
         (!key.is_empty() && !known && !key.contains(char::is_whitespace)).then(|| key.to_string())
     };
     if let Some((name, value)) = text.split_once(['=', '←']) {
@@ -54,32 +54,50 @@ fn in_short(line: &str, words: &[Word]) -> Option<Op> {
     text.strip_suffix('?').and_then(key).map(|key| Op::Get { key })
 }
 
+/// `UPDATE status=active` is a `set` that never means an option. It is no alias, since that would make `update=1` an error.
+fn update(line: &str, words: &[Word]) -> Option<Op> {
+    let (_, words) = words.split_first().filter(|(first, _)| first.text.eq_ignore_ascii_case("update"))?;
+    Line { help: Help::of("set")?, words, line }.op().ok()
+}
+
 /// A client's request: what is asked, whom first, and how a read is answered.
 pub type Request = (Op, Option<ServerId>, Option<ReadMode>);
 
-/// Reads a client's request, in the same language as the console's.
+/// Reads a client's request, in the same language as the console's. Other text is replicated as it is.
 ///
 /// # Errors
-/// What is not understood, with what was probably meant and how that is written.
+/// When the line is a command for the console, or most likely a mistyped command or option.
 pub fn request(line: &str) -> Result<Request, Said> {
-    match parse(line) {
-        Ok(Command::Ask(op, to, mode)) => Ok((op, to, mode)),
-        Ok(_) => Err(say!("console-not-a-request", line = shown(line.trim()))),
-        Err(why) => {
-            let words = split(line)?;
-            if words.first().is_some_and(|first| Help::of(&first.text).is_some()) {
-                return Err(why);
-            }
-            let near = match words.as_slice() {
-                [key, value] if !key.text.contains(['=', '?']) => {
-                    format!("{}={}", shown(&key.text), shown(&value.text))
-                }
-                [key] if !key.text.contains(['=', '?']) => format!("{}?", shown(&key.text)),
-                _ => "none".into(),
-            };
-            Err(say!("console-no-request", line = shown(line.trim()), near))
-        }
+    let why = match parse(line) {
+        Ok(Command::Ask(op, to, mode)) => return Ok((op, to, mode)),
+        Ok(_) => return Err(say!("console-not-a-request", line = shown(line.trim()))),
+        Err(why) if line.len() > LINE_MAX => return Err(why),
+        Err(why) => why,
+    };
+    let words = split(line)?;
+    // `status = active` is no valid command, so here it writes a key.
+    if let Some(op) = in_short(line, &words, |_| false) {
+        return Ok((op, None, None));
     }
+    let Some((first, rest)) = words.split_first() else { return Err(why) };
+    if Help::of(&first.text).is_some() || meant_option(first, rest).is_some() {
+        return Err(why);
+    }
+    match corrected(line.trim()) {
+        Some(near) => Err(say!("console-no-request", line = shown(line.trim()), near = shown(&near))),
+        None => Ok((Op::Submit { text: line.trim().into() }, None, None)),
+    }
+}
+
+/// The command that a line would be without a typo in its first word.
+fn corrected(line: &str) -> Option<String> {
+    let (word, rest) = line.split_at(line.find(char::is_whitespace).unwrap_or(line.len()));
+    // Almost every very short text is one letter away from some command.
+    if word.chars().count() < 3 || line.chars().count() < 4 {
+        return None;
+    }
+    let near = format!("{}{rest}", nearest(word, Help::names())?);
+    parse(&near).is_ok().then_some(near)
 }
 
 /// What the same words mean in small Raft programs, where `set 1 FOLLOWER` makes a server something; here it sets a key. How to
@@ -95,16 +113,19 @@ pub fn other_meaning(op: &Op) -> Option<Said> {
 
 /// What to write where a line begins with no command.
 fn no_command(word: &Word, rest: &[Word]) -> Said {
+    let option = meant_option(word, rest);
+    unknown("command", &word.text, option.as_deref().or_else(|| nearest(&word.text, Help::names())))
+}
+
+/// The `option` command that was probably meant by a line that begins with the name of an option.
+fn meant_option(word: &Word, rest: &[Word]) -> Option<String> {
     let (name, value) = word.text.split_once('=').unwrap_or((&word.text, ""));
     let value = [value].into_iter().chain(rest.iter().map(|word| word.text.as_str()));
-    let value = value.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+    let value = value.filter(|word| !word.is_empty() && *word != "=").collect::<Vec<_>>().join(" ");
     let switched = is_switch(&value).then(|| nearest(name, options::names())).flatten();
-    let option = options::name(name).or(switched).filter(|_| !word.quoted);
-    if let Some(option) = option.filter(|_| value.chars().count() <= SHOWN_MAX) {
-        let value = if value.is_empty() { "VALUE" } else { &value };
-        return unknown("command", &word.text, Some(&format!("option {option} {value}")));
-    }
-    unknown("command", &word.text, nearest(&word.text, Help::names()))
+    let option = options::name(name).or(switched).filter(|_| !word.quoted)?;
+    let value = if value.is_empty() { "VALUE" } else { &value };
+    (value.chars().count() <= SHOWN_MAX).then(|| format!("option {option} {value}"))
 }
 
 /// Whether that is a value as only an option is likely to have.
@@ -203,7 +224,9 @@ impl Line<'_> {
                 }
                 _ => Op::Set { value: own(one) },
             }),
-            ("set" | "put", [key, value]) => Ok(Op::Put { key: own(key), value: own(value) }),
+            ("set" | "put", [key, value] | [key, "=", value]) => {
+                Ok(Op::Put { key: own(key), value: own(value) })
+            }
             ("increment", [key]) => Ok(Op::Increment { key: own(key) }),
             ("delete", [key]) => Ok(Op::Delete { key: own(key) }),
             ("append", [key, value]) => Ok(Op::Append { key: own(key), value: own(value) }),

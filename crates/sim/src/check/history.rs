@@ -169,7 +169,11 @@ impl Operation {
         let call = time(self.call_us);
         match &self.done {
             Some(Done { at_us, answer }) => {
-                let (answer, ret) = (answer.to_string(), time(*at_us));
+                let answer = match answer {
+                    Answer::Output(output) => output.in_sentence(output.to_string()),
+                    Answer::Mismatch => say!("quoted", text = answer.to_string()).into(),
+                };
+                let ret = time(*at_us);
                 say!("property-operation-done", op, call, answer, ret)
             }
             None => say!("property-operation-open", op, call),
@@ -178,7 +182,7 @@ impl Operation {
 }
 
 impl fmt::Display for Operation {
-    /// For a sentence: `C1's x←1 (called at 2,000 µs, returned ‘OK’ at 5,300 µs)`. The times are those of the file.
+    /// For a sentence: `C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 5,300 µs)`. The times are those of the file.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let client = (self.client != 0).then(|| format!("C{}", self.client));
         self.words(client.as_deref()).fmt(f)

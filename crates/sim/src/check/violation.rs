@@ -41,7 +41,7 @@ pub struct Fact {
     /// What it is: `S1's entry 2`.
     #[serde(serialize_with = "written")]
     pub label: Arg,
-    /// What it is worth: `term 3, x←1`.
+    /// What it is worth: `term 3, x = 1`.
     #[serde(serialize_with = "written")]
     pub text: Arg,
 }

@@ -134,6 +134,7 @@ impl Op {
     }
 }
 
+/// The compact form that JSON fields and exports for programs contain. People read [`Op::as_typed`].
 impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -166,17 +167,55 @@ impl fmt::Display for Output {
 }
 
 impl Op {
-    /// Prepares `text`, which is this operation written out or shortened, for a sentence. Free text gets quotes, or it would read as part
-    /// of the sentence.
+    /// The operation as a person types it: `x = 1`, `get x`, `cas x 1 2`.
+    #[must_use]
+    pub fn as_typed(&self) -> String {
+        match self {
+            Op::Put { key, value } => format!("{key} = {value}").trim_start().into(),
+            Op::Get { key } if key.is_empty() => "get".into(),
+            Op::Get { key } => format!("get {key}"),
+            Op::Delete { key } => format!("delete {key}"),
+            Op::Append { key, value } => format!("append {key} {value}"),
+            Op::Cas { key, expect, value } => {
+                format!("cas {key} {} {value}", expect.as_deref().unwrap_or("-"))
+            }
+            Op::Set { value } => format!("set {value}"),
+            Op::Increment { key } => format!("increment {key}"),
+            Op::Submit { .. } | Op::Register { .. } => self.to_string(),
+        }
+    }
+
+    /// Whether it has the form of the text that typed states and searches put into entries: term and index, as in `2.3`.
+    #[must_use]
+    pub fn is_placeholder(&self) -> bool {
+        let Op::Submit { text } = self else { return false };
+        let name = text.split_once(" of leader ").map_or(text.as_str(), |(name, _)| name);
+        let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+        name.split_once('.').is_some_and(|(term, index)| is_number(term) && is_number(index))
+    }
+
+    /// Prepares `text`, which is this operation written out or shortened, for a sentence. Anything but a one-word assignment gets quotes,
+    /// or it would read as part of the sentence.
     #[must_use]
     pub fn in_sentence(&self, text: String) -> String {
-        if matches!(self, Op::Submit { .. }) { say!("quoted", text).into() } else { text }
+        match self {
+            Op::Put { key, value } if !key.is_empty() && !value.is_empty() && !value.contains(' ') => text,
+            _ => say!("quoted", text).into(),
+        }
+    }
+}
+
+impl Output {
+    /// Prepares `text`, which is this output written out or shortened, for a sentence: in quotes, unless there is no value.
+    #[must_use]
+    pub fn in_sentence(&self, text: String) -> String {
+        if *self == Output::Value(None) { say!("property-nothing") } else { say!("quoted", text) }.into()
     }
 }
 
 impl From<&Op> for Arg {
     fn from(op: &Op) -> Arg {
-        Arg::Name(op.in_sentence(op.to_string()))
+        Arg::Name(op.in_sentence(op.as_typed()))
     }
 }
 
@@ -312,6 +351,16 @@ mod tests {
                 prop_assert_eq!(&command.encode()[..], &bytes[..]);
             }
         }
+    }
+
+    #[test]
+    fn people_read_what_they_type_and_programs_the_compact_form() {
+        let cas = Op::Cas { key: "x".into(), expect: None, value: "2".into() };
+        let ops = [Op::put("x", "1"), Op::get("x"), cas, Op::Set { value: "5".into() }];
+        assert_eq!(ops.each_ref().map(Op::as_typed), ["x = 1", "get x", "cas x - 2", "set 5"]);
+        assert_eq!(ops.each_ref().map(Op::to_string), ["x←1", "x?", "x:∅→2", "←5"]);
+        let said = |output: Output| output.in_sentence(output.to_string());
+        assert_eq!([Output::Value(None), Output::Done].map(said), ["nothing", "‘OK’"]);
     }
 
     #[test]

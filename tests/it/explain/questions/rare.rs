@@ -113,7 +113,7 @@ fn an_entry_that_a_crash_loses_is_not_put_down_to_a_rule() {
     act(&mut run, Action::Propose { server: id, op: Op::Get { key: "x".into() } });
     act(&mut run, Action::Crash { server: id });
     let answer = Asked::from(Question::Erased(slot_of(id.number(), 1))).answer(&run);
-    assert!(answer.text.contains("You crashed"), "{}", answer.text);
+    assert!(answer.text.starts_with(&format!("{id} crashes")), "{}", answer.text);
     assert_eq!(answer.rule, None);
 }
 
@@ -212,7 +212,7 @@ fn a_second_client_reaches_the_other_side_of_a_partition_while_the_first_waits()
     assert_eq!(run.world().stand_in(old), None, "requests to one server keep their order");
     let second = run.world().stand_in(new);
     let sent = run.act(submit(new, second)).unwrap();
-    says(&run, Question::Event(sent), &format!("C2 sends {new} the request"));
+    says(&run, Question::Event(sent), &format!("C2 sends ‘increment n’ to {new}"));
     assert_eq!(run.world().stand_in(new), None, "C2 is busy too");
     run_for(&mut run, 200);
     says(&run, Question::Client(ClientId::SECOND), "was carried out");

@@ -213,5 +213,5 @@ fn a_rejection_names_its_conflict_hint() {
 fn a_candidate_outside_its_configuration_does_not_count_its_own_vote() {
     let mut run = state("S1:L1 1 c1 / S2:F1 1 c1");
     let told = play(&mut run, "cut S1 S2; remove S1; wait 20ms; crash S1; restart S1; heal; wait 2s");
-    check([(told, "with the vote of S2, 1 of 1 server")]);
+    check([(told, "elected by 1 of 1 server: S2")]);
 }

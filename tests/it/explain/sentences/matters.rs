@@ -41,10 +41,10 @@ fn elections_commits_and_crashes_are_the_story_of_a_run() {
     let (run, first) = plain_run();
     let (story, _) = told(&run);
     for expected in [
-        format!("{first}'s election timeout expired. It becomes a candidate in term 1"),
+        format!("{first} times out and becomes a candidate in term 1"),
         format!("{first} becomes leader in term 1"),
-        format!("{first} commits entry 1"),
-        format!("You crashed {first}"),
+        format!("{first} commits x = 1 (entry 1)"),
+        format!("{first} crashes"),
         " becomes leader in term 2".into(),
     ] {
         let times = story.iter().filter(|text| text.contains(&expected)).count();
@@ -58,10 +58,10 @@ fn heartbeats_single_votes_acknowledgements_and_writes_are_not_the_story() {
     let (story, rest) = told(&run);
     for expected in [
         format!("{first} sends heartbeats"),
-        format!("receives {first}'s heartbeat"),
+        format!("resets its election timer on {first}'s heartbeat"),
         format!("{first} receives S"),
         format!(" votes for {first} in term 1"),
-        format!("receives {first}'s AppendEntries, appends entry 1"),
+        format!("appends entry 1 from {first}"),
         " to disk".into(),
     ] {
         assert!(rest.iter().any(|text| text.contains(&expected)), "{expected}\n{}", rest.join("\n"));
@@ -88,7 +88,7 @@ fn a_deleted_entry_matters_and_one_that_is_there_already_does_not() {
     let mut run = by_hand("S1:L3 13 / S2:F3 12 / S3:F3 1", &[]);
     // The heartbeat with which it begins.
     deliver(&mut run, 1, 2);
-    for (deletes, does) in [(true, "deletes entry 2 because of a conflict"), (false, "already has entry 2")] {
+    for (deletes, does) in [(true, "discards entry 2 to match S1's log"), (false, "already has entry 2")] {
         run.act(Action::Mislead { leader: s(1), follower: s(2), next: Index(2) }).unwrap();
         let (matters, text) = request(&mut run, false);
         assert!(text.contains(does), "{text}");
@@ -105,7 +105,7 @@ fn a_deletion_is_harmless_only_if_no_rule_was_ever_off_and_no_disk_has_lied() {
             run.act(action.clone()).unwrap();
         }
         run.act(Action::Mislead { leader: s(1), follower: s(2), next: Index(2) }).unwrap();
-        assert!(request(&mut run, false).1.contains("deletes entry 2"));
+        assert!(request(&mut run, false).1.contains("discards entry 2"));
         sentences(&run).iter().any(|said| is_harmless_deletion(&run, said))
     };
     assert!(is_harmless_after(&[]));
@@ -118,9 +118,9 @@ fn a_deletion_is_harmless_only_if_no_rule_was_ever_off_and_no_disk_has_lied() {
 fn a_deposed_leader_matters_and_a_follower_that_follows_on_does_not() {
     let mut run = by_hand("S1:L2 / S2:L1 / S3:F2", &[]);
     let (matters, text) = request(&mut run, true);
-    assert!(matters && text.contains("steps down as leader of term 1"), "{text}");
+    assert!(matters && text.contains("S2 steps down: term 2 has begun"), "{text}");
     let (matters, text) = request(&mut run, true);
-    assert!(!matters && text.contains("receives S1's heartbeat"), "{text}");
+    assert!(!matters && text.contains("resets its election timer on S1's heartbeat"), "{text}");
 }
 
 #[test]
@@ -181,9 +181,11 @@ fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are
             "{found:?}"
         );
         run.run_until(2_000_000);
-        assert_steps(&run, "request x←1", &[" sends ", " redirects ", " appends ", " receives "]);
-        assert_steps(&run, "request k", &[]);
-        assert!(told(&run).1.iter().any(|line| line.contains("appends C2's request k")));
+        assert_steps(&run, "x = 1", &[" sends ", " redirects ", " appends ", " commits ", " tells "]);
+        // Of each of the workload's writes, only the commit is told.
+        let (story, rest) = told(&run);
+        assert!(story.iter().all(|line| !line.contains(" k") || line.contains(" commits k")), "{story:#?}");
+        assert!(rest.iter().any(|line| line.contains("appends k")));
     }
 }
 
@@ -209,10 +211,10 @@ fn a_request_to_a_crashed_server_is_told_as_lost_and_is_the_headline_until_the_c
     let sent = run.act(put("x", "2")).unwrap();
     run.run_until(2_050_000);
     let Headline::Found(said) = headline(&run, sent) else { panic!("the request is news") };
-    let lost = format!("C1's request x←2 does not reach {first}, which is down");
-    let waits = "Without a reply, C1 waits for its timeout and then tries again or gives up";
+    let lost = format!("C1's request x = 2 does not reach {first}, which is down");
+    let waits = "C1 waits for a reply until it times out";
     assert_eq!(said.text.to_string(), format!("{lost}. {waits}"));
-    assert_steps(&run, "request x←2", &[" sends ", &lost]);
+    assert_steps(&run, "x = 2", &[" sends ", &lost]);
 }
 
 #[test]
@@ -262,8 +264,8 @@ fn the_story_names_a_split_vote_once_when_the_next_election_starts() {
     super::stand(&mut run, 2);
     super::stand(&mut run, 1);
     let [line] = &named(&run)[..] else { panic!("{:#?}", told(&run).0) };
-    assert!(line.starts_with("S2's election timeout"), "{line}");
-    assert!(line.contains("This follows a split vote: no candidate has a majority in term 3"), "{line}");
+    assert!(line.starts_with("S2 times out"), "{line}");
+    assert!(line.contains("Term 3 ended in a split vote"), "{line}");
 }
 
 #[test]
@@ -279,7 +281,7 @@ fn a_split_vote_is_named_although_a_server_crashed_long_ago() {
     let term = split_vote(&run).expect("each has voted for itself");
     fire(&mut run, 1);
     let last = told(&run).0.pop().unwrap();
-    assert!(last.contains(&format!("split vote: no candidate has a majority in term {}", term.0)), "{last}");
+    assert!(last.contains(&format!("Term {} ended in a split vote", term.0)), "{last}");
 }
 
 #[test]
@@ -307,7 +309,7 @@ fn a_command_of_free_text_is_quoted() {
     let mut run = by_hand("S1:L1 / S2:F1 / S3:F1", &[]);
     run.act(Action::Propose { server: s(1), op: Op::Submit { text: "two".into() } }).unwrap();
     let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
-    assert!(all.iter().any(|text| text.contains("the request ‘two’ directly")), "{all:#?}");
+    assert!(all.iter().any(|text| text.contains("S1 appends ‘two’ to its log")), "{all:#?}");
 }
 
 #[test]
@@ -333,8 +335,8 @@ fn a_change_of_options_names_those_that_changed_and_their_values() {
         (80_000, 125_000, 1000);
     assert_eq!(
         set(&options),
-        "You changed the options. Now ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
+        "The options change. Now ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
     );
     (options.noop, options.link.loss_ppm) = (false, 0);
-    assert_eq!(set(&options), "You changed the options. Now ‘noop’ is off and ‘loss’ is 0%.");
+    assert_eq!(set(&options), "The options change. Now ‘noop’ is off and ‘loss’ is 0%.");
 }

@@ -57,9 +57,9 @@ const STORIES: &[Story] = &[
         off: &[],
         script: |run| later(run, 1000),
         says: &[
-            "'s election timeout expired. It starts a PreVote round to find out whether it would win an election in term 2 (§5.2, D9.6).",
+            " times out. It asks for PreVotes before it starts an election for term 2 (§5.2, D9.6).",
             " a PreVote for term 2, which does not change S",
-            " has the PreVotes of S2 and S3, 2 of 3 servers. It becomes a candidate in term 2 and requests votes once its term and vote are on disk (D9.6, §5.2).",
+            " wins the PreVote round with 2 of 3 servers: S2 and S3. It becomes a candidate in term 2 (D9.6, §5.2).",
         ],
     },
     Story {
@@ -74,7 +74,7 @@ const STORIES: &[Story] = &[
             later(run, 100);
         },
         says: &[
-            "S2's election timeout was triggered manually. It starts a PreVote round to find out whether it would win an election in term 3 (§5.2, D9.6).",
+            "S2 times out early. It asks for PreVotes before it starts an election for term 3 (§5.2, D9.6).",
             "S3 refuses S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
             "S1 refuses S2 a PreVote for term 3: it is the leader itself (D9.6).",
             "S2 learns that S3 refused its PreVote request for term 3 (D9.6).",
@@ -87,7 +87,7 @@ const STORIES: &[Story] = &[
         off: &[Rule::PreVote],
         script: |run| act(run, Action::Fire { server: s(2), timer: Timer::Election }),
         says: &[
-            "S2's election timeout was triggered manually. It becomes a candidate in term 3 and requests votes once its term and vote are on disk. A rule is off here: a server starts an election only after learning that a majority",
+            "S2 times out early and becomes a candidate in term 3. A rule is off here: a server starts an election only after learning that a majority",
         ],
     },
     Story {
@@ -101,8 +101,8 @@ const STORIES: &[Story] = &[
             later(run, 700);
         },
         says: &[
-            "S1 counts 3 of 3 servers as recently active (S1, S2 and S3) and remains leader (D6.2).",
-            "S1 counts only 1 of 3 servers as recently active (S1) and steps down (D6.2).",
+            "S1 remains leader: it is in touch with 3 of 3 servers (S1, S2 and S3)",
+            "S1 steps down: it has not heard from another voter recently (D6.2).",
         ],
     },
     Story {
@@ -136,9 +136,9 @@ const STORIES: &[Story] = &[
             later(run, 400);
         },
         says: &[
-            "You requested a leadership transfer to S3. S1 stops accepting commands and sends TimeoutNow to S3 (D3.10).",
-            "S1 is transferring its leadership to S3, so C1's request x←1 waits (D3.10).",
-            "S3 receives S1's TimeoutNow (the request to start an election at once). It becomes a candidate in term 3 and requests votes once its term and vote are on disk (D3.10).",
+            "A leadership transfer to S3 begins. S1 stops accepting commands and sends TimeoutNow to S3 (D3.10).",
+            "S1 is transferring its leadership to S3, so C1's request x = 1 waits (D3.10).",
+            "S3 receives S1's TimeoutNow (the request to start an election at once). It becomes a candidate in term 3 (D3.10).",
             "A leader asked for this election, so S2 does not withhold its vote",
             "S1 is no longer leader and rejects the pending commands from C1",
         ],
@@ -158,7 +158,7 @@ const STORIES: &[Story] = &[
             later(run, 400);
         },
         says: &[
-            "You requested a leadership transfer to S3. S1 stops accepting commands and first sends S3 any entries it lacks (D3.10).",
+            "A leadership transfer to S3 begins. S1 stops accepting commands and first sends S3 any entries it lacks (D3.10).",
             "S3 has caught up, so S1 sends it TimeoutNow, the request to start an election at once (§5.3, D3.10).",
             "The timeout for S3's leadership transfer to S2 expired. S3 cancels the transfer, remains leader and accepts commands again (D3.10).",
         ],
@@ -179,12 +179,12 @@ const STORIES: &[Story] = &[
             later(run, 100);
         },
         says: &[
-            "You started S4. Its disk is empty and it does not belong to a cluster yet, so it waits to be added (D4.2.1).",
-            "You asked the leader to add S4. S1 appends the configuration S1, S2, S3 and S4 as entry 4 and sends it to S2, S3 and S4. It takes effect immediately (D4.1).",
-            "You could not remove S2: S1 refuses, because the configuration change at index 4 is not committed yet (D4.1).",
+            "S4 starts. Its disk is empty and it does not belong to a cluster yet, so it waits to be added (D4.2.1).",
+            "The leader is asked to add S4. S1 appends the configuration S1, S2, S3 and S4 as entry 4 and sends it to S2, S3 and S4. It takes effect immediately (D4.1).",
+            "Cannot remove S2: S1 refuses, because the configuration change at index 4 is not committed yet (D4.1).",
             "S2 adopts the configuration S1, S2, S3 and S4 at once",
-            ", 3 of 4 servers. The configuration S1, S2, S3 and S4 is committed (§5.3, §5.4.2, §6).",
-            "You asked the leader to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 leads until the configuration is committed, but no longer counts itself towards a majority",
+            " 3 of 4 servers: S1, S2 and S3. The configuration S1, S2, S3 and S4 is committed (§5.3, §5.4.2, §6).",
+            "The leader is asked to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 leads until the configuration is committed, but no longer counts itself towards a majority",
             "S1 steps down, because it is not a voter in the committed configuration (§5.3, §5.4.2, §6).",
         ],
     },
@@ -198,7 +198,7 @@ const STORIES: &[Story] = &[
             later(run, 50);
         },
         says: &[
-            "You could not remove S3: S1 refuses, because it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once) (D4.1).",
+            "Cannot remove S3: S1 refuses, because it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once) (D4.1).",
         ],
     },
     Story {
@@ -218,7 +218,7 @@ const STORIES: &[Story] = &[
             later(run, 400);
         },
         says: &[
-            "S4's election timeout was triggered manually. It does not belong to a cluster yet and waits to be added (D4.2.1).",
+            "S4 times out early. It does not belong to a cluster yet and waits to be added (D4.2.1).",
             "S1 appends the configuration S1, S2 and S3 (non-voting: S4) as entry 4 and sends it to S2, S3 and S4. It takes effect immediately. S4 receives the log and becomes a voter once it has caught up (D4.2.1).",
             "S4 did not catch up with S1 in time, so another round follows (D4.2.1).",
             "S4 caught up and can now vote: S1 adopts the configuration S1, S2, S3 and S4 at once",
@@ -240,8 +240,8 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "S1 appends the configuration S1, S4 and S5 (new) together with S1, S2 and S3 (old), plus the non-voting S2 as entry 4 and sends it to S2, S3, S4 and S5. It takes effect immediately. Until it is committed, majorities of both the old and the new voters are required (§6).",
-            " old voters. The joint configuration is committed, so S1 moves on to the configuration S1, S4 and S5 (",
-            " of 3 voters. The configuration S1, S4 and S5 (",
+            " old voters: S1, S2, S3 and S4. The joint configuration is committed, so S1 moves on to the configuration S1, S4 and S5 (",
+            " of 3 voters: S1 and S4. The configuration S1, S4 and S5 (",
         ],
     },
     Story {
@@ -292,13 +292,13 @@ const STORIES: &[Story] = &[
             later(run, 2000);
         },
         says: &[
-            "You made S1 take a snapshot. The snapshot covers the log up to entry 5, and those entries are removed from the log once the snapshot is on disk (§7).",
-            "You could not make S1 take a snapshot: S1 refuses, because its log holds no applied entries to compact, or a snapshot is being written.",
+            "S1 takes a snapshot. The snapshot covers the log up to entry 5, and those entries are removed from the log once the snapshot is on disk (§7).",
+            "Cannot make S1 take a snapshot: S1 refuses, because its log holds no applied entries to compact, or a snapshot is being written.",
             "S1 has written its snapshot up to entry 5 to disk. It discards the log entries that the snapshot covers (§7, D3.8).",
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",
             "S3 needs the snapshot from byte 20 on, so S",
-            "'s snapshot up to entry 5, discards its whole log because the log lacks the snapshot's last entry and sends its reply after its disk write (§7).",
+            "'s snapshot up to entry 5. It lacks the snapshot's last entry, so it discards its whole log (§7).",
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
     },
@@ -339,16 +339,16 @@ const STORIES: &[Story] = &[
             act(run, Action::Fire { server: s(3), timer: Timer::Election });
         },
         says: &[
-            "S3's election timeout was triggered manually. It does not start an election: it has recently heard from a leader, which may still hold a lease (D6.4.1).",
-            "C1 sends S1 the request x? (by ReadIndex) (D6.4).",
-            "C1 sends S1 the request x? (under the leader's lease) (D6.4).",
-            "C1's request x? (by ReadIndex) waits until S1 has committed an entry of its own term (D6.4).",
-            "S1 records commitIndex 3 for C1's request x? (by ReadIndex) and checks with S2 and S3 that it is still the leader (D6.4).",
+            "S3 times out early. It does not start an election: it has recently heard from a leader, which may still hold a lease (D6.4.1).",
+            "C1 sends ‘get x’ (by ReadIndex) to S1 (D6.4).",
+            "C1 sends ‘get x’ (under the leader's lease) to S1 (D6.4).",
+            "C1's request ‘get x’ (by ReadIndex) waits until S1 has committed an entry of its own term (D6.4).",
+            "S1 records commitIndex 3 for C1's request ‘get x’ (by ReadIndex) and checks with S2 and S3 that it is still the leader (D6.4).",
             "A majority has confirmed that S1 is still leader, so S1 answers the reads from C1",
-            "S1 holds a lease and answers C1's request x? (under the leader's lease) immediately, without checking that it is still the leader (D6.4.1).",
-            "S1 answers C1's request x? (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
+            "S1 answers C1's read at once. It holds a lease, so it need not check that it still leads (D6.4.1).",
+            "S1 answers C1's request ‘get x’ (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "You restarted S2. It has term 2 and 3 log entries, and its commitIndex starts at 0 again. A leader may hold a lease, so for the minimum election timeout the server acts as if it had just heard from one (D3.8, D6.4.1).",
+            "S2 restarts. From its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will refuse votes for one minimum election timeout (D3.8, D6.4.1).",
         ],
     },
     Story {
@@ -368,9 +368,9 @@ const STORIES: &[Story] = &[
             later(run, 500);
         },
         says: &[
-            "S1 appends C1's request for a session to its log as entry 3 (term 2)",
+            "S1 appends a request for a session to its log as entry 3.",
             "S1 has opened a session for C1, which now sends its command to S1 (D6.3).",
-            "A command that was already applied is not applied again",
+            "It skips a duplicate command, which it has already applied",
         ],
     },
     Story {
@@ -391,7 +391,7 @@ const STORIES: &[Story] = &[
             later(run, 300);
         },
         says: &[
-            "A command without a session is not applied",
+            "It skips a command that has no session",
             "S1 tells C1 that its session has expired. C1 asks S1 for a new one (D6.3).",
         ],
     },
@@ -418,19 +418,19 @@ const STORIES: &[Story] = &[
             act(run, Action::Wipe { server: s(5) });
         },
         says: &[
-            "You crashed S1 in the middle of a write. Its disk has complete entries up to index 2 and at most part of the next one (D3.8).",
+            "S1 crashes in the middle of a write. Its disk has complete entries up to index 2 and at most part of the next one (D3.8).",
             "It removes an incomplete entry that the checksum revealed at the end of its log (D3.8).",
-            "You made S2's clock run 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
-            "You made S2's clock run at normal speed (D6.4.1).",
-            "You changed the settings of S3's disk. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
-            "You changed the settings of S3's disk. The disk no longer reports writes as complete before they are (D3.8).",
-            "You changed the settings of S3's disk. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
-            "You could not make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
-            "You changed the settings of S3's disk. The disk has the default speed again. The disk now reports writes as complete before they are",
-            "You stalled S3's disk for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
-            "You wiped S4's disk. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
-            "You could not restart S4: S4 has lost its disk",
-            "You wiped S5's disk. S5 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
+            "S2's clock now runs 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
+            "S2's clock now runs at normal speed (D6.4.1).",
+            "The settings of S3's disk change. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
+            "The settings of S3's disk change. The disk no longer reports writes as complete before they are (D3.8).",
+            "The settings of S3's disk change. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
+            "Cannot make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
+            "The settings of S3's disk change. The disk has the default speed again. The disk now reports writes as complete before they are",
+            "S3's disk stalls for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
+            "S4's disk is wiped. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
+            "Cannot restart S4: S4 has lost its disk",
+            "S5's disk is wiped. S5 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
         ],
     },
     Story {
@@ -448,7 +448,7 @@ const STORIES: &[Story] = &[
         },
         says: &[
             "S1 does not have enough votes in term 3 yet. All other voters have replied, so it does not ask again (§5.2).",
-            "You crashed S2. Entry 3 was not on disk yet and is lost (§5.5, D3.8).",
+            "S2 crashes. Entry 3 was not on disk yet and is lost (§5.5, D3.8).",
         ],
     },
     Story {
@@ -462,7 +462,7 @@ const STORIES: &[Story] = &[
             later(run, 100);
         },
         says: &[
-            "You wiped S3's disk. The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
+            "S3's disk is wiped. The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
             "S2 has written term 3 (but not yet its vote) to disk. It requests votes from",
         ],
     },

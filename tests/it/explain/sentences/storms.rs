@@ -67,7 +67,7 @@ fn storm(seed: u64, off: Rules) -> Run {
 fn is_prose(run: &Run, sorts: &mut BTreeSet<String>) {
     for event in run.events() {
         let text = said(run, event);
-        let partition = text.contains("partition");
+        let partition = text.contains("partition") || text.starts_with("The network splits into ");
         assert!(partition || plain(&text), "{text}");
         assert!(text.chars().next().is_some_and(char::is_uppercase) && text.ends_with('.'), "{text}");
         assert!(begins_in_capitals(&text), "{text}");
@@ -257,8 +257,8 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     let why = |run: &Run, index| why_not_committed(run.world(), Index(index));
     assert_eq!(
         why(&run, 4),
-        "Entry 4 is not known to be stored on any server. It needs two of the two new voters and two of the three old \
-         voters, and there is no acknowledgement yet from S1, S2, S3, S4 and S5 (§5.3, §6)."
+        "As far as S1 knows, no server has stored entry 4 yet. Committing it takes 2 of the 2 new voters and 2 of the 3 old \
+         voters. No confirmation has come from S1, S2, S3, S4 and S5 (§5.3, §6)."
     );
     later(&mut run, 1000);
     let mut run = Run::from_start(&Setup::new(3, 7), Start::State(THREE.into())).unwrap();
@@ -271,8 +271,8 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     later(&mut run, 100);
     assert_eq!(
         why(&run, 5),
-        "Entry 5 is known to be stored only on S1 and S3. It needs two of two voters, and there is no acknowledgement \
-         yet from S2 (down) (§5.3). Non-voting members do not count: S3 (D4.2.1)."
+        "As far as S1 knows, entry 5 is stored only on S1 and S3. Committing it takes 2 of 2 voters. No confirmation \
+         has come from S2 (down) (§5.3). Non-voting members do not count: S3 (D4.2.1)."
     );
     act(&mut run, Action::Restart { server: s(2) });
     later(&mut run, 300);

@@ -44,8 +44,8 @@ fn a_leader_that_follows_a_newer_one_was_not_removed() {
     let mut run = by_hand("S1:L1 11 c1 / S2:L2 11 c2 / S3:F2 11 c2", &[]);
     heartbeat(&mut run, 2, 1);
     let text = first_delivered(&run, 1);
-    assert!(text.contains("steps down as leader of term 1 (term 2 is higher)"), "{text}");
-    assert!(text.contains("commitIndex from 1 to 2") && !text.contains("not a voter"), "{text}");
+    assert!(text.contains("S1 steps down: term 2 has begun"), "{text}");
+    assert!(text.contains("that entry 2 is committed") && !text.contains("not a voter"), "{text}");
 }
 
 #[test]
@@ -53,9 +53,9 @@ fn a_heartbeat_whose_check_is_skipped_is_taken_and_not_refused() {
     let mut run = by_hand("S1:L1 1 / S2:L2 122 c3 / S3:F2 122", &[Rule::HeartbeatChecked]);
     heartbeat(&mut run, 2, 1);
     let text = first_delivered(&run, 1);
-    assert!(text.starts_with("S1 receives S2's heartbeat, steps down as leader of term 1"), "{text}");
+    assert!(text.starts_with("S1 steps down: term 2 has begun. It learns from S2"), "{text}");
     assert!(
-        text.contains("commitIndex from 0 to 1")
+        text.contains("that entry 1 is committed")
             && !text.contains("rejects")
             && !text.contains("not a voter"),
         "{text}"
@@ -70,7 +70,7 @@ fn a_vote_for_an_older_term_is_named_among_those_that_are_counted() {
     stand(&mut run, 1);
     deliver(&mut run, 2, 1);
     let text = last_delivered(&run, 1);
-    let expected = "S1 becomes leader in term 3 with the votes of S1 and S2, 2 of 3 servers. This count includes S2, which voted in an older term. A rule is off here: ";
+    let expected = "S1 becomes leader in term 3. It was elected by 2 of 3 servers: S1 and S2. This count includes S2, which voted in an older term. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 
@@ -82,7 +82,7 @@ fn votes_that_are_counted_twice_are_no_majority() {
     duplicate(&mut run, 2, 1);
     deliver(&mut run, 2, 1);
     let text = last_delivered(&run, 1);
-    let expected = "S1 becomes leader in term 2 although it has only the votes of S1 and S2, 2 of 5 servers. With duplicates, that counts as 3 votes. A rule is off here: ";
+    let expected = "S1 becomes leader in term 2 without a majority. It was elected by only 2 of 5 servers: S1 and S2. With duplicates, that counts as 3 votes. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 
@@ -92,7 +92,7 @@ fn a_majority_of_those_that_have_answered_is_called_that() {
     stand(&mut run, 1);
     let synced = run.events().iter().rev().find(|event| matches!(event.what, What::Synced { .. })).unwrap();
     let text = said(&run, synced);
-    let expected = "S1 has written its vote for itself in term 2 to disk. S1 becomes leader in term 2 although it has only the vote of S1, 1 of 3 servers. That is a majority of the servers that have replied: S1. A rule is off here: ";
+    let expected = "S1 becomes leader in term 2 without a majority. It was elected by only 1 of 3 servers: S1. That is a majority of the servers that have replied: S1. S1 has written its vote for itself in term 2 to disk. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 
@@ -165,9 +165,7 @@ fn who_has_just_started_has_heard_from_no_leader() {
     settle(&mut run);
     let text = said(&run, run.events().back().expect("it fires"));
     assert!(
-        text.starts_with(
-            "S2's election timeout was triggered manually. It does not start an election: it has only just started"
-        ),
+        text.starts_with("S2 times out early. It does not start an election: it has only just started"),
         "{text}"
     );
 }
@@ -180,16 +178,13 @@ fn whoever_is_in_no_group_of_a_partition_is_alone() {
         run.act(Action::Partition { groups }).unwrap();
         said(run, run.events().back().expect("it was done"))
     };
-    assert_eq!(said_of(&mut run, &[&[1, 2]]), "You partitioned the network into {S1, S2}, {S3} and {S4}.");
+    assert_eq!(said_of(&mut run, &[&[1, 2]]), "The network splits into {S1, S2}, {S3} and {S4}.");
     assert_eq!(
         said_of(&mut run, &[&[1, 2], &[2, 3, 4]]),
-        "You partitioned the network into {S1, S2} and {S2, S3, S4}."
+        "The network splits into {S1, S2} and {S2, S3, S4}."
     );
-    assert_eq!(
-        said_of(&mut run, &[&[], &[4, 1, 2]]),
-        "You partitioned the network into {S1, S2, S4} and {S3}."
-    );
-    assert_eq!(said_of(&mut run, &[&[4, 1, 2, 3]]), "You restored all links.");
+    assert_eq!(said_of(&mut run, &[&[], &[4, 1, 2]]), "The network splits into {S1, S2, S4} and {S3}.");
+    assert_eq!(said_of(&mut run, &[&[4, 1, 2, 3]]), "The network heals: all links work again.");
 }
 
 #[test]
@@ -219,10 +214,7 @@ fn what_is_deleted_without_a_conflict_is_not_said_to_conflict() {
     let mut run = by_hand("S1:L2 12 / S2:F2 122 / S3:F2 1", &[Rule::TruncateOnlyOnConflict]);
     heartbeat(&mut run, 1, 2);
     let text = first_delivered(&run, 2);
-    assert!(
-        text.starts_with("S2 receives S1's heartbeat and deletes entry 3 without checking for a conflict."),
-        "{text}"
-    );
+    assert!(text.starts_with("S2 discards entry 3 without checking for a conflict with S1's log."), "{text}");
 }
 
 #[test]
@@ -232,10 +224,7 @@ fn an_entry_that_conflicts_and_stays_was_not_there_already() {
     run.act(Action::Send { from: s(1), to: s(2), empty: false }).unwrap();
     deliver(&mut run, 1, 2);
     let text = last_delivered(&run, 2);
-    assert!(
-        text.starts_with("S2 receives S1's AppendEntries and keeps entry 2 despite a conflict"),
-        "{text}"
-    );
+    assert!(text.starts_with("S2 keeps entry 2 despite a conflict with S1's log"), "{text}");
 }
 
 #[test]
@@ -244,7 +233,7 @@ fn a_server_that_asks_whether_it_would_win_counts_answers_to_older_questions_onl
         (&[][..], "S2's PreVote reply for term 2 has no effect: S1 is no longer waiting for it"),
         (
             &[Rule::DropStaleReplies],
-            "S1 has the PreVotes of S1 and S2, 2 of 3 servers. This count includes S2, which voted in an older term. It becomes a candidate in term 3",
+            "S1 wins the PreVote round with 2 of 3 servers: S1 and S2. This count includes S2, which voted in an older term. It becomes a candidate in term 3",
         ),
     ] {
         let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F2 1", off);

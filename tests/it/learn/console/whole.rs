@@ -41,7 +41,7 @@ fn voters(run: &Run, id: ServerId) -> ServerSet {
 fn a_server_that_is_added_is_started_first() {
     let (mut run, leader, _) = settled();
     let said = texts(&mut run, "add s6");
-    assert!(said[0].starts_with("You started S6. Its disk is empty"), "{said:?}");
+    assert!(said[0].starts_with("S6 starts. Its disk is empty"), "{said:?}");
     assert!(
         said[1].contains(&format!("{leader} appends the configuration S1, S2, S3, S4, S5 and S6 as entry 2")),
         "{said:?}"
@@ -89,7 +89,7 @@ fn a_joint_change_is_begun_and_left() {
     let (mut run, leader, _) = settled();
     let said = texts(&mut run, &format!("joint {leader}, S6 s7 learners S8 manual"));
     assert_eq!(said.len(), 4, "three servers start, then they join: {said:?}");
-    assert!(said[3].contains("Until you leave it"), "{said:?}");
+    assert!(said[3].contains("Until it is left"), "{said:?}");
     later(&mut run, 500);
     let (_, rows) = table(&mut run, "members");
     let row = &rows[leader.slot()];
@@ -110,7 +110,7 @@ fn a_joint_change_is_begun_and_left() {
         ("leader", "follower", "non-voting member")
     );
     assert_eq!(now.iter().filter(|state| state.ends_with("removed")).count(), 4, "{now:?}");
-    assert!(answer(&mut run, "boot").unwrap().starts_with("You started S9."));
+    assert!(answer(&mut run, "boot").unwrap().starts_with("S9 starts."));
     assert_eq!(states(&mut run)[8], "not added yet");
     assert!(answer(&mut run, "boot").unwrap_err().contains("have been used"));
     assert!(answer(&mut run, "leave").unwrap_err().contains("not in a joint configuration"));
@@ -174,7 +174,10 @@ fn snapshots_torn_writes_lost_disks_clocks_and_lies() {
         (6, "disk lost")
     );
     for (rate, ppm) in [("+10%", 100_000), ("-10%", -100_000), ("250ppm", 250), ("0.5%", 5000), ("0", 0)] {
-        assert!(answer(&mut run, &format!("clock {b} {rate}")).unwrap().contains("'s clock run"), "{rate}");
+        assert!(
+            answer(&mut run, &format!("clock {b} {rate}")).unwrap().contains("'s clock now runs"),
+            "{rate}"
+        );
         assert_eq!(run.world().server(b).unwrap().clock_ppm, ppm);
     }
     assert!(
@@ -208,7 +211,7 @@ fn snapshots_torn_writes_lost_disks_clocks_and_lies() {
     assert!(
         answer(&mut run, &format!("disk {c} stall 2s"))
             .unwrap()
-            .contains(&format!("You stalled {c}'s disk for 2 s"))
+            .contains(&format!("{c}'s disk stalls for 2 s"))
     );
     assert_eq!(disk(&run).stalls_until_us, run.world().now_us() + 2_000_000);
     for wrong in ["stall", "stall soon"] {
@@ -467,7 +470,7 @@ fn links_fail_in_ways_that_have_names() {
     let told = answer(&mut run, "links ONEWAY").unwrap();
     assert_eq!(
         told,
-        "You cut links in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3 (D6.2)."
+        "Links are cut in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3 (D6.2)."
     );
     let (_, rows) = table(&mut run, "links");
     let names: Vec<&str> = rows.iter().map(|row| row[0].as_str()).collect();
@@ -500,7 +503,7 @@ fn faults_are_scheduled_shown_and_ended() {
     answer(&mut run, "schedule pause 1s").unwrap();
     assert_eq!(
         answer(&mut run, "schedule stop").unwrap(),
-        "You ended all schedules. Faults already in progress last as long as planned."
+        "All schedules end. Faults already in progress last as long as planned."
     );
     assert!(run.world().schedules().running().is_empty());
     for (line, words) in [

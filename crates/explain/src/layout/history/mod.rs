@@ -199,7 +199,7 @@ fn brief(op: &Op, output: Option<String>) -> String {
         (Op::Get { .. } | Op::Cas { .. } | Op::Increment { .. }, Some(output)) => format!(" → {output}"),
         _ => String::new(),
     };
-    shortened_to(WORDS_MAX, format!("{op}{answer}"))
+    shortened_to(WORDS_MAX, format!("{}{answer}", op.as_typed()))
 }
 
 /// Where everything stands, worked out from left to right.

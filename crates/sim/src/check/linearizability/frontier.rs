@@ -433,12 +433,21 @@ fn wrong(ways: &Ways, asked: &Arc<Asked>, output: &Output, at_us: u64) -> Wrong 
     by.truncate(TOLD);
     let either = could_be.iter().cloned().reduce(|some, next| say!("property-or", some, next));
     let either = either.unwrap_or_else(|| say!("property-nothing"));
+    let quoted = |output: &Output| output.in_sentence(output.to_string());
     let sentence = match &earlier[..] {
         // It has taken effect on all of them: others have seen that.
         [seen, ..] if earlier.len() == ways.0.len() => {
-            say!("property-reply-against-others", request, output, at, seen)
+            say!("property-reply-against-others", request, output = quoted(output), at, seen = quoted(seen))
         }
-        _ => say!("property-reply-impossible", request, output, at, key = asked.place(), either, more),
+        _ => say!(
+            "property-reply-impossible",
+            request,
+            output = quoted(output),
+            at,
+            key = asked.place(),
+            either,
+            more
+        ),
     };
     Wrong { sentence, asked: asked.clone(), answered: Some(output.clone()), could_be, by }
 }

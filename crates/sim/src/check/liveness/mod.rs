@@ -307,7 +307,7 @@ mod tests {
         let link = crate::sim::Link { latency: near, ..Default::default() };
         let options =
             Options { link, client_timeout_us: 10_000, client_attempts: 10_000, ..Options::default() };
-        let told = "C1 sent x←1 at 20.000 s and still has no result, although S1 has led a majority";
+        let told = "C1 sent x = 1 at 20.000 s and still has no result, although S1 has led a majority";
         // An answer takes two seconds and more.
         assert!(found(options.clone(), 1_000_000).iter().any(|found| found.contains(told)));
         assert!(!found(options, 1000).iter().any(|found| found.contains(told)));

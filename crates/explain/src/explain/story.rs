@@ -1,0 +1,69 @@
+//! The story of a run, with each election folded into one item.
+
+use super::claim::{Claim, Fate};
+use super::sentence::Sentence;
+use crate::i18n::{Said, say};
+use crate::raft::{RoleName, ServerSet, Term};
+use crate::sim::Event;
+
+/// The term of the election of which an event is a step: a candidacy, a refused vote, the win, or a rival that gives up. A leader that
+/// steps down and a lost entry are news of their own.
+#[must_use]
+pub fn election_of(event: &Event, sentence: &Sentence) -> Option<Term> {
+    let before = &event.change.as_ref()?.before;
+    let loses = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted | Fate::Cut, .. });
+    let deposed = before.role == RoleName::Leader && event.change.as_ref()?.after.role != RoleName::Leader;
+    if sentence.acted || deposed || sentence.claims.iter().any(loses) {
+        return None;
+    }
+    sentence.claims.iter().find_map(|claim| match *claim {
+        Claim::Vote { asked, granted: false, pre: false, .. } => Some(asked),
+        Claim::Role { role, term, .. } if role != RoleName::PreCandidate => Some(term),
+        _ => None,
+    })
+}
+
+/// One line of the story, or an election of several.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StoryItem {
+    /// The places of its lines, in order.
+    pub lines: Vec<usize>,
+    /// The line in whose place the item stands: the win, or else the first.
+    pub main: usize,
+    /// What stands for an election with several candidates and no winner, instead of the main line's sentence.
+    pub summary: Option<Said>,
+}
+
+/// Groups lines, each a sentence with its [election](election_of), into items.
+#[must_use]
+pub fn fold_elections(lines: &[(&Sentence, Option<Term>)]) -> Vec<StoryItem> {
+    let becomes = |at: usize, wanted: RoleName| {
+        lines[at].0.claims.iter().find_map(|claim| match *claim {
+            Claim::Role { server, role, .. } if role == wanted => Some(server),
+            _ => None,
+        })
+    };
+    let wins = |at: usize| becomes(at, RoleName::Leader).is_some();
+    let mut items: Vec<StoryItem> = Vec::new();
+    for (at, (_, term)) in lines.iter().enumerate() {
+        let same = term.and_then(|term| items.iter().rposition(|item| lines[item.main].1 == Some(term)));
+        match same {
+            // A second winner of a term must not be hidden behind the first.
+            Some(place) if wins(at) && !wins(items[place].main) => {
+                let mut item = items.remove(place);
+                item.lines.push(at);
+                items.push(StoryItem { main: at, ..item });
+            }
+            Some(place) if !wins(at) => items[place].lines.push(at),
+            _ => items.push(StoryItem { lines: vec![at], main: at, summary: None }),
+        }
+    }
+    for item in items.iter_mut().filter(|item| !wins(item.main)) {
+        let candidates: ServerSet =
+            item.lines.iter().filter_map(|at| becomes(*at, RoleName::Candidate)).collect();
+        let term = lines[item.main].1.filter(|_| candidates.len() > 1);
+        item.summary = term.map(|term| say!("event-candidates", candidates, term));
+    }
+    items
+}
