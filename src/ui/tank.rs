@@ -9,15 +9,17 @@ mod focus;
 mod frames;
 mod keeper;
 mod moments;
+mod notices;
 mod pace;
 pub mod place;
 mod playback;
 mod settings;
 
-pub use focus::{Notice, Selected, Tone};
+pub use focus::Selected;
 pub use frames::{Moment, Part};
 pub use keeper::Keeper;
 pub use moments::Earlier;
+pub use notices::Tone;
 
 use frames::Callbacks;
 
@@ -29,7 +31,7 @@ use crate::timeline::{
 };
 use crate::ui::browser::frame::FrameLoop;
 use crate::ui::browser::prefs;
-use pace::Pace;
+use notices::NoticeQueue;
 use playback::Telling;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -40,7 +42,7 @@ pub const SPEED_MIN: f64 = 0.001;
 /// The fastest speed.
 pub const SPEED_MAX: f64 = 10.0;
 /// The speed at which a message can be followed by eye.
-pub const SPEED_USUAL: f64 = 0.02;
+const SPEED_USUAL: f64 = 1.0 / 30.0;
 /// A message that travels for less than this, in real milliseconds, is not drawn by itself.
 const FOLLOWED_MS: f64 = 140.0;
 
@@ -62,11 +64,11 @@ struct Inner {
     /// Whether a broken promise stops the run.
     stops: Cell<bool>,
     view_us: Cell<f64>,
-    speed: Cell<f64>,
-    pace: Cell<Pace>,
+    /// The speed that the person has set. Without one it is automatic.
+    chosen_speed: Cell<Option<f64>>,
     playing: Cell<bool>,
     selected: Cell<Option<Selected>>,
-    notices: RefCell<Vec<Notice>>,
+    notices: RefCell<NoticeQueue>,
     /// Grows with everything that somebody may want to show anew.
     revision: Cell<u64>,
     /// Which run this is: grows with each reset and load.
@@ -102,6 +104,16 @@ impl Tank {
     /// # Errors
     /// When the setup or the starting state makes no run.
     pub fn new(setup: &Setup, start: Start, keeper: &'static dyn Keeper) -> Result<Tank, RecordingError> {
+        Tank::create(setup, start, keeper, prefs::read("stop").as_deref() != Some("off"))
+    }
+
+    /// The part of [`Tank::new`] that needs no browser.
+    fn create(
+        setup: &Setup,
+        start: Start,
+        keeper: &'static dyn Keeper,
+        stops: bool,
+    ) -> Result<Tank, RecordingError> {
         let timeline = Timeline::new(setup, start)?;
         keeper.begin(&timeline.document());
         Ok(Tank(Rc::new(Inner {
@@ -113,13 +125,12 @@ impl Tank {
             then: Cell::new(None),
             warned: Cell::new(None),
             heeded: Cell::new(0),
-            stops: Cell::new(prefs::read("stop").as_deref() != Some("off")),
+            stops: Cell::new(stops),
             view_us: Cell::new(0.0),
-            speed: Cell::new(SPEED_USUAL),
-            pace: Cell::new(Pace::Opening(0.0)),
+            chosen_speed: Cell::new(None),
             playing: Cell::new(true),
             selected: Cell::new(None),
-            notices: RefCell::new(Vec::new()),
+            notices: RefCell::default(),
             revision: Cell::new(1),
             generation: Cell::new(0),
             told: Cell::new(0),
@@ -174,12 +185,6 @@ impl Tank {
         self.0.playing.get()
     }
 
-    /// Virtual seconds per real second.
-    #[must_use]
-    pub fn speed(&self) -> f64 {
-        self.0.speed.get()
-    }
-
     /// Whether messages pass too fast to be followed, so that they are drawn as flow.
     #[must_use]
     pub fn is_flow(&self) -> bool {
@@ -231,7 +236,7 @@ impl Tank {
             }
             if result.is_ok() {
                 // Trouble is over once something works.
-                self.0.notices.borrow_mut().retain(|notice| notice.tone != Tone::Trouble);
+                self.0.notices.borrow_mut().remove_shown(Tone::Trouble);
             }
             result
         })
@@ -307,7 +312,6 @@ impl Tank {
     pub fn step_event(&self) -> bool {
         self.0.playing.set(false);
         self.0.sought.set(None);
-        self.settle_pace();
         if self.is_told() {
             self.end_playback();
         }
@@ -323,15 +327,6 @@ impl Tank {
             self.notify(Tone::Note, say!("run-nothing-happens"));
         }
         stepped
-    }
-
-    /// Sets the speed, as the person wishes: from now on it stays theirs.
-    pub fn set_speed(&self, speed: f64) {
-        if speed.is_finite() {
-            self.0.pace.set(Pace::Set);
-            self.0.speed.set(speed.clamp(SPEED_MIN, SPEED_MAX));
-            self.changed();
-        }
     }
 
     /// Lets so much virtual time go by at once. Returns how much did: less when the run got too long, or
@@ -380,7 +375,6 @@ impl Tank {
     /// When the setup or the state makes no run; what was running goes on.
     pub fn reset_to(&self, setup: &Setup, start: Start) -> Result<(), RecordingError> {
         self.put(Timeline::new(setup, start)?);
-        self.open_pace();
         self.play();
         Ok(())
     }
@@ -395,7 +389,6 @@ impl Tank {
             return Err(RecordingError::TooManyEvents(EVENTS_MAX));
         }
         self.put(timeline);
-        self.settle_pace();
         self.pause();
         self.compare_with_its_file();
         Ok(())

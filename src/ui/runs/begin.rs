@@ -1,12 +1,16 @@
 //! Beginning runs: from the address, with another seed, from a file; and saving them.
 
 use crate::i18n::say;
-use crate::sim::{Seed, Setup};
+use crate::raft::Timer;
+use crate::sim::{Seed, Setup, World};
 use crate::timeline::Start;
 use crate::ui::browser::files;
 use crate::ui::runs::kept;
 use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
+
+/// How many seeds are tried for a clean first election. Some setups have none.
+const SEEDS_TRIED: u64 = 40;
 
 /// A seed that nobody chose. Small, so that it can be read out; without a source of chance it is 1.
 #[must_use]
@@ -18,13 +22,36 @@ pub fn fresh_seed() -> Seed {
     }
 }
 
-/// What the page's address asks for.
+/// Moves on to the first seed from the setup's own with which only one server becomes a candidate.
+fn choose_clean_seed(setup: &mut Setup) {
+    for _ in 0..SEEDS_TRIED {
+        if has_one_candidate(setup) {
+            return;
+        }
+        setup.seed.0 += 1;
+    }
+}
+
+/// Whether the first candidate's vote requests arrive before any other election timer fires.
+fn has_one_candidate(setup: &Setup) -> bool {
+    let world = World::new(setup);
+    let timers = world.servers().iter().filter_map(|server| server.timer(Timer::Election));
+    let (mut first_us, mut second_us) = (u64::MAX, u64::MAX);
+    for timer in timers {
+        second_us = second_us.min(first_us.max(timer.fires_us));
+        first_us = first_us.min(timer.fires_us);
+    }
+    second_us - first_us > setup.options.fsync.max_us + setup.options.link.latency.max_us
+}
+
+/// What the page's address asks for. Without a seed in it, the run begins with a clean election.
 #[must_use]
 pub fn wanted() -> url::Wanted {
     let query = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
     let mut wanted = url::parse(&query);
     if !wanted.has_seed {
         wanted.setup.seed = fresh_seed();
+        choose_clean_seed(&mut wanted.setup);
     }
     wanted
 }
@@ -63,5 +90,31 @@ pub fn save(tank: &Tank) {
     let name = format!("wavetank-seed{seed}-{}ms.wavetank.json", at_us / 1000);
     if files::offer(&document.to_json(), &name).is_err() {
         tank.notify(Tone::Trouble, say!("run-not-saved"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::timeline::Run;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn a_first_visit_has_one_candidate_that_gets_every_vote() {
+        for servers in [1, 3, 5, 9] {
+            let mut seeds = BTreeSet::new();
+            for drawn in 1..=300 {
+                let mut setup = Setup::new(servers, drawn);
+                choose_clean_seed(&mut setup);
+                seeds.insert(setup.seed.0);
+                let mut run = Run::new(&setup).unwrap();
+                run.run_until(400_000);
+                let leader = run.world().leader().map(|leader| leader.node.id());
+                for server in run.world().servers() {
+                    assert_eq!((server.node.term().0, server.node.voted_for()), (1, leader), "{setup:?}");
+                }
+            }
+            assert!(seeds.len() > 60, "{} seeds for {servers} servers", seeds.len());
+        }
     }
 }

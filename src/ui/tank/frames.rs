@@ -131,7 +131,6 @@ impl Tank {
         if self.0.sought.get().is_some() {
             self.go_on_seeking();
         } else if self.is_playing() {
-            self.choose_pace(passed_ms);
             self.advance(passed_ms);
         }
         let revision = self.revision();
@@ -170,11 +169,12 @@ impl Tank {
         if self.advance_by_steps(passed_ms) {
             return;
         }
-        let target_us = self.view_us() + passed_ms * 1000.0 * self.speed();
+        let speed = self.with(|run| self.frame_speed(run.world()));
+        let target_us = self.view_us() + passed_ms * 1000.0 * speed;
         let (events, now_us, full) = {
             let mut timeline = self.0.timeline.borrow_mut();
             let before = timeline.run().world().events();
-            self.run_frame(&mut timeline, (target_us as u64).min(RUN_US_MAX), EVENTS_PER_FRAME);
+            self.run_frame(&mut timeline, speed, (target_us as u64).min(RUN_US_MAX), EVENTS_PER_FRAME);
             let world = timeline.run().world();
             let full = world.now_us() >= RUN_US_MAX || world.events() >= EVENTS_MAX;
             (world.events() - before, world.now_us(), full)

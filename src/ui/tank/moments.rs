@@ -35,7 +35,6 @@ impl Tank {
     /// Stops time and goes to a moment of the branch; over several frames, if it is far.
     pub fn seek(&self, to: Target) {
         self.0.playing.set(false);
-        self.settle_pace();
         self.0.sought.set(Some((to, false)));
         self.0.then.set(None);
         self.go_on_seeking();
@@ -97,12 +96,12 @@ impl Tank {
             return;
         }
         if let Some(difference) = explain::standing(standing, made_by) {
-            if self.0.keeper.is_protected() {
-                self.notify(Tone::Trouble, say!("run-differs-protected", difference));
+            let id = if self.0.keeper.is_protected() {
+                self.add_notice(Tone::Trouble, say!("run-differs-protected", difference).into())
             } else {
-                self.notify(Tone::Trouble, difference);
-            }
-            self.0.warned.set(self.0.notices.borrow().last().map(|notice| notice.id));
+                self.add_notice(Tone::Trouble, difference.into())
+            };
+            self.0.warned.set(Some(id));
         }
     }
 
@@ -126,7 +125,6 @@ impl Tank {
     pub fn go_to(&self, what: Landmark, forward: bool) {
         self.find_now();
         self.0.playing.set(false);
-        self.settle_pace();
         let found = self.0.timeline.borrow_mut().go_to(what, forward, LANDMARK_EVENTS);
         self.0.heeded.set(self.with(|run| run.violations().len()));
         self.moved();
@@ -186,8 +184,8 @@ impl Tank {
                 .iter()
                 .skip_while(|event| Some(event.id.0) < timeline.branch().origin().map(|(_, fork)| fork));
             let event = events.find(|event| matches!(event.what, What::Acted { .. }))?;
-            let text = sentence(event, Scene::of(run)).to_string();
-            let short = text.split([':', ';', '.', ',']).next().unwrap_or_default();
+            let text = sentence(event, Scene::of(run)).text.to_string();
+            let short = text.split([':', ';', '.', ',', '：', '。', '，']).next().unwrap_or_default();
             let when = match event.at_us {
                 0 => Arg::from(say!("run-at-start")),
                 at_us => Arg::Time(at_us),
@@ -208,8 +206,7 @@ impl Tank {
         }
         if full {
             self.notify(Tone::Note, say!("run-branches-full", most = BRANCHES_MAX));
-        }
-        if let Some(from) = from {
+        } else if let Some(from) = from {
             self.notify(Tone::Note, say!("run-branched", from));
         }
     }
@@ -229,7 +226,6 @@ impl Tank {
             self.note_branches();
         }
         self.0.playing.set(false);
-        self.settle_pace();
         self.seek_at_first(at, false);
     }
 
@@ -288,7 +284,6 @@ impl Tank {
     /// When it makes no run; what was running goes on.
     pub fn open_document(&self, document: &Document) -> Result<(), RecordingError> {
         self.put(Timeline::open(document)?);
-        self.settle_pace();
         self.0.playing.set(false);
         self.tell_if_told();
         let target = document.open.events.map_or(Target::End, Target::Events);

@@ -1,93 +1,136 @@
-//! The pace of the first seconds.
+//! The playback speed. Unless the person has set one, messages that matter move slowly and waits pass quickly.
+//!
+//! The automatic speed is a function of the world alone, and decides only how much virtual time a frame shows.
 
-use super::{SPEED_MAX, SPEED_USUAL, Tank};
-use crate::raft::RoleName;
-use crate::sim::Server;
-use crate::timeline::{Run, Timeline};
-use crate::ui::browser::math;
+use super::{SPEED_MAX, SPEED_MIN, SPEED_USUAL, Tank};
+use crate::raft::quorum::is_quorum;
+use crate::raft::{AppendOutcome, Body, ServerId};
+use crate::sim::{Content, Endpoint, Packet, Server, World};
+use crate::timeline::{Actor, Timeline};
 
-/// The first election plays fast; then the speed settles, unless the person has set one.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Pace {
-    /// Until there is a leader. Holds the real milliseconds so far.
-    Opening(f64),
-    /// On the way to the usual speed.
-    Settling,
-    /// The usual speed. The next run opens again.
-    Settled,
-    /// As the person has set it.
-    Set,
+/// How long a whole timeout takes when it is fast-forwarded, in real microseconds: long enough to see its timer drain.
+const WAIT_US: f64 = 600_000.0;
+
+/// The automatic speed at this moment, in virtual seconds per real second.
+fn automatic_speed(world: &World) -> f64 {
+    if world.network().packets().any(|packet| matters(world, packet)) {
+        return SPEED_USUAL;
+    }
+    (awaited_timeout_us(world) as f64 / WAIT_US).clamp(SPEED_USUAL, SPEED_MAX)
 }
 
-/// The speed at which a run opens. It grows until a server starts an election.
-pub(super) const SPEED_OPENING: f64 = 0.6;
+/// Whether a message is worth following. Plain heartbeats are not, nor is what a leader keeps resending to a server that it
+/// cannot reach.
+fn matters(world: &World, packet: &Packet) -> bool {
+    let Content::Raft(message) = &packet.content else { return !packet.held };
+    let receiver = world.server(message.to).filter(|_| is_reachable(world, message.from, message.to));
+    !packet.held
+        && match &message.body {
+            Body::AppendEntries { entries, leader_commit, .. } => receiver
+                .is_some_and(|receiver| !entries.is_empty() || *leader_commit > receiver.node.commit()),
+            Body::AppendEntriesReply { count, outcome, .. } => {
+                *count > 0 || !matches!(outcome, AppendOutcome::Success)
+            }
+            Body::InstallSnapshot { .. } => receiver.is_some(),
+            _ => true,
+        }
+}
 
-/// Whether a server has started an election that is not over.
-fn stands(run: &Run) -> bool {
-    let stands = |s: &Server| s.up && s.node.leader().is_none() && s.brief().role != RoleName::Follower;
-    run.world().servers().iter().any(stands)
+/// The length of the timeout that the cluster needs to make progress, or 0 if it is idle or no timeout would help.
+fn awaited_timeout_us(world: &World) -> u64 {
+    let options = world.options();
+    let mut with_quorum = world.servers().iter().filter(|server| reaches_quorum(world, server));
+    let Some(leader) = with_quorum.clone().find(|server| server.node.is_leader()) else {
+        let will_time_out = with_quorum.any(|server| !hears_leader(world, server));
+        return if will_time_out { options.election.min_us } else { 0 };
+    };
+    // Heartbeats confirm a pending read, so they have to stay slow.
+    if with_quorum.any(|server| !server.reads.is_empty()) {
+        return 0;
+    }
+    if world.clients().iter().any(|client| client.call.is_some()) {
+        return options.client_timeout_us;
+    }
+    let lags = |server: &Server| {
+        let id = server.node.id();
+        let follows = leader.node.progress(id).is_some() && is_reachable(world, leader.node.id(), id);
+        follows && server.node.commit() < leader.node.commit()
+    };
+    if world.servers().iter().any(lags) { options.heartbeat_us } else { 0 }
+}
+
+/// Whether both servers run, and hear each other.
+fn is_reachable(world: &World, one: ServerId, other: ServerId) -> bool {
+    [(one, other), (other, one)].iter().all(|&(from, to)| {
+        world.server(to).is_some_and(Server::is_active)
+            && !world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to))
+    })
+}
+
+fn reaches_quorum(world: &World, server: &Server) -> bool {
+    let reachable = world.ids().filter(|id| is_reachable(world, server.node.id(), *id));
+    is_quorum(server.node.configuration(), reachable.collect())
+}
+
+/// Whether some leader's heartbeats keep resetting this server's election timer.
+fn hears_leader(world: &World, server: &Server) -> bool {
+    let to = Endpoint::Server(server.node.id());
+    world.servers().iter().any(|other| {
+        other.node.is_leader()
+            && other.is_active()
+            && !world.network().is_cut(Endpoint::Server(other.node.id()), to)
+    })
 }
 
 impl Tank {
-    /// Lets everything happen that happens until then. The first election is over soon: a slow frame ends where it begins, and does not jump
-    /// over it.
-    pub(super) fn run_frame(&self, timeline: &mut Timeline, until_us: u64, events: u64) {
-        if !matches!(self.0.pace.get(), Pace::Opening(_)) || stands(timeline.run()) {
+    /// The speed at which messages move, in virtual seconds per real second. Fast-forwarding does not change it.
+    #[must_use]
+    pub fn speed(&self) -> f64 {
+        self.0.chosen_speed.get().unwrap_or(SPEED_USUAL).max(self.playback_speed_min())
+    }
+
+    /// Whether waits are fast-forwarded, which they are until the person sets a speed.
+    #[must_use]
+    pub fn is_speed_automatic(&self) -> bool {
+        self.0.chosen_speed.get().is_none()
+    }
+
+    /// Sets a constant speed, which also holds for later runs.
+    pub fn set_speed(&self, speed: f64) {
+        if speed.is_finite() {
+            self.0.chosen_speed.set(Some(speed.clamp(SPEED_MIN, SPEED_MAX)));
+            self.set_playback_speed_min(0.0);
+        }
+    }
+
+    /// Forgets the speed that was set.
+    pub fn use_automatic_speed(&self) {
+        self.0.chosen_speed.set(None);
+        self.set_playback_speed_min(0.0);
+    }
+
+    /// The speed of a frame that begins in this world.
+    pub(super) fn frame_speed(&self, world: &World) -> f64 {
+        if self.is_speed_automatic() { automatic_speed(world).max(self.speed()) } else { self.speed() }
+    }
+
+    /// Runs the events of one frame. A fast-forwarded frame ends at the event that calls for a lower speed.
+    pub(super) fn run_frame(&self, timeline: &mut Timeline, speed: f64, until_us: u64, events: u64) {
+        if speed <= self.speed() {
             return self.run_to(timeline, until_us, events);
         }
         for _ in 0..events {
             let before = timeline.run().world().events();
-            self.run_to(timeline, until_us, 1);
+            let next_us = timeline.next_us().map_or(until_us, |next_us| next_us.min(until_us));
+            self.run_to(timeline, next_us, 1);
             let run = timeline.run();
-            if run.world().events() == before || stands(run) || self.is_struck(run) {
+            let stops = self.is_struck(run) || self.0.telling.borrow().is_some() && timeline.is_at_end();
+            if stops || run.world().events() == before || self.frame_speed(run.world()) < speed {
                 return;
             }
         }
     }
-
-    /// A run begins.
-    pub(super) fn open_pace(&self) {
-        if self.0.pace.get() != Pace::Set {
-            self.0.pace.set(Pace::Opening(0.0));
-            self.0.speed.set(SPEED_OPENING);
-        }
-    }
-
-    pub(super) fn choose_pace(&self, passed_ms: f64) {
-        match self.0.pace.get() {
-            Pace::Settled | Pace::Set => {}
-            Pace::Opening(since_ms) => {
-                let (leads, stands) = self.with(|run| {
-                    let servers = run.world().servers();
-                    (servers.iter().any(|s| s.up && s.node.is_leader()), stands(run))
-                });
-                // Votes can be followed by eye.
-                let speed =
-                    if stands && since_ms < 5000.0 { SPEED_USUAL } else { SPEED_OPENING + since_ms / 1000.0 };
-                if leads {
-                    self.0.pace.set(Pace::Settling);
-                } else {
-                    self.0.speed.set(speed.min(SPEED_MAX));
-                    self.0.pace.set(Pace::Opening(since_ms + passed_ms));
-                }
-            }
-            Pace::Settling => {
-                let speed = self.speed() * math::exp(-passed_ms / 250.0);
-                if speed <= SPEED_USUAL {
-                    self.settle_pace();
-                } else {
-                    self.0.speed.set(speed);
-                }
-                self.0.revision.set(self.revision() + 1);
-            }
-        }
-    }
-
-    /// Ends the opening.
-    pub(super) fn settle_pace(&self) {
-        if matches!(self.0.pace.get(), Pace::Opening(_) | Pace::Settling) {
-            self.0.pace.set(Pace::Settled);
-            self.0.speed.set(SPEED_USUAL);
-        }
-    }
 }
+
+#[cfg(test)]
+mod tests;

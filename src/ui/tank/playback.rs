@@ -2,7 +2,7 @@
 //! broken.
 
 use super::moments::Earlier;
-use super::{Tank, Tone};
+use super::{SPEED_MAX, Tank, Tone};
 use crate::check::Violation;
 use crate::explain::{Scene, because, reason, rules_off, sentence};
 use crate::i18n::say;
@@ -12,6 +12,7 @@ use crate::timeline::{
     Branch, BranchId, Caption, Document, EVENTS_MAX, Recording, RecordingError, Run, Script, Target, Timeline,
 };
 use crate::ui::browser::prefs;
+use crate::ui::words;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -36,11 +37,13 @@ pub(super) struct Telling {
     shown_ms: f64,
     /// The name by which an address opens it (`?show=`), if it is one of the page's own recordings.
     example: Option<Rc<str>>,
+    /// It plays at least this fast.
+    speed_min: f64,
 }
 
 impl Telling {
-    fn of(branches: Vec<BranchId>, title: Rc<str>, from: u64) -> Telling {
-        Telling { branches, title, from, shown_ms: 0.0, example: None }
+    pub(super) fn of(branches: Vec<BranchId>, title: Rc<str>, from: u64) -> Telling {
+        Telling { branches, title, from, shown_ms: 0.0, example: None, speed_min: 0.0 }
     }
 
     /// Its steps with their branches: of those that are told later, only what is their own.
@@ -152,6 +155,18 @@ impl Tank {
         })
     }
 
+    /// Plays what is being told at least this fast. The speed ends with the playback.
+    pub fn set_playback_speed_min(&self, speed: f64) {
+        if let Some(telling) = &mut *self.0.telling.borrow_mut() {
+            telling.speed_min = speed.min(SPEED_MAX);
+        }
+        self.changed();
+    }
+
+    pub(super) fn playback_speed_min(&self) -> f64 {
+        self.0.telling.borrow().as_ref().map_or(0.0, |telling| telling.speed_min)
+    }
+
     /// Whether a branch was told to its end.
     pub(super) fn is_told(&self) -> bool {
         self.0.telling.borrow().is_some() && self.look(Timeline::is_at_end)
@@ -174,7 +189,6 @@ impl Tank {
         let before = self.look(|timeline| timeline.branch().id());
         let branch = self.0.timeline.borrow_mut().add(&recording, &title, marks)?;
         self.pause();
-        self.settle_pace();
         self.0.timeline.borrow_mut().switch(branch);
         if branch != before {
             self.push_earlier(Earlier::Branch(before));
@@ -241,7 +255,7 @@ impl Tank {
                 (Some(_), _) => {
                     // What came of the action says more than the action.
                     let event = run.event(EventId((events - 1).min(before + 1)));
-                    let text = event.map(|event| sentence(event, Scene::of(&run)).to_string());
+                    let text = event.map(|event| words::sentence(sentence(event, Scene::of(&run)).text));
                     marks.push(Caption { until: events, text: text.unwrap_or_default() });
                 }
             }
@@ -403,7 +417,7 @@ impl Tank {
             let scene = Scene::of(timeline.run());
             let mark = |event: &&Arc<Event>| Caption {
                 until: event.id.0 + 1,
-                text: sentence(event, scene).to_string(),
+                text: words::sentence(sentence(event, scene).text),
             };
             let from = steps.first().map_or(last, |event| event.id.0);
             (timeline.recording().clone(), (steps.iter().map(mark).collect(), from))

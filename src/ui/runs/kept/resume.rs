@@ -255,13 +255,8 @@ pub fn go_on(resumed: Resumed) -> Option<Tank> {
 
 /// Says something that is of no interest for long.
 fn say_for_a_while(tank: &Tank, sentence: String) {
-    let sentence = Arg::from(sentence);
-    tank.notify(Tone::Note, sentence.clone());
+    let id = tank.add_notice(Tone::Note, Arg::from(sentence));
     let tank = tank.clone();
-    let over = later(SAID_MS, move || {
-        if let Some(notice) = tank.notices().iter().find(|notice| notice.text == sentence) {
-            tank.dismiss(notice.id);
-        }
-    });
+    let over = later(SAID_MS, move || tank.dismiss(id));
     with(|keeper| keeper.said.replace(Some(over)));
 }

@@ -1,0 +1,123 @@
+//! Sentences for the person. One shows at a time, and the others wait behind it.
+
+use super::Tank;
+use crate::i18n::Arg;
+
+/// The most notices that are kept, so that a folder of bad files does not take a click for each.
+const NOTICES_MAX: usize = 8;
+
+/// How serious a notice is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    /// Good to know.
+    Note,
+    /// Written by the person who sent the run.
+    Sender,
+    /// Something was not done.
+    Trouble,
+}
+
+/// A sentence for the person, until it is dismissed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    /// Tells notices apart.
+    pub id: u64,
+    /// How serious.
+    pub tone: Tone,
+    /// The sentence.
+    pub text: Arg,
+}
+
+/// The notices, the current one first, each with whether it has been on the screen.
+#[derive(Default)]
+pub(super) struct NoticeQueue(Vec<(Notice, bool)>);
+
+impl NoticeQueue {
+    /// A new notice replaces the notes that were shown, and covers the rest. It waits only for errors and senders' notes that are
+    /// about to be shown.
+    fn add(&mut self, new: Notice) {
+        self.remove_shown(Tone::Note);
+        self.0.retain(|(old, _)| old.text != new.text);
+        let place = self.0.iter().take_while(|(old, shown)| !shown && old.tone != Tone::Note).count();
+        self.0.insert(place, (new, false));
+        if self.0.len() > NOTICES_MAX {
+            let last = self.0.iter().rposition(|(old, _)| old.tone != Tone::Sender);
+            self.0.remove(last.unwrap_or(0));
+        }
+    }
+
+    pub(super) fn remove_shown(&mut self, tone: Tone) {
+        self.0.retain(|(notice, shown)| !(*shown && notice.tone == tone));
+    }
+}
+
+impl Tank {
+    /// The notice to show.
+    #[must_use]
+    pub fn notice(&self) -> Option<Notice> {
+        self.0.notices.borrow().0.first().map(|(notice, _)| notice.clone())
+    }
+
+    /// Says something to the person. The same sentence is said once.
+    pub fn notify(&self, tone: Tone, text: impl Into<Arg>) {
+        self.add_notice(tone, text.into());
+    }
+
+    /// As [`Tank::notify`], and returns the id by which the notice can be dismissed.
+    pub fn add_notice(&self, tone: Tone, text: Arg) -> u64 {
+        let id = self.new_id();
+        self.0.notices.borrow_mut().add(Notice { id, tone, text });
+        self.changed();
+        id
+    }
+
+    /// Records that a notice is on the screen. Only then can another one replace it.
+    pub fn mark_notice_shown(&self, id: u64) {
+        for (notice, shown) in &mut self.0.notices.borrow_mut().0 {
+            *shown |= notice.id == id;
+        }
+    }
+
+    /// Takes a notice away, which shows the next one.
+    pub fn dismiss(&self, id: u64) {
+        self.0.notices.borrow_mut().0.retain(|(notice, _)| notice.id != id);
+        self.changed();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn add(queue: &mut NoticeQueue, tone: Tone, id: u64) {
+        queue.add(Notice { id, tone, text: id.to_string().into() });
+    }
+
+    fn ids(queue: &NoticeQueue) -> Vec<u64> {
+        queue.0.iter().map(|(notice, _)| notice.id).collect()
+    }
+
+    #[test]
+    fn errors_that_were_not_shown_come_first_and_outlast_a_success() {
+        let mut queue = NoticeQueue::default();
+        for (id, tone) in (1..).zip([Tone::Trouble, Tone::Trouble, Tone::Note]) {
+            add(&mut queue, tone, id);
+        }
+        assert_eq!(ids(&queue), [1, 2, 3]);
+        queue.0[0].1 = true;
+        queue.remove_shown(Tone::Trouble);
+        assert_eq!(ids(&queue), [2, 3]);
+    }
+
+    #[test]
+    fn a_new_notice_shows_at_once_and_a_senders_note_stays_behind_it() {
+        let mut queue = NoticeQueue::default();
+        for (id, tone) in (1..).zip([Tone::Sender, Tone::Note, Tone::Note, Tone::Trouble]) {
+            add(&mut queue, tone, id);
+            assert_eq!(ids(&queue), if id == 1 { vec![1] } else { vec![id, 1] });
+            queue.0[0].1 = true;
+        }
+        (10..30).for_each(|id| add(&mut queue, Tone::Trouble, id));
+        assert_eq!(ids(&queue), [10, 11, 12, 13, 14, 15, 16, 1]);
+    }
+}

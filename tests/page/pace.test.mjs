@@ -1,0 +1,90 @@
+// Playback speed, the write field and notices. Their logic is tested natively; these tests show that the page uses it.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { call, harness, pauseAt, steadyFrames } from "./lib.mjs";
+
+const { open } = harness();
+
+async function type(page, text) {
+  await page.locator(".ask .field").fill(text);
+  await page.locator("[data-do=ask]").first().click();
+}
+
+/** Plays until the leader's log has this many committed entries, and returns the number of frames that it took. */
+function framesUntilCommitted(page, index) {
+  return page.evaluate(async (index) => {
+    const { wavetank } = window;
+    const isDone = () => wavetank.state().servers.some((server) => server.commit >= index);
+    wavetank.play();
+    let frames = 0;
+    for (; frames < 1200 && !isDone(); frames += 1) await new Promise(requestAnimationFrame);
+    wavetank.pause();
+    return frames;
+  }, index);
+}
+
+test("a write, a crash of the leader and another write take at most 12 seconds of frames", async (t) => {
+  const page = await open(t, { prepare: steadyFrames });
+  await pauseAt(page, 1000);
+  assert.equal(await page.locator(".ask .field").getAttribute("placeholder"), "x = 1");
+  await type(page, "x = 1");
+  const first = await framesUntilCommitted(page, 1);
+  await call(page, "runFor", 20);
+  await call(page, "act", { crash: { server: "S2" } });
+  await type(page, "y = 2");
+  const second = await framesUntilCommitted(page, 2);
+  assert.ok(first >= 60, `a write can be followed: ${first} frames`);
+  assert.ok(first + second <= 12 * 60, `${first} + ${second} frames`);
+});
+
+test("an address without a seed opens with one candidate, and one with a seed keeps it", async (t) => {
+  const page = await open(t, { query: "" });
+  await pauseAt(page, 400);
+  const { servers, leaders } = await call(page, "state");
+  assert.deepEqual(servers.map((server) => [server.term, server.votedFor]), servers.map(() => [1, leaders[0]]));
+  // With this seed the first election fails.
+  assert.equal((await call(await open(t, { query: "?seed=63" }), "state")).seed, "63");
+});
+
+test("the write field replicates text, and runs commands in the console", async (t) => {
+  const page = await open(t);
+  await pauseAt(page, 1000);
+  await type(page, "UPDATE status=active");
+  await type(page, "hello");
+  const { actions } = await call(page, "recording");
+  assert.deepEqual(actions.map(({ action }) => action.submit.op), [{ put: { key: "status", value: "active" } }, { submit: { text: "hello" } }]);
+  for (const [n, command] of ["status", "show_log", "help"].entries()) {
+    await type(page, command);
+    await page.locator(".console-table").nth(n).waitFor();
+    assert.equal(await page.locator(".console-typed").last().textContent(), command);
+    assert.equal(await page.locator(".ask .field").inputValue(), "");
+  }
+});
+
+test("in a restricted step of a lesson the write field runs no command", async (t) => {
+  const page = await open(t, { query: "?lesson=majority&step=3" });
+  await page.getByText("x=5").first().waitFor();
+  const before = await call(page, "recording");
+  await type(page, "wipe S1");
+  await page.locator(".notice").getByText("is a command for the console").waitFor();
+  assert.deepEqual((await call(page, "recording")).actions, before.actions);
+});
+
+test("one notice shows at a time, and each error of an address gets its turn", async (t) => {
+  const page = await open(t, { query: "?seed=7&servers=99&election=300-100" });
+  const notice = page.locator(".notices > .notice");
+  const shows = async (text) => {
+    await notice.getByText(text).waitFor();
+    assert.equal(await notice.count(), 1);
+  };
+  await shows("99");
+  await page.keyboard.press("Control+z");
+  await shows("Nothing to undo.");
+  for (const text of ["99", "300-100"]) {
+    await notice.getByRole("button").click();
+    await shows(text);
+  }
+  await notice.getByRole("button").click();
+  await notice.waitFor({ state: "detached" });
+});
