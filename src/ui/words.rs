@@ -97,10 +97,21 @@ pub fn payload_text(payload: &Payload) -> String {
     match payload {
         Payload::Noop => say!("panel-noop").into(),
         Payload::Command(bytes) => match Command::decode(bytes) {
-            Some(command) => command.op.to_string(),
+            Some(command) => command.op.as_typed(),
             None => say!("panel-unreadable").into(),
         },
         Payload::Configuration(configuration) => configuration.to_string(),
+    }
+}
+
+/// The same, but empty for an entry without a command: a no-op, or a placeholder of a typed state or a lesson.
+#[must_use]
+pub fn command_text(payload: &Payload) -> String {
+    let is_placeholder = |command: Command| command.client == 0 && command.op.is_placeholder();
+    match payload {
+        Payload::Noop => String::new(),
+        Payload::Command(bytes) if Command::decode(bytes).is_some_and(is_placeholder) => String::new(),
+        _ => payload_text(payload),
     }
 }
 
@@ -150,7 +161,7 @@ pub fn content_lines(content: &Content) -> Vec<Line> {
     match content {
         Content::Raft(message) => message_lines(message),
         Content::Request { serial, op, session, mode } => {
-            let mut lines = vec![line(say!("panel-line-operation"), op.to_string())];
+            let mut lines = vec![line(say!("panel-line-operation"), op.as_typed())];
             lines.push(line(say!("panel-line-number"), *serial));
             if matches!(op, Op::Get { .. }) {
                 lines.push(line(say!("panel-line-read"), mode_text(*mode)));
@@ -315,6 +326,15 @@ pub fn schedule_text(schedule: &Schedule) -> Said {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_command_that_somebody_gave_has_a_text() {
+        let of = |client, op| Payload::Command(Command { client, serial: 0, session: false, op }.encode());
+        let placeholder = crate::sim::notation::entry(Term(2), crate::raft::Index(3)).payload;
+        let typed = of(1, Op::Submit { text: "2.3".into() });
+        let payloads = [Payload::Noop, placeholder, typed, of(0, Op::put("x", "1"))];
+        assert_eq!(payloads.each_ref().map(command_text), ["", "", "2.3", "x = 1"]);
+    }
 
     #[test]
     fn an_entry_that_is_no_command_is_unreadable() {

@@ -226,9 +226,9 @@ test("everything that can be done has a name, and every button of an act bears i
   await page.keyboard.press("1");
   assert.equal((await call(page, "acts")).find(({ name }) => name === "crash").whyNot, null);
   await page.locator(".details [data-do=crash]").waitFor();
-  const buttons = await page.locator(".transport [data-do], .top [data-do], .stage-tools [data-do], .details [data-do]").evaluateAll((all) => all.map((button) => button.dataset.do));
+  const buttons = await page.locator(".transport [data-do], .top [data-do], .details [data-do]").evaluateAll((all) => all.map((button) => button.dataset.do));
   assert.ok(buttons.length > 25, `${buttons.length} buttons`);
-  const own = ["ask", "earlier", "files"];
+  const own = ["ask", "earlier", "files", "show-lessons", "explore", "start-course", "automatic-speed"];
   assert.deepEqual(buttons.filter((name) => !named[name] && !own.includes(name)), []);
   // The list of keys is the same table.
   await page.keyboard.press("?");

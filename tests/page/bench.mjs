@@ -3,7 +3,7 @@
 // node bench.mjs DIST [PART OF A NAME]
 
 import { noteMemory, runs } from "./bench_runs.mjs";
-import { launch, showPanel, started } from "./lib.mjs";
+import { launch, showPanel, started, tools } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { inGroup, sizes, total } from "./sizes.mjs";
 import { searched, wanted } from "./work.mjs";
@@ -143,6 +143,7 @@ async function frames({ entries, slower = 1 }) {
 async function diagram({ zoom }) {
   return fresh(async (page) => {
     await started(page);
+    await tools(page);
     await page.evaluate(() => {
       const tank = window.wavetank;
       tank.pause();
@@ -190,6 +191,7 @@ function moving(zoom) {
 async function tape() {
   return fresh(async (page) => {
     await started(page);
+    await tools(page);
     const { events, seconds } = await page.evaluate(async () => {
       const tank = window.wavetank;
       tank.pause();

@@ -63,7 +63,7 @@ test("who acts in the past begins a branch; the old future stays and can be gone
   await page.getByText("You are now on a new branch").waitFor();
   assert.equal(await rows(page).count(), 2);
   const child = rows(page).nth(1);
-  assert.match(await heading(child).innerText(), /crashed S1/);
+  assert.match(await heading(child).innerText(), /S1 crashes · at the start/);
   assert.match(await child.innerText(), /Branches off ‘Main’ at the start/);
   assert.equal(await child.getAttribute("aria-current"), "true");
   await call(page, "runFor", 1000);
@@ -113,7 +113,7 @@ test("branches are renamed, deleted, and brought back", async (t) => {
   await page.locator("[data-do=undo-branch]").click();
   await child.getByText("<b>S1</b> is gone").waitFor();
   await page.locator("[data-do=undo-branch]").click();
-  await child.getByText(/crashed S1/).waitFor();
+  await child.getByText(/S1 crashes/).waitFor();
   assert.equal(await page.locator("[data-do=undo-branch]").count(), 0);
 });
 

@@ -56,7 +56,7 @@ test("in Firefox: open, elect, write, crash, share, reload", { skip: skipIf(noFi
   await until(page, here, "everything is there");
   await until(page, led, "a leader is elected");
 
-  await page.locator("input[placeholder='x=1']").fill("y=2");
+  await page.locator(".ask input").fill("y=2");
   await page.keyboard.press("Enter");
   await until(page, () => window.wavetank.state().servers.some(({ commit }) => commit >= 1), "the write is committed");
 
@@ -149,6 +149,6 @@ test("in WebKitGTK: the page opens, elects and runs, without an error", { skip: 
   assert.equal(await run("return document.querySelectorAll('[role=alert]').length"), 0);
   // The profile is a sample of visits in Chromium, where late.test.mjs allows no wait. Another browser may take a path that it lacks.
   const asked = await run("return window.wavetankLate?.asked ?? []");
-  if (asked.length) t.diagnostic(`the page stood still for its second half at ${asked} ms`);
+  if (asked.length) t.diagnostic(`the page stood still for a later part at ${asked} ms`);
   assert.deepEqual(server.answers.filter(({ status }) => status !== 200), []);
 });

@@ -116,9 +116,8 @@ test("a change by joint consensus shows both majorities until it is left", async
   await page.getByLabel("Stay in the joint configuration").check();
   await button(page, "Ask the leader to make this change").click();
   await runFor(page, 300);
-  await page.locator(".stage-hint", { hasText: "a majority of the old voters S1, S2, S3, S4 and S5 (left bracket on the stage)" }).waitFor();
-  await count(page, ".servers .bracket.old", 5);
-  await count(page, ".servers .bracket.new", 3);
+  await page.locator(".stage-hint", { hasText: "a majority of both the old and the new voters" }).waitFor();
+  assert.deepEqual(await page.locator(".server-remark").allTextContents(), ["old", "old", "old + new", "old + new", "old + new"]);
   await page.getByText("S2 still votes in the old configuration, but not in the new one.").waitFor();
   await page.locator(".members tr", { hasText: "S1" }).getByText("voter in the old configuration only").waitFor();
   assert.match(await button(page, "Add S6 as voter").getAttribute("title"), /The cluster has to leave joint consensus first/);
@@ -128,7 +127,7 @@ test("a change by joint consensus shows both majorities until it is left", async
   await page.getByText(/of 3 \(2 needed\)/).first().waitFor();
   await button(page, "Leave joint consensus").click();
   await runFor(page, 500);
-  await count(page, ".servers .bracket", 0);
+  await count(page, ".server-remark", 0);
   const { configuration } = (await state(page)).servers[3];
   assert.deepEqual([configuration.voters, configuration.learners], [["S3", "S4", "S5"], ["S2"]]);
 });
@@ -144,7 +143,7 @@ test("a snapshot takes the place of the log's beginning, and a server that misse
   await page.getByText("Snapshot, disk and clock").click();
   await button(page, /^Take snapshot/).click();
   await runFor(page, 100);
-  await page.locator(`[data-log=${leader}] .compacted`, { hasText: "snapshot 1–4" }).waitFor();
+  await page.locator(`[data-log=${leader}] .compacted`, { hasText: /snapshot\s*1–4$/ }).waitFor();
   await page.getByText(/up to index 4, term 1, \d+ bytes/).waitFor();
   await count(page, `[data-log=${leader}] .cell`, 0);
   await server(page, missed).click();
@@ -231,12 +230,12 @@ test("the client's lane shows what was done, what is waited for, and what nobody
   const lane = page.getByRole("region", { name: "Client C1" });
   await lane.getByText("session open").waitFor();
   for (const end of ["done", "unknown", "waiting"]) await lane.locator(`[data-end=${end}]`).waitFor();
-  await lane.locator(".lane-text", { hasText: "x←3: waiting" }).waitFor();
+  await lane.locator(".lane-text", { hasText: "x = 3: waiting" }).waitFor();
   await lane.getByRole("img").focus();
   await page.keyboard.press("ArrowLeft");
-  await lane.locator(".lane-text", { hasText: "x←2: ? outcome unknown" }).waitFor();
+  await lane.locator(".lane-text", { hasText: "x = 2: ? outcome unknown" }).waitFor();
   await page.keyboard.press("ArrowLeft");
-  await lane.locator(".lane-text", { hasText: "x←1: ✓" }).waitFor();
+  await lane.locator(".lane-text", { hasText: "x = 1: ✓" }).waitFor();
 });
 
 test("what Raft does not claim to survive says so, and what it does not", async (t) => {
@@ -300,8 +299,3 @@ for (const theme of THEMES) {
     });
   }
 }
-
-test("the stage does not offer to cut off the only server", async (t) => {
-  const page = await open(t, { query: "?servers=1&seed=1" });
-  await page.locator(".stage-hint", { hasText: "Click the server or a message" }).waitFor({ state: "attached" });
-});

@@ -56,7 +56,7 @@ async function saved(t) {
 test("a saved run is shown inside another page, with a step for each action", async (t) => {
   const { run } = await foreign(t, EXAMPLES[1], { "my-run.wavetank.json": await saved(t) });
   await run.getByText("step 1 of 2").waitFor();
-  await run.getByText("You crashed S2.").first().waitFor();
+  await run.getByText("S2 crashes.").first().waitFor();
 });
 
 test("a saved run that is not there is named in a sentence", async (t) => {

@@ -130,13 +130,13 @@ test("the stage as SVG stands by itself: well-formed, with its texts, its colour
   assert.match(name, /^wavetank-seed7-532ms-stage\.svg$/);
   const found = await parsed(page, text);
   standsByItself(text, found);
-  const live = await page.locator("svg.stage text").evaluateAll((all) => all.map((text) => text.textContent));
+  const live = await page.locator(".picture svg.stage text").evaluateAll((all) => all.map((text) => text.textContent));
   assert.deepEqual(found.texts.slice(0, live.length), live, "text remains text, all of it");
   assert.equal(found.texts.at(-1), "Wavetank · time 532.00 ms · seed 7 · 5 servers");
-  const messages = await page.locator("svg.stage .packet").count();
+  const messages = await page.locator(".picture svg.stage .packet").count();
   assert.ok(messages > 2 && (text.match(/<path|<circle/g) ?? []).length > messages, "messages and marks are there");
   // The colour of term 1, ink, and what marks a crash and a cut, on white.
-  const seen = await pixels(page, bytes, "image/svg+xml", ["#ffffff", "#23a3f3", "#12202b", "#a32a00"]);
+  const seen = await pixels(page, bytes, "image/svg+xml", ["#ffffff", "#7599de", "#12202b", "#b3261e"]);
   assert.ok(seen.of.every((count) => count > 50), `${seen.of}`);
   assert.ok(seen.of[0] > (seen.width * seen.height) / 2);
 });
@@ -172,8 +172,9 @@ for (const scale of [1, 2, 4]) {
     assert.match(name, /stage\.png$/);
     assert.deepEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)], [wide, high]);
     // As wide as the stage is in its own units, which are about as many as its pixels.
-    assert.ok(wide % scale === 0 && wide > 880 * scale, `${wide}`);
-    const seen = await pixels(page, bytes, "image/png", ["#ffffff", "#23a3f3"]);
+    const units = await page.locator(".picture svg.stage").evaluate((stage) => stage.viewBox.baseVal.width);
+    assert.ok(wide % scale === 0 && wide >= units * scale, `${wide}`);
+    const seen = await pixels(page, bytes, "image/png", ["#ffffff", "#7599de"]);
     assert.ok(seen.kinds > 20 && seen.of.every((count) => count > 1000 * scale), JSON.stringify(seen));
   });
 }
@@ -185,16 +186,16 @@ test("the logs as SVG: a row a server, entries with term and text, markup as tex
   const found = await parsed(page, text);
   standsByItself(text, found);
   for (const word of ["S1", "S5", "term 1, leader", "term 1, crashed", "1", "2"]) assert.ok(found.texts.includes(word), word);
-  assert.ok(found.texts.some((text) => text.startsWith("x←<")), "a value that looks like markup is text");
+  assert.ok(found.texts.some((text) => text.startsWith("x = <")), "a value that looks like markup is text");
   const { servers } = await call(page, "state");
   const entries = servers.reduce((sum, { log }) => sum + log.length, 0);
-  assert.equal(found.texts.filter((text) => /^[xy]←/.test(text)).length, entries, "every entry is there");
+  assert.equal(found.texts.filter((text) => /^[xy] = /.test(text)).length, entries, "every entry is there");
   await dialog(page).getByLabel("from index").fill("2");
   await dialog(page).getByLabel("to index").fill("2");
   await dialog(page).getByLabel("to index").press("Tab");
   const some = await parsed(page, (await save(page)).text);
   const second = servers.filter(({ log }) => log.length >= 2).length;
-  assert.equal(some.texts.filter((text) => /^[xy]←/.test(text)).length, second);
+  assert.equal(some.texts.filter((text) => /^[xy] = /.test(text)).length, second);
 });
 
 test("stage and logs are one picture, as high as both together", async (t) => {
@@ -205,7 +206,7 @@ test("stage and logs are one picture, as high as both together", async (t) => {
   assert.match(both.name, /stage-and-logs\.svg$/);
   const found = await parsed(page, both.text);
   standsByItself(both.text, found);
-  for (const word of ["C1", "term 1, leader"]) assert.ok(found.texts.includes(word), word);
+  for (const word of ["client C1", "term 1, leader"]) assert.ok(found.texts.includes(word), word);
   assert.ok(height(both) > height(stage) + 100, `${height(both)} and ${height(stage)}`);
 });
 
@@ -283,7 +284,7 @@ test("the recording replays to the same digest, and the feed is what its filter 
   await dialog(page).getByRole("checkbox", { name: /filter/ }).check();
   const some = (await save(page)).text.trim().split("\n").slice(2);
   assert.ok(some.length > 0 && some.length < whole.length);
-  const replication = (line) => /AppendEntries, appends/.test(line);
+  const replication = (line) => /appends entry \d+ from/.test(line);
   assert.ok(whole.some(replication) && !some.some(replication) && some.every((line) => whole.includes(line)));
   await call(page, "load", JSON.parse(text));
   assert.equal(await call(page, "digest"), digest);

@@ -23,14 +23,15 @@ const away = (page) =>
     return bottom([...list.querySelectorAll(".feed-row")].at(-1)) - bottom(list);
   });
 
-test("an election is told in sentences with their sections, and unfolds into what was decided", async (t) => {
+test("an election is told in sentences, which unfold into their sections and what was decided", async (t) => {
   const page = await open(t);
   await pauseAt(page, 400);
   const vote = line(page, " votes for S").first();
-  assert.match(await vote.innerText(), /S\d votes for S\d in term 1.*\(§5\.2, §5\.4\.1\)\./);
+  assert.match(await vote.innerText(), /S\d votes for S\d in term 1\.$/);
   await vote.focus();
   await page.keyboard.press("Enter");
   assert.equal(await vote.getAttribute("aria-expanded"), "true");
+  assert.equal(await page.locator(".feed-why .feed-section").innerText(), "Source: §5.2, §5.4.1");
   const guards = page.locator(".feed-guards");
   assert.match(await guards.innerText(), /The voter has not voted in this term yet, so it can vote for S\d/);
   assert.match(await guards.innerText(), /at least as up to date.*§5\.4\.1/);
@@ -82,10 +83,12 @@ test("a single vote belongs to the story once it has violated a property", async
   assert.match((await votes.allInnerTexts()).join("\n"), /^.* ms\nS2 votes for S5 in term 1[^\n]*$/);
 });
 
-test("the story has each refusal of a vote once, however often the candidate asks", async (t) => {
+test("the story folds an election into one item, which has each refusal of a vote once", async (t) => {
   const page = await opened.open(t, { query: "?seed=1&servers=9&latency=80-140" });
   await pauseAt(page, 1000);
   const refusals = line(page, "refuses to vote");
+  assert.equal(await refusals.count(), 0);
+  await page.locator(".feed-election .feed-line").first().click();
   await refusals.nth(10).waitFor();
   const who = (await refusals.allInnerTexts()).map((text) => /(S\d) .*(refuses to vote for S\d in term \d+)/.exec(text).slice(1).join(" "));
   assert.deepEqual(who, [...new Set(who)]);

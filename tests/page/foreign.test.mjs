@@ -137,7 +137,7 @@ State 2: <Elected>
   const terms = () => shown.locator(".foreign-stage .term-badge").allTextContents();
   await shown.locator(".foreign-now", { hasText: "The files end here" }).waitFor();
   assert.deepEqual(await servers(), ["a, leader", "b, follower", "c, role unknown"]);
-  assert.deepEqual(await terms(), ["t1", "t1"]);
+  assert.deepEqual(await terms(), ["term 1", "term 1"]);
   assert.equal(await shown.locator(".foreign-tape [data-server=S1] .stretch.leads").count(), 1);
   assert.equal(await shown.locator(".foreign-now .faint").textContent(), "gaps.tlc, line 5");
   assert.match(await shown.locator(".foreign-note").textContent(), /^No space-time diagram/);

@@ -39,7 +39,7 @@ test("a dropped history that is not linearizable is drawn with the operation tha
   const page = await open(t, { query: "?seed=7" });
   await drop(page, "history.edn", STALE);
   await dialog(page).getByRole("heading", { name: "Not linearizable" }).waitFor();
-  await dialog(page).getByText("Process 2's x? (called at").first().waitFor();
+  await dialog(page).getByText("Process 2's ‘get x’ (called at").first().waitFor();
   const image = dialog(page).getByRole("img", { name: "Not linearizable" });
   await page.waitForFunction((image) => image.naturalWidth > 600, await image.elementHandle());
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=history-save]").click()]);

@@ -387,9 +387,10 @@ test("dropped files are added as runs; a wrong one is named in a sentence, and h
   const mine = JSON.stringify({ ...recording, setup: { ...recording.setup, seed: "21" } });
   const before = await digest(page);
   await drop(page, [["one.json", mine], ["notes.txt", "milk, bread"], ["half.json", mine.slice(0, 400)], ["b.wavetank.json", mine]]);
-  await note(page, "2 runs were added to the Runs list");
-  await note(page, "‘notes.txt’ was not added.");
-  await note(page, "‘half.json’ was not added.");
+  for (const text of ["‘notes.txt’ was not added.", "‘half.json’ was not added.", "2 runs were added to the Runs list"]) {
+    await note(page, text);
+    await page.locator(".notice button").click();
+  }
   assert.equal(await digest(page), before, "what ran is untouched");
   await list(page);
   await until(page, (all) => ["one", "b"].every((name) => all.some((text) => text.startsWith(`${name} | `))), "both are there");

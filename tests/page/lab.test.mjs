@@ -108,7 +108,7 @@ test("with the rule repaired, the replay runs to the step that refuses, and says
   const digest = await call(page, "digest");
   await button(page, "Turn the rule on and replay").click();
   const step = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-  assert.match(await step.innerText(), /^S\d refuses to vote for S[23] in term 1: it has already voted for S[23] in its current term/);
+  assert.match(await step.innerText(), /^S\d refuses to vote for S[23] in term 1: it has voted for S[23]/);
   assert.deepEqual((await state(page)).rulesOff ?? [], []);
   await button(page, "Play").first().click();
   await page.getByText("at the end", { exact: true }).waitFor();

@@ -31,9 +31,13 @@ const STATES = {
   "a walkthrough": ["?show=figure-8&step=3", (page) => page.locator(".playback").waitFor()],
   "a given state": ["?state=S1:L3%2011123/S2:F3%201112/S3:F3%2011", (page) => page.locator(".start-state").waitFor()],
   "a notice": ["?seed=7", async (page) => {
-    await page.locator(".ask input").fill("what is this");
+    await page.locator(".ask input").fill("stauts");
     await page.keyboard.press("Enter");
     await page.locator(".notice").first().waitFor();
+  }],
+  "a write": ["?seed=7", async (page) => {
+    await page.locator("[data-do=ask]").click();
+    await call(page, "runFor", 40);
   }],
   "details": ["?seed=7", async (page) => page.locator(".server").first().click()],
   "the diagram": ["?seed=7", async (page) => page.locator("[data-do=diagram]").click()],
@@ -98,7 +102,9 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
       await page.locator(".layout").evaluate((layout) => layout.scrollTo(0, 0));
       await drawn(page);
       await page.waitForFunction(() => document.querySelector(".rail").getAnimations().length === 0);
-      const found = [...(await hidden(page, [".stage-panel", ".caption", ".logs", phone ? ".transport" : ".strip"])), ...(await small(page))];
+      // A narrow picture has no room for logs that are all empty.
+      const logs = (phone || name === "the diagram") && (await call(page, "state")).servers.every(({ lastIndex }) => lastIndex === 0) ? [] : [".logs"];
+      const found = [...(await hidden(page, [".stage-panel", ".caption", ...logs, phone ? ".transport" : ".strip"])), ...(await small(page))];
       const overflows = (it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1;
       if (await page.locator("html").evaluate(overflows)) found.push("the page scrolls");
       if (await page.locator(".caption-text").evaluate(overflows)) found.push("the caption is cut");
@@ -113,12 +119,11 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
 }
 
 for (const [width, height] of DESKS) {
-  test(`five servers are at least 72 px wide, at ${width} × ${height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size: { width, height } });
+  test(`five servers are at least 60 px wide, at ${width} × ${height}`, async (t) => {
+    const page = await open(t, { query: "?seed=7", tools: false, size: { width, height } });
     await elect(page);
-    // Servers are drawn for a diameter of 88 units (stage/glyphs.rs), inside the ring of their timer.
-    const widths = await page.locator(".server .arc-track").evaluateAll((rings) => rings.map((ring) => 88 * ring.getScreenCTM().a));
-    assert.deepEqual(widths.map((it) => it >= 72), Array(5).fill(true), `${widths}`);
+    const widths = await page.locator(".server .body").evaluateAll((bodies) => bodies.map((body) => body.getBoundingClientRect().width));
+    assert.deepEqual(widths.map((it) => it >= 60), Array(5).fill(true), `${widths}`);
   });
 }
 
@@ -208,7 +213,7 @@ test("no server flashes more than three times a second, at any speed", async (t)
       const fills = [];
       while (fills.length < 200) {
         await new Promise(requestAnimationFrame);
-        fills.push([...document.querySelectorAll(".server .body")].map((body) => getComputedStyle(body).fill));
+        fills.push([...document.querySelectorAll(".server .term-badge rect")].map((badge) => getComputedStyle(badge).fill));
       }
       return fills;
     });
@@ -268,84 +273,14 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   assert.equal(await width(), 368, "the details of a server unfold it");
 });
 
-test("the line between stage and logs is moved by pointer and keys, keeps both in sight, and stays where it was put", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: { width: 1440, height: 900 } });
-  await elect(page);
-  const line = page.getByRole("separator", { name: "Height of the logs" });
-  const height = (selector = ".logs") => page.locator(selector).evaluate((it) => it.offsetHeight);
-  const drag = async (to) => {
-    await line.hover();
-    await page.mouse.down();
-    await page.mouse.move(300, to, { steps: 3 });
-    await page.mouse.up();
-    await drawn(page);
-  };
-  const [usual, stage] = [await height(), await height(".scene")];
-  await drag(0);
-  assert.equal(await height(), 245);
-  assert.equal(await height(".scene"), stage + usual - 245);
-  assert.equal(await page.locator(".log-row.dense").count(), 0, "the rows use the room");
-  await line.press("ArrowDown");
-  assert.equal(await height(), 213);
-  await page.reload();
-  await page.locator(".divider.moved").waitFor();
-  await page.waitForFunction(() => document.querySelector(".logs").offsetHeight === 213);
-  await drag(899);
-  assert.equal(await height(), 72);
-  await page.locator(".logs").evaluate((logs) => logs.scrollTo(0, 999));
-  assert.deepEqual(await hidden(page, [".log-name[data-server=S5]"]), [], "the last row can be scrolled to");
-  await line.press("Enter");
-  assert.equal(await height(), usual);
-});
-
-test("tall logs leave the stage its room in a low window, and a phone ignores their height", async (t) => {
-  const prepare = (page) => page.addInitScript(() => localStorage.setItem("wavetank.logs", "421"));
-  const page = await open(t, { query: "?seed=7&servers=9", size: { width: 1280, height: 720 }, prepare });
-  await elect(page);
-  assert.ok((await page.locator(".scene").boundingBox()).height >= 240);
-  assert.deepEqual(await hidden(page, [".stage-panel", ".logs", ".hands", ".strip"]), []);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.waitForFunction(() => document.querySelector(".logs").offsetHeight < 240);
-});
-
-for (const [width, height] of [[1024, 768], [1280, 720], [1440, 900]]) {
-  test(`the hand tools stand next to each server, cover none and move nothing, and no cut mark lies on a label, at ${width} × ${height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size: { width, height }, reducedMotion: true });
-    await elect(page);
-    const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
-    const apart = (a, b) => Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
-    const check = async () => {
-      const [servers, rings, invitation] = [await boxes(".stage .server"), await boxes(".stage .arc-track"), await boxes(".invitation > *")];
-      for (const [n, server] of servers.entries()) {
-        await page.locator(".stage .server .body-letter").nth(n).hover();
-        await page.locator(`.hand-tools[data-server=S${n + 1}]`).waitFor();
-        const [row] = await boxes(".hand-tools");
-        assert.ok(apart(row, server) < 1 && [server, ...rings, ...invitation].every((it) => apart(row, it) > -1), `S${n + 1}: ${JSON.stringify(row)}`);
-        assert.deepEqual(await hidden(page, [".hand-tools"]), []);
-        assert.deepEqual(await boxes(".stage .arc-track"), rings);
-      }
-    };
-    await check();
-    // The servers of one side stand close together.
-    await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
-    await check();
-    const [marks, labels] = [await boxes(".stage .cut-mark"), await boxes(".stage .server-name")];
-    assert.deepEqual(marks.map((mark) => labels.every((label) => apart(mark, label) > -1)), Array(6).fill(true));
-  });
-}
-
 for (const [width, height] of [...PHONES, [1024, 768]]) {
-  test(`a sea is chosen on the stage, by a button that covers no server, at ${width} × ${height}`, async (t) => {
+  test(`a sea is chosen in a menu that is in sight, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height }, touch: true, reducedMotion: true });
     await elect(page);
     await page.locator(".sea").tap();
     assert.deepEqual(await hidden(page, ["#sea-menu"]), []);
     await page.locator("[data-do=sea-nightmare]").tap();
-    const sea = await page.locator(".sea", { hasText: "Sea: nightmare" }).boundingBox();
-    for (const ring of await page.locator(".server .arc-track").all()) {
-      const it = await ring.boundingBox();
-      assert.ok(it.x >= sea.x + sea.width || it.y >= sea.y + sea.height, JSON.stringify({ sea, it }));
-    }
+    await page.locator(".sea", { hasText: "Sea: nightmare" }).waitFor();
   });
 }
 
@@ -360,7 +295,7 @@ test("a second leader leaves the words of the status and the buttons of the head
   assert.deepEqual(await page.locator(".fact-name:visible").allInnerTexts(), ["leader", "committed"]);
 });
 
-test("a wide header opens Examples, Rules and Search, even in a folded rail, and stays one line", async (t) => {
+test("the header opens Examples, Rules and Search, even in a folded rail, and stays one line", async (t) => {
   const page = await open(t, { query: "?seed=7&off=oneVotePerTerm", size: { width: 1280, height: 720 } });
   const button = (name) => page.getByRole("banner").getByRole("button", { name, exact: true });
   await elect(page);
@@ -369,23 +304,21 @@ test("a wide header opens Examples, Rules and Search, even in a folded rail, and
     await button(name).click();
     await page.getByRole("tab", { name, selected: true }).waitFor();
   }
-  assert.ok(await page.locator(".top").evaluate((top) => top.scrollWidth <= top.clientWidth && top.offsetHeight < 50));
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await button("Examples").waitFor({ state: "hidden" });
+  assert.ok(await page.locator(".top-row").evaluate((top) => top.scrollWidth <= top.clientWidth && top.offsetHeight < 60));
 });
 
 for (const [width, height] of [[390, 844], [1280, 720], [1440, 900], [1920, 1080]]) {
-  test(`nothing moves when the second half arrives, at ${width} × ${height}`, async (t) => {
+  test(`nothing moves when the later parts arrive, at ${width} × ${height}`, async (t) => {
     let arrive;
     const held = new Promise((resolve) => (arrive = resolve));
     const prepare = (page) => page.route(/late-.*\.wasm/, (route) => held.then(() => route.continue()));
     const page = await open(t, { query: "?seed=7", size: { width, height }, ready: false, prepare });
     await running(page);
-    const places = () => Promise.all([".stage", ".caption", ".logs"].map((it) => page.locator(it).boundingBox()));
+    const places = () => Promise.all([".stage", ".caption", ".hands"].map((it) => page.locator(it).boundingBox()));
     const before = await places();
     arrive();
     await started(page);
-    await page.locator(".invitation").waitFor();
+    await page.locator(".tip").waitFor({ state: "attached" });
     assert.deepEqual(await places(), before);
   });
 }

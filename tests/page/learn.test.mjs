@@ -76,7 +76,7 @@ const HANDS = {
   propose: (page, server) => onServer(page, server, "propose"),
   // The button chooses its own key, which is x only in the client's first request.
   at: async (page, server, word, key, value) => {
-    const fits = word !== "put" || (await page.locator(".ask input").getAttribute("placeholder")).startsWith(`${key}=`);
+    const fits = word !== "put" || (await page.locator(".ask input").getAttribute("placeholder")).startsWith(`${key} =`);
     return fits ? onServer(page, server, "ask-server") : call(page, "act", { submit: { op: { put: { key, value } }, to: server } });
   },
   manual: async (page, on = "on") => {

@@ -55,9 +55,9 @@ export async function launch(flags = []) {
  * in each test as `const page = await open(t, options)`.
  *
  * Options: `query` ("?seed=7" unless given; "" draws a seed), `size` (of SIZES), `theme`, `reducedMotion`, `touch`, `base` (a
- * sub-path to serve from), `stands` (the page may stand still for its second half), `prepare(page, context)` before the page loads, `expected` (patterns of
+ * sub-path to serve from), `stands` (the page may stand still for a later part), `prepare(page, context)` before the page loads, `expected` (patterns of
  * console errors and failed requests that this test provokes), `kept` (the page may be kept for a visit without a
- * network; otherwise each request can be seen), `javaScript: false`, and `ready: false` not to wait until the page has
+ * network; otherwise each request can be seen), `javaScript: false`, `tools: false` for the first screen without the tools, and `ready: false` not to wait until the page has
  * started.
  *
  * Each call loads the page anew with nothing stored, in a tab that an earlier test may have used. With `newTabs`, each call
@@ -115,7 +115,7 @@ async function openPage(t, tabs, server, options) {
     if (watching.signal.aborted) return;
     // The tests of late.test.mjs hold that this does not happen; a machine that is very busy can still bring it about.
     const asked = await page.evaluate(() => window.wavetankLate?.asked.length ?? 0).catch(() => 0);
-    if (asked && !options.stands) t.diagnostic(`the page stood still for its second half ${asked} times`);
+    if (asked && !options.stands) t.diagnostic(`the page stood still for a later part ${asked} times`);
     watching.abort();
     context.off("console", recordMessage);
     await tabs.release(tab, server.url);
@@ -134,7 +134,16 @@ async function openPage(t, tabs, server, options) {
   await options.prepare?.(page, context);
   await page.goto(server.url + (options.query ?? "?seed=7"));
   if (ready) await started(page);
+  if (ready && (options.tools ?? true)) await openTools(page);
   return page;
+}
+
+/** Opens the tools without moving the focus or the pointer. An embedded page has none. */
+async function openTools(page) {
+  const opens = () => document.querySelector("[data-do=tools][aria-pressed=false]") && !window.wavetank.do("tools");
+  if (!(await page.evaluate(opens))) return;
+  await page.locator(".strip").waitFor({ state: "attached" });
+  await started(page);
 }
 
 /** For each test, the pages that it has opened. */
@@ -216,14 +225,14 @@ export async function eventually(question, what) {
 /** Waits until the page runs, and all of it is there: what it showed while loading is gone. */
 export async function started(page) {
   await mounted(page);
-  const whole = () => (window.wavetankLate?.state ?? "here") === "here" && !document.querySelector(".tape-room, .is-early, [data-drawing]");
+  const whole = () => (window.wavetankLate?.state ?? "here") === "here" && !document.querySelector("[data-drawing]");
   await page.waitForFunction(whole);
   await drawn(page);
 }
 
-/** Waits until the page runs, with its second half or without. */
+/** Waits until the page runs, with its later parts or without. */
 export async function mounted(page) {
-  await page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector("#boot, .boot-top, .boot-rest, .rail > .feed-begin"));
+  await page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector("#boot, .boot-top, .boot-rest"));
 }
 
 /**
@@ -261,7 +270,7 @@ export function watch(page, url, expected = [], signal = null) {
   on("requestfailed", (request) => {
     const failed = `failed: ${request.url()} ${request.failure()?.errorText}`;
     // A worker that is ended early takes with it what it was fetching; a page that is left does as well.
-    if (!/late-\w+\.(wasm|css|ftl) net::ERR_ABORTED/.test(failed)) note(failed);
+    if (!/(late|tools)-\w+\.(wasm|css|ftl) net::ERR_ABORTED/.test(failed)) note(failed);
   });
   on("request", (request) => {
     const address = new URL(request.url());
@@ -313,14 +322,25 @@ export async function everything(page) {
   if ((await story.getAttribute("aria-pressed")) === "true") await story.click();
 }
 
-/** Chooses something in the header's menu. */
+/** Opens the tools, unless they are open. */
+export async function tools(page) {
+  const button = page.locator("[data-do=tools]");
+  if ((await button.getAttribute("aria-pressed")) === "true") return;
+  await button.click();
+  await page.locator(".strip").waitFor({ state: "attached" });
+  await started(page);
+}
+
+/** Chooses something in the menu of files. */
 export async function file(page, name) {
+  await tools(page);
   await page.locator("[data-do=files]").click();
   await page.locator("#file-menu").getByRole("button", { name, exact: true }).click();
 }
 
 /** Unfolds the pill behind which the lamps of all properties are. */
 export async function lamps(page) {
+  await tools(page);
   if (!(await page.locator("#guarantees").isVisible())) await page.locator(".guarantees > .lamp").click();
 }
 
@@ -343,6 +363,7 @@ const PLACES = {
 
 /** Brings a panel into sight as a person does: the place first, then its tab. */
 export async function showPanel(page, name) {
+  await tools(page);
   const tab = (name) => page.getByRole("tab", { name, exact: true });
   const [place] = Object.entries(PLACES).find(([, panels]) => panels.includes(name)) ?? [];
   if (place) await tab(place).click();

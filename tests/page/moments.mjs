@@ -1,7 +1,7 @@
 // The moments that `cargo xtask shots` takes pictures of. `prepare` gets a page that has just
 // started and brings it to the moment, by mouse, keyboard or `window.wavetank`.
 
-import { lamps, showPanel } from "./lib.mjs";
+import { lamps, showPanel, tools } from "./lib.mjs";
 
 /** Back to the start, paused. */
 const rewind = (page) =>
@@ -42,6 +42,23 @@ async function twoLeaders(page) {
   await runFor(page, 500);
 }
 
+/** S2, the leader with seed 7, is cut off with S1 and cannot commit a write. The others elect a leader and write on. */
+async function minorityLeader(page) {
+  const propose = (server, key, value) => act(page, { propose: { server, op: { put: { key, value } } } });
+  await elected(page);
+  await propose("S2", "x", "1");
+  await runFor(page, 150);
+  await act(page, { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
+  await propose("S2", "x", "7");
+  await runUntil(page, () => window.wavetank.state().leaders.length > 1);
+  const [leader] = (await page.evaluate(() => window.wavetank.state().leaders)).filter((id) => id !== "S2");
+  await runFor(page, 60);
+  await propose(leader, "x", "3");
+  await runFor(page, 150);
+  await propose(leader, "y", "4");
+  await runFor(page, 8);
+}
+
 const act = (page, action) => page.evaluate((action) => window.wavetank.act(action), action);
 const runFor = (page, ms) => page.evaluate((ms) => window.wavetank.runFor(ms), ms);
 /** After frames and colours have settled. */
@@ -68,6 +85,27 @@ export const moments = [
     await rewind(page);
     await runUntil(page, () => window.wavetank.state().servers.filter((server) => server.role === "candidate").length > 1);
     await runFor(page, 22);
+  }),
+  moment("write", "?seed=7", async (page) => {
+    await elected(page);
+    await submit(page, 2);
+    await runFor(page, 250);
+    await act(page, { submit: { op: { put: { key: "status", value: "active" } } } });
+    await runUntil(page, () => window.wavetank.state().servers.some((server) => server.lastIndex > 2));
+    await runFor(page, 7);
+  }),
+  moment("minority-leader", "?seed=7", minorityLeader),
+  moment("overwritten", "?seed=7", async (page) => {
+    await minorityLeader(page);
+    await act(page, "heal");
+    await runUntil(page, () => document.querySelectorAll(".ghost").length > 1);
+    await page.waitForTimeout(1200);
+  }),
+  moment("figure-8", "?show=figure-8&step=3", (page) => page.locator(".cell").first().waitFor()),
+  moment("lesson", "?lesson=figure-8&step=2", (page) => page.locator(".prediction").waitFor()),
+  moment("tools", "?seed=7", async (page) => {
+    await minorityLeader(page);
+    await tools(page);
   }),
   moment("replication", "?seed=7", async (page) => {
     await elected(page);
@@ -100,12 +138,14 @@ export const moments = [
     await runFor(page, 400);
     await act(page, { crash: { server: "S1" } });
     await runFor(page, 900);
+    await tools(page);
     await page.getByRole("slider", { name: "Position in the run" }).first().focus();
     for (let n = 0; n < 40; n += 1) await page.keyboard.press("ArrowLeft");
   }),
   moment("branched", "?seed=7", async (page) => {
     await elected(page);
     await runFor(page, 600);
+    await tools(page);
     await page.getByRole("slider", { name: "Position in the run" }).first().focus();
     await page.keyboard.press("Home");
     await act(page, { crash: { server: "S1" } });
@@ -180,9 +220,9 @@ export const moments = [
     await submit(page, 2);
     await runFor(page, 100);
   }),
-  moment("hundred", "?seed=7&workload=20", async (page) => {
+  moment("long", "?seed=7&workload=20", async (page) => {
     await elected(page);
-    await runFor(page, 4600);
+    await runUntil(page, () => window.wavetank.runFor(10) && window.wavetank.state().servers[0].lastIndex >= 200);
   }),
   moment("one-way", "?seed=7&loss=20&duplicate=10&fsync=6-9", async (page) => {
     await elected(page);
@@ -199,8 +239,7 @@ export const moments = [
     await act(page, { change: { change: { learner: "S6" } } });
     await runFor(page, 100);
     await act(page, { change: { change: { joint: { voters: ["S3", "S4", "S5"], learners: ["S6"], manual: true } } } });
-    await runFor(page, 62);
-    await page.keyboard.press("e");
+    await runFor(page, 22);
   }),
   moment("members", "?seed=7&noop=yes", async (page) => {
     await elected(page);
@@ -221,7 +260,6 @@ export const moments = [
     await act(page, { change: { change: { add: "S6" } } });
     await submit(page, 2);
     await runFor(page, 130);
-    await page.keyboard.press(`${(await page.evaluate(() => window.wavetank.state().leaders[0])).slice(1)}`);
   }),
   moment("prevote", "?seed=7&preset=everything", async (page) => {
     await elected(page);

@@ -163,7 +163,7 @@ test("causes are followed one by one, and back; an event is shown at its moment"
   assert.match((await answered(page)).answer, /^S2 was elected leader of term 1 at /);
   await panel(page).getByRole("button", { name: "Why did S2 start an election?" }).click();
   await panel(page).getByRole("heading", { name: "Why did S2 start an election?" }).waitFor();
-  assert.match((await answered(page)).answer, /^S2's election timer expired at /);
+  assert.match((await answered(page)).answer, /^S2 timed out at /);
   const shown = panel(page).locator("[data-event]").first();
   const event = Number(await shown.getAttribute("data-event"));
   await shown.click();
@@ -207,7 +207,7 @@ test("a message says what its receiver will do and why; once it is delivered, it
   assert.equal((await rows(page)).currentTerm, "3");
   await select(page, "from S1 to S2");
   await panel(page)
-    .getByText("S2 refuses to vote for S1 in term 3: S1's last entry is from term 1, and S2's is from term 2 (§5.4.1).")
+    .getByText("S2 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1).")
     .waitFor();
   await panel(page).getByText("What the receiver would check").click();
   await panel(page).locator(".feed-guards li").first().waitFor();
@@ -220,10 +220,10 @@ test("an entry tells who wrote it, where it is, and by which rule it is committe
   const page = await at(t, "the write is committed");
   await page.locator(".cell").first().click();
   const { answer, line } = await answered(page);
-  assert.match(answer, /^S2 commits entry 1: it counts copies on .*, 3 of 5 servers\./);
+  assert.match(answer, /^S2 commits x = 1 \(entry 1\)\. It has confirmations from 3 of 5 servers/);
   assert.equal(line, "leaderCommits");
   const facts = await rows(page);
-  assert.equal(facts.Command, "x←1");
+  assert.equal(facts.Command, "x = 1");
   assert.match(facts.Appended, /^by S2 at /);
   assert.equal(facts["On the disks of"], "S1, S2, S3, S4 and S5");
 });
@@ -231,9 +231,9 @@ test("an entry tells who wrote it, where it is, and by which rule it is committe
 test("a client's request is told from its call to its outcome", async (t) => {
   const page = await at(t, "the write is committed");
   await page.locator("[data-client=C1]").click();
-  assert.match((await answered(page)).answer, /^After .* ms, C1 learned that x←1 was carried out\./);
+  assert.match((await answered(page)).answer, /^After .* ms, C1 learned that x = 1 was carried out\./);
   const life = await panel(page).locator("[data-event]").allInnerTexts();
-  assert.match(life.join("\n"), / sends [^]* appends [^]* commits [^]*C1 receives /);
+  assert.match(life.join("\n"), / sends [^]* appends [^]* commits [^]* tells C1 that x = 1 succeeded/);
 });
 
 test("one input finds commands, examples, terms and searches, also while one types elsewhere", async (t) => {
@@ -264,7 +264,7 @@ test("in Chinese one asks and is answered in Chinese", async (t) => {
   assert.match((await answered(page)).answer, /^S2 于 .* 凭 .* 的选票当选任期 1 的领导者。它需要 5 票中的 3 票。$/);
 });
 
-test("the box speaks the console's language, and sends nothing that it does not understand", async (t) => {
+test("the box speaks the console's language, and sends no mistyped command", async (t) => {
   const page = await elected(t);
   const type = async (text) => {
     await page.locator(".ask input").fill(text);
@@ -282,11 +282,9 @@ test("the box speaks the console's language, and sends nothing that it does not 
   await type("get y");
   await type("y?");
   const before = await queue();
-  await type("UPDATE stock");
-  await notice("‘UPDATE stock’ was not sent, because it is not a request.");
-  assert.equal(await page.locator(".ask input").inputValue(), "UPDATE stock", "it can be mended");
-  await type("kill S1");
-  await notice("‘kill S1’ is a command for the console");
+  await type("gte y");
+  await notice("‘gte y’ was not sent. Did you mean ‘get y’?");
+  assert.equal(await page.locator(".ask input").inputValue(), "gte y", "it can be mended");
   assert.equal(await queue(), before);
   await type("set 1 FOLLOWER");
   await notice("This sets the key ‘1’ to ‘FOLLOWER’. To make S1 a follower, type ‘state S1 follower’ in the console.");
@@ -334,6 +332,8 @@ test("a question can name an entry by its command", async (t) => {
 
 test("a refused vote is in the story, and can be asked about without naming a server", async (t) => {
   const page = await at(t, "a voter with a newer log, and one that has voted");
+  await showPanel(page, "Story");
+  await page.locator(".feed-election .feed-line").first().click();
   assert.match(await page.locator(".feed-rows").innerText(), /refuses/);
   assert.match(await ask(page, "why was a vote refused"), /^Why did S\d not vote for S\d\?$/);
 });

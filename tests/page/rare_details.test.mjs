@@ -74,7 +74,7 @@ test("the clients' lanes show a read that waits, and the details the rule by whi
   await act(page, get("readIndex"), put("1"));
   await turnTo(page, "Clients");
   await says(page.locator(".lanes"), "1 queued");
-  await says(page.locator(".lane-text"), "x? (ReadIndex): waiting, attempt 1");
+  await says(page.locator(".lane-text"), "get x (ReadIndex): waiting, attempt 1");
   await page.locator(".lanes").getByRole("button", { name: "C1", exact: true }).click();
   await shows(page, { Since: "150.00 ms", Attempts: "1" });
   await selectMessage(page, /"get"/);

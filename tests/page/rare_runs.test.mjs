@@ -385,6 +385,7 @@ test("the page says when it has not started, when something is gone, and when a 
 
   // A line of the feed outlives its event, and is then folded and unfolded again.
   await call(page, "runFor", 1000);
+  for (const action of ["crash", "restart"]) await act(page, { [action]: { server: "S1" } });
   await page.locator(".feed-line").last().click();
   await call(page, "runFor", 210_000);
   await page.locator(".feed-line").last().click();

@@ -82,10 +82,12 @@ test("a note goes along with a link, behind its #", async (t) => {
   const other = await open(t, { query: link.slice((await server()).url.length) });
   await notices(other).getByText("The sender wrote: ‘Look at <b>S2</b> & 日志 #1.’").waitFor();
   await arrived(other, events);
-  const [plainLook, noteLook] = await other.locator(".notice").evaluateAll((all) => all.map((it) => getComputedStyle(it).backgroundColor));
-  assert.notEqual(noteLook, plainLook, "it stands out");
+  const look = () => other.locator(".notice").evaluate((it) => getComputedStyle(it).backgroundColor);
+  const noteLook = await look();
+  await other.locator(".notice button").click();
+  await notices(other).getByText("Shared run.").waitFor();
+  assert.notEqual(noteLook, await look(), "it stands out");
   await notices(other).getByText("Shared run.").waitFor({ state: "detached" });
-  assert.match(await notices(other).innerText(), /The sender wrote/, "it stays when other notes go");
 });
 
 test("a link opens where it was said, and plays if it was said", async (t) => {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, showPanel } from "./lib.mjs";
+import { call, harness } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -53,13 +53,14 @@ test("one key presents, arrow keys step, and Escape brings the whole page back",
   await page.getByText("step 2 of 49").waitFor();
 });
 
-test("sentence, logs and steps are presented 1.6 times as large, and fit 1280 × 720", async (t) => {
+test("sentence, logs and steps are presented in large type, and fit 1280 × 720", async (t) => {
   const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 1280, height: 720 } });
   await page.getByText("step 3 of 5").waitFor();
   await page.keyboard.press("i");
   await page.locator(".present .cell").first().waitFor();
-  for (const selector of [".caption-text", ".log-grid", ".show-steps .play"]) {
-    assert.equal(await page.locator(selector).evaluate((it) => it.currentCSSZoom.toFixed(1)), "1.6", selector);
+  for (const [selector, least] of [[".caption-text", 28], [".cell-text", 18], [".show-steps .play", 22]]) {
+    const size = await page.locator(selector).first().evaluate((it) => it.currentCSSZoom * parseFloat(getComputedStyle(it).fontSize));
+    assert.ok(size >= least, `${selector}: ${size}`);
   }
   assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps", ".show-end"]), []);
   assert.ok((await page.locator(".stage-panel").boundingBox()).height >= 280);
@@ -101,8 +102,13 @@ test("a step of an example has a short link, which opens there", async (t) => {
 
 test("an example that does not exist is named, with those that do, and the page works", async (t) => {
   const page = await open(t, { query: "?show=<b>figure-9</b>&step=x" });
-  await page.getByText("There is no example ‘<b>figure-9</b>’. Examples: figure-6, ").waitFor();
-  await page.getByText("enter a number of steps").waitFor();
+  const notice = page.locator(".notice");
+  const texts = [await notice.innerText()];
+  await notice.getByRole("button").click();
+  texts.push(await notice.innerText());
+  for (const part of ["There is no example ‘<b>figure-9</b>’. Examples: figure-6, ", "enter a number of steps"]) {
+    assert.ok(texts.some((text) => text.includes(part)), `${texts}`);
+  }
   assert.equal(await page.locator(".server").count(), 5);
 });
 
@@ -126,11 +132,9 @@ test("an example offers to be presented, and there Next ends with the last step"
   await assert.rejects(call(page, "do", "next-step"), /this is the last step/);
 });
 
-test("an example says how to begin and whose actions it tells, and a click on a step goes there", async (t) => {
+test("an example says how to begin, and a click on a step goes there", async (t) => {
   const page = await open(t, { query: "?show=figure-8" });
   await page.locator(".caption", { hasText: "Go to the next step to begin." }).waitFor();
   await page.locator(".playback li").nth(3).click();
   await page.locator(".caption", { hasText: "(d) S1 crashes." }).waitFor();
-  await showPanel(page, "Story");
-  await page.getByText("‘you’ means the person who made it").waitFor();
 });

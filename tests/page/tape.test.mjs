@@ -234,7 +234,7 @@ test("the tape is seen without scrolling on a laptop, and covers nothing", async
     assert.ok(box.y + box.height <= size.height, `${box.y + box.height} of ${size.height}`);
     // Where there is no room for the logs as well, they are scrolled to within their column.
     const end = await page.evaluate(() => {
-      const column = document.querySelector(".column-main");
+      const column = document.querySelector(".explore");
       const clipped = getComputedStyle(column).overflowY !== "visible";
       return (clipped ? column : document.querySelector(".logs")).getBoundingClientRect().bottom;
     });

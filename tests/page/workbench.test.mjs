@@ -12,7 +12,8 @@ const caption = (page) => page.locator(".caption-text");
 test("the caption tells who was elected by whom, and why", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await pauseAt(page, 400);
-  await caption(page).getByText(/^S\d becomes leader in term 1 with the votes of .*, 3 of 5 servers\.$/).waitFor();
+  await caption(page).getByText(/^S\d becomes leader in term 1\.$/).waitFor();
+  await page.locator(".caption-more").getByText(/^It was elected by 3 of 5 servers: /).waitFor();
   await page.getByRole("button", { name: "Why?" }).click();
   await page.locator(".details .feed-guards li").first().waitFor();
 });
@@ -37,7 +38,7 @@ test("heartbeats are no news, a crash is", async (t) => {
   assert.equal(await caption(page).innerText(), before);
   assert.equal(await page.locator(".feed-row").count() < 10, true, "the story has no heartbeats either");
   await page.locator("[data-do=crash-leader]").click();
-  await caption(page).getByText(/^You crashed S\d/).waitFor();
+  await caption(page).getByText(/^S\d crashes/).waitFor();
 });
 
 test("the story folds the heartbeats since its last row into one line", async (t) => {
@@ -60,7 +61,7 @@ test("two leaders are said to be allowed", async (t) => {
   const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
   await call(page, "act", { partition: { groups: [[leader, others[0]], others.slice(1)] } });
   await call(page, "runFor", 1500);
-  await page.locator(".caption-allowed").getByText(`${leader} still believes that it is the leader, in an older term. Raft allows that`).waitFor();
+  await page.locator(".caption-allowed").getByText(`Raft allows this: ${leader} has not heard of term`).waitFor();
 });
 
 test("every example opens, and says nothing of trouble", async (t) => {
@@ -90,24 +91,9 @@ for (const theme of THEMES) {
   });
 }
 
-test("the invitation begins with three offers on one line, and each takes one click", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: SIZES.tablet });
-  await pauseAt(page, 400);
-  const invitation = page.locator(".invitation");
-  const offer = (name) => invitation.getByRole("button", { name });
-  assert.ok((await invitation.boundingBox()).height <= 26);
-  await offer("Choose an example").click();
-  await page.locator("[data-example=figure-8]").waitFor();
-  await offer("Crash the leader").click();
-  assert.equal((await call(page, "state")).servers.filter(({ up }) => !up).length, 1);
-  await offer("Write a value").click();
-  await call(page, "runFor", 4000);
-  await page.locator(".invitation[data-offer=partition]").waitFor();
-});
-
-test("an invitation leads from one thing to the next, and is gone for good once it is dismissed", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  const offer = (name) => page.locator(`.invitation[data-offer=${name}]`).waitFor();
+test("a tip leads from one thing to the next, and the last one is gone for good", async (t) => {
+  const page = await open(t, { query: "?seed=7", tools: false });
+  const offer = (name) => page.locator(`.tip[data-tip=${name}]`).waitFor();
   await offer("write");
   await pauseAt(page, 400);
   await page.getByRole("textbox", { name: /^Client request/ }).fill("x=1");
@@ -125,19 +111,16 @@ test("an invitation leads from one thing to the next, and is gone for good once 
   await offer("back");
   await call(page, "seek", { ms: 500 });
   await offer("why");
-  await page.keyboard.press("q");
-  await offer("examples");
   await page.reload();
-  await offer("examples");
-  await page.locator("[data-do=dismiss-invitation]").click();
-  assert.equal(await page.locator(".invitation").count(), 0);
+  await offer("why");
+  await page.keyboard.press("q");
+  await page.locator(".tip").waitFor({ state: "detached" });
   await page.reload();
   await started(page);
-  await page.locator(".guarantees").waitFor();
-  assert.equal(await page.locator(".invitation").count(), 0);
+  assert.equal(await page.locator(".tip").count(), 0);
 });
 
-test("a sea changes the run that is open, and the stage names the sea in force", async (t) => {
+test("a sea changes the run that is open, and a button names the sea in force", async (t) => {
   const page = await open(t, { query: "?seed=7&do=sea-swell", size: { width: 1280, height: 720 } });
   await call(page, "pause");
   const sea = (name) => page.locator(".sea", { hasText: `Sea: ${name}` });
@@ -172,6 +155,7 @@ for (const size of [{ width: 320, height: 568 }, { width: 390, height: 844 }, { 
   test(`on a phone the page does not scroll, and a sheet has three heights, at ${size.width} × ${size.height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size, touch: true });
     await pauseAt(page, 400);
+    await call(page, "act", { propose: { server: "S2", op: { put: { key: "x", value: "1" } } } });
     const scrolls = () => page.evaluate(() => {
       const { scrollHeight, scrollWidth } = document.documentElement;
       return [scrollWidth - innerWidth, scrollHeight - innerHeight];
@@ -234,8 +218,8 @@ test("what concerns files is in one menu, which closes once something is chosen"
 test("a message can be chosen while it moves", async (t) => {
   const page = await open(t, { query: "?seed=7&latency=100" });
   await pauseAt(page, 500);
-  const slowest = await page.getByLabel("speed").getAttribute("min");
-  await page.getByLabel("speed").fill(slowest);
+  const slowest = await page.getByRole("slider", { name: "speed" }).getAttribute("min");
+  await page.getByRole("slider", { name: "speed" }).fill(slowest);
   const message = page.locator(".packet").first();
   const name = await message.getAttribute("aria-label");
   const { x, y, width, height } = await message.boundingBox();
@@ -267,33 +251,22 @@ test("one click after another reaches all messages that lie on one spot", async 
   assert.deepEqual(picked.sort(), there.sort());
 });
 
-test("the hand tools crash, cut off, slow down and wipe the server under the mouse", async (t) => {
+test("the actions beside a server crash it, cut it off and bring it back", async (t) => {
   const page = await open(t, { query: "?seed=7", reducedMotion: true });
   await call(page, "pause");
-  const tools = page.locator(".hand-tools");
-  const point = async () => {
-    await page.locator(".server[data-server=S3] .body-letter").hover({ force: true });
-    await tools.waitFor();
-  };
+  const actions = page.locator(".beside-actions");
   const use = async (name) => {
-    await point();
-    // The row stays while the pointer travels to it.
-    const { x, y, width, height } = await tools.getByText(name, { exact: true }).boundingBox();
-    await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
-    await page.mouse.click(x + width / 2, y + height / 2);
-    await tools.waitFor({ state: "detached" });
+    await page.keyboard.press("Escape");
+    await page.locator(".server[data-server=S3]").click();
+    await accessible(page, ".picture");
+    await actions.getByText(name, { exact: true }).click();
+    await actions.waitFor({ state: "detached" });
   };
-  await point();
-  assert.deepEqual(await tools.locator("button").evaluateAll((all) => all.map((it) => it.tabIndex)), [-1, -1, -1, -1]);
-  await accessible(page);
-  await page.mouse.move(5, 300);
-  await tools.waitFor({ state: "detached" });
   await use("Cut off");
   assert.deepEqual((await call(page, "state")).cuts.S3, ["S1", "S2", "S4", "S5"]);
-  for (const name of ["Reconnect", "Slow down disk", "Crash", "Restart", "Wipe disk"]) await use(name);
-  const { actions } = await call(page, "recording");
-  const done = actions.map(({ action }) => (typeof action === "string" ? action : `${Object.keys(action)} ${Object.values(action)[0].server}`));
-  assert.deepEqual(done.slice(1), ["heal", "setDisk S3", "crash S3", "restart S3", "wipe S3"]);
+  for (const name of ["Reconnect", "Crash", "Restart"]) await use(name);
+  const done = (await call(page, "recording")).actions.map(({ action }) => (typeof action === "string" ? action : `${Object.keys(action)} ${Object.values(action)[0].server}`));
+  assert.deepEqual(done.slice(1), ["heal", "crash S3", "restart S3"]);
 });
 
 test("cutting off and reconnecting one server leaves the other sides as they are", async (t) => {
@@ -301,18 +274,6 @@ test("cutting off and reconnecting one server leaves the other sides as they are
   await call(page, "pause");
   for (const act of ["cut-off S1", "cut-off S2", "reconnect S1"]) await call(page, "do", act);
   assert.deepEqual((await call(page, "state")).cuts, { S1: ["S2"], S2: ["S1", "S3", "S4", "S5"], S3: ["S2"], S4: ["S2"], S5: ["S2"] });
-});
-
-test("there are no hand tools for a finger, or while the sides of a partition are chosen", async (t) => {
-  const page = await open(t, { query: "?seed=7", touch: true });
-  await call(page, "pause");
-  const server = page.locator(".server[data-server=S3] .body-letter");
-  await server.dispatchEvent("pointermove", { pointerType: "touch", bubbles: true });
-  assert.equal(await page.locator(".hand-tools").count(), 0);
-  await server.hover();
-  await page.locator(".hand-tools").waitFor();
-  await page.keyboard.press("p");
-  await page.locator(".hand-tools").waitFor({ state: "detached" });
 });
 
 test("while the sides of a partition are chosen, only one button says that it cuts", async (t) => {
@@ -374,7 +335,7 @@ test("what stands under the stage stays while somebody points at it, and votes t
   assert.ok((await caption.innerText()).startsWith(before), "the sentence is still there");
   await page.mouse.move(5, 300);
   await page.waitForFunction((before) => !document.querySelector(".caption-text").textContent.startsWith(before), before);
-  await page.getByText("Split vote: the running servers cannot give any candidate a majority in term 2.").waitFor();
+  await page.getByText("The vote is split: no candidate can win term 2.").waitFor();
 });
 
 /** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */
@@ -401,18 +362,18 @@ async function lost(t, { off = [], ...options } = {}) {
 
 test("while a rule is off, the caption does not say that Raft allows a deletion", async (t) => {
   const { page } = await lost(t, { off: ["truncateOnlyOnConflict"] });
-  await caption(page).getByText(/deletes/).waitFor();
-  assert.doesNotMatch(await caption(page).textContent(), /Raft allows this/);
+  await caption(page).getByText(/discards/).waitFor();
+  assert.doesNotMatch(await page.locator(".caption").textContent(), /Raft allows this/);
 });
 
 test("a deleted entry leaves a ghost for two seconds, which answers why it was deleted", async (t) => {
   const { page, leader } = await lost(t);
   const ghost = page.locator(".ghost", { hasText: `${leader} lost` });
   await ghost.waitFor();
-  await caption(page).getByText("Raft allows this: only committed entries are permanent.").waitFor();
-  assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost the entry lost.1 .term 1. at index 1`));
-  assert.equal(await page.locator(`[data-log=${leader}] .cell-text`).first().textContent(), "new←2", "its successor keeps its room");
-  await ghost.locator(".ghost-corner").click({ position: { x: 9, y: 4 } });
+  await page.locator(".caption").getByText("It was never committed, so Raft allows this.").waitFor();
+  assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost the entry lost = 1 .term 1. at index 1`));
+  assert.equal(await page.locator(`[data-log=${leader}] .cell-text`).first().textContent(), "new = 2", "its successor keeps its room");
+  await ghost.click();
   await page.locator(".details").getByText(/deleted/).first().waitFor();
   await call(page, "runFor", 2100);
   await ghost.waitFor({ state: "detached" });
@@ -437,31 +398,6 @@ test("a lost entry gets its emphasis once, and none with reduced motion", async 
     const rows = await page.evaluate(() => window.emphasised);
     assert.equal(rows.filter((row) => row === leader).length, reducedMotion ? 0 : 1);
   }
-});
-
-test("the logs lead to the legend, which takes the colours of all five kinds from their tokens", async (t) => {
-  const page = await open(t, { query: "?seed=7", reducedMotion: true });
-  await page.getByRole("button", { name: "Legend" }).click();
-  const ghost = await page.locator(".legend li", { hasText: "just deleted" }).boundingBox();
-  assert.ok(ghost.y < SIZES.wide.height / 2, "the marks of the logs come first");
-  const signs = [
-    [".body.pre", "fill", "--term-dim"], [".glyph.pre", "fill", "--term-dim"], [".crown-ring", "stroke", "--leader"], [".tape-commit", "stroke", "--committed"],
-    [".legend-disk", "stroke", "--durable"], [".disk-body", "fill", "--durable-dim"], [".cross", "stroke", "--fault"], [".body.down", "fill", "--fault-dim"],
-  ];
-  for (const [sign, property, token] of signs) {
-    const [declared, colour] = await page.locator(`.legend ${sign}`).first().evaluate((it, [property, token]) => {
-      const declared = getComputedStyle(it).getPropertyValue(token);
-      it.style.setProperty(token, "red");
-      return [declared, getComputedStyle(it)[property]];
-    }, [property, token]);
-    assert.ok(declared, token);
-    assert.equal(colour, "rgb(255, 0, 0)", sign);
-  }
-});
-
-test("the page opens with one primary button", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  assert.deepEqual(await page.locator(".primary:visible").evaluateAll((all) => all.map((it) => it.dataset.do)), ["play"]);
 });
 
 test("buttons that start a run or adjust the tape have no outline, unlike those that act on the cluster", async (t) => {
@@ -519,14 +455,6 @@ test("the sentence about a pattern of cuts is shown whole on a laptop", async (t
   assert.ok(shown);
 });
 
-test("a tiny stage has no hand tools, which would lie on their server", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: { width: 844, height: 390 } });
-  await call(page, "pause");
-  await page.locator(".stage .server").first().hover();
-  await page.locator(".hand-tools").waitFor({ state: "attached" });
-  assert.equal(await page.locator(".hand-tools").isVisible(), false);
-});
-
 test("a partition needs a server on each side", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3" });
   await page.locator("[data-do=partition]").click();
@@ -563,15 +491,9 @@ test("Back returns to the run that a link has replaced", async (t) => {
 test("a run begun anew opens as the first one did, and to undo nothing leads back to the run before", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await page.waitForFunction(() => window.wavetank.state().leaders.length === 1);
-  await page.waitForFunction(() => /^1\/50/.test(document.querySelector(".speed-text").textContent));
   await call(page, "act", { submit: { op: { put: { key: "mine", value: "1" } } } });
-  // Until a server stands for election it is faster, which is soon over.
-  await page.locator(".speed-text").evaluate((speed) => {
-    const note = () => (window.faster ||= !/^1\/50/.test(speed.textContent));
-    new MutationObserver(note).observe(speed, { subtree: true, childList: true, characterData: true });
-  });
   await page.keyboard.press("0");
-  await page.waitForFunction(() => window.faster);
+  await page.waitForFunction(() => window.wavetank.recording().actions.length === 0 && window.wavetank.state().leaders.length === 1);
   await page.keyboard.press("Control+z");
   await page.waitForFunction(() => window.wavetank.recording().actions.length === 1);
 });
@@ -585,7 +507,7 @@ test("a request that waits for the one before says so", async (t) => {
   };
   await ask("x=1");
   await ask("y=2");
-  await page.locator(".notice").getByText(/^C1 will send the .*y.* after its current one\.$/).waitFor();
+  await page.locator(".notice").getByText(/^C1 will send y = 2 after its current request\.$/).waitFor();
   const [story, notice] = await Promise.all([".tab-panel", ".notice"].map((it) => page.locator(it).boundingBox()));
   assert.ok(story.y + story.height <= notice.y, "the notice covers none of the story");
   await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
@@ -599,22 +521,12 @@ test("a request to another server does not wait: the second client sends it", as
     await page.locator(".ask input").fill(text);
     await page.keyboard.press("Enter");
   }
-  await caption(page).getByText(/^C2 sends S5 the request/).waitFor();
-});
-
-test("on a phone, the client's notes are clear of the servers, and the invitation has two lines at most", async (t) => {
-  const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7", reducedMotion: true });
-  await call(page, "pause");
-  await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
-  await call(page, "runFor", 2000);
-  await call(page, "act", { crash: { server: "S4" } });
-  const [note, label, tip] = await Promise.all([".client-note.faint", "[data-server=S4] .server-name", "[data-offer=partition] p"].map((it) => page.locator(it).boundingBox()));
-  assert.ok(note.y > label.y + 2 * label.height && tip.height < 30, JSON.stringify({ note, label, tip }));
+  await caption(page).getByText(/^C2 sends ‘two’ to S5/).waitFor();
 });
 
 test("on a phone, what is refused is said above the stage", async (t) => {
   const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7" });
-  await page.locator(".ask input").fill("nonsense here");
+  await page.locator(".ask input").fill("stauts");
   await page.keyboard.press("Enter");
   const notice = await page.locator(".notice").first().boundingBox();
   const stage = await page.locator(".stage-panel").boundingBox();
@@ -644,7 +556,7 @@ for (const reducedMotion of [false, true]) {
     const page = await open(t, { query: "?seed=7", reducedMotion });
     await pauseAt(page, 400);
     const { id } = (await call(page, "state")).servers.find(({ role }) => role === "leader");
-    await page.locator(".log-scroller").evaluate((logs) => {
+    await page.locator(".logs").evaluate((logs) => {
       window.emphasised = [];
       logs.addEventListener("transitionrun", ({ target, propertyName }) => {
         if (propertyName === "stroke-width") window.emphasised.push(target.closest("[data-log]").dataset.log);
@@ -685,7 +597,7 @@ test("caption and story tell of an election that lies a minute of heartbeats bac
   await call(page, "runFor", 60_000);
   const [second] = (await call(page, "state")).leaders;
   assert.match(await page.locator(".caption").innerText(), new RegExp(`${second} becomes leader`));
-  assert.match(await page.locator(".feed").innerText(), new RegExp(`You crashed ${first}[^]*${second} becomes leader`));
+  assert.match(await page.locator(".feed").innerText(), new RegExp(`${first} crashes[^]*${second} becomes leader`));
 });
 
 test("a selection is shown in the next frame, also at a speed at which the picture changes only now and then", async (t) => {

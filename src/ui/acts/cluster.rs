@@ -65,7 +65,8 @@ pub const ROWS: &[Do] = &[
     Do {
         name: "bring-all-back",
         key: "B",
-        told: Some(|| say!("act-bring-all-back-key")),
+        label: Text::Is(|| say!("act-bring-all-back")),
+        hint: Text::Is(|| say!("act-bring-all-back-key")),
         unless: |scene, _| scene.world(bring_all_back).is_empty().then(|| say!("act-all-run")),
         does: Does::Actions(|world, _| bring_all_back(world)),
         ..ROW

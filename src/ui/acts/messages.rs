@@ -57,6 +57,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "deliver",
+        beside: true,
         key: "V",
         label: Text::Is(|| say!("act-deliver")),
         hint: Text::Is(|| say!("act-deliver-hint")),
@@ -66,6 +67,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "drop",
+        beside: true,
         key: "D",
         label: Text::Is(|| say!("act-drop")),
         hint: Text::Is(|| say!("act-drop-hint")),
@@ -95,6 +97,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "release",
+        beside: true,
         key: ";",
         label: Text::Is(|| say!("act-release")),
         hint: Text::Is(|| say!("act-release-hint")),

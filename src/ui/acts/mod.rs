@@ -23,7 +23,7 @@ pub use button::{ActionButton, DoButton, group};
 pub use door::{act, attempt, execute, refusal};
 pub use offered::{Offer, offer};
 pub use page::FILES_ID;
-pub use requests::{ask, next as next_request};
+pub use requests::{ask, is_console_command, next as next_request};
 pub use seas::{SEAS, Sea};
 
 use crate::i18n::{Said, all as list, say};
@@ -89,9 +89,11 @@ pub enum Place {
     Begin,
     /// The top of the page.
     Header,
+    /// The bar below it, while the tools are open.
+    Toolbar,
     /// The menu there, with what concerns files.
     File,
-    /// The corners of the stage.
+    /// The row with the seas and the members.
     Stage,
     /// The menu there, with the seas.
     Seas,
@@ -156,8 +158,8 @@ pub struct Do {
     pub on: Kind,
     /// Where its button is.
     pub place: Place,
-    /// Whether it is also in the row at the server under the mouse.
-    pub hand_tool: bool,
+    /// Whether it is also offered right beside the selected server or message.
+    pub beside: bool,
     /// Its key, as the list of keys shows it; empty if it has none.
     pub key: &'static str,
     /// The command of the console that does the same; empty if there is none.
@@ -189,7 +191,7 @@ const ROW: Do = Do {
     name: "",
     on: Kind::All,
     place: Place::Nowhere,
-    hand_tool: false,
+    beside: false,
     key: "",
     command: "",
     label: Text::None,

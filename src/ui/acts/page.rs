@@ -6,14 +6,13 @@ use crate::questions::latest;
 use crate::sim::Setup;
 use crate::timeline::Start;
 use crate::ui::browser::{files, language};
-use crate::ui::pieces::page_state::{Change, EXAMPLES, Layout, Open, RULES, SEARCH};
+use crate::ui::pieces::page_state::{Arrangement, Change, EXAMPLES, Layout, Open, RULES, SEARCH};
 use crate::ui::runs::begin;
 use crate::ui::tank::{Selected, Tone};
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: Do = Do { place: Place::Header, ..ROW };
-/// Opens a panel in the rail. The style sheet shows its button only where the header has room.
-const PANEL: Do = Do { class: "to-panel", ..HEADER };
+const TOOLBAR: Do = Do { place: Place::Toolbar, ..ROW };
 const FILE: Do = Do { place: Place::File, ..ROW };
 
 /// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
@@ -80,21 +79,21 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("page-tab", name = "examples")),
         hint: Text::Is(|| say!("act-show-examples-hint")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(EXAMPLES))),
-        ..PANEL
+        ..HEADER
     },
     Do {
         name: "show-rules",
         label: Text::Is(|| say!("page-tab", name = "rules")),
         hint: Text::Is(|| say!("act-show-rules-hint")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(RULES))),
-        ..PANEL
+        ..TOOLBAR
     },
     Do {
         name: "show-search",
         label: Text::Is(|| say!("page-tab", name = "search")),
         hint: Text::Is(|| say!("act-show-search-hint")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SEARCH))),
-        ..PANEL
+        ..TOOLBAR
     },
     Do {
         name: "palette",
@@ -102,7 +101,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-palette")),
         hint: Text::Is(|| say!("act-palette-hint")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Palette))),
-        ..HEADER
+        ..TOOLBAR
     },
     Do {
         name: "why",
@@ -119,7 +118,7 @@ pub const ROWS: &[Do] = &[
         hint: Text::Is(|| say!("act-setup-hint")),
         told: Some(|| say!("act-setup-key")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Setup))),
-        ..HEADER
+        ..TOOLBAR
     },
     Do {
         name: "runs",
@@ -151,6 +150,30 @@ pub const ROWS: &[Do] = &[
         ..HEADER
     },
     Do {
+        name: "tools",
+        label: Text::Is(|| say!("act-tools")),
+        hint: Text::Is(|| say!("act-tools-hint")),
+        pressed: Some(|scene| scene.page.tools),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tools(!scene.page.tools))),
+        ..HEADER
+    },
+    Do {
+        name: "ring",
+        label: Text::Is(|| say!("act-ring")),
+        hint: Text::Is(|| say!("act-ring-hint")),
+        pressed: Some(|scene| scene.page.arrangement == Some(Arrangement::Ring)),
+        does: Does::This(|scene, _| arrange(scene, Arrangement::Ring)),
+        ..TOOLBAR
+    },
+    Do {
+        name: "rows",
+        label: Text::Is(|| say!("act-rows")),
+        hint: Text::Is(|| say!("act-rows-hint")),
+        pressed: Some(|scene| scene.page.arrangement == Some(Arrangement::Rows)),
+        does: Does::This(|scene, _| arrange(scene, Arrangement::Rows)),
+        ..TOOLBAR
+    },
+    Do {
         name: "export",
         key: "O",
         label: Text::Is(|| say!("act-export")),
@@ -165,7 +188,7 @@ pub const ROWS: &[Do] = &[
         hint: Text::Of(|scene, _| say!("act-theme-hint", next = scene.page.theme.next().name())),
         spoken: Some(|scene| say!("act-theme-spoken", theme = scene.page.theme.name())),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Theme(scene.page.theme.next()))),
-        ..HEADER
+        ..TOOLBAR
     },
     Do {
         name: "language",
@@ -183,7 +206,7 @@ pub const ROWS: &[Do] = &[
         told: Some(|| say!("act-keys-key")),
         spoken: Some(|_| say!("act-keys-spoken")),
         does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Keys))),
-        ..HEADER
+        ..TOOLBAR
     },
     Do {
         name: "present",
@@ -222,6 +245,11 @@ pub const ROWS: &[Do] = &[
         ..ROW
     },
 ];
+
+/// Chooses an arrangement. Choosing it again leaves the choice to the page.
+fn arrange(scene: &Scene, arrangement: Arrangement) {
+    scene.page.dispatch(Change::Arrange(Some(arrangement).filter(|it| scene.page.arrangement != Some(*it))));
+}
 
 /// Speaks the next language as soon as its words are there; without them the page stays as it is, and says so.
 fn switch_language(scene: &Scene, _: On) {

@@ -1,7 +1,7 @@
 //! What the person asks of the cluster, typed in a small field.
 
 use super::offered::is_restricted;
-use crate::console::{other_meaning, request};
+use crate::console::{Command, other_meaning, parse, request};
 use crate::explain::{Scene, sentence};
 use crate::i18n::say;
 use crate::raft::{ReadMode, ServerId};
@@ -16,7 +16,14 @@ pub fn next(tank: &Tank) -> String {
         let client = &run.world().clients()[0];
         client.serial as usize + client.queue.len()
     });
-    format!("{}={}", ["x", "y", "z"][asked % 3], asked + 1)
+    format!("{} = {}", ["x", "y", "z"][asked % 3], asked + 1)
+}
+
+/// Whether the text is a command for the console and may run there. In a restricted step of a lesson none may, since the console
+/// ignores restrictions.
+#[must_use]
+pub fn is_console_command(text: &str) -> bool {
+    !is_restricted() && !matches!(parse(text), Ok(Command::Ask(..) | Command::Nothing) | Err(_))
 }
 
 /// Asks this of the cluster; nothing typed asks the next small thing. A read is answered by that mode, else as the options say.

@@ -3,9 +3,9 @@
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
 use crate::collections;
 use crate::i18n::{Arg, Said, say};
-use crate::kv::Op;
+use crate::kv::{Command, Op};
 use crate::layout::tape::sides;
-use crate::raft::{ServerId, ServerSet, Timer, TimerRange};
+use crate::raft::{Index, Payload, ServerId, ServerSet, Timer, TimerRange};
 use crate::sim::{Action, Server, World};
 use crate::ui::tank::Selected;
 
@@ -86,6 +86,22 @@ fn no_timer(scene: &Scene) -> Option<Said> {
     scene.world(|world| next_timeouts(world, 1).is_empty()).then(|| say!("act-no-timer"))
 }
 
+/// A number above every value of x that a server has applied or has yet to apply, so that competing entries differ.
+fn fresh_value(world: &World) -> u64 {
+    let highest = |server: &Server| {
+        let log = server.node.log();
+        let pending = (server.applied.0 + 1..=log.last_index().0).filter_map(|index| {
+            let Payload::Command(bytes) = &log.get(Index(index))?.payload else { return None };
+            match Command::decode(bytes)?.op {
+                Op::Put { key, value } if key == "x" => value.parse::<u32>().ok(),
+                _ => None,
+            }
+        });
+        pending.chain(server.store.get("x").and_then(|value| value.parse().ok())).max()
+    };
+    world.servers().iter().filter_map(highest).max().map_or(1, |value| u64::from(value) + 1)
+}
+
 /// The rows of this group.
 pub const ROWS: &[Do] = &[
     Do {
@@ -98,7 +114,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "crash",
-        hand_tool: true,
+        beside: true,
         key: "X",
         command: "kill",
         label: Text::Is(|| say!("act-crash")),
@@ -111,7 +127,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "restart",
-        hand_tool: true,
+        beside: true,
         key: "X",
         command: "restart",
         label: Text::Is(|| say!("act-restart")),
@@ -133,6 +149,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "resume-server",
+        beside: true,
         key: "Z",
         command: "resume",
         label: Text::Is(|| say!("act-resume-server")),
@@ -143,6 +160,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "fire",
+        beside: true,
         key: "T",
         command: "timeout",
         label: Text::Of(|scene, on| say!("act-fire", leads = is(scene, on, leads))),
@@ -198,17 +216,13 @@ pub const ROWS: &[Do] = &[
         // The client sends one request at a time, so a write that can't commit would block it.
         shows: |scene, on| is(scene, on, leads),
         does: Does::Actions(|world, on| {
-            one(on, |server| {
-                let last = world.server(server).map(|server| server.node.log().last_index());
-                let value = last.unwrap_or_default().next().to_string();
-                Action::Propose { server, op: Op::Put { key: "x".into(), value } }
-            })
+            one(on, |server| Action::Propose { server, op: Op::put("x", fresh_value(world).to_string()) })
         }),
         ..SERVER
     },
     Do {
         name: "cut-off",
-        hand_tool: true,
+        beside: true,
         command: "partition",
         label: Text::Is(|| say!("act-cut-off")),
         hint: Text::Is(|| say!("act-cut-off-hint")),
@@ -222,7 +236,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "reconnect",
-        hand_tool: true,
+        beside: true,
         command: "partition",
         label: Text::Is(|| say!("act-reconnect")),
         hint: Text::Is(|| say!("act-reconnect-hint")),
@@ -283,7 +297,6 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "common-disk",
-        hand_tool: true,
         command: "disk",
         label: Text::Is(|| say!("act-common-disk")),
         hint: Text::Is(|| say!("act-common-disk-hint")),
@@ -293,7 +306,6 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "slow-disk",
-        hand_tool: true,
         command: "disk",
         label: Text::Is(|| say!("act-slow-disk")),
         hint: Text::Is(|| say!("act-slow-disk-hint")),
@@ -311,7 +323,6 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "wipe",
-        hand_tool: true,
         command: "wipe",
         label: Text::Of(|scene, on| say!("act-wipe", outside = wipes_outside_the_model(scene, on))),
         hint: Text::Of(|scene, on| say!("act-wipe-hint", outside = wipes_outside_the_model(scene, on))),
@@ -340,3 +351,27 @@ pub const ROWS: &[Do] = &[
         ..FAULT
     },
 ];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::Setup;
+    use crate::timeline::Run;
+
+    #[test]
+    fn two_leaders_never_append_the_same_value() {
+        let mut run = Run::new(&Setup::new(5, 7)).unwrap();
+        run.run_until(1_000_000);
+        let old = run.world().leader().unwrap().node.id();
+        run.act(Action::Partition { groups: vec![run.world().ids().filter(|id| *id != old).collect()] })
+            .unwrap();
+        run.run_until(2_000_000);
+        let new = run.world().leader().unwrap().node.id();
+        assert_ne!(old, new);
+        for (server, value) in [(old, 1), (new, 2), (new, 3), (old, 4), (new, 5)] {
+            assert_eq!(fresh_value(run.world()), value);
+            run.act(Action::Propose { server, op: Op::put("x", value.to_string()) }).unwrap();
+            run.run_until(run.world().now_us() + 200_000);
+        }
+    }
+}

@@ -6,14 +6,16 @@ use super::handout::Handout;
 use super::logs::LogsPicture;
 use super::picture::Picture;
 use super::writing::{self, Desk};
-use super::{file, made, on_page, picture, recording};
+use super::{file, made, picture, recording};
 use crate::i18n::{self, say};
 use crate::ui::browser::files;
 use crate::ui::browser::later::later;
+use crate::ui::picture::geometry::Room;
 use crate::ui::picture::logs;
 use crate::ui::picture::stage::Stage;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
+use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::pieces::page_state::{Change, Open, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
@@ -80,6 +82,9 @@ enum Said {
     Trouble(String),
 }
 
+/// The size of an exported stage, whatever the window's.
+const STAGE: Room = Room { width: 720.0, height: 560.0 };
+
 #[component]
 fn ExportForm() -> Html {
     let tank = use_tank();
@@ -109,8 +114,6 @@ fn ExportForm() -> Html {
         let desk = Rc::clone(&desk);
         move |_: MouseEvent| writing::cancel(&desk)
     };
-    // Whether the page has a stage does not change while the dialog covers it.
-    let stageless = *use_memo((), |()| on_page("svg.stage").is_none());
     let busy = matches!(*said, Said::Busy(_));
     let end_us = recording(&tank, &choice).end.at_us;
     let follows = use_view(|tank| tank.look(|timeline| !timeline.is_at_end()));
@@ -121,7 +124,7 @@ fn ExportForm() -> Html {
                 <Preview shown={(*shown).clone()} name={choice.what.name().to_string()} note={columns_note.filter(|_| choice.what.has_logs()).map(String::from)} />
             }
             <div class="export-room" aria-hidden="true" ref={room.clone()}>
-                if choice.what.has_stage() && stageless { <Stage /> }
+                if choice.what.has_stage() { <Stage room={STAGE} arrangement={Arrangement::Ring} detailed=true /> }
                 if choice.what.has_logs() { <LogsPicture {first} last={end} /> }
             </div>
             <div class="export-end">

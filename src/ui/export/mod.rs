@@ -43,12 +43,7 @@ fn facts(tank: &Tank) -> String {
     })
 }
 
-/// The first such element on the page.
-fn on_page(selector: &str) -> Option<Element> {
-    web_sys::window()?.document()?.query_selector(selector).ok().flatten()
-}
-
-/// The picture that was chosen, of what stands on the page now, or in the room where it is drawn for this.
+/// The picture that was chosen, from the room where it is drawn for this.
 fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Picture, String> {
     if choice.what == What::Diagram {
         // It is drawn anew, and not from the page: there it is a canvas.
@@ -69,9 +64,7 @@ fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Pictur
         title: choice.title.trim().to_owned(),
         facts: if choice.facts { facts(tank) } else { String::new() },
     };
-    // The page has no stage while the diagram has its place: then there is one in the room.
-    let find =
-        |name| room.as_ref().and_then(|room| room.query_selector(name).ok()?).or_else(|| on_page(name));
+    let find = |name| room.as_ref()?.query_selector(name).ok()?;
     let names =
         [choice.what.has_stage().then_some("svg.stage"), choice.what.has_logs().then_some(".log-grid")];
     let sources: Option<Vec<Element>> = names.into_iter().flatten().map(find).collect();

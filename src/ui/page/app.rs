@@ -6,16 +6,16 @@ use crate::i18n::say;
 use crate::ui::acts::{self, Scene};
 use crate::ui::browser::late::{Late, Turn};
 use crate::ui::export::ExportDialog;
-use crate::ui::page::divider::{RailDivider, SizedLogs};
+use crate::ui::page::divider::RailDivider;
+use crate::ui::page::explore::Explore;
 use crate::ui::page::header::{Header, bare_header};
 use crate::ui::page::keys::{KeysDialog, use_keys};
 use crate::ui::page::pointed::Pointed;
-use crate::ui::page::rail::Explains;
+use crate::ui::page::rail::{Explains, List};
 use crate::ui::page::show::Show;
 use crate::ui::page::toolbars::Toolbars;
-use crate::ui::page::transport::{Hands, Transport};
+use crate::ui::page::transport::Transport;
 use crate::ui::panels::branches::Branches;
-use crate::ui::panels::caption::Caption;
 use crate::ui::panels::compare::Compare;
 use crate::ui::panels::console::Console;
 use crate::ui::panels::details::Legend;
@@ -24,10 +24,8 @@ use crate::ui::panels::feed::Feed;
 use crate::ui::panels::foreign::ForeignDialog;
 use crate::ui::panels::glossary::GlossaryDialog;
 use crate::ui::panels::history::HistoryDialog;
-use crate::ui::panels::invitation::Invitation;
 use crate::ui::panels::lamps::PromiseDialog;
 use crate::ui::panels::learn::{self, Lessons};
-use crate::ui::panels::members::StageTools;
 use crate::ui::panels::options_panel::OptionsPanel;
 use crate::ui::panels::palette::Palette;
 use crate::ui::panels::rules_panel::RulesPanel;
@@ -37,13 +35,10 @@ use crate::ui::panels::setup_form::SetupDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
 use crate::ui::panels::shorthand::use_paste;
 use crate::ui::panels::table::StateTable;
-use crate::ui::picture::diagram::Diagram;
 use crate::ui::picture::lanes::Lanes;
-use crate::ui::picture::stage::Stage;
-use crate::ui::picture::stage::tools::HandTools;
 use crate::ui::picture::tape::TermTape;
 use crate::ui::pieces::notices::Notices;
-use crate::ui::pieces::page_state::{Layout, Open, Page, PageState};
+use crate::ui::pieces::page_state::{Layout, Open, Page, PageState, is_tool};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::tabs::Tabs;
 use crate::ui::runs::address;
@@ -134,7 +129,7 @@ pub fn App(props: &AppProps) -> Html {
     use_effect_with(page.clone(), js::follow);
     use_asked(props, &page);
     let language = use_language(&page);
-    let diagram_open = page.diagram_open;
+    let (tools, tab) = (page.tools, page.tab);
     let dialog = page.open.map(dialog).unwrap_or_default();
     let dropping = use_drop(&props.tank, &page);
     use_paste(&props.tank);
@@ -148,7 +143,7 @@ pub fn App(props: &AppProps) -> Html {
         };
     }
     let panels = vec![
-        html! { <Late meanwhile={html! { <p class="feed-begin is-early">{ say!("panel-feed-begin").into_html() }</p> }}><Feed /></Late> },
+        html! { <Feed /> },
         html! { <Lessons /> },
         html! { <Examples /> },
         html! { <Legend /> },
@@ -164,32 +159,25 @@ pub fn App(props: &AppProps) -> Html {
         <ContextProvider<Tank> key={language} context={props.tank.clone()}>
             <ContextProvider<Page> context={page}>
                 <Late turn={Turn::Soon} meanwhile={bare_header()}><Header /></Late>
-                // Stage and logs never leave the screen: what explains stands beside them, or in one line between them.
-                <main class="layout" id="main">
-                    <div class="column-main">
-                        <div class={classes!("scene", diagram_open.then_some("shared"))}>
-                            <Late turn={Turn::First} meanwhile={props.picture.clone()}>
-                                <Stage><Late><StageTools /></Late><Late><Invitation /></Late><Late><HandTools /></Late></Stage>
-                            </Late>
-                            <Diagram />
-                        </div>
-                        <Caption />
-                        <Late turn={Turn::Soon} meanwhile={html! { <div class="boot-rest" /> }}><SizedLogs /><Hands /></Late>
-                    </div>
+                // The picture never leaves the screen: what explains it stands beside it, or in one sentence below it.
+                <main class={classes!("layout", tools.then_some("workbench"))} id="main">
+                    <Explore picture={props.picture.clone()} />
                     <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                         <Late><Explains /></Late>
-                        <Late turn={Turn::Soon} meanwhile={html! { <p class="feed-begin">{ say!("panel-feed-begin").into_html() }</p> }}><Tabs {panels} /></Late>
-                        <Late><Notices /></Late>
+                        if tools {
+                            <Late turn={Turn::Tools}><Tabs {panels} /><Notices /></Late>
+                        } else if !is_tool(tab) {
+                            <List>{ panels[tab].clone() }</List>
+                        }
                     </aside>
-                    <Late><RailDivider /></Late>
-                    <div class="strip">
-                        <Late turn={Turn::First} meanwhile={html! { <div class="transport" /> }}><Transport /></Late>
-                        <Late meanwhile={html! { <div class="tape-room" /> }}><TermTape /></Late>
-                    </div>
+                    if tools {
+                        <Late turn={Turn::Tools}><RailDivider /><div class="strip"><Transport /><TermTape /></div></Late>
+                    }
                 </main>
                 // Always one node: in a list that grows, what stands before would be made anew.
                 { dialog }
-                <Late><HistoryDialog /><Pointed /><Toolbars /><PrintedLink /></Late>
+                <Late><Pointed /><Toolbars /></Late>
+                <Late turn={Turn::Tools}><HistoryDialog /><PrintedLink /></Late>
                 if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop").into_html() }</div> }
             </ContextProvider<Page>>
         </ContextProvider<Tank>>

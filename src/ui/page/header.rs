@@ -1,15 +1,17 @@
-//! The top of the page: its name, the status, and what concerns the whole run.
+//! The top of the page: its places and the way into the course. With the tools open, a bar below has the status and the dialogs.
 
-use crate::i18n::say;
+use crate::i18n::{Said, say};
 use crate::ui::acts::{self, DoButton, FILES_ID, On, Place};
 use crate::ui::browser::files;
-use crate::ui::browser::late::Late;
-use crate::ui::page::status::Status;
+use crate::ui::browser::late::{Late, Turn};
+use crate::ui::page::status::{Live, Status};
 use crate::ui::panels::broken::EarlierRun;
-use crate::ui::panels::foreign;
-use crate::ui::pieces::context::use_tank;
+use crate::ui::panels::members::ClusterTools;
+use crate::ui::panels::rules_panel::RulesOff;
+use crate::ui::panels::{foreign, learn};
+use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::menu::Menu;
-use crate::ui::pieces::page_state::use_page;
+use crate::ui::pieces::page_state::{Change, LESSONS, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -27,14 +29,14 @@ fn file_menu() -> Html {
     html! {
         <>
         <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files").into_html() }</button>
-        <Menu id={FILE_MENU} label={say!("page-files").to_string()}><Late>{ buttons(Place::File) }<EarlierRun /></Late></Menu>
+        <Menu id={FILE_MENU} label={say!("page-files").to_string()}>{ buttons(Place::File) }<EarlierRun /></Menu>
         </>
     }
 }
 
 /// What one can skip to, as the catalogue calls it, and what gets the focus: for keys, both are far from the top.
 const SKIPS: [(&str, &str); 2] = [
-    ("explanations", ":is(.rail > .lesson, .rail > .details, .rail .tab-panel)"),
+    ("explanations", ":is(.rail > .lesson, .rail > .details, .rail .tab-panel, [data-do=why])"),
     ("controls", "[data-do=play]"),
 ];
 
@@ -46,13 +48,54 @@ fn skip_to(selector: &str) {
     }
 }
 
-fn tagline() -> Html {
-    html! { <p class="tagline" data-short={say!("page-tagline-short").to_string()}>{ say!("page-tagline").into_html() }</p> }
+/// The top of the page as index.html has it, without buttons.
+pub fn bare_header() -> Html {
+    html! { <header class="top boot-top"><div class="top-row"><h1 class="brand">{ "Wavetank" }</h1></div></header> }
 }
 
-/// The top of the page as index.html has it, without status and buttons.
-pub fn bare_header() -> Html {
-    html! { <header class="top boot-top"><h1 class="brand">{ "Wavetank" }</h1>{ tagline() }</header> }
+/// The places of the page, the buttons beside them, and the way into the course.
+#[component]
+fn Navigation() -> Html {
+    let (tank, page) = (use_tank(), use_page());
+    let in_lesson = *use_view(|_| learn::open_step().is_some());
+    let learns = in_lesson || page.tab == LESSONS;
+    let place = |name: &'static str, label: Said, current: bool, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label.into_html() }</button> }
+    };
+    let (to_learn, to_explore, left) = (page.dispatcher(), page.dispatcher(), tank.clone());
+    let explore = move |_: MouseEvent| {
+        if in_lesson {
+            learn::close(&left);
+        }
+        to_explore.dispatch(Change::Explore);
+    };
+    html! {
+        <>
+            <nav aria-label={say!("page-places-main").to_string()}>
+                { place("show-lessons", say!("page-place", name = "learn"), learns, (move |_| to_learn.dispatch(Change::Tab(LESSONS))).into()) }
+                { place("explore", say!("page-explore"), !learns, explore.into()) }
+                <div class="top-acts">{ buttons(Place::Header) }</div>
+            </nav>
+            // A lesson says itself which rule is off, and why.
+            if !in_lesson {
+                <RulesOff />
+                <button type="button" class="button primary course" data-do="start-course" onclick={move |_: MouseEvent| learn::continue_course(&tank)}>
+                    { say!("page-course", begun = learn::has_begun()).into_html() }
+                </button>
+            }
+        </>
+    }
+}
+
+/// The bar of the tools.
+fn toolbar() -> Html {
+    html! {
+        <div class="toolbar">
+            <Status />
+            <ClusterTools />
+            <div class="row" role="toolbar" aria-label={say!("page-header").to_string()}>{ file_menu() }{ buttons(Place::Toolbar) }</div>
+        </div>
+    }
 }
 
 /// The top of the page.
@@ -82,22 +125,10 @@ pub fn Header() -> Html {
             { for SKIPS.into_iter().map(|(to, selector)| html! {
                 <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| skip_to(selector)}>{ say!("page-skip", to).into_html() }</button>
             }) }
-            <h1 class="brand">
-                <svg viewBox="0 0 32 32" width="26" height="26" aria-hidden="true">
-                    <path class="wave" d="M2 12c4.7-6 9.3-6 14 0s9.300 6 14 0" />
-                    <path class="wave faint" d="M2 21c4.7-6 9.3-6 14 0s9.300 6 14 0" />
-                </svg>
-                { "Wavetank" }
-            </h1>
-            { tagline() }
-            <Status />
-            <nav class="group" aria-label={say!("page-header").to_string()}>
-                <div class="row" role="toolbar">
-                    { file_menu() }
-                    { buttons(Place::Header) }
-                </div>
-                <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
-            </nav>
+            <div class="top-row"><h1 class="brand">{ "Wavetank" }</h1><Navigation /></div>
+            if page.tools { <Late turn={Turn::Tools}>{ toolbar() }</Late> }
+            <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
+            <Late><Live /></Late>
         </header>
     }
 }

@@ -3,6 +3,7 @@
 pub mod app;
 mod divider;
 pub mod drop;
+mod explore;
 pub mod header;
 pub mod js;
 pub mod keys;

@@ -32,7 +32,7 @@ fn note(event: &PointerEvent) {
     }
 }
 
-/// Notes which server is pointed at, as long as it lives. A pointer moves before the second half of the page is there, so this comes
+/// Notes which server is pointed at, as long as it lives. A pointer moves before the learner's part is there, so this comes
 /// with it.
 #[component]
 pub fn Pointed() -> Html {

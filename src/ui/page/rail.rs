@@ -7,8 +7,8 @@ use crate::ui::panels::broken::{Broken, PlaybackPanel, ShrinkPanel};
 use crate::ui::panels::details::Details;
 use crate::ui::panels::learn::{self, Flaws, Sheet, Studio};
 use crate::ui::panels::shorthand::StartState;
-use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::pieces::page_state::use_page;
+use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
+use crate::ui::pieces::page_state::{Change, TABS, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -73,6 +73,8 @@ const MOVED: f64 = 6.0;
 /// The panels that explain, with the handle of their sheet. The first frame needs none of them.
 #[component]
 pub fn Explains() -> Html {
+    let (tank, page) = (use_tank(), use_page());
+    let has_details = *use_view_of(tank, page, topics::shows_details);
     html! {
         <>
             <Handle />
@@ -85,8 +87,31 @@ pub fn Explains() -> Html {
             <Flaws />
             <Sheet />
             <Studio />
-            <Details />
+            if has_details { <Details /> }
         </>
+    }
+}
+
+/// What a list needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct ListProps {
+    pub children: Html,
+}
+
+/// The lessons, the examples or the legend by themselves, while the tools and their tabs are closed.
+#[component]
+pub fn List(props: &ListProps) -> Html {
+    let page = use_page();
+    let (name, title) = (TABS[page.tab], say!("page-tab", name = TABS[page.tab]).to_string());
+    let close = move |_: MouseEvent| page.dispatch(Change::Explore);
+    html! {
+        <section key={name} class="tab-panel list" aria-label={title.clone()} tabindex="0">
+            <header class="panel-head">
+                <h2>{ title }</h2>
+                <button type="button" class="button icon" onclick={close} aria-label={say!("page-close").to_string()}>{ "✕" }</button>
+            </header>
+            { props.children.clone() }
+        </section>
     }
 }
 

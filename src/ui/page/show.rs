@@ -2,10 +2,8 @@
 
 use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, On};
-use crate::ui::browser::prefs::use_media;
 use crate::ui::panels::caption::Caption;
-use crate::ui::picture::logs::Logs;
-use crate::ui::picture::stage::Stage;
+use crate::ui::picture::cluster::Picture;
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page_state::{Layout, use_page};
@@ -18,13 +16,12 @@ use yew::prelude::*;
 pub fn Show() -> Html {
     let page = use_page();
     let told = use_view(|tank| tank.playback());
-    let has_logs = use_media("(min-height: 26.25em)");
     let class = if page.layout == Layout::Present { "present" } else { "embed" };
     let button = |name: &str| acts::named(name).map(|act| html! { <DoButton {act} on={On::All} /> });
     html! {
         <>
             <main class={classes!("show", class)} id="main">
-                <Stage />
+                <Picture detailed={told.is_some()} />
                 if let Some(view) = &*told {
                     <section class="caption" aria-label={say!("panel-recording").to_string()}>
                         <b class="show-title">{ &*view.title }</b>
@@ -34,7 +31,6 @@ pub fn Show() -> Html {
                 } else {
                     <Caption />
                 }
-                if has_logs { <Logs /> }
                 <nav class="show-steps" aria-label={say!("page-show").to_string()}>
                     { for button("previous-step") }
                     { for button("play") }

@@ -7,7 +7,7 @@ use crate::timeline::Start;
 use crate::ui::browser::language::{self, Language};
 use crate::ui::browser::later::wait;
 use crate::ui::browser::prefs::Theme;
-use crate::ui::picture::stage;
+use crate::ui::picture::cluster;
 use crate::ui::runs::kept::Kept;
 use crate::ui::runs::{address, begin as runs, failure, kept};
 use crate::ui::setup::url::Wanted;
@@ -99,8 +99,8 @@ async fn mount(tank: Tank, wanted: Option<Wanted>) {
     else {
         return;
     };
-    stage::measure_first();
-    let picture = root.query_selector(".stage-panel").ok().flatten();
+    let picture = root.query_selector(".picture").ok().flatten();
+    picture.as_ref().map(cluster::measure);
     let picture = picture.map(|panel| Html::VRef(panel.into())).unwrap_or_default();
     root.set_inner_html("");
     yew::Renderer::<App>::with_root_and_props(root, AppProps { tank, wanted, picture }).render();

@@ -1,14 +1,11 @@
-//! The strip at the top: who leads, what is committed, which promises hold; and what a screen reader is
+//! The status among the tools: who leads, what is committed, which promises hold; and what a screen reader is
 //! told of it.
 
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, Term};
-use crate::ui::browser::late::Late;
 use crate::ui::browser::later::later;
 use crate::ui::panels::caption::Latest;
 use crate::ui::panels::lamps::{self, Lamps};
-use crate::ui::panels::learn;
-use crate::ui::panels::rules_panel::RulesOff;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
@@ -31,7 +28,6 @@ pub fn Status() -> Html {
     let tank = use_tank();
     let leaders = use_view(leaders);
     let committed = use_view(committed);
-    let taught = use_view(|_| learn::open_step().is_some());
     let choose = |id: ServerId| {
         let tank = tank.clone();
         move |_: MouseEvent| tank.select(Some(Selected::Server(id)))
@@ -53,10 +49,7 @@ pub fn Status() -> Html {
                 <span class="fact-name">{ say!("page-committed").into_html() }</span>
                 <span class="fact-value" data-fact="committed">{ *committed }</span>
             </div>
-            // A lesson says itself which rule is off, and why.
-            if !*taught { <RulesOff /> }
             <Guarantees />
-            <Late><Live /></Late>
         </div>
     }
 }
@@ -75,7 +68,7 @@ fn Guarantees() -> Html {
                 <span class="lamp-mark" aria-hidden="true">{ if *violated > 0 { "✕" } else { "✓" } }</span>
                 <span>{ say!("page-guarantees", violated = *violated, count = lamps::COUNT).into_html() }</span>
             </button>
-            <div id={GUARANTEES} class="menu" popover="auto"><Late><Lamps /></Late></div>
+            <div id={GUARANTEES} class="menu" popover="auto"><Lamps /></div>
         </div>
     }
 }
@@ -85,7 +78,7 @@ const LIVE_MS: i32 = 2000;
 
 /// Tells a screen reader what happened last, who leads and what is committed, at a rate at which it can be heard.
 #[component]
-fn Live() -> Html {
+pub fn Live() -> Html {
     let latest = use_mut_ref(Latest::default);
     let facts = use_view(move |tank| {
         let news = latest.borrow_mut().look(tank).map(|told| told.text.clone());

@@ -4,8 +4,8 @@
 
 use crate::i18n::say;
 use crate::ui::panels::{broken, learn, shorthand};
-use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::pieces::page_state::{TABS, use_page};
+use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::page_state::{Change, Page, TABS, is_tool, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
 use std::rc::Rc;
@@ -73,6 +73,22 @@ pub fn open(tank: &Tank) -> Vec<Topic> {
     topics.into_iter().flatten().collect()
 }
 
+/// Whether the rail shows the details of what is selected. Unless they are asked for, a server, message or entry has only its
+/// actions, in the picture.
+pub fn shows_details(tank: &Tank, page: &Page) -> bool {
+    let has_actions = matches!(
+        tank.selected(),
+        None | Some(Selected::Server(_) | Selected::Message(_) | Selected::Entry(..))
+    );
+    page.tools || page.details || learn::open_step().is_some() || !has_actions
+}
+
+/// The topics that the rail keeps in order. The tab is one even while it is closed, so that opening the tools displaces nothing.
+fn ordered(tank: &Tank, page: &Page) -> Vec<Topic> {
+    let others = open(tank).into_iter().filter(|topic| !topic.is_details() || shows_details(tank, page));
+    [Topic::Tab(page.tabs_asked)].into_iter().chain(others).collect()
+}
+
 /// Updates the topics, newest first. While the user types in the console, only what they ask for takes its place.
 fn update(order: &mut Vec<Topic>, open: &[Topic], typing: bool) {
     order.retain(|topic| open.contains(topic));
@@ -89,12 +105,15 @@ fn find(selector: &str) -> Option<Element> {
 }
 
 /// Shows a topic. If that hides the focused element, the focus moves to the button that leads back to it.
-fn show(topic: &Topic, back: &NodeRef) {
+fn show(topic: Option<&Topic>, back: &NodeRef) {
     let focused = find(".rail :focus-visible").and_then(|it| it.dyn_into::<HtmlElement>().ok());
     let Some(rail) = find(".rail") else { return };
     let first = !rail.has_attribute("data-topic");
-    // Neither call can fail with these arguments.
-    let _ = rail.set_attribute("data-topic", topic.name());
+    // None of these calls can fail with these arguments.
+    let _ = match topic {
+        Some(topic) => rail.set_attribute("data-topic", topic.name()),
+        None => rail.remove_attribute("data-topic"),
+    };
     if let Some(back) = back.cast::<HtmlElement>()
         && focused.is_some_and(|it| it.offset_parent().is_none())
     {
@@ -111,28 +130,39 @@ fn show(topic: &Topic, back: &NodeRef) {
 pub fn Back() -> Html {
     let (tank, page, redraw) = (use_tank(), use_page(), use_force_update());
     let (order, button) = (use_mut_ref(Vec::new), use_node_ref());
-    let others = use_view(open);
-    let open = [&[Topic::Tab(page.tabs_asked)], &others[..]].concat();
+    let open = use_view_of(tank.clone(), page.clone(), ordered);
     update(&mut order.borrow_mut(), &open, find(".console input:focus").is_some());
-    let topics = order.borrow().clone();
+    let mut topics = order.borrow().clone();
+    // Without a topic there is no rail.
+    topics.retain(|topic| page.tools || !is_tool(page.tab) || !matches!(topic, Topic::Tab(_)));
     {
         let button = button.clone();
-        use_effect_with(topics[0].clone(), move |topic| show(topic, &button));
+        use_effect_with(topics.first().cloned(), move |topic| show(topic.as_ref(), &button));
     }
+    // Details that were asked for stay while one thing after another is selected.
+    let dispatcher = page.dispatcher();
+    use_effect_with(page.details && !open.iter().any(Topic::is_details), move |over| {
+        if *over {
+            dispatcher.dispatch(Change::Details(false));
+        }
+    });
     // Hidden details are closed, so that selecting the same thing shows them again.
-    use_effect_with(topics[1..].iter().any(Topic::is_details), move |hidden| {
+    use_effect_with(topics.iter().skip(1).any(Topic::is_details), move |hidden| {
         if *hidden {
             tank.select(None);
         }
     });
-    let name = match topics[1..].iter().find(|topic| !topic.is_details()) {
+    let name = match topics.iter().skip(1).find(|topic| !topic.is_details()) {
         None => return Html::default(),
         Some(Topic::Tab(_)) if page.tab == 0 => say!("page-place", name = "story"),
         Some(Topic::Tab(_)) => say!("page-tab", name = TABS[page.tab]),
         Some(topic) => say!("page-topic", name = topic.name()),
     };
     let onclick = move |_: MouseEvent| {
-        order.borrow_mut().rotate_left(1);
+        let mut order = order.borrow_mut();
+        let shown = order.iter().position(|topic| Some(topic) == topics.first()).unwrap_or(0);
+        order[shown..].rotate_left(1);
+        drop(order);
         redraw.force_update();
     };
     html! {

@@ -2,36 +2,75 @@
 
 use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, DoButton, On, Place};
+use crate::ui::browser::late::Late;
 use crate::ui::browser::math;
+use crate::ui::panels::console;
+use crate::ui::panels::learn;
 use crate::ui::panels::link_presets::LinkPresets;
+use crate::ui::panels::members::ClusterTools;
+use crate::ui::panels::tip::Tip;
+use crate::ui::picture::time_bar::TimeBar;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::use_still;
 use crate::ui::pieces::page_state::{Change, use_page};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::{Part, SPEED_MAX, SPEED_MIN};
+use crate::ui::tank::{Part, SPEED_MAX, SPEED_MIN, Tank};
 use crate::ui::words::speed_text;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// What lets time go by.
+/// Play, step, and the bar to go back in time.
+#[component]
+pub fn Playback() -> Html {
+    let slow = *use_view(|tank| tank.speed() < 1.0);
+    html! {
+        <section class="transport simple" aria-label={say!("page-controls").to_string()}>
+            { named("play") }{ named("step") }
+            <TimeBar />
+            <div class="clock"><Clock exact=false /><span class={classes!("slow-motion", (!slow).then_some("is-off"))}>{ say!("page-slow-motion").into_html() }</span></div>
+        </section>
+    }
+}
+
+/// The same among the tools, where the term tape takes the bar's place.
 #[component]
 pub fn Transport() -> Html {
     html! {
         <section class="transport" aria-label={say!("page-controls").to_string()}>
             <div class="group" role="toolbar" aria-label={say!("page-controls").to_string()}>{ buttons(Place::Play) }</div>
-            <Clock />
+            <div class="clock"><span class="clock-label">{ say!("page-time").into_html() }</span><Clock exact=true /></div>
             <Speed />
         </section>
     }
+}
+
+/// Of the acts on the cluster, those that make sense now. A lesson may also need manual mode.
+fn sensible(tank: &Tank) -> Vec<&'static str> {
+    let (stopped, cut, manual) = tank.with(|run| {
+        let world = run.world();
+        let stopped = world.servers().iter().any(|server| !server.is_active() && !server.retired);
+        (stopped, world.network().any_cut(), world.is_manual())
+    });
+    let in_lesson = learn::open_step().is_some();
+    let acts = [
+        ("crash-leader", true),
+        ("bring-all-back", stopped),
+        ("partition", !cut || in_lesson),
+        ("heal", cut),
+        ("calm", true),
+        ("manual", manual || in_lesson),
+    ];
+    acts.into_iter().filter_map(|(name, shown)| shown.then_some(name)).collect()
 }
 
 /// What can be done to the cluster as a whole.
 #[component]
 pub fn Hands() -> Html {
     let page = use_page();
-    let partition = page.partition.is_some();
+    let (partition, tools) = (page.partition.is_some(), page.tools);
+    let (sensible, in_lesson) = (use_view(sensible), use_view(|_| learn::open_step().is_some()));
     let done = Callback::from(move |()| page.dispatch(Change::Partition(false)));
     html! {
         <section class="hands" aria-label={say!("page-hands").to_string()}>
@@ -40,8 +79,13 @@ pub fn Hands() -> Html {
                 <Sides key="partition" {done} />
             } else {
                 <Ask key="ask" />
-                <div key="cluster" class="group" role="toolbar">{ buttons(Place::Cluster) }</div>
-                <div key="begin" class="group" role="toolbar">{ buttons(Place::Begin) }</div>
+                if tools {
+                    <div class="group" role="toolbar">{ buttons(Place::Cluster) }</div>
+                    <div class="group begin" role="toolbar">{ buttons(Place::Begin) }</div>
+                } else {
+                    <div class="group" role="toolbar">{ for sensible.iter().map(|name| named(name)) }</div>
+                    if *in_lesson { <ClusterTools /> } else { <Late><Tip /></Late> }
+                }
             }
         </section>
     }
@@ -57,10 +101,11 @@ struct SidesProps {
 fn Sides(props: &SidesProps) -> Html {
     let tank = use_tank();
     use_still(&tank);
+    let tools = use_page().tools;
     html! {
         <div class="group">
             { buttons(Place::Partition) }
-            <LinkPresets done={props.done.clone()} />
+            if tools { <LinkPresets done={props.done.clone()} /> }
         </div>
     }
 }
@@ -70,13 +115,23 @@ fn buttons(place: Place) -> Html {
     html! { { for acts::at(place).map(|act| html! { <DoButton key={act.name} {act} on={On::All} /> }) } }
 }
 
+fn named(name: &str) -> Html {
+    acts::named(name).map(|act| html! { <DoButton key={act.name} {act} on={On::All} /> }).unwrap_or_default()
+}
+
 /// The clock is written so often while time goes by, in real milliseconds: nobody reads faster.
 const READ_MS: f64 = 90.0;
 
+#[derive(Clone, PartialEq, Properties)]
+struct ClockProps {
+    /// Whether it shows fractions of a millisecond.
+    exact: bool,
+}
+
 /// The virtual time.
 #[component]
-fn Clock() -> Html {
-    let tank = use_tank();
+fn Clock(props: &ClockProps) -> Html {
+    let (tank, exact) = (use_tank(), props.exact);
     let place = use_node_ref();
     {
         let place = place.clone();
@@ -89,19 +144,21 @@ fn Clock() -> Html {
                 }
                 since_ms.set(0.0);
                 if let Some(element) = place.cast::<Element>() {
-                    element.set_text_content(Some(&Arg::Moment(moment.view_us as u64).to_string()));
+                    let us = moment.view_us as u64;
+                    let text = if exact { Arg::Moment(us).to_string() } else { format!("{} ms", us / 1000) };
+                    element.set_text_content(Some(&text));
                 }
             });
             move || drop(subscription)
         });
     }
-    html! { <div class="clock" title={say!("page-time-about").to_string()}><span class="clock-label">{ say!("page-time").into_html() }</span><output ref={place} aria-live="off"></output></div> }
+    html! { <output ref={place} title={say!("page-time-about").to_string()} aria-live="off"></output> }
 }
 
 #[component]
 fn Speed() -> Html {
     let tank = use_tank();
-    let speed = use_view(|tank| tank.speed());
+    let (speed, automatic) = *use_view(|tank| (tank.speed(), tank.is_speed_automatic()));
     let oninput = {
         let tank = tank.clone();
         move |event: InputEvent| {
@@ -112,14 +169,17 @@ fn Speed() -> Html {
         }
     };
     let (low, high) = (math::log10(SPEED_MIN), math::log10(SPEED_MAX));
-    let text = speed_text(*speed);
+    let text = speed_text(speed);
+    let toggle =
+        move |_: MouseEvent| if automatic { tank.set_speed(speed) } else { tank.use_automatic_speed() };
     html! {
-        <label class="speed">
-            <span>{ say!("page-speed").into_html() }</span>
-            <input type="range" min={low.to_string()} max={high.to_string()} step="0.01" value={format!("{:.2}", math::log10(*speed))}
+        <div class="speed">
+            <button type="button" class="button small" data-do="automatic-speed" aria-pressed={automatic.to_string()}
+                title={say!("page-speed-automatic-hint").to_string()} onclick={toggle}>{ say!("page-speed-automatic").into_html() }</button>
+            <input type="range" aria-label={say!("page-speed").to_string()} title={say!("page-speed").to_string()} min={low.to_string()} max={high.to_string()} step="0.01" value={format!("{:.2}", math::log10(speed))}
                 aria-valuetext={say!("page-speed-value", speed = text.as_str()).to_string()} {oninput} />
             <output class="speed-text" aria-live="off">{ format!("{text} ×") }</output>
-        </label>
+        </div>
     }
 }
 
@@ -127,6 +187,7 @@ fn Speed() -> Html {
 #[component]
 fn Ask() -> Html {
     let tank = use_tank();
+    let page = use_page();
     let field = use_node_ref();
     let view = use_view(|tank| {
         (
@@ -140,7 +201,7 @@ fn Ask() -> Html {
             event.prevent_default();
             if let Some(input) = field.cast::<HtmlInputElement>() {
                 // What was not sent can be mended.
-                if acts::ask(&tank, &input.value(), None, None) {
+                if console::submit(&tank, &page, &input.value()) {
                     input.set_value("");
                 }
             }

@@ -1,22 +1,30 @@
-//! The line under the stage: the last thing that mattered, in a sentence, and the way to its reasons.
+//! The page's one large sentence: what matters now, a quieter second line, and the way to the reasons.
 
 mod source;
 
 pub use source::Latest;
 
+use crate::explain::split_headline;
 use crate::i18n::say;
 use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::Selected;
-use source::Remarks;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The line under the stage.
+/// What a [`Caption`] holds.
+#[derive(Clone, PartialEq, Properties)]
+pub struct CaptionProps {
+    /// What follows *Why?* in the second line.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// The sentence under the stage.
 #[component]
-pub fn Caption() -> Html {
+pub fn Caption(props: &CaptionProps) -> Html {
     let tank = use_tank();
     let latest = use_mut_ref(Latest::default);
     // A caption under the pointer stays, so that the user can still ask why.
@@ -28,14 +36,18 @@ pub fn Caption() -> Html {
             tank.touch();
         }
     };
-    // Before the second half of the page is there, a pointer that passes must not ask for it.
+    // Before the learner's part is there, a pointer that passes must not ask for it.
     let late = use_late();
     let (enter, leave) = (late.then(|| point(true)), late.then(|| point(false)));
-    let told = use_view(move |tank| {
+    let status = use_view(move |tank| {
         let mut latest = latest.borrow_mut();
-        if *pointed.borrow() { latest.held(tank) } else { latest.look(tank) }
+        let status = match (late, *pointed.borrow()) {
+            (false, _) => latest.news(tank),
+            (true, false) => latest.look(tank),
+            (true, true) => latest.held(tank),
+        };
+        status.ok_or_else(|| source::opening(tank))
     });
-    let Remarks { first, split, slow, deposed } = *use_view(move |tank| source::remarks(tank, late));
     // A run that is told has words of its own.
     let step = use_view(|tank| {
         let view = tank.playback()?;
@@ -45,41 +57,39 @@ pub fn Caption() -> Html {
             None => view.example.is_some().then(|| say!("panel-caption-steps").into()),
         }
     });
-    let why = (*told).as_ref().map(|told| {
-        let (tank, id) = (tank.clone(), told.event);
-        move |_: MouseEvent| tank.select(Some(Selected::Question(tank.why(id))))
+    let stop = say!("full-stop").to_string();
+    let ((headline, detail), explained) = match (&*step, &*status) {
+        (Some(text), _) | (None, Err(text)) => (split_headline(text), None),
+        (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
+    };
+    let why = explained.map(|status| {
+        let tank = tank.clone();
+        move |_: MouseEvent| tank.select(Some(Selected::Question(source::why(&tank, &status))))
     });
-    // The class that keeps a time on one line arrives with the second half.
-    let text = |text: &str| {
+    let line = |text: &str| {
+        // An author's caption may bring its own last mark.
+        let text = if text.ends_with(['.', '。', '?', '？', '!', '！', '…', ':']) {
+            text.into()
+        } else {
+            format!("{text}{stop}")
+        };
+        // The class that keeps a time on one line arrives with the learner's part.
         if late {
-            unbroken(text)
+            unbroken(&text)
         } else {
             html! { { text } }
         }
     };
-    if let Some(step) = &*step {
-        return html! {
-            <section class="caption" aria-label={say!("panel-caption").to_string()}><p class="caption-text">{ text(step) }</p></section>
-        };
-    }
     html! {
         <section class="caption" aria-label={say!("panel-caption").to_string()} onpointerenter={enter} onpointerleave={leave}>
-            <p class="caption-text">
-                if let Some(told) = &*told { { text(&told.text) }{ say!("full-stop") } } else { { say!("panel-caption-begin", first) } }
-                if (*told).as_ref().is_some_and(|told| told.deleted) {
-                    <span class="caption-allowed">{ " " }{ say!("panel-caption-deleted") }</span>
+            <p class="caption-text">{ line(headline) }</p>
+            <p class="caption-more">
+                if !detail.is_empty() { <span class="caption-allowed">{ line(detail) }</span>{ " " } }
+                if let Some(onclick) = why {
+                    <button type="button" class="text-button" data-do="why" {onclick} title={say!("panel-caption-why-hint").to_string()}>{ say!("panel-caption-why").into_html() }</button>
                 }
-                if let Some(term) = split {
-                    <span class="caption-allowed">{ " " }{ say!("panel-caption-split", term) }</span>
-                }
-                if let Some(server) = slow {
-                    <span class="caption-allowed">{ " " }{ say!("panel-caption-disk", server) }</span>
-                }
-                if !deposed.is_empty() {
-                    <span class="caption-allowed">{ " " }{ say!("panel-caption-leaders", older = deposed, count = deposed.len()) }</span>
-                }
+                { props.children.clone() }
             </p>
-            if let Some(onclick) = why { <button type="button" class="button small" data-do="why" {onclick} title={say!("panel-caption-why-hint").to_string()}>{ say!("panel-caption-why").into_html() }</button> }
         </section>
     }
 }

@@ -8,7 +8,7 @@ use crate::i18n::say;
 use crate::ui::acts;
 use crate::ui::panels::{hunt_panel, shorthand};
 use crate::ui::pieces::context::use_tank;
-use crate::ui::pieces::page_state::use_page;
+use crate::ui::pieces::page_state::{Change, Page, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
 use std::cell::RefCell;
@@ -163,6 +163,22 @@ fn state_of(tank: &Tank) -> StateRef {
         let mut kept = kept.borrow_mut();
         Rc::clone(kept.get_or_insert_with(|| Rc::new(RefCell::new(State::new(tank)))))
     })
+}
+
+/// Handles a line from the write field: a command runs in the console, which opens, and anything else is a client's request.
+/// Returns whether the line was accepted.
+pub fn submit(tank: &Tank, page: &Page, line: &str) -> bool {
+    if !acts::is_console_command(line) {
+        return acts::ask(tank, line, None, None);
+    }
+    let state = state_of(tank);
+    let mut state = state.borrow_mut();
+    // What happened while the console was closed comes before the answer.
+    state.listen(tank);
+    state.enter(tank, line);
+    drop(state);
+    page.dispatch(Change::Console);
+    true
 }
 
 fn focus(element: Option<HtmlElement>) {

@@ -1,4 +1,4 @@
-//! The feed: every event in one plain sentence, newest at the end. It stays at the end unless the
+//! The feed: every event in one plain sentence, newest at the end; the story folds each election into one line. It stays at the end unless the
 //! reader has scrolled up; a click unfolds what was decided, and goes to what the sentence speaks of.
 
 mod source;
@@ -6,7 +6,7 @@ mod warning;
 
 use crate::explain::{Filter, Kind, because, decides};
 use crate::i18n::{Arg, say};
-use crate::raft::{Guard, ServerId};
+use crate::raft::{Guard, ServerId, Term};
 use crate::sim::{Event, EventId};
 use crate::timeline::Target;
 use crate::ui::browser::sight::into_sight;
@@ -16,7 +16,7 @@ use crate::ui::pieces::term::explained;
 use crate::ui::pieces::times::unbroken;
 use crate::ui::tank::{Selected, Tank};
 use crate::ui::words;
-use source::{Cache, Row, Shown};
+use source::{Cache, Line, LineKind, Shown};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -46,13 +46,14 @@ pub fn Feed() -> Html {
     // Where the window ends: nowhere is now; each page back adds one.
     let pages = use_state(Vec::<EventId>::new);
     let open = use_state(|| None::<EventId>);
+    let election = use_state(|| None::<Term>);
     let list = use_node_ref();
 
     let until = pages.last().copied();
     let shown = use_view_of(tank.clone(), (*filter, until), move |tank, (filter, until)| {
         cache.borrow_mut().look(tank, *filter, *until)
     });
-    use_reset(&tank, &pages, &open);
+    use_reset(&tank, &pages, &open, &election);
     {
         // The list's end is where its scrolling begins (see the style sheet), so it stays there by itself:
         // nothing has to be measured when events come.
@@ -64,9 +65,12 @@ pub fn Feed() -> Html {
         });
     }
     let toggle = {
-        let (open, pages) = (open.clone(), pages.clone());
+        let (open, election, pages) = (open.clone(), election.clone(), pages.clone());
         let last = shown.rows.last().map(|row| row.event());
-        Callback::from(move |row: Rc<Row>| {
+        Callback::from(move |Line { row, kind }: Line| {
+            if let LineKind::Election { open, .. } = kind {
+                return election.set(row.election.filter(|_| !open));
+            }
             let folds = *open == Some(row.event());
             if pages.is_empty() && !folds {
                 // What is being read does not run away.
@@ -78,13 +82,16 @@ pub fn Feed() -> Html {
     let reading = use_mut_ref(|| false);
     let onscroll = scrolled(&list, &pages, &shown, &reading);
     // One row can be reached by Tab; the arrows go on from there.
-    let unfolded = open.filter(|open| shown.rows.iter().any(|row| row.event() == *open));
-    let stop = unfolded.or_else(|| shown.rows.last().map(|row| row.event()));
+    let lines = shown.lines(*election);
+    let is_open = |line: &Line| match line.kind {
+        LineKind::Election { open, .. } => open,
+        _ => *open == Some(line.row.event()),
+    };
+    let stop = lines.iter().rposition(is_open).or(lines.len().checked_sub(1));
     html! {
         <div class="feed">
             <FeedFilter filter={*filter} servers={shown.servers} on_change={set_filter(&filter, &pages)} />
             <warning::Warning />
-            <warning::Recorded />
             <div class="feed-scroll" ref={list.clone()} {onscroll} onkeydown={walking(&reading)}
                 onwheel={wheeled(&reading)} ontouchmove={touched(&reading)} onpointerdown={touched(&reading)} tabindex="0"
                 role="region" aria-label={say!("panel-feed").to_string()}>
@@ -92,9 +99,9 @@ pub fn Feed() -> Html {
                     if !shown.more_before { <p class="feed-begin">{ say!("panel-feed-begin").into_html() }</p> }
                     { earlier(&pages, &shown) }
                     <ol class="feed-rows">
-                        { for shown.rows.iter().map(|row| html! {
-                            <FeedRow key={row.event().0} row={Rc::clone(row)} open={*open == Some(row.event())}
-                                stop={stop == Some(row.event())} on_toggle={toggle.clone()} />
+                        { for lines.iter().enumerate().map(|(at, line)| html! {
+                            <FeedRow key={key(line)} line={line.clone()} open={is_open(line)} stop={stop == Some(at)}
+                                exact={!filter.story} on_toggle={toggle.clone()} />
                         }) }
                     </ol>
                     if *filter == Filter::STORY && !shown.rows.is_empty() {
@@ -108,14 +115,25 @@ pub fn Feed() -> Html {
     }
 }
 
+/// An election's line and the step for which it stands share an event, but need different keys.
+fn key(line: &Line) -> u64 {
+    line.row.event().0 * 2 + u64::from(matches!(line.kind, LineKind::Election { .. }))
+}
+
 /// A new run: the window is at its end again, and nothing is unfolded.
 #[hook]
-fn use_reset(tank: &Tank, pages: &UseStateHandle<Vec<EventId>>, open: &UseStateHandle<Option<EventId>>) {
+fn use_reset(
+    tank: &Tank,
+    pages: &UseStateHandle<Vec<EventId>>,
+    open: &UseStateHandle<Option<EventId>>,
+    election: &UseStateHandle<Option<Term>>,
+) {
     let generation = use_view_of(tank.clone(), (), |tank, ()| tank.generation());
-    let (pages, open) = (pages.clone(), open.clone());
+    let (pages, open, election) = (pages.clone(), open.clone(), election.clone());
     use_effect_with(*generation, move |_| {
         pages.set(Vec::new());
         open.set(None);
+        election.set(None);
     });
 }
 
@@ -316,17 +334,19 @@ fn FeedFilter(props: &FilterProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct RowProps {
-    row: Rc<Row>,
+    line: Line,
     open: bool,
+    /// Whether its time has fractions of a millisecond, which tell neighbouring events apart.
+    exact: bool,
     /// Whether Tab comes here.
     stop: bool,
-    on_toggle: Callback<Rc<Row>>,
+    on_toggle: Callback<Line>,
 }
 
-/// One event.
+/// One event, or one election.
 #[component]
 fn FeedRow(props: &RowProps) -> Html {
-    let RowProps { row, open, stop, on_toggle } = props;
+    let RowProps { line: Line { row, kind }, open, exact, stop, on_toggle } = props;
     let tabindex = if *stop { "0" } else { "-1" };
     let tank = use_tank();
     let line = use_node_ref();
@@ -340,23 +360,33 @@ fn FeedRow(props: &RowProps) -> Html {
         });
     }
     let onclick = {
-        let (row, on_toggle) = (Rc::clone(row), on_toggle.clone());
-        Callback::from(move |_: MouseEvent| on_toggle.emit(Rc::clone(&row)))
+        let (line, on_toggle) = (props.line.clone(), on_toggle.clone());
+        Callback::from(move |_: MouseEvent| on_toggle.emit(line.clone()))
     };
-    let citation = row.sentence.citation();
+    let (class, text, steps) = match kind {
+        LineKind::Event => (None, &row.sentence.text, None),
+        LineKind::Step => (Some("feed-step"), &row.sentence.text, None),
+        LineKind::Election { steps, summary, .. } => {
+            (Some("feed-election"), summary.as_ref().unwrap_or(&row.sentence.text), Some(*steps))
+        }
+    };
+    // From ten seconds on, a moment has whole milliseconds anyway.
+    let time = match row.at_us / 1000 {
+        ms @ ..10_000 if !exact => say!("time-ms", number = ms.to_string()).into(),
+        _ => Arg::Moment(row.at_us),
+    };
     html! {
-        <li class={classes!("feed-row", row.sentence.kind.name(), open.then_some("open"))}
+        <li class={classes!("feed-row", row.sentence.kind.name(), class, open.then_some("open"))}
             data-server={row.sentence.about.server.map(|server| server.to_string())}>
             <button ref={line} type="button" class="feed-line" aria-expanded={open.to_string()} {tabindex} {onclick}>
-                <span class="feed-time">{ Arg::Moment(row.at_us).to_string() }</span>
+                <span class="feed-time">{ time.to_string() }</span>
                 <span class="feed-text">
-                    { unbroken(&row.sentence.text.to_string()) }
-                    if !citation.is_empty() { <span class="feed-section" title={say!("page-help-sources").to_string()}>{ format!(" ({citation})") }</span> }
-                    { say!("full-stop") }
+                    { unbroken(&text.to_string()) }{ say!("full-stop") }
+                    if let Some(count) = steps { <span class="feed-section">{ " " }{ say!("panel-feed-steps", count) }</span> }
                 </span>
             </button>
-            if *open {
-                { ways_on(&tank, row.event()) }
+            if *open && steps.is_none() {
+                { ways_on(&tank, row.event(), row.sentence.citation()) }
                 { guards(&tank, row.event()) }
             }
         </li>
@@ -364,7 +394,7 @@ fn FeedRow(props: &RowProps) -> Html {
 }
 
 /// Leads to the answer why an event happened, and to the moment at which it did.
-fn ways_on(tank: &Tank, id: EventId) -> Html {
+fn ways_on(tank: &Tank, id: EventId, sections: String) -> Html {
     let ask = {
         let tank = tank.clone();
         move |_: MouseEvent| tank.select(Some(Selected::Question(tank.why(id))))
@@ -375,6 +405,9 @@ fn ways_on(tank: &Tank, id: EventId) -> Html {
         <p class="feed-why">
             <button type="button" class="button small" data-do="why" onclick={ask}>{ say!("panel-caption-why").into_html() }</button>
             <button type="button" class="button small" data-do="show-moment" onclick={show}>{ say!("panel-feed-show").into_html() }</button>
+            if !sections.is_empty() {
+                <span class="feed-section" title={say!("page-help-sources").to_string()}>{ say!("panel-feed-sections", sections).into_html() }</span>
+            }
         </p>
     }
 }

@@ -44,11 +44,11 @@ pub fn counts(configuration: &Configuration, what: &Said, have: ServerSet) -> Ve
     majorities(configuration).into_iter().map(majority).collect()
 }
 
-/// Buttons on the stage: the sea, one server more, and the members.
+/// Buttons for the sea, one server more, and the members.
 #[component]
-pub fn StageTools() -> Html {
+pub fn ClusterTools() -> Html {
     html! {
-        <div class="stage-tools group" role="toolbar" aria-label={say!("panel-stage-tools").to_string()}>
+        <div class="cluster-tools group" role="toolbar" aria-label={say!("panel-stage-tools").to_string()}>
             <SeaMenu />
             { for acts::at(Place::Stage).map(|act| html! { <DoButton key={act.name} {act} on={On::All} /> }) }
         </div>

@@ -1,11 +1,16 @@
 //! What is drawn, and how: the stage, the logs, the clients' lanes, the term tape, the space-time diagram.
 
+mod actions;
+pub mod cluster;
 pub mod diagram;
 pub mod geometry;
 pub mod lanes;
 pub mod logs;
+mod majority;
 pub mod stage;
 pub mod tape;
+mod text;
+pub mod time_bar;
 
 use crate::i18n::{Said, say};
 use crate::raft::RoleName;

@@ -40,15 +40,26 @@ pub enum Layout {
     Embed,
 }
 
+/// Where the servers stand in the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrangement {
+    /// In a ring, beside the logs.
+    Ring,
+    /// Each at the head of its log.
+    Rows,
+}
+
 /// The names of the panels, place by place.
 pub const TABS: [&str; 11] = [
     "feed", "lessons", "examples", "legend", "rules", "search", "branches", "state", "clients", "console",
     "options",
 ];
+/// Where the story is among them.
+pub const STORY: usize = 0;
+/// Where the lessons are among them.
+pub const LESSONS: usize = 1;
 /// Where the examples are among them.
 pub const EXAMPLES: usize = 2;
-/// Where the legend is among them.
-pub const LEGEND: usize = 3;
 /// Where the rules are among them.
 pub const RULES: usize = 4;
 /// Where the search is among them.
@@ -65,6 +76,12 @@ pub fn place_of(tab: usize) -> usize {
     PLACES.iter().filter(|(_, first)| *first <= tab).count().saturating_sub(1)
 }
 
+/// Whether a panel is one of the tools. The others, for learners, also open by themselves.
+#[must_use]
+pub fn is_tool(tab: usize) -> bool {
+    PLACES[place_of(tab)].0 != "learn"
+}
+
 /// What is open, and what is preferred.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PageState {
@@ -72,7 +89,13 @@ pub struct PageState {
     pub partition: Option<ServerSet>,
     /// The dialog that is open.
     pub open: Option<Open>,
-    /// The tab that is in sight.
+    /// Whether the tools are open.
+    pub tools: bool,
+    /// Whether the details of what is selected were asked for.
+    pub details: bool,
+    /// The arrangement that the person has chosen, if any.
+    pub arrangement: Option<Arrangement>,
+    /// The tab that is in sight. While the tools are closed, one of theirs means that none is.
     pub tab: usize,
     /// The panel that was in sight last, of each place.
     pub left: [usize; PLACES.len()],
@@ -99,7 +122,10 @@ impl PageState {
         PageState {
             partition: None,
             open: None,
-            tab: 0,
+            tools: prefs::read("tools").as_deref() == Some("on"),
+            details: false,
+            arrangement: None,
+            tab: STORY,
             left: PLACES.map(|(_, first)| first),
             tabs_asked: 0,
             console_wanted: 0,
@@ -123,6 +149,14 @@ pub enum Change {
     Open(Open),
     /// Closes that dialog, if it is the one that is open.
     Close(Open),
+    /// Opens or closes the tools, also for the next visit.
+    Tools(bool),
+    /// Shows the details of what is selected, or only its actions.
+    Details(bool),
+    /// Chooses an arrangement, or leaves the choice to the page.
+    Arrange(Option<Arrangement>),
+    /// Leaves the lessons, the examples or the legend.
+    Explore,
     /// Brings a tab into sight.
     Tab(usize),
     /// Brings the console into sight, to type there.
@@ -154,12 +188,26 @@ impl Reducible for PageState {
             }
             Change::Open(dialog) => state.open = Some(dialog),
             Change::Close(dialog) => state.open = state.open.filter(|open| *open != dialog),
-            Change::Tab(tab) => state.tab = tab,
+            Change::Tools(open) => {
+                prefs::write("tools", if open { "on" } else { "off" });
+                state.tools = open;
+                state.diagram_open &= open;
+            }
+            Change::Details(shown) => state.details = shown,
+            Change::Arrange(arrangement) => state.arrangement = arrangement,
+            Change::Explore => state.tab = STORY,
+            Change::Tab(tab) => {
+                state.tab = tab;
+                state.tools |= is_tool(tab);
+            }
             Change::Console => {
-                state.tab = CONSOLE;
+                (state.tab, state.tools) = (CONSOLE, true);
                 state.console_wanted += 1;
             }
-            Change::Diagram(open) => state.diagram_open = open,
+            Change::Diagram(open) => {
+                state.diagram_open = open;
+                state.tools |= open;
+            }
             Change::Shortcuts(on) => {
                 prefs::write("shortcuts", if on { "on" } else { "off" });
                 state.shortcuts = on;

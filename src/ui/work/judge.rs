@@ -63,7 +63,7 @@ mod tests {
         let (_, result) = judged(wrong);
         let Ok(News::Judged(judged)) = result else { panic!("{result:?}") };
         assert_eq!(judged.title, "Not linearizable");
-        assert!(judged.reason.as_ref().unwrap().starts_with("Process 1's x?"), "{judged:?}");
+        assert!(judged.reason.as_ref().unwrap().starts_with("Process 1's ‘get x’"), "{judged:?}");
         assert!(judged.stuck_at > Some(100.0), "{judged:?}");
         assert!(
             judged.file.contains("Not linearizable</text>") && !judged.drawing.contains("</title>\n<text")

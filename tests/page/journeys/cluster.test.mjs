@@ -32,21 +32,21 @@ test("stage: a leader is elected, crashed and replaced, and comes back as a foll
 
 test("logs, story and questions: a write is committed everywhere, and the page says why", async (t) => {
   const page = await elected(t);
-  assert.match(await page.locator(".caption-text").innerText(), /^S2 becomes leader in term 1 with the votes of .*, 3 of 5 servers\.$/);
+  assert.match(await page.locator(".caption").innerText(), /^S2 becomes leader in term 1\.\s+It was elected by 3 of 5 servers/);
   await button(page, "Why?").click();
   await page.locator(".details .feed-guards li").first().waitFor();
   await page.keyboard.press("Escape");
 
   await write(page, "x=1");
   assert.deepEqual(await ofServers(page, ({ store }) => store.x), Array(5).fill("1"));
-  assert.deepEqual(await page.locator(".logs .cell.committed .cell-text").allTextContents(), Array(5).fill("x←1"));
-  assert.match(await page.locator(".feed").innerText(), /S2 becomes leader[^]*S2 commits entry 1/);
+  assert.deepEqual(await page.locator(".logs .cell.committed .cell-text").allTextContents(), Array(5).fill("x = 1"));
+  assert.match(await page.locator(".feed").innerText(), /S2 becomes leader[^]*S2 commits x = 1/);
 
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Search or ask a question" }).fill("why is x=1 committed");
   await page.keyboard.press("Enter");
   await page.locator("#details").getByRole("heading", { name: "Why is entry 1 committed?" }).waitFor();
-  assert.match(await page.locator("#details .answer-text").first().innerText(), /^S2 commits entry 1: .*3 of 5 servers\./);
+  assert.match(await page.locator("#details .answer-text").first().innerText(), /^S2 commits x = 1 \(entry 1\)\. .*3 of 5 servers/);
 });
 
 test("tape, branches and compare: acting in the past starts a branch, and the old future stays", async (t) => {
@@ -62,7 +62,7 @@ test("tape, branches and compare: acting in the past starts a branch, and the ol
   await runFor(page, 1000);
   await showPanel(page, "Branches");
   const branches = page.locator(".branch-name");
-  assert.match((await branches.allInnerTexts()).join("\n"), /Main[^]*crashed S2/);
+  assert.match((await branches.allInnerTexts()).join("\n"), /Main[^]*S2 crashes/);
   await control(page, "compare").click();
   assert.equal(await page.locator(".compare-result").getAttribute("data-parted"), "0");
 
@@ -100,7 +100,7 @@ test("rules and console: without a rule a property is violated, and with it the 
   await runFor(page, 200);
   await page.getByRole("alert").getByRole("heading", { name: "Violated: One Vote" }).waitFor();
   await button(page, "Turn the rule on and replay").click();
-  await page.getByRole("list", { name: "Steps" }).getByText(/refuses to vote.*already voted/).waitFor();
+  await page.getByRole("list", { name: "Steps" }).getByText(/refuses to vote.*has voted/).waitFor();
   assert.deepEqual((await state(page)).violations, []);
 });
 

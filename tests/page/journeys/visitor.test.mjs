@@ -67,7 +67,7 @@ test("export and kept runs: a run is saved as a picture and a trace, survives a 
   };
   await dialog.getByRole("radio", { name: "Logs", exact: true }).check();
   await dialog.locator("[data-field=form]").selectOption("svg");
-  assert.equal((await save()).match(/>x←1</g).length, 5);
+  assert.equal((await save()).match(/>x = 1</g).length, 5);
   await dialog.getByRole("radio", { name: "Trace", exact: true }).check();
   assert.equal((await save()).trim().split("\n").length, 1 + events, "a header, and a line for each event");
 
@@ -119,6 +119,6 @@ test("phone: nothing scrolls, and a finger crashes the leader", async (t) => {
   assert.deepEqual(beyond, [0, 0]);
   await server(page, "S2").tap();
   await page.locator(".rail[data-stop=half]").waitFor();
-  await button(page, "Crash").tap();
+  await page.locator(".details [data-do=crash]").tap();
   assert.equal((await state(page)).servers[1].up, false);
 });

@@ -108,13 +108,13 @@ pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<Line>> {
         line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),
     ];
     if let Some(call) = &client.call {
-        lines.push(line(say!("panel-line-operation"), clip(&call.op.to_string(), 60)));
+        lines.push(line(say!("panel-line-operation"), clip(&call.op.as_typed(), 60)));
         lines.push(line(say!("panel-line-since"), Arg::Moment(call.called_us)));
         lines.push(line(say!("panel-line-attempts"), call.attempts));
     }
     lines.push(line(say!("panel-line-queue"), client.queue.len()));
     for done in client.finished.iter().rev() {
-        let text = format!("{}: {}", clip(&done.op.to_string(), 40), outcome_text(&done.outcome));
+        let text = format!("{}: {}", clip(&done.op.as_typed(), 40), outcome_text(&done.outcome));
         lines.push(line(say!("panel-line-request-number", number = done.serial), text));
     }
     Some(lines)

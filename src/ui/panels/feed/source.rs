@@ -1,8 +1,11 @@
 //! What the feed shows: a window of the trace, in words. Sentences are made once, for the events that
 //! are shown, and never for a whole trace.
 
-use crate::explain::{Filter, Scene, Sentence, is_repeated_refusal, is_routine, sentence};
-use crate::raft::Body;
+use crate::explain::{
+    Filter, Scene, Sentence, election_of, fold_elections, is_repeated_refusal, is_routine, sentence,
+};
+use crate::i18n::Said;
+use crate::raft::{Body, Term};
 use crate::sim::{Content, Event, EventId, What};
 use crate::timeline::Run;
 use crate::ui::tank::Tank;
@@ -23,6 +26,8 @@ pub struct Row {
     pub at_us: u64,
     /// The event in words.
     pub sentence: Sentence,
+    /// The election into which the story folds it.
+    pub election: Option<Term>,
 }
 
 impl Row {
@@ -52,6 +57,48 @@ pub struct Shown {
     pub any: bool,
     /// How many servers there are.
     pub servers: u8,
+}
+
+/// A line of the list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Line {
+    /// Its event; of an election, the win or else the first step.
+    pub row: Rc<Row>,
+    /// What the line stands for.
+    pub kind: LineKind,
+}
+
+/// What a line stands for.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LineKind {
+    /// One event.
+    Event,
+    /// A whole election, with what is said instead of the row's sentence, if anything.
+    Election { steps: usize, summary: Option<Said>, open: bool },
+    /// One event of the election that is open.
+    Step,
+}
+
+impl Shown {
+    /// The lines to draw: one for each election, followed by its steps if it is the `open` one.
+    pub fn lines(&self, open: Option<Term>) -> Vec<Line> {
+        let told: Vec<_> = self.rows.iter().map(|row| (&row.sentence, row.election)).collect();
+        let line = |at: usize, kind| Line { row: Rc::clone(&self.rows[at]), kind };
+        let mut lines = Vec::new();
+        for item in fold_elections(&told) {
+            if item.lines.len() == 1 {
+                lines.push(line(item.main, LineKind::Event));
+                continue;
+            }
+            let open = self.rows[item.main].election == open;
+            lines.push(line(
+                item.main,
+                LineKind::Election { steps: item.lines.len(), summary: item.summary, open },
+            ));
+            lines.extend(item.lines.iter().filter(|_| open).map(|at| line(*at, LineKind::Step)));
+        }
+        lines
+    }
 }
 
 /// What was shown last, so that only what is new has to be put into words.
@@ -130,9 +177,12 @@ impl Cache {
                 break;
             }
             let sentence = sentence(event, scene);
+            // What has violated a property is never folded away.
+            let election =
+                election_of(event, &sentence).filter(|_| filter == Filter::STORY && !caused(event.id));
             let filter = if filter.story && caused(event.id) { filter.retold() } else { filter };
             if filter.passes(&sentence) {
-                rows.push(Rc::new(Row { generation, at_us: event.at_us, sentence }));
+                rows.push(Rc::new(Row { generation, at_us: event.at_us, sentence, election }));
             }
         }
         rows

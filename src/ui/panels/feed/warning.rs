@@ -1,4 +1,4 @@
-//! Remarks above the story: options that can stall a cluster without any event to show for it, and whose actions an example tells.
+//! A remark above the story, on options that can stall a cluster without any event to show for it.
 
 use super::source::can_stall;
 use crate::i18n::say;
@@ -22,11 +22,4 @@ pub fn Warning() -> Html {
             </p>
         }
     }
-}
-
-/// The story calls every action yours, so this says otherwise while an example is told.
-#[component]
-pub fn Recorded() -> Html {
-    let told = use_view(|tank| tank.playback().is_some_and(|view| view.example.is_some()));
-    html! { if *told { <p class="feed-begin">{ say!("panel-feed-recorded").into_html() }</p> } }
 }

@@ -8,13 +8,12 @@ use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use crate::ui::picture::geometry::{Geometry, Room};
 use crate::ui::picture::stage::server::ServerGlyph;
 use crate::ui::picture::stage::view::{ServerView, Vote};
+use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
 /// The room of the stage.
-const ROOM: Room = Room { width: 680.0, height: 300.0, compact: false };
-/// How much of it is free on the left: there are no clients.
-const FREE: f64 = 170.0;
+const ROOM: Room = Room { width: 440.0, height: 360.0 };
 
 /// What the stage shows of a server, as far as its files say it.
 fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> ServerView {
@@ -43,7 +42,7 @@ pub fn Cluster(props: &PartProps) -> Html {
     let Some(count) = u8::try_from(view.servers.len()).ok().filter(|count| *count <= MAX_SERVERS) else {
         return Html::default();
     };
-    let geometry = Geometry::new(count, 0, ROOM);
+    let geometry = Geometry::new(count, ROOM, Arrangement::Ring);
     let (rows, step) = (rows(view, props.step), &view.steps[props.step]);
     let server = |(id, name): (ServerId, &String)| ServerView {
         selected: id.slot() == props.server,
@@ -65,10 +64,10 @@ pub fn Cluster(props: &PartProps) -> Html {
     let choose = props.inspect.reform(|id: ServerId| id.slot());
     let on_down = choose.reform(|(id, _): (ServerId, PointerEvent)| id);
     html! {
-        <svg class="stage foreign-stage" viewBox={format!("{FREE} 0 {} {}", geometry.width() - FREE, geometry.height())} font-size={geometry.letters.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}>
+        <svg class="stage foreign-stage" viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.letters.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}>
             <g>{ for rows.iter().flatten().filter_map(follows) }</g>
             <g>{ for servers.iter().map(|server| html! {
-                <ServerGlyph key={server.id.number()} server={server.clone()} radius={geometry.radius()} places={places.clone()}
+                <ServerGlyph key={server.id.number()} server={server.clone()} {geometry} places={places.clone()}
                     on_down={on_down.clone()} on_choose={choose.clone()} />
             }) }</g>
         </svg>

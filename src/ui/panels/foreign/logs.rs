@@ -6,12 +6,19 @@ use crate::i18n::say;
 use crate::import::account::Kind;
 use crate::import::view;
 use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
+use crate::ui::picture::geometry::RowSize;
+use crate::ui::picture::logs::columns::Columns;
+use crate::ui::picture::logs::indexes;
+use crate::ui::picture::logs::row::LogRow;
 use crate::ui::picture::logs::view::{Cell, Row};
-use crate::ui::picture::logs::{CELL, HEAD, LogRow, ROW, indexes};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::words::{clip_name, term_class};
 use std::rc::Rc;
 use yew::prelude::*;
+
+const SIZE: RowSize = RowSize { head: 20.0, pitch: 58.0, cell: 40.0 };
+/// The most columns that are drawn.
+const COLUMNS_MAX: u64 = 30;
 
 /// The logs.
 #[component]
@@ -26,24 +33,24 @@ pub fn Logs(props: &PartProps) -> Html {
     let end =
         known().filter(|row| !row.entries.is_empty()).filter_map(|row| row.standing.last).max().unwrap_or(0);
     let width = props.width.max(LEFT + 100.0);
-    let columns = ((width - LEFT) / CELL) as u64;
     // Where the first entries have other indexes than 1, nothing stands before them.
-    let first = (end + 1).saturating_sub(columns).max(known().map(begin).min().unwrap_or(1)).max(1);
-    let height = HEAD + ROW * shown as f64;
-    let numbered = ServerId::first(shown as u8).zip(&view.servers).zip(&rows);
+    let first = (end + 1).saturating_sub(COLUMNS_MAX).max(known().map(begin).min().unwrap_or(1)).max(1);
+    let height = SIZE.top(shown);
+    let numbered = || ServerId::first(shown as u8).zip(&view.servers).zip(&rows);
+    let logs: Vec<Rc<Row>> = numbered().map(|((id, name), row)| drawn(id, name, *row, first)).collect();
+    let columns = Rc::new(Columns::fit(&logs, first..=end, SIZE, LEFT, width));
     html! {
         <>
         if shown < count { <p>{ say!("foreign-page-most", shown, count).into_html() }</p> }
-        <svg class="log-grid foreign-logs" width={width.to_string()} height={height.to_string()} role="img" aria-label={say!("log-title").to_string()}>
-            <g class="log-head">{ for indexes(first..=end, LEFT) }</g>
-            { for numbered.map(|((id, name), row)| html! {
-                <g key={id.number()} data-server={id.to_string()} transform={format!("translate(0 {})", HEAD + id.slot() as f64 * ROW)}>
-                    <line class="log-line" x1="0" x2="100%" y1="0.5" y2="0.5" />
+        <svg class="log-grid foreign-logs" width={width.to_string()} height={height.to_string()} font-size={SIZE.letters().to_string()} role="group" aria-label={say!("log-title").to_string()}>
+            { indexes(&columns, 14.0) }
+            { for numbered().map(|((id, name), row)| html! {
+                <g key={id.number()} data-server={id.to_string()} transform={format!("translate(0 {})", SIZE.top(id.slot()))}>
                     <text class="foreign-name" x="4" y="26">{ clip_name(name, 9) }</text>
                     { for row.map(about) }
-                    <g transform={format!("translate({LEFT} 0)")}>
-                        <LogRow row={drawn(id, name, *row, first)} y={0.0} dense={false} lined={false} {first} choose={Callback::noop()} />
-                    </g>
+                    if !logs[id.slot()].cells.is_empty() {
+                        <LogRow row={Rc::clone(&logs[id.slot()])} columns={Rc::clone(&columns)} size={SIZE} choose={Callback::noop()} />
+                    }
                 </g>
             }) }
         </svg>
@@ -77,14 +84,14 @@ fn drawn(id: ServerId, name: &str, row: Option<&view::Row>, first: u64) -> Rc<Ro
     let commit = row.standing.commit.unwrap_or(0);
     let cells = (begin(row)..).zip(&row.entries).filter(|(index, _)| *index >= first);
     let cell = |(index, (term, kind)): (u64, &(u64, Kind))| Cell {
-        index: Index(index),
-        term: Term(*term),
-        text: say!("foreign-page-entry", kind = format!("{kind:?}")).into(),
         committed: index <= commit,
-        durable: true,
-        selected: false,
         configuration: *kind == Kind::Configuration,
-        accused: false,
+        ..Cell::new(Index(index), Term(*term), say!("foreign-page-entry", kind = format!("{kind:?}")).into())
     };
-    Rc::new(Row { up: true, cells: cells.map(cell).collect(), ..unknown })
+    Rc::new(Row {
+        up: true,
+        last: Index(row.standing.last.unwrap_or(0)),
+        cells: cells.map(cell).collect(),
+        ..unknown
+    })
 }

@@ -282,12 +282,11 @@ fn note_shown(tank: &Tank) {
 
 /// Plays a clip on the stage.
 fn show(tank: &Tank, Clip { recording, from, lasts_us }: Clip, title: &Said) {
-    let lasts_s = lasts_us as f64 / 1e6;
-    if lasts_s / tank.speed() > SHOWN_S {
-        tank.set_speed(lasts_s / SHOWN_S);
-    }
     match tank.present_from(recording, title.to_string(), from) {
-        Ok(()) => tank.play(),
+        Ok(()) => {
+            tank.set_playback_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
+            tank.play();
+        }
         Err(error) => tank.notify(Tone::Trouble, error.to_string()),
     }
 }

@@ -48,10 +48,28 @@ thread_local! {
     static KNOWN: RefCell<Rc<Index>> = RefCell::default();
 }
 
-async fn index() -> Result<Rc<Index>, String> {
-    let language = Language::spoken().code;
+async fn rows() -> Result<Vec<Row>, String> {
     let lessons = serde_json::from_str(&load::file("index.json").await?);
-    let lessons = lessons.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
+    lessons.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())
+}
+
+/// Opens the first lesson of the course that is not done, where it was left. After the last one, the course begins again.
+pub fn continue_course(tank: &Tank) {
+    let tank = tank.clone();
+    spawn_local(async move {
+        match rows().await {
+            Ok(rows) => {
+                if let Some(row) = rows.iter().find(|row| !progress::of(&row.lesson).done).or(rows.first()) {
+                    desk::begin(&tank, &row.lesson);
+                }
+            }
+            Err(sentence) => tank.notify(Tone::Trouble, sentence),
+        }
+    });
+}
+
+async fn index() -> Result<Rc<Index>, String> {
+    let (language, lessons) = (Language::spoken().code, rows().await?);
     let index =
         Index { language, lessons, experiments: rules_panel::rows().await?, pairs: pairs::all().await? };
     let index = Rc::new(index);

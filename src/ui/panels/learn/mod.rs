@@ -19,9 +19,10 @@ mod studio;
 mod study;
 mod texts;
 
-pub use desk::open_step;
-pub use list::Lessons;
+pub use desk::{close, open_step};
+pub use list::{Lessons, continue_course};
 pub use own::{Flaws, has_flaws, take_file};
+pub use progress::has_begun;
 pub use sheet::{Sheet, shows_prediction};
 pub use studio::{Studio, is_recording};
 

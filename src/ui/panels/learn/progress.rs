@@ -7,8 +7,11 @@ use crate::ui::browser::shared::Shared;
 use crate::ui::browser::{files, prefs};
 use std::cell::{Cell, RefCell};
 
+/// The record's name in the browser's storage.
+const KEY: &str = "lessons";
+
 thread_local! {
-    static SAVED: RefCell<Shared<Saved>> = RefCell::new(Shared::new("lessons", |text| Saved::parse(text).ok()));
+    static SAVED: RefCell<Shared<Saved>> = RefCell::new(Shared::new(KEY, |text| Saved::parse(text).ok()));
     /// Whether the browser has kept the last change.
     static IS_KEPT: Cell<bool> = const { Cell::new(true) };
 }
@@ -26,6 +29,11 @@ fn with<T>(work: impl FnOnce(&mut Shared<Saved>) -> T) -> T {
 /// Looks at the record.
 pub fn look<T>(look: impl FnOnce(&Record) -> T) -> T {
     with(|saved| look(&saved.value.record))
+}
+
+/// Whether a lesson was ever opened in this browser. The first screen asks, so the record is not parsed.
+pub fn has_begun() -> bool {
+    prefs::read(KEY).is_some()
 }
 
 /// Changes the record, and keeps it.

@@ -18,7 +18,7 @@ pub(super) fn view(tank: &Tank) -> View {
         for client in world.clients() {
             let mut bars: Vec<Bar> = Vec::new();
             if let Some(call) = &client.call {
-                let (request, attempt) = (clip(&call.op.to_string(), 40), call.attempts);
+                let (request, attempt) = (clip(&call.op.as_typed(), 40), call.attempts);
                 let text = match &call.op {
                     crate::kv::Op::Get { .. } => {
                         say!("stage-read-waits", request, mode = words::mode_text(call.mode), attempt)
@@ -45,7 +45,7 @@ pub(super) fn view(tank: &Tank) -> View {
                     from_us: f.called_us,
                     to_us: Some(f.returned_us),
                     end,
-                    text: format!("{}: {}", clip(&f.op.to_string(), 40), clip(&outcome_text(&f.outcome), 40)),
+                    text: format!("{}: {}", clip(&f.op.as_typed(), 40), clip(&outcome_text(&f.outcome), 40)),
                 }
             }));
             bars.reverse();

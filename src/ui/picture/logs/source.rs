@@ -1,28 +1,74 @@
 //! Reads the view of the logs from the run.
 
-use super::view::{Cell, Extent, Ghost, Row};
+use super::view::{Cell, Extent, Ghost, Row, Waiting, Wanted};
 use crate::i18n::say;
+use crate::kv::Op;
 use crate::questions::had;
-use crate::raft::{Configuration, Index, Payload, RoleName, ServerId, Term};
-use crate::sim::{EventId, Server};
+use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
+use crate::sim::{EventId, Server, World};
+use crate::timeline::Start;
 use crate::timeline::tape::{Class, MarkKind};
+use crate::ui::picture::geometry::row_order;
+use crate::ui::picture::majority::Count;
+use crate::ui::picture::stage::source::reaches;
 use crate::ui::tank::{Selected, Tank};
-use crate::ui::words::payload_text;
+use crate::ui::words::command_text;
 use std::rc::Rc;
 
 /// How long a ghost stays, in virtual microseconds.
 const STAYS_US: u64 = 2_000_000;
 /// The most ghosts of one deletion.
 const MOST: u64 = 50;
+/// The most values of a server that are read.
+const VALUES_MAX: usize = 7;
 
-/// How many logs there are, and the last index of the longest.
+/// How many logs there are, and how long.
 pub fn extent(tank: &Tank) -> Extent {
+    let accused = tank.accused().and_then(|(_, index)| index).map(|index| index.0);
     tank.with(|run| {
         let servers = run.world().servers();
-        let last =
-            servers.iter().filter(|s| !s.retired).map(|s| s.node.log().last_index().0).max().unwrap_or(0);
-        Extent { servers: servers.len(), last }
+        let logs =
+            servers.iter().filter(|s| !s.retired).map(|s| s.node.log()).filter(|log| log.last_index().0 > 0);
+        let last = logs.clone().map(|log| log.last_index().0).max().unwrap_or(0);
+        let compacted = logs.map(|log| log.base_index().0).min().unwrap_or(0);
+        Extent { servers: servers.len(), last, compacted, accused }
     })
+}
+
+/// Whether the run begins in a state in which a log has entries.
+pub fn begins_with_entries(tank: &Tank) -> bool {
+    tank.look(|timeline| {
+        let recording = timeline.recording();
+        let has_entries = |world: World| world.servers().iter().any(|s| s.node.log().last_index().0 > 0);
+        recording.start != Start::Empty && recording.start.world(&recording.setup).is_ok_and(has_entries)
+    })
+}
+
+/// What a leader's last entry waits for, if it is not committed. With a rule off, it may be something else.
+fn waiting(world: &World, server: &Server) -> Option<Waiting> {
+    let (node, log) = (&server.node, server.node.log());
+    if !(server.up && node.is_leader() && log.last_index() > node.commit() && world.rules() == Rules::ALL_ON)
+    {
+        return None;
+    }
+    if log.last_term() != node.term() {
+        return Some(Waiting::OwnEntry);
+    }
+    let has_it =
+        |other: &&Server| !other.retired && other.node.log().term_at(log.last_index()) == Some(node.term());
+    let copies: ServerSet = world.servers().iter().filter(has_it).map(|other| other.node.id()).collect();
+    let (configuration, count) = (node.configuration(), |voters| Count::new(copies, voters));
+    Some(if configuration.is_joint() {
+        Waiting::Joint { old: count(configuration.outgoing), new: count(configuration.voters) }
+    } else {
+        Waiting::Copies(count(configuration.voters))
+    })
+}
+
+fn values(server: &Server) -> Vec<String> {
+    let text =
+        |(key, value): (&str, &str)| if key.is_empty() { value.into() } else { [key, value].join(" = ") };
+    server.store.iter().take(VALUES_MAX).map(text).collect()
 }
 
 /// The leader whose nextIndex and matchIndex are shown: the selected one, else that of the latest term.
@@ -32,15 +78,15 @@ fn leader(servers: &[Server], selected: Option<Selected>) -> Option<&Server> {
 }
 
 /// The rows, with the entries of these columns.
-pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
+pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -> Vec<Rc<Row>> {
     let selected = tank.selected();
     let (accused, accused_index) = tank.accused().unwrap_or_default();
     tank.with(|run| {
-        let servers = run.world().servers();
-        let leader = leader(servers, selected);
+        let (world, servers) = (run.world(), run.world().servers());
+        let leader = leader(servers, selected).filter(|_| detailed);
         // Most logs have the same entries, and decoding a command is the costly part of a row.
         let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
-        let row = |server: &Server| {
+        let mut row = |server: &Server| {
             let node = &server.node;
             let id = node.id();
             if server.retired {
@@ -64,19 +110,19 @@ pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
                     configuration,
                     accused: accused.contains(id) && accused_index == Some(index),
                     committed: index <= node.commit(),
-                    durable: index <= node.durable_index(),
+                    durable: !detailed || index <= node.durable_index(),
                     selected: selected == Some(Selected::Entry(id, index)),
                 })
             });
             Rc::new(Row {
                 up: server.up,
-                leads: server.up && server.brief().role == RoleName::Leader,
+                leads: server.up && node.is_leader(),
                 term: node.term(),
-                commit: node.commit(),
                 last: node.log().last_index(),
-                compacted: Some(node.log().base_index())
-                    .filter(|base| base.0 >= first)
-                    .map(|base| (base, first.max(1), base.0.min(last))),
+                compacted: node.log().base_index(),
+                waiting: waiting(world, server).filter(|_| node.log().last_index().0 <= last),
+                stuck: reaches(world, server).is_some(),
+                values: values(server),
                 cells: cells.collect(),
                 progress: leader
                     .filter(|leader| leader.node.configuration().members().contains(id))
@@ -85,7 +131,8 @@ pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
                 ..Row::unknown(id)
             })
         };
-        servers.iter().map(row).collect()
+        let cuts = if by_sides { *world.network().cuts() } else { Default::default() };
+        row_order(servers.len() as u8, &cuts).into_iter().map(|id| row(&servers[id.slot()])).collect()
     })
 }
 
@@ -93,7 +140,7 @@ pub fn rows(tank: &Tank, &(first, last): &(u64, u64)) -> Vec<Rc<Row>> {
 fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
     above.resize(above.len().max(column + 1), None);
     above[column].take_if(|(known, _)| known != payload);
-    above[column].get_or_insert_with(|| (payload.clone(), payload_text(payload))).1.clone()
+    above[column].get_or_insert_with(|| (payload.clone(), command_text(payload))).1.clone()
 }
 
 /// The configuration before an entry, from whoever has the entry and knows: a server that was added has
@@ -146,7 +193,8 @@ pub fn ghosts(tank: &Tank, deletions: &[(ServerId, Index, EventId)]) -> Vec<Ghos
             let indices = from.0..=last.unwrap_or(from).0.min(from.0 + MOST);
             let ghost = |index| {
                 let (term, text) = had(run, server, index, event)?;
-                Some(Ghost { server, index, term, text })
+                let is_placeholder = Op::Submit { text: text.clone() }.is_placeholder();
+                Some(Ghost { server, index, term, text: if is_placeholder { String::new() } else { text } })
             };
             indices.map(Index).filter_map(ghost).collect::<Vec<_>>()
         })
@@ -158,6 +206,23 @@ pub fn ghosts(tank: &Tank, deletions: &[(ServerId, Index, EventId)]) -> Vec<Ghos
 mod tests {
     use super::*;
     use crate::raft::Change;
+
+    fn waits(state: &str) -> Option<Waiting> {
+        let world = Start::State(state.into()).world(&crate::sim::Setup::new(5, 1)).unwrap();
+        waiting(&world, &world.servers()[0])
+    }
+
+    #[test]
+    fn copies_are_counted_only_for_an_entry_of_the_leaders_term() {
+        let others = "S2:F4 12 / S3:F4 12 / S4:F4 1 / S5:F4 1";
+        assert_eq!(waits(&format!("S1:L4 12 c1 / {others}")), Some(Waiting::OwnEntry));
+        assert_eq!(
+            waits(&format!("S1:L4 124 c1 / {others}")),
+            Some(Waiting::Copies(Count { have: 1, of: 5 }))
+        );
+        assert_eq!(waits(&format!("S1:F4 12 c1 / {others}")), None);
+        assert_eq!(waits("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 / S5:F1"), None);
+    }
 
     #[test]
     fn a_change_is_told_in_a_few_letters() {

@@ -3,6 +3,7 @@
 
 use crate::i18n::Arg;
 use crate::raft::{Index, Progress, ServerId, Term};
+use crate::ui::picture::majority::Count;
 use std::rc::Rc;
 
 /// An entry in a log.
@@ -10,6 +11,7 @@ use std::rc::Rc;
 pub struct Cell {
     pub index: Index,
     pub term: Term,
+    /// Its command; empty if it has none.
     pub text: String,
     pub committed: bool,
     pub durable: bool,
@@ -18,6 +20,34 @@ pub struct Cell {
     pub configuration: bool,
     /// Whether it is part of what breaks a promise.
     pub accused: bool,
+}
+
+impl Cell {
+    /// An ordinary entry that is on disk, and not known to be committed.
+    #[must_use]
+    pub fn new(index: Index, term: Term, text: String) -> Cell {
+        Cell {
+            index,
+            term,
+            text,
+            committed: false,
+            durable: true,
+            selected: false,
+            configuration: false,
+            accused: false,
+        }
+    }
+}
+
+/// What a leader's last entry waits for.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Waiting {
+    /// A majority of copies, and their replies (§5.3).
+    Copies(Count),
+    /// A majority of the old and of the new voters (§6).
+    Joint { old: Count, new: Count },
+    /// An entry of the leader's own term. Counting its copies would prove nothing (§5.4.2).
+    OwnEntry,
 }
 
 /// A server's row.
@@ -30,14 +60,18 @@ pub struct Row {
     pub retired: bool,
     pub leads: bool,
     pub term: Term,
-    pub commit: Index,
     pub last: Index,
-    /// Up to here a snapshot stands in the place of the log (§7), and the columns of it in sight.
-    pub compacted: Option<(Index, u64, u64)>,
+    /// Up to here a snapshot stands in the place of the log (§7).
+    pub compacted: Index,
     pub cells: Vec<Cell>,
     /// What the leader in sight knows of it.
     pub progress: Option<Progress>,
     pub chosen: bool,
+    pub waiting: Option<Waiting>,
+    /// Whether it leads without reaching a majority.
+    pub stuck: bool,
+    /// The first values of its state machine, as `x = 1`.
+    pub values: Vec<String>,
 }
 
 impl Row {
@@ -51,12 +85,14 @@ impl Row {
             retired: false,
             leads: false,
             term: Term(0),
-            commit: Index(0),
             last: Index(0),
-            compacted: None,
+            compacted: Index(0),
             cells: Vec::new(),
             progress: None,
             chosen: false,
+            waiting: None,
+            stuck: false,
+            values: Vec::new(),
         }
     }
 
@@ -67,12 +103,16 @@ impl Row {
 
     /// The ghosts in it. With a disk that is lost, everything is.
     pub(super) fn haunted_by(&self, ghosts: &[Ghost]) -> Vec<Ghost> {
-        if self.retired { Vec::new() } else { of_log(ghosts, self.id, |index| self.term_at(index)) }
+        if self.retired {
+            Vec::new()
+        } else {
+            of_log(ghosts, self.id, |index| Some(self.cell(index.0)?.term))
+        }
     }
 
-    /// The term of an entry that is drawn.
-    pub(super) fn term_at(&self, index: Index) -> Option<Term> {
-        self.cells.iter().find(|cell| cell.index == index).map(|cell| cell.term)
+    /// The entry in a column. Cells have consecutive indexes.
+    pub(super) fn cell(&self, index: u64) -> Option<&Cell> {
+        self.cells.get(usize::try_from(index.checked_sub(self.cells.first()?.index.0)?).ok()?)
     }
 }
 
@@ -80,7 +120,23 @@ impl Row {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Extent {
     pub servers: usize,
+    /// The last index of the longest log.
     pub last: u64,
+    /// Up to here no log has entries any more.
+    pub compacted: u64,
+    /// The index at which a property is violated.
+    pub accused: Option<u64>,
+}
+
+/// Which part of the logs is drawn, and how.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Wanted {
+    pub first: u64,
+    pub last: u64,
+    /// Whether the rows of one side of a partition stay together.
+    pub by_sides: bool,
+    /// Whether nextIndex, matchIndex and what is not on disk are shown.
+    pub detailed: bool,
 }
 
 /// An entry that is gone. For a while it leaves a ghost in its place, which says what it was.

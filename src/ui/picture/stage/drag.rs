@@ -29,12 +29,12 @@ pub struct Drag {
 /// The point on the stage under the pointer.
 pub fn point(event: &MouseEvent, root: Option<&Element>, geometry: Geometry) -> Option<Point> {
     let rect = root?.get_bounding_client_rect();
-    let scale = (rect.width() / geometry.width()).min(rect.height() / geometry.height());
+    let scale = (rect.width() / geometry.width).min(rect.height() / geometry.height);
     if scale <= 0.0 {
         return None;
     }
-    let left = rect.left() + (rect.width() - geometry.width() * scale) / 2.0;
-    let top = rect.top() + (rect.height() - geometry.height() * scale) / 2.0;
+    let left = rect.left() + (rect.width() - geometry.width * scale) / 2.0;
+    let top = rect.top() + (rect.height() - geometry.height * scale) / 2.0;
     Some(Point {
         x: (f64::from(event.client_x()) - left) / scale,
         y: (f64::from(event.client_y()) - top) / scale,
@@ -60,7 +60,7 @@ impl Drag {
     /// The pointer moved.
     pub fn moved(self, event: &PointerEvent, root: Option<&Element>, geometry: Geometry) -> Option<Drag> {
         let at = point(event, root, geometry)?;
-        let at = Point { x: at.x.clamp(0.0, geometry.width()), y: at.y.clamp(0.0, geometry.height()) };
+        let at = Point { x: at.x.clamp(0.0, geometry.width), y: at.y.clamp(0.0, geometry.height) };
         Some(Drag { at, moved: self.moved || at.distance(self.from) > CLICK, ..self })
     }
 
@@ -71,7 +71,7 @@ impl Drag {
 
     /// The groups that come of dropping the server here; nothing when it would stay where it is.
     pub fn groups(&self, view: &StageView) -> Option<Vec<ServerSet>> {
-        let place = view.places.get(self.id.slot())?;
+        let place = view.places.servers.get(self.id.slot())?;
         if self.at.distance(*place) < LEAVES || view.servers.len() < 2 {
             return None;
         }
@@ -86,7 +86,7 @@ impl Drag {
         let myself: ServerSet = [self.id].into_iter().collect();
         let mut after: Vec<ServerSet> =
             before.iter().map(|group| group.minus(myself)).filter(|group| !group.is_empty()).collect();
-        let distance = |id: ServerId| view.places[id.slot()].distance(self.at);
+        let distance = |id: ServerId| view.places.servers[id.slot()].distance(self.at);
         let others = view.servers.iter().map(|server| server.id).filter(|id| *id != self.id);
         let nearest = others.min_by(|a, b| distance(*a).total_cmp(&distance(*b)));
         let nearest = nearest.filter(|id| before.len() > 1 && distance(*id) < JOINS);

@@ -1,9 +1,11 @@
 //! The canvas over the stage, with all that moves while time goes by: messages on their way, and their flow where they are too
 //! fast to be followed. Two hundred elements that move cost the browser ten times as much.
 
+use super::message::Heading;
 use super::sprites::{Sprite, Sprites};
+use super::view::PacketView;
 use super::way::Pose;
-use crate::ui::picture::geometry::{Geometry, Point};
+use crate::ui::picture::geometry::{Geometry, Point, Way};
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
 
@@ -56,21 +58,21 @@ impl Easel {
                 let _ = canvas.style().set_property("height", &format!("{}px", rect.height()));
             }
         }
-        self.scale = (width / geometry.width()).min(height / geometry.height());
+        self.scale = (width / geometry.width).min(height / geometry.height);
         self.origin = Point {
-            x: (width - geometry.width() * self.scale) / 2.0,
-            y: (height - geometry.height() * self.scale) / 2.0,
+            x: (width - geometry.width * self.scale) / 2.0,
+            y: (height - geometry.height * self.scale) / 2.0,
         };
     }
 
     /// Pictures are those of this theme from now on.
-    pub fn wear(&mut self, theme: Option<String>) {
-        self.sprites.fit(self.scale, theme);
+    pub fn wear(&mut self, theme: Option<String>, geometry: Geometry) {
+        self.sprites.fit(self.scale * geometry.message_scale(), theme);
     }
 
     /// The picture of a message.
-    pub fn sprite(&mut self, glyph: super::view::Glyph, selected: bool) -> Option<Sprite> {
-        self.sprites.of(glyph, selected, &self.samples)
+    pub fn sprite(&mut self, packet: &PacketView, heading: Heading) -> Option<Sprite> {
+        self.sprites.of((packet.glyph.clone(), heading, packet.selected), &self.samples)
     }
 
     /// Takes away what was painted in the frame before.
@@ -113,15 +115,16 @@ impl Easel {
     }
 
     /// A line for the messages between two servers, as strong as there are many, of 1.
-    pub fn flow(&mut self, colour: &str, from: Point, to: Point, strength: f64) {
-        self.fade(strength * 0.8);
-        let (from, to, context) = (self.pixel(from), self.pixel(to), &self.context);
+    pub fn flow(&mut self, colour: &str, way: Way, strength: f64) {
+        self.fade(strength * 0.5);
+        let ([from, via, to], context) =
+            ([way.from, way.via, way.to].map(|at| self.pixel(at)), &self.context);
         context.set_stroke_style_str(colour);
         context.set_line_cap("round");
         context.set_line_width((1.5 + strength * 6.0) * self.scale);
         context.begin_path();
         context.move_to(from.x, from.y);
-        context.line_to(to.x, to.y);
+        context.quadratic_curve_to(via.x, via.y, to.x, to.y);
         context.stroke();
     }
 

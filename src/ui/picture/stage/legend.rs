@@ -1,16 +1,27 @@
 //! The key to the pictures.
 
 use super::glyphs;
-use super::view::{Glyph, Shape};
+use super::message::{Heading, Picture};
+use super::view::{Glyph, Label, Shape};
 use crate::i18n::say;
 use crate::raft::Term;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-fn message(shape: Shape, sign: Option<char>, entries: usize) -> Html {
-    let term = (shape != Shape::Client).then_some(Term(1));
-    let glyph = Glyph { shape, sign, entries, term };
-    html! { <svg class="legend-icon" viewBox="-16 -16 32 32" aria-hidden="true">{ glyphs::message(glyph) }</svg> }
+fn message(shape: Shape, label: Label) -> Html {
+    let term = (!matches!(shape, Shape::Client | Shape::Reply)).then_some(Term(1));
+    let picture = Picture::new(&Glyph { shape, label, term }, Heading::RIGHT);
+    html! { <svg class="legend-icon" viewBox="-56 -22 112 44" aria-hidden="true">{ picture.into_svg() }</svg> }
+}
+
+fn server(up: bool, leads: bool, look: &'static str) -> Html {
+    html! { <svg class="legend-icon" viewBox="-42 -42 84 84" aria-hidden="true">{ glyphs::disc("S1".into(), up, leads, look.into()) }</svg> }
+}
+
+fn cell(look: &str, radius: u8) -> Html {
+    icon(&format!(
+        r#"<g class="legend-cell t1 {look}" transform="scale(2)"><rect class="cell-box" x="-21" y="-14" width="42" height="28" rx="{radius}"/></g>"#
+    ))
 }
 
 /// A picture that never changes, as the browser reads it: elements would be twice the code.
@@ -19,7 +30,7 @@ fn icon(inner: &str) -> Html {
     Html::from_html_unchecked(svg.into())
 }
 
-/// The key to the pictures. The logs come first, since their button leads here.
+/// The key to the pictures.
 pub fn legend() -> Html {
     html! {
         <>
@@ -45,25 +56,10 @@ fn list(signs: Signs) -> Html {
 
 fn of_logs() -> Signs {
     vec![
-        (
-            icon(
-                r#"<g class="legend-cell committed"><rect x="-42" y="-26" width="84" height="52" rx="8"/></g>"#,
-            ),
-            "committed",
-        ),
-        (icon(r#"<g class="legend-cell"><rect x="-42" y="-26" width="84" height="52" rx="8"/></g>"#), "open"),
-        (
-            icon(
-                r#"<g class="cell volatile" transform="scale(2.8)"><rect class="cell-box" x="-15" y="-9" width="30" height="18" rx="3"/><path class="cell-volatile" d="M-4 0h8M0-4v8"/></g>"#,
-            ),
-            "volatile",
-        ),
-        (
-            icon(
-                r#"<g class="legend-cell config"><rect x="-42" y="-24" width="84" height="48" rx="24"/></g>"#,
-            ),
-            "configuration",
-        ),
+        (cell("committed", 6), "committed"),
+        (cell("open", 6), "open"),
+        (cell("volatile", 6), "volatile"),
+        (cell("config", 14), "configuration"),
         (
             icon(r#"<g class="compacted"><rect x="-44" y="-24" width="88" height="48" rx="4"/></g>"#),
             "compacted",
@@ -76,7 +72,7 @@ fn of_logs() -> Signs {
         ),
         (
             icon(
-                r#"<g class="ghost t1" transform="scale(2.8)"><rect x="-15" y="-9" width="30" height="18" rx="3"/><path class="ghost-corner" d="M5-9h10v10z"/></g>"#,
+                r#"<g class="ghost t1" transform="scale(2.4)"><rect x="-18" y="-8" width="36" height="16" rx="4"/><path d="M-14 0h28"/></g>"#,
             ),
             "ghost",
         ),
@@ -84,55 +80,26 @@ fn of_logs() -> Signs {
 }
 
 fn of_stage() -> Signs {
+    let timer = r#"<circle class="body" r="38"/><circle class="arc arc-election" r="38" pathLength="100" stroke-dasharray="70 100" transform="rotate(-90)"/>"#;
+    let command = || Label::Text("x = 1".into());
     vec![
-        (
-            icon(r#"<circle class="body t1" r="36"/><text class="body-letter t1 big" y="12">S1</text>"#),
-            "follower",
-        ),
-        (
-            icon(
-                r#"<path class="body t1" d="M39 0 19.5 33.8-19.5 33.8-39 0-19.5-33.8 19.5-33.8z"/><text class="body-letter t1 big" y="12">S1</text>"#,
-            ),
-            "candidate",
-        ),
-        (
-            icon(
-                r#"<path class="body t1 pre" d="M39 0 19.5 33.8-19.5 33.8-39 0-19.5-33.8 19.5-33.8z"/><text class="body-letter big" y="12">S1</text>"#,
-            ),
-            "preCandidate",
-        ),
-        (
-            icon(
-                r#"<circle class="crown-ring t1" r="40"/><circle class="body t1" r="33"/><path class="crown t1" d="M-12-12v-9l6 4.5 6-8 6 8 6-4.5v9z"/><text class="body-letter t1 big" y="19">S1</text>"#,
-            ),
-            "leader",
-        ),
-        (icon(r#"<circle class="learner-ring" r="40"/><circle class="body t1 learner" r="30"/>"#), "learner"),
-        (icon(r#"<circle class="body t1 outside" r="36"/>"#), "outside"),
-        (
-            icon(
-                r#"<g transform="scale(0.78)"><path class="bracket old" d="M-28-51a58 58 0 0 0 0 102"/><path class="bracket new" d="M28-51a58 58 0 0 1 0 102"/><circle class="body t1" r="36"/></g>"#,
-            ),
-            "joint",
-        ),
-        (
-            icon(r#"<circle class="body down" r="36"/><path class="cross" d="M-14-14 14 14M14-14-14 14"/>"#),
-            "crashed",
-        ),
-        (
-            icon(
-                r#"<circle class="arc-track" r="38"/><circle class="arc arc-election t1" r="38" pathLength="100" stroke-dasharray="70 100" transform="rotate(-90)"/>"#,
-            ),
-            "timer",
-        ),
-        (message(Shape::Vote, None, 0), "vote"),
-        (message(Shape::PreVote, None, 0), "preVote"),
-        (message(Shape::Append, None, 2), "append"),
-        (message(Shape::Append, Some('+'), 0), "reply"),
-        (message(Shape::Snapshot, None, 0), "snapshot"),
-        (message(Shape::Timeout, None, 0), "timeoutNow"),
-        (message(Shape::Read, None, 0), "readIndex"),
-        (message(Shape::Client, None, 0), "client"),
+        (server(true, false, ""), "follower"),
+        (server(true, false, "candidate t1"), "candidate"),
+        (server(true, false, "pre t1"), "preCandidate"),
+        (server(true, true, ""), "leader"),
+        (server(true, false, "learner"), "learner"),
+        (server(true, false, "outside"), "outside"),
+        (server(false, false, ""), "crashed"),
+        (icon(timer), "timer"),
+        (message(Shape::Request, Label::Word("vote")), "vote"),
+        (message(Shape::Request, Label::Word("preVote")), "preVote"),
+        (message(Shape::Entry, command()), "append"),
+        (message(Shape::Reply, Label::Word("yes")), "reply"),
+        (message(Shape::Heartbeat, Label::None), "heartbeat"),
+        (message(Shape::Request, Label::Word("snapshot")), "snapshot"),
+        (message(Shape::Request, Label::Word("timeoutNow")), "timeoutNow"),
+        (message(Shape::Request, Label::Word("readIndex")), "readIndex"),
+        (message(Shape::Client, command()), "client"),
         (
             icon(
                 r#"<circle class="disk-body" r="34"/><circle class="arc legend-disk" r="24" pathLength="100" stroke-dasharray="60 100" transform="rotate(-90)"/><circle class="disk-hub" r="7"/>"#,

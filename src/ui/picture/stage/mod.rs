@@ -1,16 +1,17 @@
-//! The stage: servers in a ring, messages on their way, clients at the side.
+//! The stage: servers in a ring or in rows, their clients, and the messages between them.
 
+mod client;
 mod drag;
 mod easel;
-mod glyphs;
+pub mod glyphs;
 pub mod legend;
 mod links;
 mod menu;
+mod message;
 mod painter;
 pub mod server;
-mod source;
+pub mod source;
 mod sprites;
-pub mod tools;
 pub mod view;
 mod way;
 
@@ -20,17 +21,17 @@ use crate::sim::{Action, PacketName};
 use crate::ui::acts;
 use crate::ui::browser::prefs::reduced_motion;
 use crate::ui::browser::resized::Resized;
-use crate::ui::picture::geometry::{Point, Room};
+use crate::ui::picture::geometry::{Labels, Point, Room, Way};
 use crate::ui::pieces::context::{use_tank, use_view_of};
-use crate::ui::pieces::page_state::{Change, use_page};
+use crate::ui::pieces::page_state::{Arrangement, Change, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Selected, Tank};
 use drag::Drag;
 use links::LinkLayer;
 use menu::{Thing, ThingMenu};
+use message::{Heading, Picture};
 use painter::Painter;
 use server::ServerGlyph;
-use std::cell::Cell;
 use std::rc::Rc;
 use view::{PacketView, StageView};
 use web_sys::Element;
@@ -39,9 +40,11 @@ use yew::prelude::*;
 /// What the stage needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
-    /// Tools in its corners.
-    #[prop_or_default]
-    pub children: Html,
+    /// Its size.
+    pub room: Room,
+    pub arrangement: Arrangement,
+    /// Whether it shows every write to a disk.
+    pub detailed: bool,
 }
 
 /// The stage.
@@ -49,8 +52,7 @@ pub struct StageProps {
 pub fn Stage(props: &StageProps) -> Html {
     let tank = use_tank();
     let page = use_page();
-    let room = use_state_eq(room_now);
-    let view = use_view_of(tank.clone(), *room, |tank, room| source::stage(tank, *room));
+    let view = use_view_of(tank.clone(), (props.room, props.arrangement, props.detailed), source::stage);
     let root = use_node_ref();
     let painter = use_mut_ref(Painter::default);
     let drag = use_state(|| None::<Drag>);
@@ -80,12 +82,10 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 
     {
-        let (painter, tank, root, room) = (Rc::clone(&painter), tank.clone(), root.clone(), room.setter());
+        let (painter, tank, root) = (Rc::clone(&painter), tank.clone(), root.clone());
         use_effect_with((), move |()| {
             let resized = root.cast::<Element>().map(|element| {
-                let stage = element.clone();
                 Resized::watch(&element, move || {
-                    room.set(room_of(&stage));
                     if let Ok(mut painter) = painter.try_borrow_mut() {
                         painter.fit();
                         painter.paint(&tank, tank.moment());
@@ -106,7 +106,13 @@ pub fn Stage(props: &StageProps) -> Html {
             }
         })
     };
-    let on_packet = use_select(&tank, Selected::Message);
+    let on_packet = use_callback((tank.clone(), page.tools), |name: PacketName, (tank, tools)| {
+        // Its actions stand beside it, and it would be gone before they are read.
+        if !tools {
+            tank.pause();
+        }
+        tank.select(Some(Selected::Message(name)));
+    });
     let on_link = use_select(&tank, |(a, b)| Selected::Link(a, b));
     let on_client = use_select(&tank, Selected::Client);
     let on_down = {
@@ -151,14 +157,23 @@ pub fn Stage(props: &StageProps) -> Html {
     let onclick = {
         let (painter, tank, root, on_packet) =
             (Rc::clone(&painter), tank.clone(), root.clone(), on_packet.clone());
-        let geometry = view.geometry;
+        let (geometry, places) = (view.geometry, view.places.servers.clone());
         move |event: MouseEvent| {
             let server = event.target_dyn_into::<Element>().and_then(|at| at.closest(".server").ok()?);
             let at = drag::point(&event, root.cast::<Element>().as_ref(), geometry);
             // A click without a pointer has no position.
             let at = at.filter(|_| server.is_none() && event.detail() > 0);
             let picked = at.and_then(|at| painter.borrow().pile(at, tank.view_us()).pick(1));
-            picked.into_iter().for_each(|name| on_packet.emit(name));
+            // A click on a server ends here too, since the stage captures the pointer for a drag.
+            let is_blank =
+                |at: Point| !places.iter().any(|server| server.distance(at) < geometry.radius() + 24.0);
+            match picked {
+                Some(name) => on_packet.emit(name),
+                None if event.target() == root.get().map(Into::into) && at.is_some_and(is_blank) => {
+                    tank.select(None)
+                }
+                None => {}
+            }
         }
     };
     let menu = use_state(|| None::<(Thing, (i32, i32), u32)>);
@@ -177,70 +192,40 @@ pub fn Stage(props: &StageProps) -> Html {
         }
     };
     let moving = (*drag).filter(Drag::is_drag);
-    let urgent = hint(&view, moving.as_ref(), page.partition);
-    let compact = view.geometry.compact;
-    let classes = classes!("stage", compact.then_some("compact"), view.flow.then_some("flowing"));
+    let hint = hint(&view, moving.as_ref(), page.partition);
+    let classes = classes!("stage", view.flow.then_some("flowing"));
     let geometry = view.geometry;
 
     html! {
-        <section class="panel stage-panel" aria-label={say!("stage-title").to_string()}>
-            <svg ref={root} class={classes} role="group" aria-label={say!("stage-cluster").to_string()}
-                viewBox={format!("0 0 {} {}", geometry.width(), geometry.height())} font-size={geometry.letters.to_string()}
+        <section class="stage-panel" aria-label={say!("stage-title").to_string()}>
+            <svg ref={root} class={classes} width={props.room.width.to_string()} height={props.room.height.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}
+                viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.letters.to_string()}
                 {onpointermove} {onpointerup} {onpointercancel} {onclick} {oncontextmenu}>
                 <LinkLayer links={view.links.clone()} places={view.places.clone()} {geometry} {on_link} />
-                { links::clients(&view, &on_client) }
+                { client::all(&view, &on_client) }
                 { links::handing(&view) }
                 <g class="servers">
                     { for view.servers.iter().map(|server| html! {
-                        <ServerGlyph key={server.id.number()} server={server.clone()} radius={geometry.radius()}
+                        <ServerGlyph key={server.id.number()} server={server.clone()} {geometry}
                             dragged={moving.filter(|drag| drag.id == server.id).map(|drag| drag.at)}
                             side={page.partition.map(|set| if set.contains(server.id) { 'B' } else { 'A' })}
-                            places={view.places.clone()} on_down={on_down.clone()} on_choose={choose.clone()} />
+                            places={view.places.servers.clone()} on_down={on_down.clone()} on_choose={choose.clone()} />
                     }) }
                 </g>
                 <g class="packets">{ for view.packets.iter().map(|packet| html! {
-                    <PacketGlyph key={packet_key(packet.name)} packet={*packet} {compact} tank={tank.clone()} on_packet={on_packet.clone()}
+                    <PacketGlyph key={packet_key(packet.name)} packet={packet.clone()} scale={geometry.message_scale()} tank={tank.clone()} on_packet={on_packet.clone()}
                         way={geometry.way(&view.places, packet.name.from, packet.name.to)} />
                 }) }</g>
                 <g class="samples" display="none"></g>
             </svg>
             <canvas class="flying" aria-hidden="true"></canvas>
             if let Some(wanted) = *menu { <ThingMenu {wanted} /> }
-            { props.children.clone() }
-            <p class={classes!("stage-hint", urgent.is_none().then_some("usual"))}>{ urgent.unwrap_or_else(|| usual_hint(&view)).into_html() }</p>
+            if let Some(hint) = hint { <p class="stage-hint">{ hint.into_html() }</p> }
             if view.more > 0 {
                 <p class="stage-more">{ say!("stage-more-messages", count = view.more).into_html() }</p>
             }
         </section>
     }
-}
-
-thread_local! {
-    /// The room of the picture that stood in the page before it ran.
-    static FIRST: Cell<Room> = Cell::new(Room::new(1066.0, 482.0));
-}
-
-/// Measures the picture that index.html shows in place of the stage. Once the page takes its place, it is gone.
-pub fn measure_first() {
-    FIRST.set(room_now());
-}
-
-/// The room for the stage before it stands there itself: that of the one in its place.
-fn room_now() -> Room {
-    let stage = web_sys::window().and_then(|window| window.document()?.query_selector(".stage").ok()?);
-    stage.map_or_else(|| FIRST.get(), |stage| room_of(&stage))
-}
-
-/// The room of the stage. A few pixels more or less move nothing.
-fn room_of(stage: &Element) -> Room {
-    let size = |element: &Element| {
-        let rect = element.get_bounding_client_rect();
-        let round = |length: f64| (length / 8.0).floor().max(1.0) * 8.0;
-        (round(rect.width()), round(rect.height()))
-    };
-    let (width, height) = size(stage);
-    let (wide, high) = stage.parent_element().map_or((width, height), |panel| size(&panel));
-    Room { width, height, compact: Room::is_compact(wide, high) }
 }
 
 /// A callback that chooses what the details are about.
@@ -258,8 +243,8 @@ fn packet_key(name: PacketName) -> u64 {
 #[derive(Clone, PartialEq, Properties)]
 struct PacketProps {
     packet: PacketView,
-    compact: bool,
-    way: (Point, Point),
+    scale: f64,
+    way: Way,
     tank: Tank,
     on_packet: Callback<PacketName>,
 }
@@ -267,7 +252,7 @@ struct PacketProps {
 /// One message that stands still.
 #[component]
 fn PacketGlyph(props: &PacketProps) -> Html {
-    let PacketProps { packet, compact, way, tank, on_packet } = props;
+    let PacketProps { packet, way, tank, on_packet, .. } = props;
     let way::Pose { at, scale, opacity } = way::pose(packet, *way, packet.stands.unwrap_or_default(), false);
     let name = packet.name;
     // A click without a pointer: from a screen reader. The stage handles all others.
@@ -287,14 +272,11 @@ fn PacketGlyph(props: &PacketProps) -> Html {
     );
     html! {
         <g {class} data-message={name.to_string()} role="button" tabindex="-1" opacity={format!("{opacity:.2}")}
-            transform={format!("translate({:.1} {:.1}) scale({scale:.2})", at.x, at.y)}
+            transform={format!("{} scale({:.2})", at.translate(), scale * props.scale)}
             aria-label={source::packet_label(tank, name)} {onclick}>
-            <circle class="packet-hit" r={if *compact { "19" } else { "15" }} />
-            if packet.held {
-                <circle class="held-ring" r="15" />
-                <path class="held-bars" d="M-4-24v8M4-24v8" />
-            }
-            { glyphs::message(packet.glyph) }
+            <circle class="packet-hit" r="16" />
+            if packet.held { <path class="held-bars" d="M-4-26v9M4-26v9" /> }
+            { Picture::new(&packet.glyph, Heading::of(*way)).into_svg() }
         </g>
     }
 }
@@ -311,19 +293,15 @@ fn hint(view: &StageView, drag: Option<&Drag>, partition: Option<ServerSet>) -> 
             say!("stage-hint-side-b", servers = set)
         });
     }
-    if let Some(joint) = &view.joint {
-        return Some(say!("stage-joint", old = joint.outgoing, new = joint.voters));
+    // In a small picture, a lasting hint would cover the last row.
+    if view.geometry.labels() == Labels::Corner {
+        return None;
+    }
+    if view.joint {
+        return Some(say!("stage-hint-joint"));
+    }
+    if view.flow {
+        return Some(say!("stage-hint-flow"));
     }
     view.manual.then(|| say!("stage-hint-manual"))
-}
-
-/// What can be done here. An invitation stands in its place.
-fn usual_hint(view: &StageView) -> Said {
-    if view.flow {
-        return say!("stage-hint-flow");
-    }
-    if view.any_cut {
-        return say!("stage-hint-cut");
-    }
-    say!("stage-hint", alone = view.servers.len() == 1)
 }

@@ -2,14 +2,15 @@
 //! stage, only where they have changed. While time stands still, messages are elements of the stage, to be chosen and read.
 
 use super::easel::Easel;
-use super::source;
+use super::message::Heading;
+use super::source::{self, Timed};
 use super::sprites::Sprite;
 use super::view::{PacketView, StageView, fraction};
 use super::way::{Pile, pose};
-use crate::raft::{ServerId, Timer};
+use crate::sim::Endpoint;
 use crate::ui::browser::math;
 use crate::ui::browser::prefs::theme_in_force;
-use crate::ui::picture::geometry::Point;
+use crate::ui::picture::geometry::{Point, Way};
 use crate::ui::tank::{Moment, Part, Tank};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -48,16 +49,14 @@ pub struct Painter {
 /// A message on its way.
 struct Flying {
     packet: PacketView,
-    way: (Point, Point),
+    way: Way,
     sprite: Sprite,
 }
 
 /// A timer or a write.
 struct Arc {
     element: Element,
-    server: ServerId,
-    /// None for the write.
-    timer: Option<Timer>,
+    timed: Timed,
     /// How much of it is hidden, in percent.
     written: Option<u8>,
 }
@@ -79,18 +78,17 @@ impl Painter {
         {
             easel.fit(view.geometry);
         }
-        let mut shown = Vec::new();
+        // In the order of their elements.
+        let mut shown: Vec<Timed> =
+            view.clients.iter().filter(|it| it.waits).map(|it| Timed::Client(it.id)).collect();
         for server in &view.servers {
-            shown.extend(server.election.then_some((server.id, Some(Timer::Election))));
-            shown.extend(server.heartbeat.then_some((server.id, Some(Timer::Heartbeat))));
-            shown.extend((server.writes > 0).then_some((server.id, None)));
+            shown.extend(server.election.then_some(Timed::Election(server.id)));
+            shown.extend((server.writes > 0).then_some(Timed::Write(server.id)));
         }
         let arcs = elements(root, ".arc").into_iter().zip(shown);
         // An arc that is still there need not be written again.
         let written = |element: &Element| element.get_attribute("stroke-dashoffset")?.parse().ok();
-        self.arcs = arcs
-            .map(|(element, (server, timer))| Arc { written: written(&element), element, server, timer })
-            .collect();
+        self.arcs = arcs.map(|(element, timed)| Arc { written: written(&element), element, timed }).collect();
         let same = |old: &Rc<StageView>| {
             (old.geometry, &old.places, old.flow) == (view.geometry, &view.places, view.flow)
         };
@@ -142,13 +140,13 @@ impl Painter {
         let moving = self.flying.iter().map(|Flying { packet, way, .. }| {
             let part = fraction(packet.name.sent_us, packet.arrives_us, view_us);
             // A target that moves is harder to hit.
-            (*packet, pose(packet, *way, part, self.steps).at.distance(at) * 0.75)
+            (packet.clone(), pose(packet, *way, part, self.steps).at.distance(at) * 0.75)
         });
         let standing = view.packets.iter().map(|packet| {
             let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
-            (*packet, pose(packet, way, packet.stands.unwrap_or_default(), false).at.distance(at))
+            (packet.clone(), pose(packet, way, packet.stands.unwrap_or_default(), false).at.distance(at))
         });
-        let reach = if view.geometry.compact { 20.5 } else { 16.5 };
+        let reach = 22.0 * view.geometry.message_scale();
         Pile(moving.chain(standing).filter(|(_, distance)| *distance < reach).collect())
     }
 
@@ -156,15 +154,15 @@ impl Painter {
         self.flying.clear();
         self.fastest = 0.0;
         let Some(easel) = &mut self.easel else { return };
-        easel.wear(theme_in_force());
+        easel.wear(theme_in_force(), view.geometry);
         if view.flow {
             self.flow_colour = easel.flow_colour();
         }
-        for packet in source::flying(tank) {
-            if let Some(sprite) = easel.sprite(packet.glyph, packet.selected) {
-                let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
+        for packet in source::flying(tank, view.geometry) {
+            let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
+            if let Some(sprite) = easel.sprite(&packet, Heading::of(way)) {
                 let travel_us = packet.arrives_us.saturating_sub(packet.name.sent_us).max(1);
-                self.fastest = self.fastest.max(way.0.distance(way.1) / travel_us as f64);
+                self.fastest = self.fastest.max(way.from.distance(way.to) / travel_us as f64);
                 self.flying.push(Flying { packet, way, sprite });
             }
         }
@@ -175,10 +173,10 @@ impl Painter {
         let full = tank.is_flow() && tank.speed() > FLICKER_SPEED;
         let parts = if self.steps { ARC_PARTS.1 } else { ARC_PARTS.0 };
         for arc in &mut self.arcs {
-            let span = source::span(tank, arc.server, arc.timer).filter(|_| !full);
+            let span = source::span(tank, arc.timed).filter(|_| !full);
             let hidden = span.map_or(0, |(from_us, to_us)| {
                 let over = (fraction(from_us, to_us, view_us) * parts).floor() / parts;
-                ((if arc.timer.is_some() { over } else { 1.0 - over }) * 100.0) as u8
+                ((if matches!(arc.timed, Timed::Write(_)) { 1.0 - over } else { over }) * 100.0) as u8
             });
             if arc.written.replace(hidden) != Some(hidden) {
                 // An attribute with a good name can be set.
@@ -201,10 +199,8 @@ impl Painter {
             *strength = *strength * keep + f64::from(count.min(6)) * (1.0 - keep);
             let shown = strength.min(2.0) / 2.0;
             if shown > 0.01 {
-                let (a, b) = (view.places[link.a.slot()], view.places[link.b.slot()]);
-                // The canvas lies above the servers, so a flow ends outside their timers.
-                let gap = ((view.geometry.radius() + 17.0) / a.distance(b).max(1.0)).min(0.45);
-                easel.flow(&self.flow_colour, a.towards(b, gap), b.towards(a, gap), shown);
+                let way = view.geometry.way(&view.places, Endpoint::Server(link.a), Endpoint::Server(link.b));
+                easel.flow(&self.flow_colour, way, shown);
             }
         }
     }

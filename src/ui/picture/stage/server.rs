@@ -1,11 +1,12 @@
 //! One server on the stage.
 
 use super::glyphs;
+use super::message::{Heading, Picture};
 use super::view::{ServerView, WaitingView};
 use crate::i18n::{Said, say};
 use crate::raft::{RoleName, ServerId};
-use crate::ui::picture::geometry::{Geometry, Point};
-use crate::ui::picture::{in_a_row, role_key};
+use crate::ui::picture::geometry::{Geometry, Labels, Point, RADIUS, Way};
+use crate::ui::picture::{in_a_row, role_key, text};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::place::Place;
 use crate::ui::words;
@@ -16,8 +17,8 @@ use yew::prelude::*;
 pub struct ServerGlyphProps {
     /// The server.
     pub server: ServerView,
-    /// Its radius.
-    pub radius: f64,
+    /// The stage's measures.
+    pub geometry: Geometry,
     /// Where it is dragged to, if it is.
     #[prop_or_default]
     pub dragged: Option<Point>,
@@ -35,10 +36,11 @@ pub struct ServerGlyphProps {
 /// One server on the stage.
 #[component]
 pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
-    let ServerGlyphProps { server, radius, dragged, side, places, on_down, on_choose } = props;
+    let ServerGlyphProps { server, geometry, dragged, side, places, on_down, on_choose } = props;
     let id = server.id;
     let at = dragged.unwrap_or(server.place);
-    let scale = radius / glyphs::RADIUS;
+    let radius = geometry.radius();
+    let scale = radius / RADIUS;
     let onpointerdown = on_down.reform(move |event: PointerEvent| (id, event));
     let onkeydown = {
         // While a partition is put together, Enter cuts it, and Space chooses a side.
@@ -68,36 +70,35 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
         dragged.is_some().then_some("dragged")
     );
     html! {
-        <g {class} transform={format!("translate({:.1} {:.1})", at.x, at.y)} tabindex="0" role="button"
+        <g {class} transform={at.translate()} tabindex="0" role="button"
             data-server={id.to_string()}
             aria-label={label(server)} aria-pressed={server.selected.to_string()}
             {onpointerdown} {onkeydown} {onclick}>
-            <circle class="halo" r={(radius + 15.0).to_string()} />
+            <circle class="halo" r={(radius + 6.0).to_string()} />
             if server.accused {
                 <g class="accused">
                     <title>{ say!("stage-accused").into_html() }</title>
-                    <circle r={(radius + 16.0).to_string()} />
-                    <text x={(-radius * 0.8).to_string()} y={(-radius * 0.95).to_string()}>{ "✕" }</text>
+                    <circle r={(radius + 7.0).to_string()} />
+                    <text x={(-radius - 6.0).to_string()} y={(-radius * 0.8).to_string()}>{ "✕" }</text>
                 </g>
             }
             // Text keeps its size on a smaller server.
             <g transform={format!("scale({scale:.3})")} font-size={format!("{:.3}em", 1.0 / scale.min(1.0))}>
-                <circle class="arc-track" r="50" />
-                { arcs(server) }
                 { glyphs::body(server) }
+                // The painter fills in how far the timer is.
+                if server.election {
+                    <circle class="arc arc-election" r="36" pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
+                }
                 { disk(server) }
                 if server.inbox > 0 {
-                    <g class="inbox" transform="translate(-40 34)">
+                    <g class="inbox" transform="translate(-38 24)">
                         <rect x="-15" y="-10" width="30" height="20" rx="4" />
                         <text y="5">{ format!("✉{}", server.inbox) }</text>
                     </g>
                 }
             </g>
-            <text class="server-name" y={Geometry::label_drop(*radius).to_string()}>
-                <tspan class={classes!("role", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"))}>{ word(server).into_html() }</tspan>
-                if let Some(oddity) = server.oddity { <tspan class="role" x="0" dy="1.1em">{ say!("stage-oddity", oddity).into_html() }</tspan> }
-            </text>
-            { for server.waiting.iter().enumerate().map(|(n, waiting)| wait(server, n, waiting, places, *radius)) }
+            { labels(server, *geometry) }
+            { for server.waiting.iter().enumerate().map(|(n, waiting)| wait(server, n, waiting, places, radius)) }
             if let Some(side) = side {
                 <g class={classes!("side", (*side == 'B').then_some("b"))} transform={format!("translate({:.0} {:.0})", radius * 0.85, -radius * 0.85)}>
                     <circle r="15" />
@@ -108,7 +109,77 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     }
 }
 
-/// What stands beside its name.
+/// Its term, its role, and what is wrong with it.
+fn labels(server: &ServerView, geometry: Geometry) -> Html {
+    let (radius, letters) = (geometry.radius(), geometry.letters);
+    let term = server.term.filter(|_| server.member != Place::Retired);
+    let badge = |at: Point, text: String, left: f64| {
+        let width = (text::width(&text) * 0.9 + 0.9).max(1.4) * letters;
+        html! {
+            <g class={classes!("term-badge", term.map(words::term_class))} transform={at.moved(width * left, 0.0).translate()}>
+                <rect x={format!("{:.1}", -width / 2.0)} y={format!("{:.1}", -0.7 * letters)} width={format!("{width:.1}")}
+                    height={format!("{:.1}", 1.4 * letters)} rx={format!("{:.1}", 0.7 * letters)} />
+                <text y={format!("{:.1}", 0.32 * letters)}>{ text }</text>
+            </g>
+        }
+    };
+    let named = |at: Point, left| term.map(|term| badge(at, say!("stage-term", term).into(), left));
+    let role =
+        classes!("server-name", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"));
+    let remark = remark(server);
+    match geometry.labels() {
+        Labels::Corner => html! {
+            { for term.map(|term| badge(Point { x: radius * 0.75, y: radius * 0.75 }, term.to_string(), 0.0)) }
+        },
+        Labels::Beside => html! {
+            <>
+                <text class={classes!(role, "beside")} x={format!("{:.0}", radius + 12.0)} y="-6">{ word(server).into_html() }</text>
+                { for named(Point { x: radius + 10.0, y: 11.0 }, 0.5) }
+                if let Some(remark) = remark {
+                    <text class="server-remark beside" x={format!("{:.0}", radius + 12.0)} y="36">{ remark.into_html() }</text>
+                }
+            </>
+        },
+        Labels::Below => html! {
+            <>
+                { for named(Point { x: 0.0, y: radius + 5.0 + 0.7 * letters }, 0.0) }
+                // Most servers follow, so the others stand out.
+                if word(server) != say!("stage-role", role = "follower") {
+                    <text class={role} y={format!("{:.0}", radius + 6.0 + 2.4 * letters)}>{ word(server).into_html() }</text>
+                }
+                { above(server, geometry) }
+            </>
+        },
+    }
+}
+
+/// What is unusual about a server, apart from its reach.
+fn remark(server: &ServerView) -> Option<Said> {
+    let place = match server.member {
+        Place::Old => Some("old"),
+        Place::New => Some("new"),
+        Place::Both => Some("both"),
+        _ => None,
+    };
+    server
+        .oddity
+        .map(|oddity| say!("stage-oddity", oddity))
+        .or(place.map(|place| say!("stage-votes-in", place)))
+}
+
+/// The line above a server in the ring. It moves sideways to stay on the stage.
+fn above(server: &ServerView, geometry: Geometry) -> Html {
+    let reaches =
+        server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
+    let Some(line) = reaches.or_else(|| remark(server)).map(String::from) else { return html! {} };
+    let half = text::width(&line) * geometry.letters * 0.47 + 4.0;
+    let x = server.place.x.max(half).min(geometry.width - half) - server.place.x;
+    let y = if server.votes.is_empty() { "-46" } else { "-58" };
+    let is_fault = server.reaches.is_some() || server.oddity.is_some();
+    html! { <text class={classes!("server-remark", is_fault.then_some("fault"))} x={format!("{x:.0}")} {y}>{ line }</text> }
+}
+
+/// Its role.
 fn word(server: &ServerView) -> Said {
     let role = match (server.member, server.role) {
         (Place::Retired, _) => "retired",
@@ -137,6 +208,7 @@ fn label(server: &ServerView) -> String {
         Some(say!("stage-role", role)),
         server.paused.then(|| say!("stage-role", role = "paused")),
         server.member.words(),
+        server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs())),
         server.snapshot.map(|_| say!("stage-receives-snapshot")),
         server.oddity.map(|oddity| say!("stage-oddity", oddity)),
         server.handing.map(|to| say!("stage-hands-over", to)),
@@ -149,27 +221,11 @@ fn label(server: &ServerView) -> String {
     in_a_row(server.name(), parts.into_iter().flatten())
 }
 
-/// The timers. The painter fills in how far they are.
-fn arcs(server: &ServerView) -> Html {
-    html! {
-        <>
-            if server.election {
-                <circle class={classes!("arc", "arc-election", words::term_class(server.term.unwrap_or_default()))} r="50"
-                    pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
-            }
-            if server.heartbeat {
-                <circle class="arc arc-heartbeat" r="50" pathLength="100" stroke-dasharray="100 100"
-                    transform="rotate(-90)" />
-            }
-        </>
-    }
-}
-
 /// A write under way: a small disk that fills, with how many wait behind it.
 fn disk(server: &ServerView) -> Html {
     let Some(behind) = server.writes.checked_sub(1) else { return html! {} };
     html! {
-        <g class="disk" transform="translate(40 34)">
+        <g class="disk" transform="translate(36 22)">
             <title>{ say!("stage-writes").into_html() }</title>
             <circle class="disk-body" r="12" />
             <circle class="arc arc-disk" r="9" pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
@@ -185,14 +241,15 @@ fn disk(server: &ServerView) -> Html {
 /// A message that waits for the disk, at the edge towards its receiver.
 fn wait(server: &ServerView, n: usize, waiting: &WaitingView, places: &[Point], radius: f64) -> Html {
     let to = places.get(waiting.to.slot()).copied().unwrap_or_default();
-    let length = server.place.distance(to).max(1.0);
-    let out = radius + 13.0;
-    let (x, y) = ((to.x - server.place.x) / length * out, (to.y - server.place.y) / length * out);
+    let at = Point::default().towards(
+        to.moved(-server.place.x, -server.place.y),
+        (radius + 13.0) / server.place.distance(to).max(1.0),
+    );
     html! {
-        <g key={n} class="waits" transform={format!("translate({x:.1} {y:.1}) scale(0.85)")}>
+        <g key={n} class="waits" transform={at.translate()}>
             <title>{ say!("stage-waits", to = waiting.to).into_html() }</title>
-            <circle class="waits-ring" r="14" />
-            { glyphs::message(waiting.glyph) }
+            <circle class="waits-ring" r="10" />
+            { Picture::new(&waiting.glyph, Heading::of(Way::straight(server.place, to))).into_svg() }
         </g>
     }
 }

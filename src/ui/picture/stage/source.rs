@@ -1,25 +1,33 @@
 //! Reads the view of the stage from the run.
 
 use super::view::{
-    ClientView, Glyph, LinkView, PacketView, ServerView, Shape, StageView, Vote, WaitingView, fraction,
+    ClientView, Glyph, Label, LinkView, PacketView, ServerView, Shape, StageView, Vote, WaitingView, fraction,
 };
 use crate::collections::Map;
 use crate::i18n::say;
-use crate::raft::{Body, Configuration, Role, ServerId, Timer};
+use crate::kv::Output;
+use crate::raft::{
+    AppendOutcome, Body, Configuration, Entry, Role, RoleName, Rules, ServerId, ServerSet, SnapshotOutcome,
+    Term, Timer,
+};
 use crate::sim::{
-    Action, Answer, ClientId, Content, DropReason, Endpoint, Packet, PacketName, Server, What, World,
+    Action, Answer, ClientId, Content, DropReason, Endpoint, Outcome, Packet, PacketName, Server, What, World,
 };
 use crate::timeline::Run;
-use crate::timeline::tape::Cuts;
-use crate::ui::picture::geometry::{Geometry, Point, Room};
+use crate::ui::picture::geometry::{Geometry, LABEL_WIDTH, Places, Room, groups};
+use crate::ui::picture::majority::Count;
+use crate::ui::picture::text::{self, shortened};
+use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::tank::{Selected, Tank, place};
 use crate::ui::words;
 
 /// The most messages that are drawn one by one.
 const PACKETS_MAX: usize = 400;
+/// The most messages that are drawn with their words.
+const LABELLED_MAX: usize = 40;
 
-/// What the stage shows now.
-pub fn stage(tank: &Tank, room: Room) -> StageView {
+/// What the stage shows now. Unless it is `detailed`, it shows writes only of unusual disks.
+pub fn stage(tank: &Tank, &(room, arrangement, detailed): &(Room, Arrangement, bool)) -> StageView {
     let selected = tank.selected();
     let accused = tank.accused().map(|(servers, _)| servers).unwrap_or_default();
     let flow = tank.is_flow();
@@ -27,19 +35,23 @@ pub fn stage(tank: &Tank, room: Room) -> StageView {
     tank.with(|run| {
         let world = run.world();
         let clients = clients(world, selected);
-        let last = clients.iter().map(|client| client.id.0).max().unwrap_or(0);
-        let geometry = Geometry::new(world.servers().len() as u8, last, room);
-        let places = geometry.places(world.network().cuts());
+        let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
+        let geometry = Geometry::new(world.servers().len() as u8, room, arrangement);
+        let places = geometry.places(world.network().cuts(), &ids);
         let members = place::in_sight(world);
         let view = |s: &Server| {
-            let accused = accused.contains(s.node.id());
-            ServerView { accused, ..server(world, s, &members, &places, selected) }
+            let mut view = server(world, s, &members, &places, selected);
+            view.accused = accused.contains(view.id);
+            if detailed || view.oddity.is_some() {
+                (view.writes, view.waiting) = (s.disk.queue.len(), waiting(s));
+            }
+            view
         };
-        let servers = world.servers().iter().map(view).collect();
+        let servers: Vec<ServerView> = world.servers().iter().map(view).collect();
         let on_their_way = || world.network().packets();
         let more = if flow { 0 } else { on_their_way().count().saturating_sub(PACKETS_MAX) };
         let any_stands = now_us.is_some() || world.is_manual() || world.network().held().next().is_some();
-        let mut packets = if any_stands && !flow { packets(run, selected) } else { Vec::new() };
+        let mut packets = if any_stands && !flow { packets(run, selected, geometry) } else { Vec::new() };
         if let Some(now_us) = now_us {
             for packet in &mut packets {
                 packet.stands.get_or_insert(fraction(packet.name.sent_us, packet.arrives_us, now_us));
@@ -47,47 +59,65 @@ pub fn stage(tank: &Tank, room: Room) -> StageView {
         }
         packets.retain(|packet| packet.stands.is_some());
         StageView {
+            links: links(world, &servers, !places.walls.is_empty(), selected),
             servers,
-            links: links(world, selected),
             clients,
             packets,
             more,
             flow,
             manual: world.is_manual(),
-            any_cut: world.network().any_cut(),
-            joint: members.is_joint().then_some(members),
+            joint: members.is_joint(),
             geometry,
             places,
         }
     })
 }
 
-/// What decides where the servers stand: their number, and the cut links.
-pub fn arrangement(tank: &Tank) -> (usize, Cuts) {
-    tank.with(|run| (run.world().servers().len(), *run.world().network().cuts()))
-}
-
 /// The messages that move: none while time stands still, or where they are too fast to be followed.
-pub fn flying(tank: &Tank) -> Vec<PacketView> {
+pub fn flying(tank: &Tank, geometry: Geometry) -> Vec<PacketView> {
     if !tank.is_playing() || tank.is_flow() {
         return Vec::new();
     }
     let selected = tank.selected();
-    let mut packets = tank.with(|run| packets(run, selected));
+    let mut packets = tank.with(|run| packets(run, selected, geometry));
     packets.retain(|packet| packet.stands.is_none());
     packets
 }
 
-/// When a server's timer, or else its next write, began and when it ends, in microseconds. None if it is over: the elements
-/// may lag behind the world.
-pub fn span(tank: &Tank, id: ServerId, timer: Option<Timer>) -> Option<(u64, u64)> {
+/// What an arc on the stage shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timed {
+    Election(ServerId),
+    Write(ServerId),
+    Client(ClientId),
+}
+
+/// When a timer or a write began and when it ends, in microseconds. `None` if it is over: the elements may lag behind the world.
+pub fn span(tank: &Tank, timed: Timed) -> Option<(u64, u64)> {
     tank.with(|run| {
-        let server = run.world().server(id)?;
-        match timer {
-            Some(timer) => server.timer(timer).map(|running| (running.from_us, running.fires_us)),
-            None => server.disk.queue.front().map(|write| (write.from_us, write.done_us)),
+        let world = run.world();
+        match timed {
+            Timed::Election(id) => {
+                world.server(id)?.timer(Timer::Election).map(|it| (it.from_us, it.fires_us))
+            }
+            Timed::Write(id) => world.server(id)?.disk.queue.front().map(|it| (it.from_us, it.done_us)),
+            Timed::Client(id) => {
+                let call = world.clients().iter().find(|client| client.id == id)?.call.as_ref()?;
+                Some((call.wake_us.saturating_sub(world.options().client_timeout_us), call.wake_us))
+            }
         }
     })
+}
+
+/// Of a leader without a majority: how many voters it can exchange messages with. With a rule off, it may need none.
+pub fn reaches(world: &World, server: &Server) -> Option<Count> {
+    if !(server.up && server.node.is_leader() && world.rules() == Rules::ALL_ON) {
+        return None;
+    }
+    let (id, cuts) = (server.node.id(), world.network().cuts());
+    let active = world.servers().iter().filter(|other| other.is_active()).map(|other| other.node.id());
+    let linked = active.filter(|other| !cuts[id.slot()].contains(*other) && !cuts[other.slot()].contains(id));
+    Count::short(linked.chain([id]).collect(), server.node.configuration())
 }
 
 /// How many messages are in flight between servers, by the slots of sender and receiver.
@@ -129,7 +159,7 @@ fn server(
     world: &World,
     server: &Server,
     members: &Configuration,
-    places: &[Point],
+    places: &Places,
     selected: Option<Selected>,
 ) -> ServerView {
     let brief = server.brief();
@@ -147,7 +177,7 @@ fn server(
     };
     ServerView {
         id,
-        place: places[id.slot()],
+        place: places.servers[id.slot()],
         up: server.up,
         paused: server.paused,
         name: None,
@@ -156,25 +186,23 @@ fn server(
         log: Some((brief.commit, brief.last_index)),
         member: place::place(members, server),
         votes,
-        ring: world.servers().len() as u8,
+        reaches: reaches(world, server),
         snapshot: received(world, server),
         handing: brief.transferring.filter(|_| server.up),
         oddity: oddity(world, server),
         election: server.timer(Timer::Election).is_some(),
-        heartbeat: server.timer(Timer::Heartbeat).is_some(),
-        writes: server.disk.queue.len(),
-        waiting: server
-            .waiting
-            .iter()
-            .map(|waiting| WaitingView {
-                to: waiting.message.to,
-                glyph: glyph(&Content::Raft(waiting.message.clone())),
-            })
-            .collect(),
+        writes: 0,
+        waiting: Vec::new(),
         inbox: server.inbox.len(),
         selected: selected == Some(Selected::Server(id)),
         accused: false,
     }
+}
+
+/// The messages that wait for a server's disk.
+fn waiting(server: &Server) -> Vec<WaitingView> {
+    let glyph = |term| Glyph { shape: Shape::Arrow, label: Label::None, term: Some(term) };
+    server.waiting.iter().map(|it| WaitingView { to: it.message.to, glyph: glyph(it.message.term) }).collect()
 }
 
 /// What is unusual about a server's machine; of several things the gravest.
@@ -192,13 +220,23 @@ fn oddity(world: &World, server: &Server) -> Option<&'static str> {
     })
 }
 
-fn links(world: &World, selected: Option<Selected>) -> Vec<LinkView> {
+fn links(world: &World, servers: &[ServerView], walls: bool, selected: Option<Selected>) -> Vec<LinkView> {
+    let cuts = world.network().cuts();
+    let sides: Vec<ServerSet> = if walls { groups(servers.len() as u8, cuts) } else { Vec::new() };
+    let sends = |server: &ServerView| server.up && server.role != Some(RoleName::Follower);
     let mut links = Vec::new();
-    for a in world.ids() {
-        for b in world.ids().filter(|b| *b > a) {
-            let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
-            let chosen = selected == Some(Selected::Link(a, b));
-            links.push(LinkView { a, b, cut_ab: cut(a, b), cut_ba: cut(b, a), selected: chosen });
+    for (n, one) in servers.iter().enumerate() {
+        for other in &servers[n + 1..] {
+            let (a, b) = (one.id, other.id);
+            links.push(LinkView {
+                a,
+                b,
+                cut_ab: cuts[a.slot()].contains(b),
+                cut_ba: cuts[b.slot()].contains(a),
+                walled: sides.iter().any(|side| side.contains(a) != side.contains(b)),
+                used: sends(one) || sends(other),
+                selected: selected == Some(Selected::Link(a, b)),
+            });
         }
     }
     links
@@ -212,18 +250,21 @@ fn clients(world: &World, selected: Option<Selected>) -> Vec<ClientView> {
     };
     let view = |client: &crate::sim::Client| {
         let says = match (&client.call, client.finished.back()) {
-            (Some(call), _) => Some(format!("{} …", words::clip(&call.op.to_string(), 14))),
-            (None, Some(done)) => Some(format!(
-                "{} {}",
-                words::clip(&done.op.to_string(), 10),
-                words::clip(&words::outcome_text(&done.outcome), 12)
-            )),
+            (Some(call), _) => Some(format!("{} …", shortened(&call.op.as_typed(), LABEL_WIDTH))),
+            (None, Some(done)) => {
+                let outcome = match &done.outcome {
+                    Outcome::Done(Output::Done) => "✓".into(),
+                    other => words::clip(&words::outcome_text(other), 12),
+                };
+                Some(format!("{} {outcome}", shortened(&done.op.as_typed(), LABEL_WIDTH)))
+            }
             (None, None) => None,
         };
         ClientView {
             id: client.id,
             believes: client.target,
             says,
+            waits: client.call.as_ref().is_some_and(|call| call.asked),
             queue: client.queue.len(),
             selected: selected == Some(Selected::Client(client.id)),
         }
@@ -232,18 +273,19 @@ fn clients(world: &World, selected: Option<Selected>) -> Vec<ClientView> {
 }
 
 /// The newest messages, in the order of their names so that keys stay in order.
-fn packets(run: &Run, selected: Option<Selected>) -> Vec<PacketView> {
+fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<PacketView> {
     let world = run.world();
     let mut packets: Vec<&Packet> = world.network().packets().collect();
     crate::collections::sort_by_key(&mut packets, |packet| (packet.name.sent_us, packet.name));
     let more = packets.len().saturating_sub(PACKETS_MAX);
+    let labelled = packets.len() <= LABELLED_MAX;
     // In manual mode nothing moves: messages of one link stand in a row.
     let mut on_link: Map<(Endpoint, Endpoint), f64> = Map::new();
     let view = |packet: &Packet| {
         let name = packet.name;
         let stands = if world.is_manual() {
-            let place = on_link.get_or_insert((name.from, name.to), 0.2);
-            *place = (*place + 0.13).min(0.9);
+            let place = on_link.get_or_insert((name.from, name.to), 0.1);
+            *place = (*place + 0.28).min(1.0);
             Some(*place)
         } else if packet.held {
             Some(held_at(run, packet))
@@ -251,9 +293,11 @@ fn packets(run: &Run, selected: Option<Selected>) -> Vec<PacketView> {
             None
         };
         let cut = world.network().is_cut(name.from, name.to);
+        // What will not arrive passes other servers on its way to the wall, and its words would cover them.
+        let labelled = labelled && (!cut || world.is_manual()) || selected == Some(Selected::Message(name));
         PacketView {
             name,
-            glyph: glyph(&packet.content),
+            glyph: glyph(&packet.content, labelled.then(|| geometry.label_width())),
             arrives_us: packet.arrives_us,
             stands,
             held: packet.held,
@@ -274,39 +318,57 @@ fn held_at(run: &Run, packet: &Packet) -> f64 {
     fraction(packet.name.sent_us, packet.arrives_us, since_us as f64).clamp(0.08, 0.92)
 }
 
-/// How a message is drawn.
-fn glyph(content: &Content) -> Glyph {
-    let sign = |good: bool| Some(if good { '+' } else { '−' });
-    let (shape, sign, entries, term) = match content {
-        Content::Raft(message) => {
-            let (shape, sign, entries) = match &message.body {
-                Body::RequestVote { .. } => (Shape::Vote, None, 0),
-                Body::RequestVoteReply { granted, .. } => (Shape::Vote, sign(*granted), 0),
-                Body::PreVote { .. } => (Shape::PreVote, None, 0),
-                Body::PreVoteReply { granted, .. } => (Shape::PreVote, sign(*granted), 0),
-                Body::InstallSnapshot { .. } => (Shape::Snapshot, None, 0),
-                Body::InstallSnapshotReply { outcome, .. } => {
-                    (Shape::Snapshot, sign(*outcome != crate::raft::SnapshotOutcome::Stale), 0)
-                }
-                Body::TimeoutNow => (Shape::Timeout, None, 0),
-                Body::ReadIndex { .. } => (Shape::Read, None, 0),
-                Body::ReadIndexReply { index, .. } => (Shape::Read, sign(index.is_some()), 0),
-                Body::AppendEntries { entries, .. } => (Shape::Append, None, entries.len()),
-                Body::AppendEntriesReply { outcome, .. } => {
-                    (Shape::Append, sign(*outcome == crate::raft::AppendOutcome::Success), 0)
-                }
-            };
-            (shape, sign, entries, Some(message.term))
-        }
-        Content::Request { .. } => (Shape::Client, None, 0, None),
-        Content::Response { answer, .. } => {
-            let sign = match answer {
-                Answer::Done(_) => '✓',
-                Answer::NotLeader(Some(_)) => '↷',
-                Answer::NotLeader(None) | Answer::Erased => '✕',
-            };
-            (Shape::Client, Some(sign), 0, None)
-        }
+/// How a message is drawn: with words of at most that width, or without.
+fn glyph(content: &Content, width: Option<f64>) -> Glyph {
+    let term = if let Content::Raft(message) = content { Some(message.term) } else { None };
+    let Some(width) = width else { return Glyph { shape: Shape::Arrow, label: Label::None, term } };
+    let text = |text: String| Label::Text(shortened(&text, width).into());
+    let (shape, label) = match content {
+        Content::Raft(message) => return raft_glyph(&message.body, message.term, width),
+        Content::Request { op, .. } => (Shape::Client, text(op.as_typed())),
+        Content::Response { answer, .. } => match answer {
+            Answer::Done(Output::Done) => (Shape::Reply, Label::Word("ok")),
+            Answer::Done(output) => (Shape::Reply, text(output.to_string())),
+            Answer::NotLeader(Some(leader)) => {
+                (Shape::Reply, Label::Text(say!("stage-message-ask", leader = *leader).to_string().into()))
+            }
+            Answer::NotLeader(None) => (Shape::Reply, Label::Word("notLeader")),
+            Answer::Erased => (Shape::Reply, Label::Word("lost")),
+        },
     };
-    Glyph { shape, sign, entries, term }
+    Glyph { shape, label, term }
+}
+
+fn raft_glyph(body: &Body, term: Term, width: f64) -> Glyph {
+    let request = |word| Glyph { shape: Shape::Request, label: Label::Word(word), term: Some(term) };
+    let reply = |good: bool, word| Glyph {
+        shape: Shape::Reply,
+        label: Label::Word(if good { word } else { "no" }),
+        term: None,
+    };
+    let heartbeat = |term| Glyph { shape: Shape::Heartbeat, label: Label::None, term };
+    match body {
+        Body::RequestVote { .. } => request("vote"),
+        Body::PreVote { .. } => request("preVote"),
+        Body::RequestVoteReply { granted, .. } | Body::PreVoteReply { granted, .. } => reply(*granted, "yes"),
+        Body::AppendEntries { entries, .. } => match entries.split_first() {
+            Some((first, more)) => entry_glyph(first, !more.is_empty(), width),
+            None => heartbeat(Some(term)),
+        },
+        Body::AppendEntriesReply { outcome: AppendOutcome::Success, count: 0, .. } => heartbeat(None),
+        Body::AppendEntriesReply { outcome, .. } => reply(*outcome == AppendOutcome::Success, "ok"),
+        Body::InstallSnapshot { .. } => request("snapshot"),
+        Body::InstallSnapshotReply { outcome, .. } => reply(*outcome != SnapshotOutcome::Stale, "ok"),
+        Body::TimeoutNow => request("timeoutNow"),
+        Body::ReadIndex { .. } => request("readIndex"),
+        Body::ReadIndexReply { index, .. } => reply(index.is_some(), "ok"),
+    }
+}
+
+/// A copy of an entry's cell, and whether `more` entries follow it.
+fn entry_glyph(entry: &Entry, more: bool, width: f64) -> Glyph {
+    let command = words::command_text(&entry.payload);
+    let text = if command.is_empty() { entry.term.to_string() } else { shortened(&command, width) };
+    let text = if more && text::width(&text) + 1.6 <= width { format!("{text}, …") } else { text };
+    Glyph { shape: Shape::Entry, label: Label::Text(text.into()), term: Some(entry.term) }
 }

@@ -1,15 +1,13 @@
 //! Pictures of messages, ready to be put onto a canvas. The style sheet alone says what a message looks like: each part is
 //! put into the page for a moment, and painted as the browser would have drawn it.
 
-use super::glyphs::{BASELINE, Ink, Part, parts};
+use super::message::{BASELINE, Heading, Ink, Part, Picture};
 use super::view::Glyph;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Document, Element, HtmlCanvasElement, Path2d, Window};
 
-/// Nothing of a message reaches further from its middle, in units of the stage.
-const REACH: f64 = 20.0;
-/// The ring of a selected message.
-const RING: &str = "M-15 0a15 15 0 1 1 30 0a15 15 0 1 1-30 0z";
+/// The most pictures that are kept. Each command that clients send makes new ones.
+const KEPT_MAX: usize = 300;
 
 /// A message's picture, with its middle in the middle.
 #[derive(Clone)]
@@ -27,7 +25,7 @@ pub struct Sprites {
     scale: f64,
     /// The theme in which they were made.
     theme: Option<String>,
-    made: Vec<((Glyph, bool), Sprite)>,
+    made: Vec<((Glyph, Heading, bool), Sprite)>,
 }
 
 /// Strings that an element's style has, by the name of the property.
@@ -46,29 +44,30 @@ impl Sprites {
 
     /// The picture of a message. `samples` is a group inside of the stage, empty and unseen. Nothing if the browser has no
     /// canvas.
-    pub fn of(&mut self, glyph: Glyph, selected: bool, samples: &Element) -> Option<Sprite> {
-        let key = (glyph, selected);
+    pub fn of(&mut self, key: (Glyph, Heading, bool), samples: &Element) -> Option<Sprite> {
         if let Some((_, sprite)) = self.made.iter().find(|(made, _)| *made == key) {
             return Some(sprite.clone());
         }
-        let sprite = self.make(glyph, selected, samples)?;
+        let sprite = self.make(Picture::new(&key.0, key.1), key.2, samples)?;
+        if self.made.len() >= KEPT_MAX {
+            self.made.clear();
+        }
         self.made.push((key, sprite.clone()));
         Some(sprite)
     }
 
-    fn make(&self, glyph: Glyph, selected: bool, samples: &Element) -> Option<Sprite> {
+    fn make(&self, picture: Picture, selected: bool, samples: &Element) -> Option<Sprite> {
         let window = web_sys::window()?;
         let document = window.document()?;
         let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
-        let half = (REACH * self.scale).ceil();
+        let half = (picture.reach * self.scale).ceil();
         canvas.set_width(2 * half as u32);
         canvas.set_height(2 * half as u32);
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         context.set_transform(self.scale, 0.0, 0.0, self.scale, half, half).ok()?;
-        let ring = selected.then(|| Part { class: "packet-hit".into(), ink: Ink::Path(RING.into()) });
         samples.set_attribute("class", if selected { "samples selected" } else { "samples" }).ok()?;
-        // All of them stand there together: the style of one may depend on the one before.
-        let parts: Vec<Part> = ring.into_iter().chain(parts(glyph)).collect();
+        // All of them stand there together, so that the browser computes their styles once.
+        let parts = picture.parts;
         let elements: Vec<Element> =
             parts.iter().filter_map(|part| sample(&document, samples, part)).collect();
         for (part, element) in parts.iter().zip(&elements) {
@@ -94,11 +93,11 @@ fn paint(context: &CanvasRenderingContext2d, part: &Part, style: impl Fn(&str) -
     context.set_fill_style_str(&fill);
     let path = match &part.ink {
         Ink::Path(path) => Path2d::new_with_path_string(path),
-        Ink::Number(number) => {
-            context.set_font(&style("font"));
+        Ink::Text(text) => {
+            context.set_font(&["font-weight", "font-size", "font-family"].map(&style).join(" "));
             context.set_text_align("center");
             // A text that can't be painted leaves a hole, no more.
-            let _ = context.fill_text(&number.to_string(), 0.0, BASELINE);
+            let _ = context.fill_text(text, 0.0, BASELINE);
             return;
         }
     };
@@ -107,17 +106,8 @@ fn paint(context: &CanvasRenderingContext2d, part: &Part, style: impl Fn(&str) -
         context.fill_with_path_2d(&path);
     }
     if stroke != "none" {
-        let numbers = |text: String| {
-            let number = |part: &str| part.trim().trim_end_matches("px").parse::<f64>().ok();
-            text.split(',').filter_map(number).collect::<Vec<f64>>()
-        };
         context.set_stroke_style_str(&stroke);
-        context.set_line_width(numbers(style("stroke-width")).first().copied().unwrap_or(1.0));
-        context.set_line_cap(&style("stroke-linecap"));
-        context.set_line_join(&style("stroke-linejoin"));
-        let dashes = numbers(style("stroke-dasharray")).into_iter().map(JsValue::from);
-        // Without dashes the line is whole.
-        let _ = context.set_line_dash(&dashes.collect::<js_sys::Array>());
+        context.set_line_width(style("stroke-width").trim_end_matches("px").parse().unwrap_or(1.0));
         context.stroke_with_path(&path);
     }
 }

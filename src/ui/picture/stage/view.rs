@@ -1,9 +1,10 @@
 //! What the stage shows: plain values, which are compared before anything is drawn anew. A run gives all of them
 //! (`source.rs`); the files of other systems give servers, with gaps.
 
-use crate::raft::{Configuration, Index, RoleName, ServerId, Term};
+use crate::raft::{Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, PacketName};
-use crate::ui::picture::geometry::{Geometry, Point};
+use crate::ui::picture::geometry::{Geometry, Places, Point};
+use crate::ui::picture::majority::Count;
 use crate::ui::tank::place::Place;
 use crate::ui::words;
 use yew::AttrValue;
@@ -11,37 +12,41 @@ use yew::AttrValue;
 /// How a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// RequestVote and its reply.
-    Vote,
-    /// PreVote and its reply.
-    PreVote,
-    /// AppendEntries and its reply.
-    Append,
-    /// A piece of a snapshot, and its reply.
-    Snapshot,
-    /// TimeoutNow.
-    Timeout,
-    /// ReadIndex, asked for and answered.
-    Read,
-    /// Between a client and a server.
+    /// Filled with the colour of its term.
+    Request,
+    /// Neutral.
+    Reply,
+    /// A copy of the first cell that it carries.
+    Entry,
+    /// A request of a client.
     Client,
+    /// An arrowhead without words, in a crowd.
+    Arrow,
+    /// A faint arrowhead.
+    Heartbeat,
 }
 
-/// What kind of message it is, for the eye.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What is written on a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Label {
+    None,
+    /// A variant of `stage-message-word`.
+    Word(&'static str),
+    /// A command, or a reply to one.
+    Text(AttrValue),
+}
+
+/// What a message looks like.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Glyph {
-    /// The shape.
     pub shape: Shape,
-    /// A reply is hollow, with a sign.
-    pub sign: Option<char>,
-    /// How many entries it carries.
-    pub entries: usize,
-    /// Its term, if it bears one.
+    pub label: Label,
+    /// The term whose colour it has, if any.
     pub term: Option<Term>,
 }
 
-/// A message on its way. Small and without text: there may be hundreds, and they are compared often.
-#[derive(Clone, Copy, Debug, PartialEq)]
+/// A message on its way.
+#[derive(Clone, Debug, PartialEq)]
 pub struct PacketView {
     /// Its name.
     pub name: PacketName,
@@ -102,8 +107,8 @@ pub struct ServerView {
     pub member: Place,
     /// Its candidacy: one vote a voter.
     pub votes: Vec<(ServerId, Vote)>,
-    /// How many servers stand in the ring: a vote is drawn towards its voter.
-    pub ring: u8,
+    /// Of a leader without a majority: how many voters it can exchange messages with.
+    pub reaches: Option<Count>,
     /// The part of a leader's snapshot that it has, of 1; where the whole is not known, a half.
     pub snapshot: Option<f64>,
     /// To whom it hands its leadership over.
@@ -112,8 +117,6 @@ pub struct ServerView {
     pub oddity: Option<&'static str>,
     /// Whether the election timer runs. The painter reads how far it is, so a reset does not render the stage again.
     pub election: bool,
-    /// Whether the heartbeat timer runs.
-    pub heartbeat: bool,
     /// How many writes are under way.
     pub writes: usize,
     /// Messages that wait for the disk.
@@ -141,12 +144,11 @@ impl ServerView {
             log: None,
             member: Place::Voter,
             votes: Vec::new(),
-            ring: geometry.servers,
+            reaches: None,
             snapshot: None,
             handing: None,
             oddity: None,
             election: false,
-            heartbeat: false,
             writes: 0,
             waiting: Vec::new(),
             inbox: 0,
@@ -173,6 +175,10 @@ pub struct LinkView {
     pub cut_ab: bool,
     /// Whether messages from `b` to `a` are cut off.
     pub cut_ba: bool,
+    /// Whether a wall stands between its ends.
+    pub walled: bool,
+    /// Whether a leader or a candidate is at one end.
+    pub used: bool,
     /// Whether it is selected.
     pub selected: bool,
 }
@@ -186,6 +192,8 @@ pub struct ClientView {
     pub believes: ServerId,
     /// What it asks, or what it heard last; nothing before its first request.
     pub says: Option<String>,
+    /// Whether it waits for a reply, with its timer running.
+    pub waits: bool,
     /// How many requests wait behind that one.
     pub queue: usize,
     /// Whether it is selected.
@@ -197,8 +205,8 @@ pub struct ClientView {
 pub struct StageView {
     /// Its measures.
     pub geometry: Geometry,
-    /// Where the servers stand.
-    pub places: Vec<Point>,
+    /// Where everything stands.
+    pub places: Places,
     /// The servers.
     pub servers: Vec<ServerView>,
     /// The links.
@@ -213,10 +221,8 @@ pub struct StageView {
     pub flow: bool,
     /// Whether time stands still.
     pub manual: bool,
-    /// Whether any link is cut.
-    pub any_cut: bool,
-    /// What decides, while that is not simply a majority: a joint configuration.
-    pub joint: Option<Configuration>,
+    /// Whether the configuration is joint.
+    pub joint: bool,
 }
 
 /// How much of a span is over.

@@ -2,7 +2,7 @@
 
 use super::view::PacketView;
 use crate::sim::PacketName;
-use crate::ui::picture::geometry::Point;
+use crate::ui::picture::geometry::{Point, Way};
 
 /// From this fraction of its way on, a doomed message falls.
 const FALLS_FROM: f64 = 0.45;
@@ -21,16 +21,16 @@ pub struct Pose {
 }
 
 /// A message at a fraction of its way. With less motion it takes three steps.
-pub fn pose(packet: &PacketView, (from, to): (Point, Point), part: f64, steps: bool) -> Pose {
+pub fn pose(packet: &PacketView, way: Way, part: f64, steps: bool) -> Pose {
     // Copies travel beside their original.
-    let beside = f64::from(packet.name.copy) * 13.0;
-    let (from, to) = (from.moved(beside * 0.6, beside), to.moved(beside * 0.6, beside));
+    let beside = f64::from(packet.name.copy) * 20.0;
+    let on_way = |part| way.at(part).moved(beside * 0.6, beside);
     let part = if steps && packet.stands.is_none() { (part * 3.0).floor().min(2.0) / 2.0 } else { part };
     if !packet.doomed || part <= FALLS_FROM {
-        return Pose { at: from.towards(to, part), scale: 1.0, opacity: 1.0 };
+        return Pose { at: on_way(part), scale: 1.0, opacity: 1.0 };
     }
     let fallen = ((part - FALLS_FROM) / (1.0 - FALLS_FROM)).powi(2);
-    let at = from.towards(to, FALLS_FROM + FALL.0 * fallen).moved(0.0, FALL.1 * fallen);
+    let at = on_way(FALLS_FROM + FALL.0 * fallen).moved(0.0, FALL.1 * fallen);
     Pose { at, scale: 1.0 - 0.55 * fallen, opacity: 1.0 - 0.95 * fallen }
 }
 
@@ -53,7 +53,7 @@ impl Pile {
 
 #[cfg(test)]
 mod tests {
-    use super::super::view::{Glyph, Shape};
+    use super::super::view::{Glyph, Label, Shape};
     use super::*;
     use crate::raft::ServerId;
     use crate::sim::Endpoint;
@@ -62,7 +62,7 @@ mod tests {
         let end = |n| Endpoint::Server(ServerId::first(5).nth(n).expect("five servers"));
         PacketView {
             name: PacketName { from: end(0), to: end(1), sent_us: 0, k: 0, copy: 0 },
-            glyph: Glyph { shape: Shape::Append, sign: None, entries: 0, term: None },
+            glyph: Glyph { shape: Shape::Heartbeat, label: Label::None, term: None },
             arrives_us: 1000,
             stands: None,
             held: false,
@@ -71,12 +71,16 @@ mod tests {
         }
     }
 
-    const WAY: (Point, Point) = (Point { x: 0.0, y: 0.0 }, Point { x: 100.0, y: 0.0 });
+    const WAY: Way = Way {
+        from: Point { x: 0.0, y: 0.0 },
+        via: Point { x: 50.0, y: 0.0 },
+        to: Point { x: 100.0, y: 0.0 },
+    };
 
     #[test]
     fn a_message_goes_evenly_and_a_doomed_one_falls_and_fades() {
         let at = |doomed, part| pose(&packet(doomed), WAY, part, false);
-        assert_eq!(at(false, 0.7), Pose { at: Point { x: 70.0, y: 0.0 }, scale: 1.0, opacity: 1.0 });
+        assert_eq!(at(false, 0.75), Pose { at: Point { x: 75.0, y: 0.0 }, scale: 1.0, opacity: 1.0 });
         assert_eq!(at(true, 0.4), at(false, 0.4));
         let (early, late) = (at(true, 0.6), at(true, 1.0));
         assert!(early.at.y > 0.0 && late.at.y > early.at.y && late.opacity < early.opacity);

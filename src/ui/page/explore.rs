@@ -1,0 +1,53 @@
+//! The first screen: the picture, one sentence, and the few things to do.
+
+use super::topics;
+use super::transport::{Hands, Playback};
+use crate::i18n::say;
+use crate::ui::browser::late::{Late, Turn};
+use crate::ui::panels::caption::Caption;
+use crate::ui::panels::learn;
+use crate::ui::picture::cluster::Picture;
+use crate::ui::picture::diagram::Diagram;
+use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::pieces::notices::Notices;
+use crate::ui::pieces::page_state::{Change, STORY, use_page};
+use crate::ui::pieces::said::IntoHtml;
+use yew::prelude::*;
+
+/// What the first screen needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct ExploreProps {
+    /// The picture from `index.html`, which stands in until its turn.
+    pub picture: Html,
+}
+
+/// The first screen. With the tools open, they have the clock and the notices.
+#[component]
+pub fn Explore(props: &ExploreProps) -> Html {
+    let (tank, page) = (use_tank(), use_page());
+    let (has_details, in_lesson, in_walkthrough) = *use_view_of(tank, page.clone(), |tank, page| {
+        (topics::shows_details(tank, page), learn::open_step().is_some(), tank.playback().is_some())
+    });
+    let (tools, diagram) = (page.tools, page.diagram_open);
+    let story = move |_: MouseEvent| page.dispatch(Change::Tab(STORY));
+    html! {
+        <div class="explore">
+            <div class={classes!("scene", diagram.then_some("shared"))}>
+                <Late turn={Turn::First} meanwhile={props.picture.clone()}>
+                    <Picture detailed={tools || in_lesson || in_walkthrough} {has_details} />
+                </Late>
+                if diagram { <Diagram /> }
+            </div>
+            <Caption>
+                if !tools && !in_lesson {
+                    <button type="button" class="text-button" data-do="show-story" onclick={story}>{ say!("page-story").into_html() }</button>
+                }
+            </Caption>
+            <Late turn={Turn::Soon} meanwhile={html! { <div class="hands boot-rest" /> }}><Hands /></Late>
+            if !tools {
+                <Late turn={Turn::First} meanwhile={html! { <div class="transport simple" /> }}><Playback /></Late>
+                <Late><Notices /></Late>
+            }
+        </div>
+    }
+}

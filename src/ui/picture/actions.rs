@@ -1,0 +1,168 @@
+//! The actions of the selected server, message or entry, in a row right beside it.
+
+use crate::i18n::say;
+use crate::ui::acts::{self, DoButton, Kind, On};
+use crate::ui::browser::later::later;
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::page_state::{Change, use_page};
+use crate::ui::pieces::said::IntoHtml;
+use crate::ui::tank::Selected;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// By then a server has reached its new place (`--move` in the style sheet), in real milliseconds.
+const MOVED_MS: i32 = 350;
+/// The space between the row and the edge of the stage, in CSS pixels.
+const MARGIN: f64 = 4.0;
+
+/// A rectangle in the window, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Rect {
+    left: f64,
+    top: f64,
+    right: f64,
+    bottom: f64,
+}
+
+impl Rect {
+    fn of(element: &Element) -> Rect {
+        let rect = element.get_bounding_client_rect();
+        Rect { left: rect.left(), top: rect.top(), right: rect.right(), bottom: rect.bottom() }
+    }
+
+    /// The area that it shares with another one.
+    fn overlap(self, other: Rect) -> f64 {
+        let across = self.right.min(other.right) - self.left.max(other.left);
+        let down = self.bottom.min(other.bottom) - self.top.max(other.top);
+        across.max(0.0) * down.max(0.0)
+    }
+}
+
+/// Where a row of that size goes: on the stage and next to its server, where it covers the least of what is `taken`.
+fn place((width, height): (f64, f64), server: Rect, stage: Rect, taken: &[Rect]) -> Option<Rect> {
+    let at = |left: f64, top: f64| {
+        let left = left.min(stage.right - MARGIN - width).max(stage.left + MARGIN);
+        let top = top.min(stage.bottom - MARGIN - height).max(stage.top + MARGIN);
+        Rect { left, top, right: left + width, bottom: top + height }
+    };
+    // Messages pass inside the ring, so the outside comes first.
+    let is_high = server.top + server.bottom < stage.top + stage.bottom;
+    let (above, below) = (server.top - height, server.bottom);
+    let (first, last) = if is_high { (above, below) } else { (below, above) };
+    // At the middle of each side, and then at its ends.
+    let places = [0.5, 0.0, 1.0].into_iter().flat_map(|part| {
+        let left = server.left + part * (server.right - server.left - width);
+        let top = server.top + part * (server.bottom - server.top - height);
+        [at(left, first), at(server.left - width, top), at(server.right, top), at(left, last)]
+    });
+    // In whole pixels, so that touching does not count.
+    let covers = |row: &Rect, all: &[Rect]| all.iter().map(|other| row.overlap(*other)).sum::<f64>() as u32;
+    places.min_by_key(|row| (covers(row, &[server]), covers(row, taken)))
+}
+
+/// Moves the row to what is selected. A message that moves is no element, and then the row stands in a corner.
+fn put(row: &HtmlElement) -> Option<()> {
+    let picture = row.parent_element()?;
+    let rects = |selector: &str| -> Option<Vec<Rect>> {
+        let all = picture.query_selector_all(selector).ok()?;
+        Some((0..all.length()).filter_map(|n| all.item(n)?.dyn_ref().map(Rect::of)).collect())
+    };
+    let (own, stage) = (Rect::of(row), Rect::of(&picture));
+    let corner = Rect { right: stage.left, top: stage.bottom, ..stage };
+    let selected = rects(":is(.server, .packet, .cell).selected")?.first().copied().unwrap_or(corner);
+    let taken = rects(".server, .packet, .cell, .client > g, .log-note")?;
+    let at = place((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
+    let (x, y) = (at.left - stage.left, at.top - stage.top);
+    row.style().set_property("translate", &format!("{x:.0}px {y:.0}px")).ok()
+}
+
+/// What the row needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct ActionsProps {
+    /// Whether a panel shows the details, with the same actions. Keys and screen readers then use those.
+    pub has_details: bool,
+}
+
+/// The row, inside the picture.
+#[component]
+pub fn Actions(props: &ActionsProps) -> Html {
+    let (tank, page, row) = (use_tank(), use_page(), use_node_ref());
+    let has_details = props.has_details;
+    // Whatever happens may move what is selected.
+    let view = use_view(|tank| tank.selected().map(|selected| (selected, tank.revision())));
+    let selected = view.map(|(selected, _)| selected);
+    let used = use_state_eq(|| None::<Selected>);
+    {
+        let (row, used) = (row.clone(), used.setter());
+        use_effect_with(selected, move |_| {
+            used.set(None);
+            focus_if_chosen_by_key(row.cast().filter(|_| !has_details));
+        });
+    }
+    {
+        let row = row.clone();
+        use_effect(move || {
+            let follow = move || _ = row.cast().and_then(|row| put(&row));
+            follow.clone()();
+            let again = selected.map(|_| later(MOVED_MS, follow));
+            move || drop(again)
+        });
+    }
+    let (kind, on) = match selected.filter(|_| page.partition.is_none() && *used != selected) {
+        Some(Selected::Server(id)) => (Kind::Server, On::Server(id)),
+        Some(Selected::Message(name)) => (Kind::Message, On::Message(name)),
+        Some(Selected::Entry(..)) if !has_details => (Kind::All, On::All),
+        _ => return html! {},
+    };
+    // The row goes once it is used, since it covers a part of what happens next.
+    let onclick = move |_: MouseEvent| if has_details { used.set(selected) } else { tank.select(None) };
+    let details = move |event: MouseEvent| {
+        event.stop_propagation();
+        page.dispatch(Change::Details(true));
+    };
+    let more = if kind == Kind::All { say!("stage-why-entry") } else { say!("stage-details") };
+    let onmousedown = |event: MouseEvent| event.prevent_default();
+    html! {
+        <div ref={row} class="beside-actions" role="toolbar" aria-label={say!("stage-actions").to_string()} aria-hidden={has_details.then_some("true")} {onclick} {onmousedown}>
+            { for acts::all().filter(|act| act.beside && act.on == kind).map(|act| html! {
+                <DoButton key={act.name} {act} {on} skips_tab={has_details} />
+            }) }
+            if !has_details { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
+        </div>
+    }
+}
+
+/// What was chosen by keys is acted on by keys: the focus comes along.
+fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
+    let row = row?;
+    row.parent_element()?.query_selector(".server:focus-visible").ok()??;
+    row.query_selector("button").ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const STAGE: Rect = Rect { left: 0.0, top: 0.0, right: 1000.0, bottom: 500.0 };
+
+    fn server(left: f64, top: f64) -> Rect {
+        Rect { left, top, right: left + 100.0, bottom: top + 100.0 }
+    }
+
+    #[test]
+    fn the_row_goes_outside_the_ring_unless_the_edge_or_something_else_is_in_the_way() {
+        let table = [
+            (server(400.0, 100.0), vec![], (350.0, 70.0)),
+            (server(400.0, 300.0), vec![], (350.0, 400.0)),
+            (server(900.0, 100.0), vec![], (796.0, 70.0)),
+            (server(400.0, 0.0), vec![], (200.0, 35.0)),
+            (server(400.0, 0.0), vec![server(150.0, 0.0)], (500.0, 35.0)),
+            (server(0.0, 400.0), vec![server(50.0, 290.0), server(200.0, 435.0)], (100.0, 400.0)),
+        ];
+        for (server, others, corner) in table {
+            let row = place((200.0, 30.0), server, STAGE, &others).unwrap();
+            assert_eq!((row.left, row.top), corner, "{server:?}");
+        }
+    }
+}

@@ -1,0 +1,136 @@
+//! The picture of the cluster: the stage and the logs, beside each other or as rows.
+
+use super::actions::Actions;
+use super::geometry::Room;
+use super::logs::{self, Logs};
+use super::stage::Stage;
+use crate::ui::browser::late::{Late, Turn};
+use crate::ui::browser::resized::Resized;
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::page_state::{Arrangement, use_page};
+use std::cell::Cell;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A narrower picture has no room for the logs beside a ring, and a lower one none for a ring.
+const LEAST: Room = Room { width: 640.0, height: 250.0 };
+/// The ring's share of the width. `static/wavetank.css` has the same for the picture in `index.html`.
+const RING_SHARE: f64 = 0.47;
+
+thread_local! {
+    /// The size of the picture that was measured last. A new one begins with it, so that nothing jumps.
+    static MEASURED: Cell<Room> = const { Cell::new(Room { width: 1400.0, height: 560.0 }) };
+}
+
+/// Measures a picture, such as the one that `index.html` shows until the page takes its place.
+pub fn measure(picture: &Element) -> Room {
+    let rect = picture.get_bounding_client_rect();
+    // A hidden picture has no size.
+    if rect.width() >= 1.0 && rect.height() >= 1.0 {
+        MEASURED.set(Room { width: rect.width().floor(), height: rect.height().floor() });
+    }
+    MEASURED.get()
+}
+
+/// What the logs are to the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Entries {
+    None,
+    Written,
+    /// The run began with them, as figures, examples and lessons about logs do.
+    Given,
+}
+
+/// How the room is divided.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Division {
+    arrangement: Arrangement,
+    stage: Room,
+    logs: Option<Room>,
+}
+
+fn divide(room: Room, chosen: Option<Arrangement>, entries: Entries) -> Division {
+    let narrow = room.width < LEAST.width;
+    let rows =
+        entries == Entries::Given || room.height < LEAST.height || narrow && entries == Entries::Written;
+    let arrangement = chosen.unwrap_or(if rows { Arrangement::Rows } else { Arrangement::Ring });
+    let beside = |width: f64| (Room { width, ..room }, Some(Room { width: room.width - width, ..room }));
+    let half = Room { height: (room.height / 2.0).floor(), ..room };
+    let (stage, logs) = match (arrangement, narrow) {
+        (Arrangement::Rows, true) => beside((room.width * 0.28).round()),
+        (Arrangement::Rows, false) => beside((room.width * 0.3).max(280.0).round()),
+        (Arrangement::Ring, false) => beside((room.width * RING_SHARE).round()),
+        (Arrangement::Ring, true) if entries == Entries::None => (room, None),
+        (Arrangement::Ring, true) => (half, Some(half)),
+    };
+    Division { arrangement, stage, logs }
+}
+
+/// What the picture needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct PictureProps {
+    /// Whether it also shows disk writes, nextIndex and matchIndex.
+    pub detailed: bool,
+    /// Whether a panel shows the details of what is selected.
+    #[prop_or(true)]
+    pub has_details: bool,
+}
+
+/// The picture. It fills its place, whatever it shows.
+#[component]
+pub fn Picture(props: &PictureProps) -> Html {
+    let (tank, page, root) = (use_tank(), use_page(), use_node_ref());
+    let room = use_state_eq(|| MEASURED.get());
+    {
+        let (root, room) = (root.clone(), room.setter());
+        use_effect_with((), move |()| {
+            let watch = |root: Element| Resized::watch(&root.clone(), move || room.set(measure(&root)));
+            let resized = root.cast().map(watch);
+            move || drop(resized)
+        });
+    }
+    let run = use_view(|tank| (tank.generation(), logs::source::extent(tank).last > 0));
+    let given = use_memo(run.0, |_| logs::source::begins_with_entries(&tank));
+    let entries = match (*given, run.1) {
+        (true, _) => Entries::Given,
+        (false, true) => Entries::Written,
+        (false, false) => Entries::None,
+    };
+    let Division { arrangement, stage, logs } = divide(*room, page.arrangement, entries);
+    let class = if arrangement == Arrangement::Rows { "in-rows" } else { "in-ring" };
+    let PictureProps { detailed, has_details } = *props;
+    html! {
+        <div ref={root} class={classes!("picture", class, (stage.width == room.width).then_some("stacked"))}>
+            <Stage room={stage} {arrangement} {detailed} />
+            <Late turn={Turn::Soon}>if let Some(room) = logs { <Logs {room} {arrangement} {detailed} /> }</Late>
+            <Late><Actions {has_details} /></Late>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use Arrangement::{Ring, Rows};
+
+    #[test]
+    fn rows_are_for_given_logs_and_for_small_rooms_in_which_the_logs_matter() {
+        let table = [
+            ((1400.0, 560.0), None, Entries::Written, Ring, true),
+            ((1400.0, 560.0), None, Entries::Given, Rows, true),
+            ((1400.0, 560.0), Some(Ring), Entries::Given, Ring, true),
+            ((390.0, 480.0), None, Entries::None, Ring, false),
+            ((390.0, 480.0), None, Entries::Written, Rows, true),
+            ((390.0, 480.0), Some(Ring), Entries::Written, Ring, true),
+            ((800.0, 200.0), None, Entries::None, Rows, true),
+        ];
+        for ((width, height), chosen, entries, arrangement, has_logs) in table {
+            let division = divide(Room { width, height }, chosen, entries);
+            assert_eq!(
+                (division.arrangement, division.logs.is_some()),
+                (arrangement, has_logs),
+                "{width} {entries:?}"
+            );
+        }
+    }
+}

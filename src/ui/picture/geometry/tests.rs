@@ -1,0 +1,117 @@
+use super::sides::CLOSEST;
+use super::*;
+use crate::raft::ServerSet;
+
+/// Rooms of the ring: on phones, beside the logs with and without the tools, and on a projector.
+const ROOMS: [(f64, f64); 7] = [
+    (320.0, 300.0),
+    (390.0, 480.0),
+    (400.0, 420.0),
+    (480.0, 560.0),
+    (560.0, 400.0),
+    (640.0, 560.0),
+    (860.0, 780.0),
+];
+
+fn rings() -> impl Iterator<Item = Geometry> {
+    let ring = |(width, height), servers| Geometry::new(servers, Room { width, height }, Arrangement::Ring);
+    ROOMS.into_iter().flat_map(move |room| (1..=9).map(move |servers| ring(room, servers)))
+}
+
+/// The cuts of every partition into two sides, with one of the sides.
+fn partitions(servers: u8) -> impl Iterator<Item = (ServerSet, Cuts)> {
+    let all = ServerSet::first(servers);
+    (1..1_u16 << (servers - 1)).map(move |bits| {
+        let side: ServerSet = all.iter().filter(|id| bits >> id.slot() & 1 == 1).collect();
+        let mut cuts = Cuts::default();
+        all.iter().for_each(|id| cuts[id.slot()] = if side.contains(id) { all.minus(side) } else { side });
+        (side, cuts)
+    })
+}
+
+fn assert_on_the_stage_and_apart(geometry: Geometry, places: &Places) {
+    for (n, at) in places.servers.iter().enumerate() {
+        let across = EDGE - 0.5..=geometry.width - EDGE + 0.5;
+        let down = HEAD - 0.5..=geometry.height - FOOT + 0.5;
+        assert!(across.contains(&at.x) && down.contains(&at.y), "{geometry:?} {at:?}");
+        assert!(places.servers[..n].iter().all(|other| at.distance(*other) >= CLOSEST), "{geometry:?}");
+        assert!(places.clients.iter().all(|(_, client)| at.distance(*client) >= 80.0), "{geometry:?}");
+    }
+}
+
+#[test]
+fn servers_stand_on_the_stage_and_apart_from_each_other_and_the_client() {
+    for geometry in rings() {
+        assert_on_the_stage_and_apart(geometry, &geometry.places(&Cuts::default(), &[ClientId::PERSON]));
+    }
+}
+
+#[test]
+fn a_partition_is_one_wall_with_a_side_on_either_hand() {
+    for geometry in rings() {
+        for (side, cuts) in partitions(geometry.servers) {
+            let places = geometry.places(&cuts, &[ClientId::PERSON]);
+            assert_on_the_stage_and_apart(geometry, &places);
+            let [wall] = places.walls[..] else { panic!("{geometry:?} {side:?}: {:?}", places.walls) };
+            let is_left = |id: &ServerId| places.servers[id.slot()].x < wall.from.x;
+            let all = ServerSet::first(geometry.servers);
+            let left: ServerSet = all.iter().filter(is_left).collect();
+            assert!(left == side || left == all.minus(side), "{geometry:?} {side:?}");
+        }
+    }
+}
+
+#[test]
+fn sides_that_do_not_fit_stay_in_the_ring() {
+    let geometry = Geometry::new(9, Room { width: 400.0, height: 420.0 }, Arrangement::Ring);
+    let cuts = [ServerSet::first(9); 9];
+    assert_eq!(geometry.places(&cuts, &[]), geometry.places(&Cuts::default(), &[]));
+}
+
+#[test]
+fn in_rows_each_server_stands_at_the_head_of_its_log() {
+    let geometry = Geometry::new(5, Room { width: 280.0, height: 500.0 }, Arrangement::Rows);
+    let size = RowSize::new(5, 500.0);
+    for (_, cuts) in partitions(5) {
+        let places = geometry.places(&cuts, &[]);
+        assert_eq!(places.walls.len(), 1);
+        for (row, id) in row_order(5, &cuts).into_iter().enumerate() {
+            assert_eq!(places.servers[id.slot()].y, size.top(row) + size.cell / 2.0);
+        }
+    }
+}
+
+#[test]
+fn in_rows_messages_stay_in_the_margin() {
+    for (width, servers) in [(110.0, 5), (110.0, 9), (300.0, 3)] {
+        let geometry = Geometry::new(servers, Room { width, height: 480.0 }, Arrangement::Rows);
+        let places = geometry.places(&Cuts::default(), &[]);
+        for (from, to) in ServerId::first(servers).flat_map(|a| ServerId::first(servers).map(move |b| (a, b)))
+        {
+            let way = geometry.way(&places, Endpoint::Server(from), Endpoint::Server(to));
+            for at in [0.0, 0.5, 1.0].map(|part| way.at(part)) {
+                assert!((24.0..geometry.margin() - 24.0).contains(&at.x), "{at:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_one_way_cut_is_no_partition() {
+    let mut cuts = Cuts::default();
+    cuts[0] = ServerSet::first(2);
+    assert_eq!(groups(2, &cuts).len(), 1);
+    cuts[1] = ServerSet::first(1);
+    assert_eq!(groups(2, &cuts).len(), 2);
+}
+
+#[test]
+fn index_html_draws_the_servers_where_the_page_will() {
+    let page = include_str!("../../../../index.html");
+    let geometry = Geometry::new(5, Room { width: 504.0, height: 500.0 }, Arrangement::Ring);
+    let mut expected = vec![format!("viewBox=\"0 0 {} {}\"", geometry.width, geometry.height)];
+    let places = geometry.places(&Cuts::default(), &[]).servers;
+    expected.extend(places.iter().map(|at| format!("translate({:.0} {:.0})", at.x, at.y)));
+    let missing: Vec<_> = expected.iter().filter(|text| !page.contains(text.as_str())).collect();
+    assert!(missing.is_empty(), "index.html lacks {missing:?}");
+}

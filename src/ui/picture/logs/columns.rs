@@ -1,0 +1,153 @@
+//! The widths of the logs' columns. Where they don't all fit, the oldest shrink to their terms, and then fold.
+
+use super::view::{Cell, Row};
+use crate::ui::picture::geometry::RowSize;
+use crate::ui::picture::text;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// The width of a column that shows only terms, with its gap, in CSS pixels.
+const NARROW: f64 = 22.0;
+/// The widest command, in letter heights.
+const COMMAND_MAX: f64 = 14.0;
+/// The share of the room in which the newest entries keep their commands.
+const READABLE: f64 = 0.5;
+/// In a lower cell, the term stands before the command instead of above it.
+pub const TWO_LINES: f64 = 38.0;
+/// A note below a row needs this gap. Otherwise the columns leave `NOTE` free for it.
+pub const NOTE_GAP: f64 = 18.0;
+const NOTE: f64 = 170.0;
+
+/// Where the columns are.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Columns {
+    /// The index of the first column. What comes before it is folded.
+    pub first: u64,
+    /// Where a row begins, and the end of its room.
+    pub left: f64,
+    pub right: f64,
+    /// The left edge of each column, and the right edge of the last.
+    edges: Vec<f64>,
+}
+
+/// The room for a cell's term before its command, in a cell of one line.
+#[must_use]
+pub fn term_room(cell: &Cell, size: RowSize) -> f64 {
+    if size.cell < TWO_LINES { text::width(&cell.term.to_string()) * 12.0 + 6.0 } else { 0.0 }
+}
+
+/// The least width in which a column shows its whole commands, and the width that looks best.
+fn widths(rows: &[Rc<Row>], index: u64, size: RowSize) -> (f64, f64) {
+    let cells = rows.iter().filter_map(|row| row.cell(index)).filter(|cell| !cell.text.is_empty());
+    let width = |cell| term_room(cell, size) + text::width(&cell.text).min(COMMAND_MAX) * size.letters();
+    match cells.map(width).reduce(f64::max) {
+        Some(text) => ((text + 18.0).max(54.0), (text + 32.0).max(size.cell * 1.45)),
+        None => (NARROW, (size.cell + 8.0).max(NARROW)),
+    }
+}
+
+impl Columns {
+    /// As many of these columns as fit between `left` and `right`, from the last one back.
+    #[must_use]
+    pub fn fit(
+        rows: &[Rc<Row>],
+        indexes: RangeInclusive<u64>,
+        size: RowSize,
+        left: f64,
+        right: f64,
+    ) -> Columns {
+        let note = if size.pitch - size.cell < NOTE_GAP { NOTE.min((right - left) * 0.4) } else { 0.0 };
+        let (mut first, room) = (*indexes.start(), (right - left - note).max(1.0));
+        let fold = |first: u64| if first > 1 { (room * 0.2).clamp(52.0, 88.0).round() } else { 0.0 };
+        let mut columns: Vec<(f64, f64)> = indexes.map(|index| widths(rows, index, size)).collect();
+        let least = |columns: &[(f64, f64)]| columns.iter().map(|(least, _)| least).sum::<f64>();
+        let mut shrunk = 0;
+        while columns.len() > 1 && fold(first) + least(&columns) > room {
+            if least(&columns[shrunk + 1..]) >= room * READABLE {
+                columns[shrunk] = (NARROW, NARROW);
+                shrunk += 1;
+            } else {
+                columns.remove(0);
+                (first, shrunk) = (first + 1, shrunk.saturating_sub(1));
+            }
+        }
+        let slack: f64 = columns.iter().map(|(least, best)| best - least).sum();
+        let share = ((room - fold(first) - least(&columns)) / slack.max(1.0)).clamp(0.0, 1.0);
+        let mut edges = vec![left + fold(first)];
+        for (least, best) in columns {
+            let width = (least + (best - least) * share).min(room - fold(first)).max(NARROW).floor();
+            edges.push(edges[edges.len() - 1] + width);
+        }
+        Columns { first, left, right, edges }
+    }
+
+    /// The left edge and the width of a column.
+    #[must_use]
+    pub fn span(&self, index: u64) -> Option<(f64, f64)> {
+        let n = usize::try_from(index.checked_sub(self.first)?).ok()?;
+        let (left, right) = (self.edges.get(n)?, self.edges.get(n + 1)?);
+        Some((*left, right - left))
+    }
+
+    /// Each column's index, left edge and width.
+    pub fn all(&self) -> impl Iterator<Item = (u64, f64, f64)> {
+        (self.first..).zip(self.edges.windows(2)).map(|(index, edges)| (index, edges[0], edges[1] - edges[0]))
+    }
+
+    /// Where a log ends whose last index is this, as far as it is drawn.
+    #[must_use]
+    pub fn end_of(&self, index: u64) -> f64 {
+        if index == 0 {
+            return self.left;
+        }
+        let columns = index.saturating_add(1).saturating_sub(self.first).min(self.edges.len() as u64 - 1);
+        self.edges[columns as usize]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::{Index, ServerId, Term};
+
+    const SIZE: RowSize = RowSize { head: 58.0, pitch: 90.0, cell: 56.0 };
+
+    fn fit(indexes: RangeInclusive<u64>, text: &str, room: f64) -> Columns {
+        let cells = indexes.clone().map(|index| Cell::new(Index(index), Term(1), text.into())).collect();
+        let row = Row { cells, ..Row::unknown(ServerId::new(1).unwrap()) };
+        Columns::fit(&[Rc::new(row)], indexes, SIZE, 0.0, room)
+    }
+
+    fn widths(columns: &Columns) -> Vec<f64> {
+        columns.all().map(|(.., width)| width).collect()
+    }
+
+    #[test]
+    fn a_column_is_as_wide_as_its_whole_command() {
+        let columns = fit(1..=2, "status = active", 600.0);
+        assert!(
+            widths(&columns).iter().all(|width| *width > text::width("status = active") * SIZE.letters())
+        );
+    }
+
+    #[test]
+    fn a_long_log_shrinks_and_folds_at_its_old_end() {
+        let columns = fit(177..=200, "x = 200", 500.0);
+        let widths = widths(&columns);
+        assert!(columns.first > 177 && columns.span(200).is_some() && columns.end_of(200) <= 500.0);
+        assert!(widths.is_sorted() && widths[0] == NARROW && widths[widths.len() - 3] > 80.0, "{widths:?}");
+    }
+
+    #[test]
+    fn the_last_column_remains_in_any_room() {
+        for room in -40..120 {
+            assert!(fit(1..=5, "x = 1", f64::from(room)).span(5).is_some_and(|(_, width)| width >= NARROW));
+        }
+    }
+
+    #[test]
+    fn the_twelve_columns_of_figure_7_fit_on_a_phone() {
+        let columns = fit(1..=12, "", 270.0);
+        assert_eq!((columns.first, widths(&columns)), (1, vec![NARROW; 12]));
+    }
+}

@@ -1,0 +1,222 @@
+//! One server's log: its cells, what stands for older entries, and what has happened to its last ones.
+
+use super::columns::{Columns, NOTE_GAP, TWO_LINES, term_room};
+use super::view::{Cell, Ghost, Row, Waiting};
+use crate::i18n::{Said, say};
+use crate::questions::{Question, Slot};
+use crate::raft::Progress;
+use crate::ui::picture::geometry::RowSize;
+use crate::ui::picture::text;
+use crate::ui::pieces::said::IntoHtml;
+use crate::ui::tank::Selected;
+use crate::ui::words::term_class;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The height of small letters, as the style sheet has it, in CSS pixels.
+const SMALL: f64 = 12.0;
+/// The height of a ghost.
+const GHOST: f64 = 16.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LogRowProps {
+    pub row: Rc<Row>,
+    pub columns: Rc<Columns>,
+    pub size: RowSize,
+    pub choose: Callback<Selected>,
+    /// What stood in it.
+    #[prop_or_default]
+    pub ghosts: Vec<Ghost>,
+}
+
+/// A server's log, with the top of its cells at 0.
+#[component]
+pub fn LogRow(props: &LogRowProps) -> Html {
+    let LogRowProps { row, columns, size, ghosts, .. } = props;
+    let id = row.id.to_string();
+    html! {
+        <g class={classes!("log-row", row.leads.then_some("commits"), (!row.up).then_some("is-down"))}
+            data-log={id.clone()} data-server={id} role="img" aria-label={spoken(row).to_string()}>
+            if row.retired {
+                <text class="log-empty" x={(columns.left + 10.0).to_string()} y={(size.cell / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost").into_html() }</text>
+            }
+            { older(props) }
+            // Lists of their own, where keys count: a cell or ghost that is made anew would get its emphasis again.
+            { row.cells.iter().filter_map(|it| cell(props, it)).collect::<Html>() }
+            { ghosts.iter().filter_map(|it| ghost(props, it)).collect::<Html>() }
+            { row.progress.map(|it| progress(props, it)).unwrap_or_default() }
+            { row.waiting.map(|it| note(props, it)).unwrap_or_default() }
+        </g>
+    }
+}
+
+/// The log for a screen reader.
+fn spoken(row: &Row) -> Said {
+    let is_cut = row.cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
+    let terms =
+        is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| it.term.to_string()));
+    match terms.collect::<Vec<_>>().join(" ") {
+        terms if terms.is_empty() => say!("log-spoken-empty", server = row.server()),
+        terms => say!("log-spoken", server = row.server(), terms),
+    }
+}
+
+/// A cell's box in its column: the left edge and the width.
+fn inset((left, width): (f64, f64)) -> (f64, f64) {
+    let gap = if width < 40.0 { 2.0 } else { 3.5 };
+    (left + gap, width - 2.0 * gap)
+}
+
+fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
+    html! { <text {class} x={x.to_string()} y={y.round().to_string()}>{ text }</text> }
+}
+
+/// One block for the entries that are folded, or that a snapshot has replaced (§7).
+fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps) -> Html {
+    let until = (columns.first - 1).min(row.last.0).max(row.compacted.0);
+    if until == 0 {
+        return html! {};
+    }
+    let (id, is_snapshot) = (row.id, row.compacted.0 == until);
+    let (left, width) = inset((columns.left, columns.end_of(until) - columns.left));
+    let (middle, titled) = (left + width / 2.0, is_snapshot && size.cell >= TWO_LINES && width > 54.0);
+    let range = if width > 60.0 && until > 1 { format!("1–{until}") } else { format!("…{until}") };
+    html! {
+        <g class={if is_snapshot { "compacted" } else { "folded" }} onclick={choose.reform(move |_: MouseEvent| Selected::Server(id))}>
+            if is_snapshot { <title>{ say!("log-snapshot-about", server = id, index = until).into_html() }</title> }
+            <rect x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx="7" />
+            if titled { { text_at("small", middle, size.cell / 2.0 - 4.0, say!("log-snapshot").into()) } }
+            { text_at("small", middle, size.cell / 2.0 + if titled { 13.0 } else { 4.0 }, range) }
+        </g>
+    }
+}
+
+/// An entry, if it has a column: filled if its server knows that it is committed.
+fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cell) -> Option<Html> {
+    let (id, index) = (row.id, cell.index);
+    let (left, width) = inset(columns.span(index.0)?);
+    let class = classes!(
+        "cell",
+        term_class(cell.term),
+        if cell.committed { "committed" } else { "open" },
+        cell.configuration.then_some("config"),
+        (!cell.durable).then_some("volatile"),
+        cell.selected.then_some("selected"),
+        cell.accused.then_some("accused")
+    );
+    let state = match (cell.committed, cell.durable) {
+        (true, true) => "committed",
+        (true, false) => "committedNotDurable",
+        (false, true) => "durable",
+        (false, false) => "notDurable",
+    };
+    let radius = width.min(size.cell) * if cell.configuration { 0.4 } else { 0.16 };
+    let entry = if cell.text.is_empty() { say!("log-no-command").into() } else { cell.text.clone() };
+    // A transform on each cell would cost the browser time in every frame.
+    Some(html! {
+        <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| Selected::Entry(id, index))}>
+            <title>{ say!("log-entry", server = row.server(), index, entry, term = cell.term, state).into_html() }</title>
+            <rect class="cell-box" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx={radius.round().to_string()} />
+            { cell_texts(cell, left, width, *size) }
+        </g>
+    })
+}
+
+/// A cell's term, and its command if there is room.
+fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
+    let (letters, x, y) = (size.letters(), left + width / 2.0, size.cell / 2.0);
+    let (before, term) = (term_room(cell, size), cell.term.to_string());
+    let command = || text::shortened(&cell.text, (width - before - 8.0) / letters);
+    let (upper, lower) = (y - 0.32 * letters, y + 0.85 * letters);
+    match (size.cell >= TWO_LINES && width >= 40.0, cell.text.is_empty() || width < 40.0) {
+        (true, false) => html! {
+            <>{ text_at("cell-term small", x, upper, say!("stage-term", term = cell.term).into()) }{ text_at("cell-text", x, lower, command()) }</>
+        },
+        (true, true) => html! {
+            <>{ text_at("small", x, upper - 2.0, say!("log-term").into()) }{ text_at("cell-term large", x, lower + 0.15 * letters, term) }</>
+        },
+        (false, false) => html! {
+            <>{ text_at("cell-term small", left + 3.0 + before / 2.0, y + 4.0, term) }{ text_at("cell-text", x + before / 2.0, y + 5.0, command()) }</>
+        },
+        (false, true) if text::width(&term) * letters > width => text_at("cell-term small", x, y + 4.0, term),
+        (false, true) => text_at("cell-term", x, y + 0.36 * letters, term),
+    }
+}
+
+/// A deleted entry, struck out. It has dropped below its place, or onto the lower edge where rows are close.
+fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &Ghost) -> Option<Html> {
+    let (server, index, term) = (row.id, ghost.index, ghost.term);
+    let (left, width) = inset(columns.span(index.0)?);
+    let onclick = choose.reform(move |_: MouseEvent| {
+        Selected::Question(Question::Erased(Slot { index, log: Some(server) }).into())
+    });
+    let top = (size.cell + 4.0).min(size.pitch - GHOST - 3.0);
+    let words = match ghost.text.is_empty() || width < 40.0 {
+        true if width < 40.0 => term.to_string(),
+        true => say!("stage-term", term).into(),
+        false => text::shortened(&ghost.text, (width - 4.0) / SMALL),
+    };
+    let (x, half) = (left + width / 2.0, text::width(&words) * SMALL / 2.0 + 2.0);
+    Some(html! {
+        <g key={format!("{index}-{term}")} class={classes!("ghost", term_class(term))} {onclick}>
+            <title>{ say!("log-ghost", server, index, entry = ghost.text.as_str(), term).into_html() }</title>
+            <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={GHOST.to_string()} rx="4" />
+            { text_at("small", x, top + 12.0, words) }
+            <path d={format!("M{:.0} {}h{:.0}", x - half, top + GHOST / 2.0, 2.0 * half)} />
+        </g>
+    })
+}
+
+/// nextIndex as an arrow at the start of its column, and matchIndex as a dot at the end of its own.
+fn progress(LogRowProps { row, columns, size, .. }: &LogRowProps, progress: Progress) -> Html {
+    let Progress { next, matched, .. } = progress;
+    let is_drawn = |index: u64| columns.span(index).is_some();
+    let at = |index: u64, shift: f64| format!("translate({} {})", columns.end_of(index) + shift, size.cell);
+    html! {
+        <g class="progress">
+            if !row.leads && (is_drawn(next.0) || is_drawn(next.prev().0)) {
+                <g transform={at(next.prev().0, 12.0)}>
+                    <title>{ say!("log-next", index = next).into_html() }</title>
+                    <path class="next-arrow" d="M0-5 6 5h-12z" />
+                </g>
+            }
+            if !row.leads && is_drawn(matched.0) {
+                <g transform={at(matched.0, -11.0)}>
+                    <title>{ say!("log-match", index = matched).into_html() }</title>
+                    <circle class="match-dot" r="4.5" />
+                </g>
+            }
+        </g>
+    }
+}
+
+/// What the leader's last entry waits for: beside it, or else below it, or where rows are close beside it in two lines.
+fn note(LogRowProps { row, columns, size, .. }: &LogRowProps, waiting: Waiting) -> Html {
+    let words = String::from(match waiting {
+        Waiting::Copies(count) if count.have < count.needs() => {
+            say!("log-needs", have = count.have, of = count.of, needs = count.needs())
+        }
+        Waiting::Copies(count) => say!("log-needs-replies", have = count.have, of = count.of),
+        Waiting::Joint { old, new } => {
+            say!("log-needs-joint", old = old.have, olds = old.of, new = new.have, news = new.of)
+        }
+        Waiting::OwnEntry => say!("log-needs-term", term = row.term),
+    });
+    let (end, width) = (columns.end_of(row.last.0), text::width(&words) * 13.0);
+    let class = if row.stuck { "log-note fault" } else { "log-note" };
+    let (beside, middle) = (end + 8.0, size.cell / 2.0 + 5.0);
+    if beside + width <= columns.right {
+        return text_at(class, beside, middle, words);
+    }
+    if size.pitch - size.cell >= NOTE_GAP {
+        return text_at(
+            class,
+            (end - width).max(columns.left + 4.0).round(),
+            size.cell + NOTE_GAP - 3.0,
+            words,
+        );
+    }
+    let spaces = words.match_indices(' ').map(|(at, _)| at);
+    let (first, second) = words.split_at(spaces.min_by_key(|at| at.abs_diff(words.len() / 2)).unwrap_or(0));
+    html! { <>{ text_at(class, beside, middle - 8.0, first.into()) }{ text_at(class, beside, middle + 7.0, second.into()) }</> }
+}

@@ -1,0 +1,30 @@
+//! Counts servers against the majority that a configuration needs.
+
+use crate::raft::quorum::majority_of;
+use crate::raft::{Configuration, ServerSet};
+
+/// How many of some voters there are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Count {
+    pub have: u32,
+    pub of: u32,
+}
+
+impl Count {
+    #[must_use]
+    pub fn new(servers: ServerSet, voters: ServerSet) -> Count {
+        Count { have: voters.len() - voters.minus(servers).len(), of: voters.len() }
+    }
+
+    /// The count that keeps these servers from being a quorum, if any. Joint consensus needs two majorities (§6).
+    #[must_use]
+    pub fn short(servers: ServerSet, configuration: &Configuration) -> Option<Count> {
+        let counts = [configuration.voters, configuration.outgoing].map(|voters| Count::new(servers, voters));
+        counts.into_iter().find(|count| count.of > 0 && count.have < count.needs())
+    }
+
+    #[must_use]
+    pub fn needs(self) -> u32 {
+        majority_of(self.of)
+    }
+}

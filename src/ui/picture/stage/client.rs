@@ -1,0 +1,58 @@
+//! Clients on the stage: what each has asked, whom, and how long it will wait.
+
+use super::view::{ClientView, StageView};
+use crate::i18n::say;
+use crate::sim::{ClientId, Endpoint};
+use crate::ui::picture::text;
+use crate::ui::pieces::page_state::Arrangement;
+use yew::prelude::*;
+
+/// All clients.
+pub fn all(view: &StageView, on_client: &Callback<ClientId>) -> Html {
+    html! { <g class="clients">{ for view.clients.iter().map(|client| one(view, client, on_client)) }</g> }
+}
+
+fn one(view: &StageView, client: &ClientView, on_client: &Callback<ClientId>) -> Html {
+    let (id, letters) = (client.id, view.geometry.letters);
+    let onclick = on_client.reform(move |_: MouseEvent| id);
+    let onkeydown = {
+        let on_client = on_client.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" {
+                event.prevent_default();
+                on_client.emit(id);
+            }
+        }
+    };
+    let says = client.says.clone().map(|says| match client.queue {
+        0 => says,
+        queue => format!("{says} +{queue}"),
+    });
+    let spoken = says.clone().unwrap_or_else(|| say!("stage-client-idle").into());
+    let label = say!("stage-client", client = id, leader = client.believes, says = spoken).to_string();
+    let in_ring = view.geometry.arrangement == Arrangement::Ring;
+    let name = if in_ring { say!("stage-client-name", client = id).into() } else { id.to_string() };
+    let (half_width, half_height) = ((text::width(&name) * 0.47 + 0.7) * letters, 0.95 * letters);
+    let number = |number: f64| format!("{number:.1}");
+    let asked = view.geometry.link(&view.places, Endpoint::Client(id), Endpoint::Server(client.believes));
+    html! {
+        <g key={id.0} class={classes!("client", client.selected.then_some("selected"))}>
+            if client.waits { <path class="belief" d={asked.path()} /> }
+            <g transform={view.places.of(Endpoint::Client(id)).translate()} tabindex="0" role="button" aria-label={label}
+                aria-pressed={client.selected.to_string()} data-client={id.to_string()} {onclick} {onkeydown}>
+                <rect class="client-body" x={number(-half_width)} y={number(-half_height)} width={number(2.0 * half_width)} height={number(2.0 * half_height)} rx="7" />
+                <text class="client-name" y={number(0.33 * letters)}>{ name }</text>
+                // The painter fills in how far its timeout is.
+                if client.waits {
+                    <g transform={format!("translate({} 0) rotate(-90)", number(half_width + 12.0))}>
+                        <circle class="client-timer" r="8" />
+                        <circle class="arc arc-client" r="4" pathLength="100" stroke-dasharray="100 100" />
+                    </g>
+                }
+                if let Some(says) = says.filter(|_| in_ring && view.clients.len() <= 2) {
+                    <text class="client-note" y={number(2.1 * letters)}>{ says }</text>
+                }
+            </g>
+        </g>
+    }
+}

@@ -1,0 +1,115 @@
+//! The picture of a message: its words, an arrowhead towards its receiver, and a tail. The stage writes it as SVG, and paints it
+//! onto its canvas while it moves.
+
+use super::view::{Glyph, Label, Shape};
+use crate::i18n::say;
+use crate::ui::browser::math;
+use crate::ui::picture::geometry::Way;
+use crate::ui::picture::text;
+use crate::ui::words::term_class;
+use std::f64::consts::TAU;
+use yew::prelude::*;
+
+/// How far below the origin a text's baseline lies.
+pub const BASELINE: f64 = 4.5;
+/// The height of the letters, as the style sheet has it.
+const LETTERS: f64 = 13.0;
+/// Half the height of the box around the words.
+const HALF_HEIGHT: f64 = 12.0;
+/// The length of the tail.
+const TAIL: f64 = 18.0;
+
+/// One of a few directions, so that messages share their pictures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Heading(i8);
+
+impl Heading {
+    const COUNT: f64 = 40.0;
+    pub const RIGHT: Heading = Heading(0);
+
+    #[must_use]
+    pub fn of(way: Way) -> Heading {
+        Heading((way.angle() / TAU * Heading::COUNT).round() as i8)
+    }
+
+    fn unit_vector(self) -> (f64, f64) {
+        let angle = f64::from(self.0) / Heading::COUNT * TAU;
+        (math::cos(angle), math::sin(angle))
+    }
+}
+
+/// A part of the picture.
+pub struct Part {
+    /// The style sheet says what these classes look like.
+    pub class: String,
+    pub ink: Ink,
+}
+
+/// What a part is.
+pub enum Ink {
+    /// A path, as SVG writes it.
+    Path(String),
+    /// A centred text.
+    Text(String),
+}
+
+/// A message, around the origin.
+pub struct Picture {
+    /// From the bottom up.
+    pub parts: Vec<Part>,
+    /// No part is further from the origin.
+    pub reach: f64,
+}
+
+impl Picture {
+    #[must_use]
+    pub fn new(glyph: &Glyph, heading: Heading) -> Picture {
+        let (look, radius) = match glyph.shape {
+            Shape::Request => ("request", HALF_HEIGHT),
+            Shape::Reply => ("reply", HALF_HEIGHT),
+            Shape::Entry => ("entry", 5.0),
+            Shape::Client => ("call", 5.0),
+            Shape::Arrow => ("bare", 0.0),
+            Shape::Heartbeat => ("heartbeat", 0.0),
+        };
+        let colour = glyph.term.map_or("tc", term_class);
+        let part = |name: &str, ink| Part { class: format!("{name} {colour} {look}"), ink };
+        let (dx, dy) = heading.unit_vector();
+        // A triangle on the line of flight, by the distances of its base and its tip from the origin.
+        let triangle = |base: f64, tip: f64, half: f64| {
+            let (x, y, across_x, across_y) = (dx * base, dy * base, -dy * half, dx * half);
+            let corners = [x + across_x, y + across_y, x - across_x, y - across_y, dx * tip, dy * tip];
+            Ink::Path(format!("M{}z", corners.map(|number| format!("{number:.1}")).join(" ")))
+        };
+        let words: String = match &glyph.label {
+            Label::None => {
+                return Picture { parts: vec![part("glyph", triangle(-5.0, 7.0, 5.0))], reach: 10.0 };
+            }
+            Label::Word(kind) => say!("stage-message-word", kind = *kind).into(),
+            Label::Text(text) => text.to_string(),
+        };
+        let half_width = (text::width(&words) * LETTERS / 2.0 + 7.0).max(HALF_HEIGHT).round();
+        let edge = (half_width / dx.abs()).min(HALF_HEIGHT / dy.abs());
+        let parts = vec![
+            part("glyph-tail", triangle(4.0 - edge, -edge - TAIL, 4.0)),
+            part("glyph-arrow", triangle(edge + 2.0, edge + 12.0, 6.0)),
+            part("glyph", Ink::Path(rounded_box(half_width, radius))),
+            part("glyph-letter", Ink::Text(words)),
+        ];
+        Picture { parts, reach: half_width + TAIL + 2.0 }
+    }
+
+    pub fn into_svg(self) -> Html {
+        let write = |Part { class, ink }: Part| match ink {
+            Ink::Path(path) => html! { <path {class} d={path} /> },
+            Ink::Text(text) => html! { <text {class} y={BASELINE.to_string()}>{ text }</text> },
+        };
+        self.parts.into_iter().map(write).collect()
+    }
+}
+
+fn rounded_box(half_width: f64, r: f64) -> String {
+    let (x, y, w, h) = (half_width - r, HALF_HEIGHT - r, half_width, HALF_HEIGHT);
+    let arc = format!("A{r} {r} 0 0 1");
+    format!("M-{x}-{h}H{x}{arc} {w}-{y}V{y}{arc} {x} {h}H-{x}{arc}-{w} {y}V-{y}{arc}-{x}-{h}z")
+}

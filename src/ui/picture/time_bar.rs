@@ -1,0 +1,36 @@
+//! A thin bar to go back in time, in the colours of the terms that had a leader.
+
+mod source;
+
+use crate::i18n::{Arg, say};
+use crate::raft::Term;
+use crate::timeline::Target;
+use crate::ui::browser::late::use_late;
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::words::term_class;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The bar. It counts events, since time stands still in manual mode.
+#[component]
+pub fn TimeBar() -> Html {
+    let tank = use_tank();
+    let bar = use_view(source::bar);
+    let oninput = use_late().then_some(move |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            tank.seek(Target::Events(input.value_as_number() as u64));
+        }
+    });
+    let known = bar.known.max(1).to_string();
+    // Each term covers the rest of the bar, and the next one covers part of that.
+    let term = |&(from, term): &(u64, Term)| {
+        html! { <rect class={term_class(term)} x={from.to_string()} width="100%" height="1" /> }
+    };
+    html! {
+        <div class="time-track">
+            <svg viewBox={format!("0 0 {known} 1")} preserveAspectRatio="none" aria-hidden="true">{ for bar.leaders.iter().map(term) }</svg>
+            <input class="time-bar" type="range" max={known} value={bar.events.to_string()} aria-label={say!("page-time-bar").to_string()}
+                aria-valuetext={bar.paused_us.map(|us| Arg::Time(us).to_string())} {oninput} />
+        </div>
+    }
+}
