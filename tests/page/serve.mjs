@@ -36,7 +36,7 @@ export async function serve(folder, { base = "/", port = 0, compress = true } = 
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
     const file = await find(root, base, path);
     const zip = compress && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");
-    const { status, headers, body } = file ? await found(file, zip) : missing();
+    const { status, headers, body } = file ? await found(file, zip).catch(gone) : missing();
     answers.push({ path, status, bytes: body.length });
     response.writeHead(status, headers).end(body);
   });
@@ -73,6 +73,12 @@ async function found(file, zip) {
   if (!compressed.has(key)) compressed.set(key, readFile(file).then(zipped));
   const body = await compressed.get(key);
   return { status: 200, headers: { ...headers, "content-encoding": "gzip", vary: "accept-encoding" }, body };
+}
+
+/** A test may publish another build between finding a file and reading it. */
+function gone(error) {
+  if (error.code !== "ENOENT") throw error;
+  return missing();
 }
 
 function missing() {
