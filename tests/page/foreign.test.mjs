@@ -145,7 +145,7 @@ State 2: <Elected>
   await shown.getByRole("slider").press("Home");
   await shown.locator(".foreign-now", { hasText: "a starts an election" }).waitFor();
   assert.deepEqual(await servers(), ["a, candidate", "b, role unknown", "c, role unknown"]);
-  assert.deepEqual(await terms(), ["t1"]);
+  assert.deepEqual(await terms(), ["term 1"]);
 });
 
 test("a ShiViz log of any system is a diagram, whose events lead to their steps", async (t) => {
