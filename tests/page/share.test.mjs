@@ -68,7 +68,7 @@ test("a copied link opens the same run in a browser that has never seen it", asy
   assert.equal(await call(other, "digest"), digest);
   const { servers } = await call(other, "state");
   assert.equal(servers.length, 3);
-  assert.match(await notices(other).textContent(), /^Shared run\. In its story so far, ‘you’ means the sender\./);
+  assert.match(await notices(other).textContent(), /^Shared run\. Your changes stay on this computer\./);
 });
 
 test("a note goes along with a link, behind its #", async (t) => {
