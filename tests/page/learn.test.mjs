@@ -297,11 +297,11 @@ for (const theme of THEMES) {
       const page = await open(t, { theme, size });
       await begin(page, "votes");
       const box = (name) => page.locator(name).first().boundingBox();
-      const [lesson, stage, logs] = [await box(".lesson"), await box(".stage"), await box(".logs")];
+      const [lesson, stage] = [await box(".lesson"), await box(".stage")];
       const apart = (a, b) => a.x + a.width <= b.x + 1 || b.x + b.width <= a.x + 1 || a.y + a.height <= b.y + 1 || b.y + b.height <= a.y + 1;
-      // On a phone the page scrolls to the logs, above the lesson.
-      const free = apart(lesson, stage) && (size === SIZES.phone || apart(lesson, logs));
-      assert.ok(free, `${size.width}: ${JSON.stringify({ lesson, stage, logs })}`);
+      // A phone does not draw logs that are all empty.
+      const free = apart(lesson, stage) && (size === SIZES.phone || apart(lesson, await box(".logs")));
+      assert.ok(free, `${size.width}: ${JSON.stringify({ lesson, stage })}`);
       await accessible(page, ".lesson");
     }
   });
