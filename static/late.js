@@ -165,7 +165,7 @@ const fetchRest = async () => {
   }
 };
 
-/** Says that a part did not come. Resolves when somebody wants to try again, or at its `arrival` by the last resort. */
+/** Says that a part did not come. Resolves when the user retries, or when a synchronous fetch brings the part. */
 const failed = async (error, arrival) => {
   console.info(`A part of the page did not load: ${error.message}`);
   told.state = "failed";

@@ -328,7 +328,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_command_that_somebody_gave_has_a_text() {
+    fn no_ops_and_placeholders_have_no_text() {
         let of = |client, op| Payload::Command(Command { client, serial: 0, session: false, op }.encode());
         let placeholder = crate::sim::notation::entry(Term(2), crate::raft::Index(3)).payload;
         let typed = of(1, Op::Submit { text: "2.3".into() });

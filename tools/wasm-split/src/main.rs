@@ -7,9 +7,9 @@ use std::path::Path;
 use std::process::ExitCode;
 use wasm_split::linked::{Linked, without_records};
 use wasm_split::module::{Module, Outcome};
-use wasm_split::names::shortened;
+use wasm_split::names::{shortened, unhashed};
 use wasm_split::outline::{Outlined, outlined};
-use wasm_split::parts::{Needs, Way, parts, unhashed};
+use wasm_split::parts::{Needs, Way, parts};
 use wasm_split::profile::{Profile, instrumented};
 use wasm_split::weigh::{Weighed, report, same_code};
 

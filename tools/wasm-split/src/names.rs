@@ -1,7 +1,8 @@
 //! Short names between the module and wasm-bindgen's glue: what these call each other nobody sees, and everybody fetches.
+//!
+//! Also the names of functions, without what the compiler adds to them.
 
 use crate::module::Module;
-use crate::parts::short;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How names begin that wasm-bindgen has made up.
@@ -50,4 +51,64 @@ fn renamed(script: &str, names: &BTreeMap<String, String>) -> String {
         rest = &after[gap..];
     }
     out
+}
+
+/// A function's name without the types that it is for, and without hashes: `<Vec<T> as Clone>::clone` is
+/// `Vec as Clone>::clone`.
+#[must_use]
+pub fn bare(name: &str) -> String {
+    // The angle brackets around `<T as Trait>` at the beginning are no list of types.
+    let around = usize::from(name.starts_with('<'));
+    let (mut depth, mut hash, mut before) = (0_usize, false, ' ');
+    let mut bare = String::new();
+    for letter in name.chars() {
+        match letter {
+            '<' => depth += 1,
+            '[' if before.is_alphanumeric() || before == '_' => hash = true,
+            _ if depth <= around && !hash => bare.push(letter),
+            _ => {}
+        }
+        match letter {
+            '>' if before != '-' => depth = depth.saturating_sub(1),
+            ']' => hash = false,
+            _ => {}
+        }
+        before = letter;
+    }
+    bare
+}
+
+/// A name without the hashes of crates: `yew[0123456789abcdef]::html` is `yew::html`.
+#[must_use]
+pub fn unhashed(name: &str) -> String {
+    let mut pieces = name.split('[');
+    let mut out = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        match piece.split_once(']') {
+            Some((hash, rest))
+                if hash.len() >= 8 && hash.bytes().all(|letter| letter.is_ascii_hexdigit()) =>
+            {
+                out.push_str(rest)
+            }
+            _ => out.extend(["[", piece]),
+        }
+    }
+    out
+}
+
+/// Short names in a fixed order: `a`, `b`, …, `aa`, …
+#[must_use]
+pub fn short(mut number: usize) -> String {
+    const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    let mut name = Vec::new();
+    loop {
+        name.push(LETTERS[number % LETTERS.len()]);
+        number /= LETTERS.len();
+        if number == 0 {
+            break;
+        }
+        number -= 1;
+    }
+    name.reverse();
+    String::from_utf8_lossy(&name).into_owned()
 }

@@ -9,6 +9,7 @@ use crate::body::{Body, assembled};
 use crate::data::Early;
 use crate::linked::Linked;
 use crate::module::{Export, Function, Import, Module, Outcome, Segment, Slots, count, refuse};
+use crate::names::bare;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use wasm_encoder::{BlockType, Encode, Instruction};
@@ -417,49 +418,6 @@ fn place(module: &Module, function: u32) -> (String, usize, u32) {
     (what.unwrap_or(bare), size, function)
 }
 
-/// A function's name without the types that it is for, and without hashes: `<Vec<T> as Clone>::clone` is
-/// `Vec as Clone>::clone`.
-#[must_use]
-pub fn bare(name: &str) -> String {
-    // The angle brackets around `<T as Trait>` at the beginning are no list of types.
-    let around = usize::from(name.starts_with('<'));
-    let (mut depth, mut hash, mut before) = (0_usize, false, ' ');
-    let mut bare = String::new();
-    for letter in name.chars() {
-        match letter {
-            '<' => depth += 1,
-            '[' if before.is_alphanumeric() || before == '_' => hash = true,
-            _ if depth <= around && !hash => bare.push(letter),
-            _ => {}
-        }
-        match letter {
-            '>' if before != '-' => depth = depth.saturating_sub(1),
-            ']' => hash = false,
-            _ => {}
-        }
-        before = letter;
-    }
-    bare
-}
-
-/// A name without the hashes of crates: `yew[0123456789abcdef]::html` is `yew::html`.
-#[must_use]
-pub fn unhashed(name: &str) -> String {
-    let mut pieces = name.split('[');
-    let mut out = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        match piece.split_once(']') {
-            Some((hash, rest))
-                if hash.len() >= 8 && hash.bytes().all(|letter| letter.is_ascii_hexdigit()) =>
-            {
-                out.push_str(rest)
-            }
-            _ => out.extend(["[", piece]),
-        }
-    }
-    out
-}
-
 /// Refuses names that the parts have for each other.
 fn check_names(module: &Module) -> Outcome {
     if module.imports.iter().any(|import| [EARLIER, LOAD.0].contains(&import.module.as_str())) {
@@ -473,21 +431,4 @@ fn check_names(module: &Module) -> Outcome {
         return Err(refuse("an export that begins with `$` or a digit"));
     }
     Ok(())
-}
-
-/// Short names in a fixed order: `a`, `b`, …, `aa`, …
-#[must_use]
-pub fn short(mut number: usize) -> String {
-    const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
-    let mut name = Vec::new();
-    loop {
-        name.push(LETTERS[number % LETTERS.len()]);
-        number /= LETTERS.len();
-        if number == 0 {
-            break;
-        }
-        number -= 1;
-    }
-    name.reverse();
-    String::from_utf8_lossy(&name).into_owned()
 }

@@ -1,6 +1,6 @@
 //! What stands in the cluster's way now, as opposed to what happened last.
 //!
-//! **What a situation calls impossible does not happen until somebody acts** (`tests/storms/claims/situations.rs`).
+//! **If a situation says that something is impossible, it stays so until the next action** (`tests/storms/claims/situations.rs`).
 
 use super::draft::more;
 use super::quorums::share;

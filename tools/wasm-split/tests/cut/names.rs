@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 use wasm_split::module::Module;
-use wasm_split::names::shortened;
-use wasm_split::parts::{bare, short, unhashed};
+use wasm_split::names::{bare, short, shortened, unhashed};
 
 fn module() -> Module {
     let text = "(module
