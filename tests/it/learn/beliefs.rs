@@ -15,8 +15,8 @@ type Row = (&'static str, Step, Step, Step, &'static str);
 const BELIEFS: [Row; 21] = [
     (
         "An entry on a majority is committed",
-        ("figure-8", 2),
-        ("figure-8", 3),
+        ("figure-8", 4),
+        ("figure-8", 5),
         ("study-before", 8),
         "replaced",
     ),
@@ -115,7 +115,7 @@ const TOPICS: [Row; 8] = [
     ("Logs beside a leader", ("study-before", 5), ("consistency", 6), ("study-after", 5), "lab:prevLogIndex"),
     ("A disk that forgets", ("study-before", 6), ("disk", 3), ("study-after", 6), "lab:logSurvivesCrash"),
     ("Old leaders", ("study-before", 7), ("votes", 6), ("study-after", 7), "decree"),
-    ("What can be applied", ("study-before", 8), ("figure-8", 4), ("study-after", 8), "replaced"),
+    ("What can be applied", ("study-before", 8), ("figure-8", 7), ("study-after", 8), "replaced"),
     (
         "A leader that leaves",
         ("study-before", 9),
