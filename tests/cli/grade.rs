@@ -2,6 +2,7 @@
 
 use super::{file, folder, wavetank};
 use std::fs;
+use wavetank::learn::lesson::parse_presented;
 use wavetank::learn::own::name_of;
 use wavetank::learn::record::{Progress, Record};
 
@@ -13,12 +14,14 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         ..Record::default()
     };
     let write = |name: &str, text: &str| fs::write(folder.join(name), text).unwrap();
-    write("ada.json", &begun("votes").to_file());
-    write("=1+2.json", &begun("votes").to_file().replace("\"done\":false", "\"done\":true"));
-    write("bob.json", &begun("commit").to_file());
-    write("cut.json", &begun("votes").to_file()[..40]);
-    // Opened from its file, a lesson is known by its text.
     let text = fs::read_to_string(file("static/lessons/en/votes.md")).unwrap();
+    let votes = &parse_presented(&text).unwrap().1.progress_name("votes");
+    write("dan.json", &begun("votes").to_file());
+    write("ada.json", &begun(votes).to_file());
+    write("=1+2.json", &begun(votes).to_file().replace("\"done\":false", "\"done\":true"));
+    write("bob.json", &begun("commit").to_file());
+    write("cut.json", &begun(votes).to_file()[..40]);
+    // Opened from its file, a lesson is known by its text.
     write("eve.json", &begun(&name_of(&text)).to_file());
     write("notes.txt", "not looked at");
     let path = folder.to_str().unwrap();
@@ -29,6 +32,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         "=1+2      0 of 3    0 of 2   the file was edited after it was saved",
         "ada       0 of 3    0 of 2",
         "bob   not graded: the lesson ‘votes’ was not begun",
+        "dan   not graded: another version of the lesson ‘votes’ was done; grade against that version's file",
         "eve       0 of 3    0 of 2",
         "cut   not graded: This file contains no lesson progress: it is some other JSON. Choose a file that was saved in the tab Learn.",
     ] {
@@ -43,7 +47,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(
         (json["format"].as_str(), json["files"].as_array().unwrap().len()),
-        (Some("wavetank-grades"), 5)
+        (Some("wavetank-grades"), 6)
     );
 }
 

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 use wavetank::learn::grade::{Assignment, Grade, Item, Outcome};
-use wavetank::learn::lesson::{TEXT_MAX, parse};
+use wavetank::learn::lesson::{TEXT_MAX, parse_presented, unversioned};
 use wavetank::learn::own::name_of;
 use wavetank::learn::record::{RECORD_MAX, Seal};
 use wavetank::learn::saved::Saved;
@@ -57,12 +57,12 @@ struct Row {
 
 pub fn grade(arguments: &Arguments) -> CameOut {
     let written = text(&arguments.assignment, TEXT_MAX as u64)?;
-    let lesson = parse(&written);
-    let assignment = lesson.and_then(|lesson| Assignment::new(lesson).map_err(|flaw| vec![flaw]));
-    let assignment = assignment.map_err(|flaws| about(&arguments.assignment, flaws[0].to_string()))?;
+    let (lesson, presentation) =
+        parse_presented(&written).map_err(|flaws| about(&arguments.assignment, flaws[0].to_string()))?;
+    let assignment = Assignment::new(lesson).map_err(|flaw| about(&arguments.assignment, flaw.to_string()))?;
     let name = arguments.assignment.file_stem().unwrap_or_default().to_string_lossy();
     // Opened from a file or a link, it is known by its text.
-    let names = [name.as_ref(), &name_of(&written)];
+    let names = [&*presentation.progress_name(&name), &name_of(&written)];
     let files = listed(&arguments.files)?;
     if files.is_empty() {
         return Err(Fail::Sentence(
@@ -120,7 +120,11 @@ fn row(assignment: &Assignment, lesson: [&str; 2], file: &Path) -> Row {
     let (record, seal) = (&saved.record, saved.seal(&text));
     let Some(progress) = record.lessons.iter().find(|progress| lesson.contains(&progress.lesson.as_str()))
     else {
-        return refused(format!("the lesson ‘{}’ was not begun", lesson[0]));
+        let name = unversioned(lesson[0]);
+        return refused(match record.lessons.iter().any(|progress| unversioned(&progress.lesson) == name) {
+            true => format!("another version of the lesson ‘{name}’ was done; grade against that version's file"),
+            false => format!("the lesson ‘{name}’ was not begun"),
+        });
     };
     let grade = assignment.grade(progress);
     let changed = (seal == Seal::Changed).then(|| "the file was edited after it was saved".to_owned());

@@ -7,7 +7,7 @@ use crate::search::tell;
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
-use wavetank::learn::lesson::{Flaw, Lesson, Script, TEXT_MAX, judge, parse, shorten};
+use wavetank::learn::lesson::{Flaw, Lesson, Script, TEXT_MAX, judge_presented, parse, parse_presented, shorten};
 use wavetank::timeline::Run;
 
 #[derive(Args)]
@@ -101,7 +101,7 @@ fn check(files: &[PathBuf], states: bool) -> CameOut {
 
 /// What is wrong with a lesson: its grammar, or else what it does.
 fn flaws(text: &str) -> Vec<Flaw> {
-    parse(text).map_or_else(|flaws| flaws, |lesson| judge(&lesson))
+    parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown))
 }
 
 /// The states that a lesson goes through.

@@ -25,7 +25,7 @@ use crate::ui::panels::foreign::ForeignDialog;
 use crate::ui::panels::glossary::GlossaryDialog;
 use crate::ui::panels::history::HistoryDialog;
 use crate::ui::panels::lamps::PromiseDialog;
-use crate::ui::panels::learn::{self, Lessons};
+use crate::ui::panels::learn::{Lessons, Paper, Player, Sheet};
 use crate::ui::panels::options_panel::OptionsPanel;
 use crate::ui::panels::palette::Palette;
 use crate::ui::panels::rules_panel::RulesPanel;
@@ -74,9 +74,6 @@ fn use_asked(props: &AppProps, page: &Page) {
             && let Err(why) = props.tank.tell_by_steps(wanted.step)
         {
             props.tank.notify(Tone::Trouble, why.to_string());
-        }
-        if let Some(name) = &wanted.lesson {
-            learn::open(&props.tank, name, wanted.step);
         }
         for text in &wanted.acts {
             if let Err(why) = acts::perform_named(&Scene { tank: &props.tank, page: &page }, text) {
@@ -133,11 +130,14 @@ pub fn App(props: &AppProps) -> Html {
     let dialog = page.open.map(dialog).unwrap_or_default();
     let dropping = use_drop(&props.tank, &page);
     use_paste(&props.tank);
+    let goes_on = props.wanted.is_none();
     if page.layout != Layout::Workbench {
         return html! {
             <ContextProvider<Tank> key={language} context={props.tank.clone()}>
                 <ContextProvider<Page> context={page}>
                     <Show />
+                    <Late><Player {goes_on} /><Pointed /></Late>
+                    <Late turn={Turn::Tools}><Paper /></Late>
                 </ContextProvider<Page>>
             </ContextProvider<Tank>>
         };
@@ -161,6 +161,7 @@ pub fn App(props: &AppProps) -> Html {
                 <Late turn={Turn::Soon} meanwhile={bare_header()}><Header /></Late>
                 // The picture never leaves the screen: what explains it stands beside it, or in one sentence below it.
                 <main class={classes!("layout", tools.then_some("workbench"))} id="main">
+                    if !tools { <Late><Sheet /></Late> }
                     <Explore picture={props.picture.clone()} />
                     <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                         <Late><Explains /></Late>
@@ -176,8 +177,8 @@ pub fn App(props: &AppProps) -> Html {
                 </main>
                 // Always one node: in a list that grows, what stands before would be made anew.
                 { dialog }
-                <Late><Pointed /><Toolbars /></Late>
-                <Late turn={Turn::Tools}><HistoryDialog /><PrintedLink /></Late>
+                <Late><Player {goes_on} /><Pointed /><Toolbars /></Late>
+                <Late turn={Turn::Tools}><HistoryDialog /><Paper /><PrintedLink /></Late>
                 if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop").into_html() }</div> }
             </ContextProvider<Page>>
         </ContextProvider<Tank>>

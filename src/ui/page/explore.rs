@@ -25,29 +25,32 @@ pub struct ExploreProps {
 #[component]
 pub fn Explore(props: &ExploreProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
-    let (has_details, in_lesson, in_walkthrough) = *use_view_of(tank, page.clone(), |tank, page| {
-        (topics::shows_details(tank, page), learn::open_step().is_some(), tank.playback().is_some())
+    let view = use_view_of(tank, page.clone(), |tank, page| {
+        (topics::shows_details(tank, page), tank.playback().is_some(), learn::scenery(tank))
     });
+    let (has_details, in_walkthrough, lesson) = (view.0, view.1, view.2.as_ref());
     let (tools, diagram) = (page.tools, page.diagram_open);
+    // Without the tools, a lesson's card has all that can be done.
+    let is_bare = lesson.is_some() && !tools;
+    let detailed = tools || lesson.map_or(in_walkthrough, |lesson| lesson.detailed);
+    let layers = lesson.filter(|_| is_bare).map(|lesson| lesson.layers.clone());
     let story = move |_: MouseEvent| page.dispatch(Change::Tab(STORY));
     html! {
         <div class="explore">
             <div class={classes!("scene", diagram.then_some("shared"))}>
-                <Late turn={Turn::First} meanwhile={props.picture.clone()}>
-                    <Picture detailed={tools || in_lesson || in_walkthrough} {has_details} />
-                </Late>
+                <Late turn={Turn::First} meanwhile={props.picture.clone()}><Picture {detailed} {has_details} {layers} /></Late>
                 if diagram { <Diagram /> }
             </div>
-            <Caption>
-                if !tools && !in_lesson {
-                    <button type="button" class="text-button" data-do="show-story" onclick={story}>{ say!("page-story").into_html() }</button>
-                }
-            </Caption>
-            <Late turn={Turn::Soon} meanwhile={html! { <div class="hands boot-rest" /> }}><Hands /></Late>
-            if !tools {
-                <Late turn={Turn::First} meanwhile={html! { <div class="transport simple" /> }}><Playback /></Late>
-                <Late><Notices /></Late>
+            if tools || lesson.is_none_or(|lesson| lesson.has_caption) {
+                <Caption since={lesson.and_then(|lesson| lesson.since)} explains={!is_bare}>
+                    if !tools && !is_bare {
+                        <button type="button" class="text-button" data-do="show-story" onclick={story}>{ say!("page-story").into_html() }</button>
+                    }
+                </Caption>
             }
+            if !is_bare { <Late turn={Turn::Soon} meanwhile={html! { <div class="hands boot-rest" /> }}><Hands /></Late> }
+            if !tools && !is_bare { <Late turn={Turn::First} meanwhile={html! { <div class="transport simple" /> }}><Playback /></Late> }
+            if !tools { <Late><Notices /></Late> }
         </div>
     }
 }

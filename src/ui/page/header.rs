@@ -36,7 +36,7 @@ fn file_menu() -> Html {
 
 /// What one can skip to, as the catalogue calls it, and what gets the focus: for keys, both are far from the top.
 const SKIPS: [(&str, &str); 2] = [
-    ("explanations", ":is(.rail > .lesson, .rail > .details, .rail .tab-panel, [data-do=why])"),
+    ("explanations", ":is(.lesson-body, .rail > .details, .rail .tab-panel, [data-do=why])"),
     ("controls", "[data-do=play]"),
 ];
 
@@ -74,7 +74,7 @@ fn Navigation() -> Html {
             <nav aria-label={say!("page-places-main").to_string()}>
                 { place("show-lessons", say!("page-place", name = "learn"), learns, (move |_| to_learn.dispatch(Change::Tab(LESSONS))).into()) }
                 { place("explore", say!("page-explore"), !learns, explore.into()) }
-                <div class="top-acts">{ buttons(Place::Header) }</div>
+                <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ buttons(Place::Header) }</div>
             </nav>
             // A lesson says itself which rule is off, and why.
             if !in_lesson {

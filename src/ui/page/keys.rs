@@ -3,6 +3,7 @@
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::ui::acts::{self, Scene};
+use crate::ui::panels::learn;
 use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::page_state::{Change, Layout, Open, Page, TABS, use_page};
@@ -65,10 +66,15 @@ fn is_covered() -> bool {
 
 /// Before the first step and after the last one, the page around this one goes on: its slides turn. Whether it was told so.
 fn go_on_outside(tank: &Tank, name: &str) -> bool {
-    let Some(view) = tank.playback() else { return false };
+    let (is_first, is_last) = match tank.playback() {
+        // A lesson has turned its step by now, if it had one.
+        _ if learn::open_step().is_some() => (true, true),
+        Some(view) => (view.done == 0, view.done == view.marks.len()),
+        None => return false,
+    };
     let way = match name {
-        "PageDown" if view.done == view.marks.len() => "wavetank-next",
-        "PageUp" if view.done == 0 => "wavetank-previous",
+        "PageDown" if is_last => "wavetank-next",
+        "PageUp" if is_first => "wavetank-previous",
         _ => return false,
     };
     let outside = web_sys::window().and_then(|window| window.parent().ok()?);
@@ -91,7 +97,11 @@ fn handle(event: &KeyboardEvent, tank: &Tank, page: &Page) -> bool {
     if !page.shortcuts && !chord && name != "Esc" {
         return false;
     }
-    if page.layout == Layout::Embed && go_on_outside(tank, &name) {
+    let turns_lesson = page.layout != Layout::Workbench && name.starts_with("Page") && learn::open_step().is_some();
+    if turns_lesson && learn::turn(tank, name == "PageDown") {
+        return true;
+    }
+    if page.layout == Layout::Embed && go_on_outside(tank, &name) || turns_lesson {
         return true;
     }
     let scene = Scene { tank, page };

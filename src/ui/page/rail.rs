@@ -74,6 +74,7 @@ const MOVED: f64 = 6.0;
 #[component]
 pub fn Explains() -> Html {
     let (tank, page) = (use_tank(), use_page());
+    let tools = page.tools;
     let has_details = *use_view_of(tank, page, topics::shows_details);
     html! {
         <>
@@ -85,7 +86,7 @@ pub fn Explains() -> Html {
             <Broken />
             <ShrinkPanel />
             <Flaws />
-            <Sheet />
+            if tools { <Sheet /> }
             <Studio />
             if has_details { <Details /> }
         </>

@@ -3,6 +3,7 @@
 use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, On};
 use crate::ui::panels::caption::Caption;
+use crate::ui::panels::learn::{self, Scenery, Sheet};
 use crate::ui::picture::cluster::Picture;
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::notices::Notices;
@@ -11,13 +12,42 @@ use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use yew::prelude::*;
 
-/// Stage, sentence, logs and steps.
+fn button(name: &str) -> Option<Html> {
+    acts::named(name).map(|act| html! { <DoButton {act} on={On::All} /> })
+}
+
+/// The way to the whole page.
+fn exit(layout: Layout) -> Html {
+    html! {
+        <span class="show-end">
+            if layout == Layout::Present {
+                { for button("present") }
+            } else {
+                <a class="button" target="_blank" rel="noopener" href={address::unframed()}>{ say!("page-open-outside").into_html() }</a>
+            }
+        </span>
+    }
+}
+
+/// Stage, sentence, logs and steps; or a lesson's card and its picture.
 #[component]
 pub fn Show() -> Html {
     let page = use_page();
-    let told = use_view(|tank| tank.playback());
+    let (told, lesson) = (use_view(|tank| tank.playback()), use_view(|tank| (learn::scenery(tank), learn::open_step())));
     let class = if page.layout == Layout::Present { "present" } else { "embed" };
-    let button = |name: &str| acts::named(name).map(|act| html! { <DoButton {act} on={On::All} /> });
+    if let Some(Scenery { layers, detailed, has_caption, since }) = lesson.0.clone() {
+        return html! {
+            <main class={classes!("layout", class)} id="main">
+                <Sheet />
+                <div class="explore">
+                    <div class="scene"><Picture {detailed} has_details=false layers={Some(layers)} /></div>
+                    if has_caption { <Caption {since} explains=false /> }
+                    <Notices />
+                </div>
+                { exit(page.layout) }
+            </main>
+        };
+    }
     html! {
         <>
             <main class={classes!("show", class)} id="main">
@@ -35,12 +65,7 @@ pub fn Show() -> Html {
                     { for button("previous-step") }
                     { for button("play") }
                     { for button("next-step") }
-                    <span class="show-end">
-                        if page.layout == Layout::Present { { for button("present") } }
-                        if page.layout == Layout::Embed {
-                            <a class="button" target="_blank" rel="noopener" href={address::unframed()}>{ say!("page-open-outside").into_html() }</a>
-                        }
-                    </span>
+                    { exit(page.layout) }
                 </nav>
             </main>
             <Notices />

@@ -80,12 +80,15 @@ pub fn shows_details(tank: &Tank, page: &Page) -> bool {
         tank.selected(),
         None | Some(Selected::Server(_) | Selected::Message(_) | Selected::Entry(..))
     );
-    page.tools || page.details || learn::open_step().is_some() || !has_actions
+    page.tools || learn::open_step().is_none() && (page.details || !has_actions)
 }
 
 /// The topics that the rail keeps in order. The tab is one even while it is closed, so that opening the tools displaces nothing.
 fn ordered(tank: &Tank, page: &Page) -> Vec<Topic> {
-    let others = open(tank).into_iter().filter(|topic| !topic.is_details() || shows_details(tank, page));
+    // Without the tools, nothing but its own errors may stand beside a lesson.
+    let is_bare = !page.tools && learn::open_step().is_some();
+    let shows = |topic: &Topic| if is_bare { *topic == Topic::Flaws } else { !topic.is_details() || shows_details(tank, page) };
+    let others = open(tank).into_iter().filter(shows);
     [Topic::Tab(page.tabs_asked)].into_iter().chain(others).collect()
 }
 

@@ -4,10 +4,8 @@ use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, DoButton, On, Place};
 use crate::ui::browser::late::Late;
 use crate::ui::browser::math;
-use crate::ui::panels::console;
-use crate::ui::panels::learn;
+use crate::ui::panels::ask::Ask;
 use crate::ui::panels::link_presets::LinkPresets;
-use crate::ui::panels::members::ClusterTools;
 use crate::ui::panels::tip::Tip;
 use crate::ui::picture::time_bar::TimeBar;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -46,21 +44,20 @@ pub fn Transport() -> Html {
     }
 }
 
-/// Of the acts on the cluster, those that make sense now. A lesson may also need manual mode.
+/// Of the acts on the cluster, those that make sense now.
 fn sensible(tank: &Tank) -> Vec<&'static str> {
     let (stopped, cut, manual) = tank.with(|run| {
         let world = run.world();
         let stopped = world.servers().iter().any(|server| !server.is_active() && !server.retired);
         (stopped, world.network().any_cut(), world.is_manual())
     });
-    let in_lesson = learn::open_step().is_some();
     let acts = [
         ("crash-leader", true),
         ("bring-all-back", stopped),
-        ("partition", !cut || in_lesson),
+        ("partition", !cut),
         ("heal", cut),
         ("calm", true),
-        ("manual", manual || in_lesson),
+        ("manual", manual),
     ];
     acts.into_iter().filter_map(|(name, shown)| shown.then_some(name)).collect()
 }
@@ -70,7 +67,7 @@ fn sensible(tank: &Tank) -> Vec<&'static str> {
 pub fn Hands() -> Html {
     let page = use_page();
     let (partition, tools) = (page.partition.is_some(), page.tools);
-    let (sensible, in_lesson) = (use_view(sensible), use_view(|_| learn::open_step().is_some()));
+    let sensible = use_view(sensible);
     let done = Callback::from(move |()| page.dispatch(Change::Partition(false)));
     html! {
         <section class="hands" aria-label={say!("page-hands").to_string()}>
@@ -84,7 +81,7 @@ pub fn Hands() -> Html {
                     <div class="group begin" role="toolbar">{ buttons(Place::Begin) }</div>
                 } else {
                     <div class="group" role="toolbar">{ for sensible.iter().map(|name| named(name)) }</div>
-                    if *in_lesson { <ClusterTools /> } else { <Late><Tip /></Late> }
+                    <Late><Tip /></Late>
                 }
             }
         </section>
@@ -180,42 +177,5 @@ fn Speed() -> Html {
                 aria-valuetext={say!("page-speed-value", speed = text.as_str()).to_string()} {oninput} />
             <output class="speed-text" aria-live="off">{ format!("{text} ×") }</output>
         </div>
-    }
-}
-
-/// What the person asks of the cluster.
-#[component]
-fn Ask() -> Html {
-    let tank = use_tank();
-    let page = use_page();
-    let field = use_node_ref();
-    let view = use_view(|tank| {
-        (
-            acts::next_request(tank),
-            tank.with(|run| run.world().clients().first().map(|c| c.target.to_string())),
-        )
-    });
-    let onsubmit = {
-        let field = field.clone();
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(input) = field.cast::<HtmlInputElement>() {
-                // What was not sent can be mended.
-                if console::submit(&tank, &page, &input.value()) {
-                    input.set_value("");
-                }
-            }
-        }
-    };
-    let (next, target) = &*view;
-    let target = target.clone().unwrap_or_default();
-    html! {
-        <form class="group ask" {onsubmit}>
-            <input ref={field} class="field" type="text" aria-label={say!("page-request").to_string()} maxlength="4000"
-                placeholder={next.clone()} autocomplete="off" spellcheck="false" />
-            <button type="submit" class="button" data-do="ask" title={say!("page-send-about", leader = target.as_str()).to_string()}>
-                { say!("page-send").into_html() }
-            </button>
-        </form>
     }
 }

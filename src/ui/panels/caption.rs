@@ -20,6 +20,12 @@ pub struct CaptionProps {
     /// What follows *Why?* in the second line.
     #[prop_or_default]
     pub children: Html,
+    /// In a lesson: only what follows this many events is told, and no action, since it may be the lesson's own.
+    #[prop_or_default]
+    pub since: Option<u64>,
+    /// Whether it offers *Why?*.
+    #[prop_or(true)]
+    pub explains: bool,
 }
 
 /// The sentence under the stage.
@@ -39,18 +45,20 @@ pub fn Caption(props: &CaptionProps) -> Html {
     // Before the learner's part is there, a pointer that passes must not ask for it.
     let late = use_late();
     let (enter, leave) = (late.then(|| point(true)), late.then(|| point(false)));
+    let since = props.since;
     let status = use_view(move |tank| {
         let mut latest = latest.borrow_mut();
+        latest.begin_at(since);
         let status = match (late, *pointed.borrow()) {
             (false, _) => latest.news(tank),
             (true, false) => latest.look(tank),
             (true, true) => latest.held(tank),
         };
-        status.ok_or_else(|| source::opening(tank))
+        status.ok_or_else(|| if since.is_some() { String::new() } else { source::opening(tank) })
     });
     // A run that is told has words of its own.
-    let step = use_view(|tank| {
-        let view = tank.playback()?;
+    let step = use_view(move |tank| {
+        let view = tank.playback().filter(|_| since.is_none())?;
         match view.done.checked_sub(1) {
             Some(last) => Some(view.marks.get(last)?.text.clone()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
@@ -62,13 +70,13 @@ pub fn Caption(props: &CaptionProps) -> Html {
         (Some(text), _) | (None, Err(text)) => (split_headline(text), None),
         (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
     };
-    let why = explained.map(|status| {
+    let why = explained.filter(|_| props.explains).map(|status| {
         let tank = tank.clone();
         move |_: MouseEvent| tank.select(Some(Selected::Question(source::why(&tank, &status))))
     });
     let line = |text: &str| {
         // An author's caption may bring its own last mark.
-        let text = if text.ends_with(['.', '。', '?', '？', '!', '！', '…', ':']) {
+        let text = if text.is_empty() || text.ends_with(['.', '。', '?', '？', '!', '！', '…', ':']) {
             text.into()
         } else {
             format!("{text}{stop}")

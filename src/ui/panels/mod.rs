@@ -1,5 +1,6 @@
 //! The panels and dialogs, each with a face of its own.
 
+pub mod ask;
 pub mod branches;
 pub mod broken;
 pub mod caption;

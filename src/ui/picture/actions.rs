@@ -82,6 +82,8 @@ fn put(row: &HtmlElement) -> Option<()> {
 pub struct ActionsProps {
     /// Whether a panel shows the details, with the same actions. Keys and screen readers then use those.
     pub has_details: bool,
+    /// Whether it may lead to that panel.
+    pub offers_details: bool,
 }
 
 /// The row, inside the picture.
@@ -112,7 +114,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
     let (kind, on) = match selected.filter(|_| page.partition.is_none() && *used != selected) {
         Some(Selected::Server(id)) => (Kind::Server, On::Server(id)),
         Some(Selected::Message(name)) => (Kind::Message, On::Message(name)),
-        Some(Selected::Entry(..)) if !has_details => (Kind::All, On::All),
+        Some(Selected::Entry(..)) if !has_details && props.offers_details => (Kind::All, On::All),
         _ => return html! {},
     };
     // The row goes once it is used, since it covers a part of what happens next.
@@ -128,7 +130,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
             { for acts::all().filter(|act| act.beside && act.on == kind).map(|act| html! {
                 <DoButton key={act.name} {act} {on} skips_tab={has_details} />
             }) }
-            if !has_details { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
+            if !has_details && props.offers_details { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
         </div>
     }
 }

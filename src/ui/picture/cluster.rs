@@ -4,6 +4,7 @@ use super::actions::Actions;
 use super::geometry::Room;
 use super::logs::{self, Logs};
 use super::stage::Stage;
+use crate::raft::{Index, ServerId};
 use crate::ui::browser::late::{Late, Turn};
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -66,6 +67,30 @@ fn divide(room: Room, chosen: Option<Arrangement>, entries: Entries) -> Division
     Division { arrangement, stage, logs }
 }
 
+/// What a lesson wants of the picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Layers {
+    pub arrangement: Option<Arrangement>,
+    /// Those of [`Layers::OPTIONAL`] that are left out.
+    pub hidden: Vec<&'static str>,
+    /// The cells that are marked.
+    pub cells: Vec<(ServerId, Index)>,
+}
+
+impl Layers {
+    /// What can be left out. The style sheet hides each by `data-without`.
+    pub const OPTIONAL: [&str; 6] = ["roles", "terms", "timers", "logs", "values", "client"];
+
+    fn divide(&self, room: Room, entries: Entries) -> Division {
+        if self.hidden.contains(&"logs") {
+            return Division { arrangement: Arrangement::Ring, stage: room, logs: None };
+        }
+        // A small picture has no room for a ring and its logs.
+        let is_small = room.width < LEAST.width && entries != Entries::None || room.height < LEAST.height;
+        divide(room, if is_small { Some(Arrangement::Rows) } else { self.arrangement }, entries)
+    }
+}
+
 /// What the picture needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PictureProps {
@@ -74,6 +99,9 @@ pub struct PictureProps {
     /// Whether a panel shows the details of what is selected.
     #[prop_or(true)]
     pub has_details: bool,
+    /// What a lesson wants of it, if the lesson has the screen to itself.
+    #[prop_or_default]
+    pub layers: Option<Layers>,
 }
 
 /// The picture. It fills its place, whatever it shows.
@@ -96,14 +124,19 @@ pub fn Picture(props: &PictureProps) -> Html {
         (false, true) => Entries::Written,
         (false, false) => Entries::None,
     };
-    let Division { arrangement, stage, logs } = divide(*room, page.arrangement, entries);
+    let layers = props.layers.as_ref();
+    let Division { arrangement, stage, logs } =
+        layers.map_or_else(|| divide(*room, page.arrangement, entries), |layers| layers.divide(*room, entries));
+    let marked = layers.map(|layers| layers.cells.clone()).unwrap_or_default();
+    let shows_values = layers.is_none_or(|layers| !layers.hidden.contains(&"values"));
     let class = if arrangement == Arrangement::Rows { "in-rows" } else { "in-ring" };
-    let PictureProps { detailed, has_details } = *props;
+    let PictureProps { detailed, has_details, .. } = *props;
     html! {
-        <div ref={root} class={classes!("picture", class, (stage.width == room.width).then_some("stacked"))}>
-            <Stage room={stage} {arrangement} {detailed} />
-            <Late turn={Turn::Soon}>if let Some(room) = logs { <Logs {room} {arrangement} {detailed} /> }</Late>
-            <Late><Actions {has_details} /></Late>
+        <div ref={root} class={classes!("picture", class, (stage.width == room.width).then_some("stacked"))}
+            data-without={layers.map(|layers| layers.hidden.join(" "))}>
+            <Stage room={stage} {arrangement} {detailed} shows_values={shows_values && layers.is_some_and(|it| it.hidden.contains(&"logs"))} />
+            <Late turn={Turn::Soon}>if let Some(room) = logs { <Logs {room} {arrangement} {detailed} {marked} {shows_values} /> }</Late>
+            <Late><Actions {has_details} offers_details={layers.is_none()} /></Late>
         </div>
     }
 }

@@ -9,6 +9,7 @@ use super::geometry::{Point, RADIUS, ROWS_HEAD, Room, RowSize};
 use super::stage::glyphs;
 use super::text;
 use crate::i18n::{Said, say};
+use crate::raft::{Index, ServerId};
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
 use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::pieces::said::IntoHtml;
@@ -36,12 +37,17 @@ pub struct LogsProps {
     pub arrangement: Arrangement,
     /// Whether they show nextIndex and matchIndex, and what is not on disk yet.
     pub detailed: bool,
+    /// The cells that a lesson points at.
+    #[prop_or_default]
+    pub marked: Vec<(ServerId, Index)>,
+    #[prop_or(true)]
+    pub shows_values: bool,
 }
 
 /// The logs.
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
-    let &LogsProps { room, arrangement, detailed } = props;
+    let &LogsProps { room, arrangement, detailed, ref marked, shows_values } = props;
     let (tank, extent) = (use_tank(), use_view(source::extent));
     // The last column, while the person looks at older entries of this run.
     let paged = use_state_eq(|| None::<(u64, u64)>);
@@ -57,7 +63,7 @@ pub fn Logs(props: &LogsProps) -> Html {
 
     let size = RowSize::new(extent.servers, room.height);
     let left = if in_rows { 2.0 } else { PADDING + size.cell + 10.0 };
-    let has_values = rows.iter().any(|row| !row.values.is_empty());
+    let has_values = shows_values && rows.iter().any(|row| !row.values.is_empty());
     let values = if has_values { (room.width * 0.18).clamp(62.0, 160.0).round() } else { 0.0 };
     let right = room.width - values - PADDING.min(room.width * 0.02);
     let columns = Rc::new(Columns::fit(&rows, first..=end, size, left, right));
@@ -92,6 +98,7 @@ pub fn Logs(props: &LogsProps) -> Html {
                     <g key={row.id.number()} transform={format!("translate(0 {})", size.top(n))}>
                         if !in_rows { { name(row, size, &choose) } }
                         <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={row.haunted_by(&ghosts)} />
+                        { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| mark(&columns, *index, size)).collect::<Html>() }
                         if has_values { { values_of(row, size, right + values, values) } }
                     </g>
                 }) }
@@ -110,6 +117,13 @@ pub fn indexes(columns: &Columns, y: f64) -> Html {
         fits.then(|| html! { <text key={index} x={(left + width / 2.0).to_string()} y={y.to_string()}>{ index }</text> })
     });
     html! { <g key="indexes" class="log-head" aria-hidden="true">{ for numbers }</g> }
+}
+
+/// A frame around the place of a cell.
+fn mark(columns: &Columns, index: Index, size: RowSize) -> Option<Html> {
+    let (left, width) = columns.span(index.0)?;
+    let [x, width, height] = [left - 1.0, width + 2.0, size.cell + 8.0].map(|number| number.to_string());
+    Some(html! { <rect class="cell-mark" {x} y="-4" {width} {height} rx="11" /> })
 }
 
 /// The server at the head of its row.

@@ -89,6 +89,12 @@ fn parts() -> (String, String) {
     (location.and_then(|location| location.search().ok()).unwrap_or_default(), hash())
 }
 
+/// What stands behind the `?`, with it.
+#[must_use]
+pub fn query() -> String {
+    parts().0
+}
+
 /// The address of the whole page, for one that stands inside another.
 #[must_use]
 pub fn unframed() -> String {
@@ -98,11 +104,21 @@ pub fn unframed() -> String {
     with_query(&format!("?{}{hash}", rest.join("&")))
 }
 
-/// Puts a setup into the address, in the place of what was there. A page inside another one stays there.
+/// Puts a setup into the address, in the place of what was there.
 pub fn set(query: &str) {
-    let query = &format!("{query}{}", if url::parse(&parts().0).embed { "&embed" } else { "" });
+    go_to(query, "", false);
+}
+
+/// Changes the address, with a new entry in the history or without. A page inside another one stays there, and leaves the history
+/// to that page.
+pub fn go_to(query: &str, hash: &str, is_new_entry: bool) {
+    let embed = url::parse(&parts().0).embed;
+    let address = with_query(&format!("{query}{}{hash}", if embed { "&embed" } else { "" }));
     if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
-        // An address that can't be changed (in a frame, for instance) stays as it is.
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(query));
+        // An address that can't be changed (in a sandboxed frame, for instance) stays as it is.
+        let _ = match is_new_entry && !embed {
+            true => history.push_state_with_url(&JsValue::NULL, "", Some(&address)),
+            false => history.replace_state_with_url(&JsValue::NULL, "", Some(&address)),
+        };
     }
 }

@@ -78,6 +78,12 @@ impl Tank {
         }
     }
 
+    /// Takes away the notes and errors that have been shown.
+    pub fn dismiss_shown(&self) {
+        [Tone::Note, Tone::Trouble].into_iter().for_each(|tone| self.0.notices.borrow_mut().remove_shown(tone));
+        self.changed();
+    }
+
     /// Takes a notice away, which shows the next one.
     pub fn dismiss(&self, id: u64) {
         self.0.notices.borrow_mut().0.retain(|(notice, _)| notice.id != id);

@@ -10,7 +10,7 @@ use crate::check::goal::Goal;
 use crate::explore::{self, Bound, Bounds, Ended, Gesture, Grain, Model, Search, Target};
 use crate::export::Form;
 use crate::i18n::{Arg, Said, all, say};
-use crate::learn::lesson::{judge as judge_lesson, parse};
+use crate::learn::lesson::{judge_presented, parse_presented};
 use crate::raft::Rules;
 use crate::sim::notation::{self, Pattern, Shorthand};
 use crate::timeline::{Caption, Recording, Run};
@@ -136,7 +136,7 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
         Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Lesson(text) => {
-            let flaws = parse(&text).map_or_else(|flaws| flaws, |lesson| judge_lesson(&lesson));
+            let flaws = parse_presented(&text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
             Ok(News::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))
         }
     };

@@ -7,6 +7,10 @@ lesson-flaw = line { $line }: { $what }
 lesson-too-long = The lesson is { $bytes } bytes long; the maximum is { $most }. Split it in two.
 lesson-no-title = A lesson begins with its title, such as “# Votes and terms”.
 lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
+lesson-other-format = This version reads “format: 2”, or a lesson without that line, but not format { $found }.
+lesson-needs-format = “{ $word }:” needs the line “format: 2” below the title.
+lesson-control-waits = The commands of a button or slider take no time. End them with “; play” to let time run.
+lesson-play-not-alone = A step with a “play” block has no question, goal or solution. Put “---” between them.
 lesson-no-number = { $name ->
     [seed] “seed” takes a whole number from 0 up, not “{ $found }”.
    *[other] “{ $name }” takes a whole number above 0, not “{ $found }”.
@@ -18,6 +22,7 @@ lesson-kind = { $kind ->
     [head] header
     [tool] tool
     [block] block
+    [layer] part of the picture
    *[directive] keyword
 }
 lesson-empty-step = This step has no text. Write a paragraph, or remove one of the “---” lines.
@@ -55,6 +60,7 @@ lesson-never = This did not become true within 60 s or 200,000 events: { $goal }
 
 lesson-goal-from-the-start = This goal is reached before the student has done anything.
 lesson-goal-missed = This solution does not reach the goal on line { $line }: { $goal }.
+lesson-goals-apart = This solution reaches every goal, but they never hold at once. Write once(…) around a condition that only has to have been true.
 lesson-solution-called-wrong = The solution on line { $line } would get this reply.
 lesson-wrong-way-leads-there = This “wrong” block reaches all goals.
 lesson-reply-never-given = No “wrong” block leads to this reply, so nothing shows that it is ever given. Add one.
@@ -77,13 +83,73 @@ learn-lesson = Lesson
 learn-place = Step { $step } of { $steps }
 learn-close = Close the lesson
 learn-close-mark = ✕
-learn-select = Show it on the stage
 learn-question = Predict
-learn-watch = Your prediction: { $said } · Now watch what happens.
-learn-outcome = { $right ->
-    [yes] Right: { $did }
-   *[no] Your prediction: { $said } · Right answer: { $did }
+learn-number = Lesson { $number } of { $lessons }
+learn-challenge = Challenge
+learn-watch = Watch what happens …
+learn-verdict = { $right ->
+    [yes] Right.
+   *[no] Not quite.
 }
+learn-choice-state = { $right ->
+    [yes] Right answer:
+   *[no] Wrong answer:
+}
+learn-reveal = Reveal
+learn-done = Done.
+learn-learned = What you learned
+learn-next-lesson = Next lesson
+learn-keep = Keep exploring
+learn-undo = Undo
+learn-no-move = No move is left, so the goal can no longer be reached.
+learn-tools = What you can do
+learn-more-tools = More
+learn-no-target = There is nothing to do this to right now.
+learn-tool = { $tool ->
+    [deliver] Deliver
+    [drop] Drop
+    [hold] Hold
+    [release] Release
+    [duplicate] Duplicate
+    [fire] Time out
+    [crash] Crash
+    [restart] Restart
+    [propose] Append a write
+    [ask-server] Send a write to
+    [send] Send again
+    [send-heartbeat] Send a heartbeat
+    [cut-way] Cut a link
+    [mend-way] Restore a link
+    [cut-off] Cut off
+    [pause-server] Pause
+    [resume-server] Resume
+    [step-down] Step down
+    [snapshot] Take a snapshot
+    [wipe] Wipe a disk
+    [tear] Tear a write
+    [make-leader] Make leader
+   *[remove] Remove
+}
+learn-time = { $manual ->
+    [yes] Let time run
+   *[no] Stop time
+}
+learn-heartbeat = { $server }: heartbeat
+learn-message = { $kind }, term { $term }
+learn-moves = Moves: { $moves } · Par: { $par }
+learn-result = Your moves: { $moves } · Par: { $par }
+learn-rating = { $rating ->
+    [under] You beat the par.
+    [par] You matched the par.
+   *[over] Solved. It can be done in fewer moves.
+}
+learn-unsolved = You have not solved this challenge yet.
+learn-what-counts = What counts as a move?
+learn-move = A move is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you keep for later counts twice.
+learn-course = Learn Raft
+learn-course-about = Short lessons on a running cluster. Take them in order; challenges and practice are optional.
+learn-practice = Practice
+learn-answers = Answers
 learn-happens = What happens
 learn-solution = The solution
 learn-undecided = None of the answers fits what happened.
@@ -95,14 +161,13 @@ learn-goal-state = { $reached ->
 learn-shown = This is one solution. Start over to try it yourself.
 learn-looked = You have seen the solution, so further attempts do not count towards your best result.
 learn-distance = { $count ->
-    [one] You can reach the goal from here in one gesture.
-   *[other] You can reach the goal from here in { $count } gestures.
+    [one] You can reach the goal from here in one move.
+   *[other] You can reach the goal from here in { $count } moves.
 }
 learn-distance-searching = Searching for a solution from here …
 learn-distance-unknown = The search found no solution from here within its limits. Undo some steps, or start over.
 learn-distance-failed = The search could not run. { $why }
-learn-which-rule = Which rule of Figure 2 decided that?
-learn-tell = Tell me
+learn-which-rule = Extra: which rule of Figure 2 decided that?
 learn-select-rule = Show this rule in Figure 2
 learn-evidence = See it in a run
 learn-ways = Steps of the lesson
@@ -111,15 +176,14 @@ learn-again = Start over
 learn-hint = Hint
 learn-show = Show me
 learn-next = { $label ->
-    [finish] Keep the cluster
     [question] Next question
     [next] Next
    *[skip] Skip
 }
 learn-list-unreadable = The list cannot be read ({ $why })
 learn-unreadable = This lesson can't be opened ({ $why })
-learn-about = { $minutes } min · { $source }{ $state ->
-    [done] {" "}· done ✓
+learn-about = { $minutes } min{ $state ->
+    [done] {" "}· done
     [begun] {" "}· started
    *[new] {""}
 }
@@ -127,10 +191,6 @@ learn-par = { $best ->
     [none] par { $par }
    *[other] par { $par } · your best: { $best }
 }
-learn-count = { $done ->
-    [yes] Done in { $gestures }; par is { $par }.
-   *[no] Par: { $par }. So far: { $gestures }.
-} A gesture is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you hold for later counts twice.
 learn-par-open = This par comes from the shortest known run, so you may be able to beat it.
 learn-foul = { $experiment ->
     [yes] This run does not count: it turns a rule on or off, or it reaches the goal even with all rules on.
@@ -139,18 +199,17 @@ learn-foul = { $experiment ->
 quiz-try-again = That is not right. Try another answer. “Start over” restores the cluster.
 quiz-event = The event in question
 learn-best = Your best result is { $best }.
-learn-otherwise = This is taking more steps than necessary. You can start over.
+learn-otherwise = This is taking longer than it needs to. You can go back, or ask for a hint.
 quiz-give-up = Show the answer
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.
 learn-group = { $group ->
-    [basics] The basics
+    [basics] Leaders and majorities
     [log] The log
     [safety] Safety
     [clients] Clients and reads
     [cluster] Running a cluster
-    [study] How much do you know?
-   *[challenges] Challenges
+   *[study] How much do you know?
 }
 learn-kept = Your progress stays in this browser, which may delete it after a long absence.
 learn-save = Save as file
@@ -164,18 +223,19 @@ learn-record-not-kept = This browser did not store your progress. Use “Save as
 
 lab-name = The laboratory
 lab-about = Each experiment turns off one or two rules of Raft and tells you only which property is at risk. Violate that property, then find out which rule would have stopped you.
-lab-number = { $done ->
-    [yes] { $number } ✓
-   *[no] { $number }
+lab-next = Next experiment
+lab-all = All experiments ({ $done } of { $count } done)
+lab-experiment = { $rules ->
+    [one] Break { $property }, way { $number }
+   *[two] Break { $property } with two rules off, way { $number }
 }
 lab-title = Break it: { $property }
-lab-pairs = Two rules off: { $property }
 lab-task = { $count ->
     [one] One rule of Raft is off in this cluster. Without it, { $property } can be violated.
    *[other] Two rules of Raft are off in this cluster. Without them, { $property } can be violated.
 }
 lab-how = { $manual ->
-    [yes] Time stands still: fire timers and deliver messages yourself, or turn off “Manual mode”.
+    [yes] Time stands still: fire timers and deliver messages yourself, or let time run.
    *[no] Press Play to start the clock.
 }
 lab-how-disks = In “Manual mode”, every disk write finishes at once. To act during a write, turn that mode off and step from one event to the next.
@@ -248,7 +308,7 @@ quiz-election = { $wins ->
     [yes] { $server } wins an election
    *[no] { $server } reaches every running server and still loses
 }
-quiz-next = { $leader } has just been elected and lowers nextIndex by one for each rejection. What does it send to { $follower } after { $trips ->
+quiz-next = { $leader } leads, and its nextIndex for { $follower } is { $next }. It lowers that by one for each rejection. What does it send to { $follower } after { $trips ->
     [one] one round trip?
    *[other] { $trips } round trips?
 }
@@ -257,7 +317,7 @@ quiz-next-entries = { $count ->
     [one] Entry { $last }
    *[other] Entries { $first }–{ $last }
 }
-quiz-next-why = A new leader does not know what a follower has. It starts with nextIndex just past the end of its own log, steps back until the logs match, and sends every entry from nextIndex on (§5.3).
+quiz-next-why = A leader steps back until the logs match, and sends every entry from nextIndex on (§5.3).
 quiz-exists = Suppose that { $follower }'s log were `{ $log }`, written as the term of each entry, and everything else were as you see it. Could Raft reach that state?
 quiz-exists-why = A follower may lack some of the leader's entries, and it may have uncommitted entries from other leaders (§5.3, Figure 7).
 quiz-exists-run = From an empty cluster to that state
@@ -273,8 +333,8 @@ quiz-vote = { $candidate } times out and asks { $voter } for its vote. Does { $v
 quiz-vote-term = No, it is in a later term
 quiz-vote-taken = No, it has already voted in the candidate's term
 quiz-vote-log = No, its log is more up to date
-quiz-vote-why = A server grants its vote if it is not in a later term than the candidate, has not voted for another server in the candidate's term, and does not have a more up-to-date log (Figure 2, RequestVote). The line below the stage says what happened here.
-quiz-append = { $leader } has just been elected and sends its first AppendEntries to { $follower }, with nextIndex { $next }. What does { $follower } do?
+quiz-vote-why = A server grants its vote unless its own term is later, it has voted for another server in this term, or its own log is more up to date (Figure 2, RequestVote).
+quiz-append = { $leader } leads, and sends AppendEntries to { $follower } with nextIndex { $next }. What does { $follower } do?
 quiz-append-yes = It accepts
 quiz-append-no = It rejects the request, because its log doesn't match
 quiz-append-term = It rejects the request, because its own term is later

@@ -7,6 +7,10 @@ lesson-flaw = 第 { $line } 行：{ $what }
 lesson-too-long = 该课程有 { $bytes } 字节，上限为 { $most }。请把它分成两课。
 lesson-no-title = 课程须以标题开头，例如：# 投票与任期。
 lesson-no-minutes = 缺少时长。请在标题下方写一行，例如“minutes: 5”。
+lesson-other-format = 此版本只能读取“format: 2”或没有这一行的课程，无法读取格式 { $found }。
+lesson-needs-format = “{ $word }:”需要在标题下方写上“format: 2”。
+lesson-control-waits = 按钮或滑块的命令不能耗时。要让时间流逝，请以“; play”结尾。
+lesson-play-not-alone = 带有“play”块的步骤不能有问题、目标或解法。请用“---”把它们分开。
 lesson-no-number = { $name ->
     [seed] “seed”须为非负整数，而不是“{ $found }”。
    *[other] “{ $name }”须为大于 0 的整数，而不是“{ $found }”。
@@ -15,10 +19,11 @@ lesson-no-count = “servers”须为 1 到 { $most } 的整数，而不是“{ 
 lesson-misspelled = 没有名为“{ $found }”的{ $kind }。是否想写“{ $near }”？
 lesson-unknown = 没有名为“{ $found }”的{ $kind }。可以使用 { $known }。
 lesson-kind = { $kind ->
-    [head] 开头项
-    [tool] 可提供的操作
-    [block] 代码块
-   *[directive] 行首关键字
+    [head] 头部字段
+    [tool] 工具
+    [block] 命令块
+    [layer] 画面元素
+   *[directive] 关键字
 }
 lesson-empty-step = 此步骤没有文字。请写一段文字，或删去一行“---”。
 lesson-open-mark = 此处的“{ $mark }”在同一段中没有结束。
@@ -55,6 +60,7 @@ lesson-never = 60 s 或 200,000 个事件之内未满足此条件：{ $goal }。
 
 lesson-goal-from-the-start = 学生尚未做任何事，此目标就已达到。
 lesson-goal-missed = 此解法没有达到第 { $line } 行的目标：{ $goal }。
+lesson-goals-apart = 这个解法达成了每个目标，但它们从未同时成立。只需曾经成立的条件请写在 once(…) 中。
 lesson-solution-called-wrong = 第 { $line } 行的解法会得到这条答复。
 lesson-wrong-way-leads-there = 此做法标为错误，却达到了所有目标。
 lesson-reply-never-given = 没有“wrong”代码块会引出这条答复，因此无法知道它是否会出现。请添加一个。
@@ -74,13 +80,73 @@ learn-lesson = 课程
 learn-place = 第 { $step } 步，共 { $steps } 步
 learn-close = 关闭课程
 learn-close-mark = ✕
-learn-select = 在舞台上显示
 learn-question = 预测
-learn-watch = 你的预测：{ $said } · 现在看看会发生什么。
-learn-outcome = { $right ->
-    [yes] 正确：{ $did }
-   *[no] 你的预测：{ $said } · 正确答案：{ $did }
+learn-number = 第 { $number } 课，共 { $lessons } 课
+learn-challenge = 挑战
+learn-watch = 看看会发生什么……
+learn-verdict = { $right ->
+    [yes] 答对了。
+   *[no] 不太对。
 }
+learn-choice-state = { $right ->
+    [yes] 正确答案：
+   *[no] 错误答案：
+}
+learn-reveal = 揭晓
+learn-done = 完成。
+learn-learned = 你学到了
+learn-next-lesson = 下一课
+learn-keep = 继续探索
+learn-undo = 撤销
+learn-no-move = 已经无步可走，目标无法达成了。
+learn-tools = 你可以做的事
+learn-more-tools = 更多
+learn-no-target = 现在没有可以这样操作的对象。
+learn-tool = { $tool ->
+    [deliver] 投递
+    [drop] 丢弃
+    [hold] 扣留
+    [release] 放行
+    [duplicate] 复制
+    [fire] 超时
+    [crash] 崩溃
+    [restart] 重启
+    [propose] 追加写入
+    [ask-server] 发送写入给
+    [send] 重发
+    [send-heartbeat] 发送心跳
+    [cut-way] 切断链路
+    [mend-way] 恢复链路
+    [cut-off] 隔离
+    [pause-server] 暂停
+    [resume-server] 继续运行
+    [step-down] 退位
+    [snapshot] 生成快照
+    [wipe] 清空磁盘
+    [tear] 撕裂写入
+    [make-leader] 设为领导者
+   *[remove] 移除
+}
+learn-time = { $manual ->
+    [yes] 让时间流逝
+   *[no] 停止时间
+}
+learn-heartbeat = { $server }：心跳
+learn-message = { $kind }，任期 { $term }
+learn-moves = 步数：{ $moves } · 标准步数：{ $par }
+learn-result = 你的步数：{ $moves } · 标准步数：{ $par }
+learn-rating = { $rating ->
+    [under] 你打破了标准步数。
+    [par] 你达到了标准步数。
+   *[over] 解出来了。还可以用更少的步数。
+}
+learn-unsolved = 你还没有完成这个挑战。
+learn-what-counts = 怎样算一步？
+learn-move = 一步是指：一次超时、一个请求及其回复、一次写入、一次成员变更，或一次故障及其修复。留到以后再投递的消息算两步。
+learn-course = 学习 Raft
+learn-course-about = 在运行中的集群上学习的短课程。请按顺序学习；挑战和练习可以选做。
+learn-practice = 练习
+learn-answers = 答案
 learn-happens = 发生的事情
 learn-solution = 解法
 learn-undecided = 没有一个答案符合实际情况。
@@ -91,12 +157,11 @@ learn-goal-state = { $reached ->
 }
 learn-shown = 这是其中一种解法。点“重做”即可自己尝试。
 learn-looked = 你已经看过解法，之后的尝试不再计入最佳成绩。
-learn-distance = 从这里出发，{ $count } 步即可达成目标。
+learn-distance = 从这里出发，{ $count } 步可以达成目标。
 learn-distance-searching = 正在搜索从这里出发的路径…
 learn-distance-unknown = 搜索在其限度内没有找到从这里出发的路径。请撤销几步，或者重做。
 learn-distance-failed = 搜索无法进行。{ $why }
-learn-which-rule = 这是由 Figure 2 的哪条规则决定的？
-learn-tell = 告诉我
+learn-which-rule = 附加题：是图 2 的哪条规则决定的？
 learn-select-rule = 在 Figure 2 中显示这条规则
 learn-evidence = 在运行中查看
 learn-ways = 课程的步骤
@@ -105,15 +170,14 @@ learn-again = 重做
 learn-hint = 提示
 learn-show = 演示
 learn-next = { $label ->
-    [finish] 保留集群
     [question] 下一题
     [next] 下一步
    *[skip] 跳过
 }
 learn-list-unreadable = 无法读取列表：{ $why }
 learn-unreadable = 无法打开此课程：{ $why }
-learn-about = { $minutes } 分钟 · { $source }{ $state ->
-    [done] {" "}· 已完成 ✓
+learn-about = { $minutes } 分钟{ $state ->
+    [done] {" "}· 已完成
     [begun] {" "}· 已开始
    *[new] {""}
 }
@@ -121,10 +185,6 @@ learn-par = { $best ->
     [none] 标准步数 { $par }
    *[other] 标准步数 { $par } · 你的最佳成绩：{ $best }
 }
-learn-count = { $done ->
-    [yes] 用了 { $gestures } 步，标准步数为 { $par }。
-   *[no] 标准步数：{ $par }。目前：{ $gestures }。
-}一次超时、一次请求及其答复、一次写入、一次成员变更、一次故障及其修复各算一步。留到以后才送达的消息算两步。
 learn-par-open = 这个标准步数是已知最短的运行，你有可能做得更好。
 learn-foul = { $experiment ->
     [yes] 这次运行不算数：它切换了规则，或者即使打开所有规则也能达到目标。
@@ -133,18 +193,17 @@ learn-foul = { $experiment ->
 quiz-try-again = 不对，请换一个答案。点“重做”可以还原集群。
 quiz-event = 题目所问的事件
 learn-best = 你的最佳成绩是 { $best } 步。
-learn-otherwise = 你用的步数已经超过了所需。可以重做。
+learn-otherwise = 这比需要的更久了。你可以退回去，或者查看提示。
 quiz-give-up = 显示答案
 learn-no-experiment = 没有这个实验。
 learn-no-lesson = 没有这一课。“学习”标签页列出了所有课程。
 learn-group = { $group ->
-    [basics] 基础
+    [basics] 领导者与多数
     [log] 日志
     [safety] 安全性
     [clients] 客户端与读取
     [cluster] 运行集群
-    [study] 你知道多少？
-   *[challenges] 挑战
+   *[study] 你掌握了多少？
 }
 learn-kept = 你的进度只保存在此浏览器中，长时间不访问可能会被删除。
 learn-save = 保存为文件
@@ -158,19 +217,20 @@ learn-record-not-kept = 此浏览器未能保存你的进度。关闭标签页�
 
 lab-name = 实验室
 lab-about = 每个实验都会关闭 Raft 的一条或两条规则，只告诉你哪个性质受到威胁。请使它被违反，然后找出哪条规则本可以阻止你。
-lab-number = { $done ->
-    [yes] { $number } ✓
-   *[no] { $number }
+lab-next = 下一个实验
+lab-all = 全部实验（已完成 { $done } / { $count }）
+lab-experiment = { $rules ->
+    [one] 破坏 { $property }，第 { $number } 种方式
+   *[two] 关闭两条规则，破坏 { $property }，第 { $number } 种方式
 }
 lab-title = 打破它：{ $property }
-lab-pairs = 关闭两条规则：{ $property }
 lab-task = { $count ->
     [1] 此集群中关闭了 Raft 的一条规则。没有这条规则，{ $property }就可能被违反。
    *[other] 此集群中关闭了 Raft 的两条规则。没有这两条规则，{ $property }就可能被违反。
 }
 lab-how = { $manual ->
-    [yes] 时间已停止：请自己触发定时器、送达消息，或关闭“手动模式”。
-   *[no] 点“播放”后时间开始流逝。
+    [yes] 时间是静止的：请自己触发计时器、投递消息，或者让时间流逝。
+   *[no] 按“播放”让时间开始流逝。
 }
 lab-how-disks = 在“手动模式”下，每次磁盘写入都会立即完成。若要在写入期间操作，请关闭该模式，然后逐个事件前进。
 lab-goal-damage = { $damage ->
@@ -232,13 +292,13 @@ quiz-election = { $wins ->
     [yes] { $server } 赢得选举
    *[no] { $server } 联系到所有运行中的服务器，但仍然落选
 }
-quiz-next = { $leader } 刚刚当选，每被拒绝一次就把 nextIndex 减一。与 { $follower } 往返 { $trips } 次之后，它接下来发送什么？
+quiz-next = { $leader } 是领导者，它为 { $follower } 记录的 nextIndex 是 { $next }，每被拒绝一次就减一。{ $trips } 次往返之后，它向 { $follower } 发送什么？
 quiz-next-entries = { $count ->
     [0] 只有心跳
     [1] 条目 { $last }
    *[other] 条目 { $first }–{ $last }
 }
-quiz-next-why = 新领导者不知道跟随者有哪些条目。它把 nextIndex 设在自己日志的末尾之后，逐步回退直到日志匹配，并发送从 nextIndex 起的所有条目。（§5.3。）
+quiz-next-why = 领导者不断回退，直到日志匹配，然后发送从 nextIndex 开始的所有条目（§5.3）。
 quiz-exists = 假设 { $follower } 的日志中各条目的任期为 `{ $log }`，其余一切如你所见。Raft 能到达这个状态吗？
 quiz-exists-why = 跟随者可能缺少领导者的条目，也可能持有来自其他领导者的未提交条目。（§5.3，Figure 7。）
 quiz-exists-run = 从空集群到该状态
@@ -254,8 +314,8 @@ quiz-vote = { $candidate } 超时，并向 { $voter } 请求投票。{ $voter } 
 quiz-vote-term = 不会，它处于更晚的任期
 quiz-vote-taken = 不会，它在候选人的任期已经投过票
 quiz-vote-log = 不会，它的日志更新
-quiz-vote-why = 得到选票需要三个条件：投票者不在更新的任期中，在候选人的任期中没有投票给别的服务器，并且候选人的日志至少与投票者的一样新。舞台下方的一行说明了这次的经过。（Figure 2，RequestVote。）
-quiz-append = { $leader } 刚刚当选，向 { $follower } 发送第一条 AppendEntries，nextIndex 为 { $next }。{ $follower } 会怎么做？
+quiz-vote-why = 服务器会投票，除非它自己的任期更新、它在本任期已投给别的服务器，或者它自己的日志更新（图 2，RequestVote）。
+quiz-append = { $leader } 是领导者，它以 nextIndex { $next } 向 { $follower } 发送 AppendEntries。{ $follower } 会怎么做？
 quiz-append-yes = 接受
 quiz-append-no = 拒绝，因为它的日志不匹配
 quiz-append-term = 拒绝，因为它知道更大的任期

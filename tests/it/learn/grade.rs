@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 use wavetank::learn::grade::{Assignment, Grade, Outcome};
-use wavetank::learn::lesson::{Script, parse};
+use wavetank::learn::lesson::{Script, parse, parse_presented};
 use wavetank::learn::record::{Answer, Progress, Record, Seal, Work};
 use wavetank::timeline::{Recording, Run};
 
@@ -10,8 +10,8 @@ const VOTES: &str = include_str!("../../../static/lessons/en/votes.md");
 
 /// What a learner hands in who takes the first way that the lesson shows, and predicts what `choose` says.
 fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> Progress {
-    let lesson = parse(text).unwrap();
-    let mut progress = Progress { lesson: "votes".into(), ..Progress::default() };
+    let (lesson, presentation) = parse_presented(text).unwrap();
+    let mut progress = Progress { lesson: presentation.progress_name("votes"), ..Progress::default() };
     for (number, step) in lesson.steps.iter().enumerate() {
         let mut run = lesson.opening(number).unwrap();
         step.happen(&mut run).unwrap();

@@ -5,41 +5,25 @@ use std::path::PathBuf;
 use wavetank::check::goal::Lookout;
 use wavetank::explore::{Grain, arrive, fresh, search, way};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
-use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, parse, question, shorten};
+use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, judge_presented, parse, parse_presented, question, shorten};
 use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, Shorthand};
 use wavetank::timeline::{Run, Start};
 
 /// The course: its parts, and their lessons in order.
 const COURSE: &[(&str, &[&str])] = &[
-    ("basics", &["order", "majority", "votes", "split"]),
-    ("log", &["commit", "consistency", "repair"]),
-    ("safety", &["winners", "safe", "figure-8", "disk"]),
-    ("clients", &["once", "reads"]),
-    ("cluster", &["disruption", "snapshots", "membership", "transfer", "pipelining"]),
+    ("basics", &[TOUR, "order", "majority", "votes", "two-kings", "split", "deadlock", "three-kings"]),
+    ("log", &["commit", "consistency", "repair", "missing-and-extra", "honest-loss"]),
     (
-        "challenges",
-        &[
-            "two-kings",
-            "three-kings",
-            "deadlock",
-            "missing-and-extra",
-            "honest-loss",
-            "decree",
-            "late-justice",
-            "replaced",
-            "same-index",
-            "only-one",
-            "lost-write",
-            "stale-read",
-            "twice",
-            "sabotage",
-            "old-bug",
-            "figure-7",
-        ],
+        "safety",
+        &["winners", "only-one", "lost-write", "safe", "figure-8", "replaced", "late-justice", "same-index", "decree", "disk"],
     ),
+    ("clients", &["once", "twice", "reads", "stale-read"]),
+    ("cluster", &["disruption", "sabotage", "snapshots", "membership", "old-bug", "transfer", "pipelining", "figure-7"]),
     (STUDY, &["study-before", "study-after"]),
 ];
+/// It has one way through each step.
+const TOUR: &str = "tour";
 /// Questions only: the topics of the study of 2014, before the course and after it.
 const STUDY: &str = "study";
 const LANGUAGES: [&str; 2] = ["en", "zh"];
@@ -48,7 +32,7 @@ fn folder(language: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("static/lessons").join(language)
 }
 
-fn text(language: &str, name: &str) -> String {
+pub(super) fn text(language: &str, name: &str) -> String {
     fs::read_to_string(folder(language).join(format!("{name}.md"))).expect(name)
 }
 
@@ -66,7 +50,7 @@ fn bones(text: &str) -> Vec<&str> {
             bones.push(line);
         } else if inside
             || line == "---"
-            || ["minutes:", "source:", "par:", "tools:", "hint: search"]
+            || ["minutes:", "source:", "par:", "format:", "layout:", "extra:", "show:", "point:", "tools:", "hint: search"]
                 .iter()
                 .any(|word| line.starts_with(word))
         {
@@ -80,7 +64,7 @@ fn bones(text: &str) -> Vec<&str> {
     bones
 }
 
-fn names() -> impl Iterator<Item = &'static str> {
+pub(super) fn names() -> impl Iterator<Item = &'static str> {
     COURSE.iter().flat_map(|(_, lessons)| lessons.iter().copied())
 }
 
@@ -92,7 +76,8 @@ fn flaws(lesson: &Lesson) -> Vec<String> {
 #[test]
 fn every_lesson_can_be_solved_as_it_says() {
     for name in names() {
-        assert_eq!(flaws(&lesson("en", name)), [""; 0], "{name}");
+        let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
+        assert_eq!(judge_presented(&lesson, &presentation), [], "{name}");
     }
 }
 
@@ -100,6 +85,9 @@ fn every_lesson_can_be_solved_as_it_says() {
 fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
     let only_asks = |group: &str| group == STUDY;
     for name in COURSE.iter().filter(|(group, _)| !only_asks(group)).flat_map(|(_, names)| names.iter()) {
+        if *name == TOUR {
+            continue;
+        }
         let lesson = lesson("en", name);
         let count =
             |ways: fn(&wavetank::learn::lesson::Step) -> usize| lesson.steps.iter().map(ways).sum::<usize>();
@@ -165,6 +153,8 @@ fn a_translation_changes_the_words_and_nothing_else() {
     for language in LANGUAGES {
         for name in names() {
             assert_eq!(bones(&text(language, name)), bones(&text("en", name)), "{language}/{name}");
+            let version = |language| parse_presented(&text(language, name)).unwrap().1.version.expect(name);
+            assert_eq!(version(language), version("en"), "{language}/{name}");
         }
     }
 }
@@ -172,10 +162,9 @@ fn a_translation_changes_the_words_and_nothing_else() {
 #[test]
 fn every_challenge_has_the_par_that_a_search_finds() {
     let cheap = |name: &str| !["deadlock", "figure-7"].contains(&name);
-    for name in COURSE.iter().filter(|(group, _)| *group == "challenges").flat_map(|(_, names)| names.iter())
-    {
+    for name in names() {
         let lesson = lesson("en", name);
-        let par = lesson.par.expect(name);
+        let Some(par) = lesson.par else { continue };
         if !cheap(name) && std::env::var_os("WAVETANK_LONG").is_none() {
             continue;
         }

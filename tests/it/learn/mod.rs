@@ -1,10 +1,13 @@
 //! The console, lessons and examples.
 
 mod author;
+mod attempts;
 mod beliefs;
 mod broken_rules;
 mod console;
+mod course;
 mod figures;
+mod format_2;
 mod generated;
 mod grade;
 mod kill_matrix;

@@ -1,6 +1,6 @@
 //! `cargo xtask test --rest MINUTES`: what `--full` adds to the quick tier, as far as the time allows.
 //!
-//! The published page is always built, and always gets its tests of loading and of stored data. The other jobs take turns: the
+//! The published page is always built, and always gets its tests of loading, of stored data and of the course. The other jobs take turns: the
 //! commit decides which comes first, and none starts after the deadline. So new tests do not make this take longer.
 
 use super::tally::Tally;
@@ -10,8 +10,8 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 /// The page's test files that never wait for their turn.
-const ALWAYS: [&str; 5] =
-    ["late.test.mjs", "offline.test.mjs", "generic.test.mjs", "released.test.mjs", "sizes.test.mjs"];
+const ALWAYS: [&str; 6] =
+    ["course.test.mjs", "late.test.mjs", "offline.test.mjs", "generic.test.mjs", "released.test.mjs", "sizes.test.mjs"];
 
 /// The native tests that have more seeds in `--full`, in parts of a few minutes.
 const SEEDED: [&str; 11] = [

@@ -13,6 +13,8 @@ use std::rc::Rc;
 #[derive(Default)]
 pub struct Latest {
     generation: u64,
+    /// In a lesson, the first event after its set-up.
+    since: Option<u64>,
     /// The first event that was not looked at yet.
     next: u64,
     /// The last event that mattered.
@@ -22,11 +24,21 @@ pub struct Latest {
 }
 
 impl Latest {
+    /// Says nothing of the events before this one, nor of any action.
+    pub fn begin_at(&mut self, since: Option<u64>) {
+        if self.since != since {
+            *self = Latest { since, generation: u64::MAX, ..Latest::default() };
+        }
+    }
+
     /// What matters most now: a violation, a situation, or else the last event that mattered.
     pub fn look(&mut self, tank: &Tank) -> Option<Rc<Status>> {
         let news = self.news(tank);
         let violated = tank.unheeded().first().map(Status::of_violation);
         self.shown = tank.with(|run| {
+            if self.since.is_some_and(|since| run.world().events() <= since) {
+                return None;
+            }
             let standing = violated.or_else(|| Some(Status::of_situation(run, situation(run.world())?)));
             let mut status = standing.map(Rc::new).or(news)?;
             if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
@@ -42,9 +54,10 @@ impl Latest {
         tank.with(|run| {
             let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
             if self.generation != tank.generation() || happened < self.next {
-                *self = Latest { generation: tank.generation(), ..Latest::default() };
+                *self = Latest { generation: tank.generation(), since: self.since, ..Latest::default() };
             }
-            match headline(run, EventId(self.next)) {
+            match headline(run, EventId(self.next.max(self.since.unwrap_or(0)))) {
+                Headline::Found(said) if said.acted && self.since.is_some() => self.news = None,
                 Headline::Found(said) => self.news = Some(Rc::new(Status::of_event(run, &said))),
                 Headline::NoNews => {}
                 // The old sentence may no longer be true.

@@ -1,23 +1,15 @@
-//! Plays the open lesson. It outlives the panels, and goes on while others are in sight.
+//! Opens a lesson and moves through its steps. The open lesson outlives the components that show it.
 
-use super::open::Open;
-use super::progress::{self, Answer, Work};
-use super::source::{self, Clip, Handover, Outcome, Played};
-use super::{distance, load};
-use crate::i18n::{Said, say};
-use crate::learn::lesson::{Evidence, Flaw, all_of};
-use crate::raft::Rules;
-use crate::ui::acts::{Offer, offer};
-use crate::ui::browser::language::Language;
+use super::open::{Open, Prediction};
+use super::source::{self, Handover};
+use super::{distance, history, load, progress, replay, tracking};
+use crate::i18n::say;
+use crate::learn::lesson::{Flaw, Task, all_of};
+use crate::ui::acts::offer;
 use crate::ui::tank::{Earlier, Tank, Tone};
 use std::cell::RefCell;
-use std::sync::Arc;
+use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-
-/// The most steps of the run that are examined in one frame.
-const STEPS_MAX: u64 = 4000;
-/// The longest time that showing a predicted event takes, in real seconds.
-const SHOWN_S: f64 = 8.0;
 
 thread_local! {
     static OPEN: RefCell<Option<Open>> = const { RefCell::new(None) };
@@ -39,60 +31,55 @@ pub fn open() -> Option<Open> {
 }
 
 /// Changes what is open, and has it shown.
-fn change<T>(tank: &Tank, change: impl FnOnce(&mut Open) -> T) -> Option<T> {
-    let (result, progress) = OPEN.with_borrow_mut(|open| {
+pub fn change(tank: &Tank, change: impl FnOnce(&mut Open)) {
+    let changed = OPEN.with_borrow_mut(|open| {
         let open = open.as_mut()?;
         let before = open.progress.clone();
-        let result = change(open);
+        change(open);
         open.progress.done |= open.is_complete();
-        Some((result, (open.progress != before).then(|| (before, open.progress.clone()))))
-    })?;
-    if let Some((before, after)) = progress {
+        (open.progress != before && !open.is_quiz()).then(|| (before, open.progress.clone()))
+    });
+    if let Some((before, after)) = changed {
         progress::keep(&before, &after);
     }
     tank.touch();
-    Some(result)
 }
 
-/// Opens the lesson that was open before the page was reloaded, or before it changed its language, with the run as it is.
-pub fn resume(tank: &Tank) {
-    let open = open();
-    if open.as_ref().is_some_and(|open| open.language == Language::spoken().code) {
-        return;
-    }
-    if let Some(open) = open.filter(Open::is_quiz) {
-        return begin(tank, &open.progress.lesson);
-    }
-    if let Some(name) = progress::look(|record| record.open.clone()) {
-        fetch_lesson(tank, name, |tank| {
-            let Some(open) = self::open() else { return };
-            // The gestures of a challenge count from its beginning, also across a reload.
-            let counted = open.is_challenge() && !open.progress.looked;
-            let begun = counted.then(|| source::beginning(&open).ok()).flatten();
-            settle(tank, begun.map_or_else(|| source::handover(tank, open.step()), |(_, handover)| handover));
-        });
-    }
+/// Opens a lesson at a step, by its number from 1, with the run as it is: after a reload, or in another language.
+pub fn resume(tank: &Tank, name: &str, step: usize) {
+    fetch_lesson(tank, name, move |tank| {
+        change(tank, |open| open.enter(step.saturating_sub(1)));
+        let Some(open) = open() else { return };
+        let goes_on = !open.shown().plays && open.task().is_some_and(|task| task.begins(&tank.recording()));
+        if !goes_on || open.step().goals.is_empty() {
+            return go(tank, open.progress.step);
+        }
+        // The goals come after the prediction.
+        let stored = open.progress.answers.iter().find(|(at, _)| *at == open.progress.step);
+        let answer = stored.map(|(_, answer)| Prediction { chosen: Some(answer.chosen), right: answer.right });
+        change(tank, |open| open.visit.answer = answer);
+        // The moves of a challenge count from its beginning.
+        let counted = open.is_challenge() && !open.progress.looked;
+        let begun = counted.then(|| source::beginning(&open).ok()).flatten();
+        settle(tank, begun.map_or_else(|| source::handover(tank, &open), |(_, handover)| handover));
+    });
 }
 
 /// Opens a lesson where it was left.
 pub fn begin(tank: &Tank, name: &str) {
-    fetch_lesson(tank, name.to_owned(), |tank| {
+    fetch_lesson(tank, name, |tank| {
         let Some(open) = open() else { return };
-        let over = open.progress.step + 1 >= open.lesson.steps.len();
-        go(tank, if over { 0 } else { open.progress.step });
+        go(tank, if open.is_last() { 0 } else { open.progress.step });
     });
 }
 
 /// Opens a lesson at a step, by its number from 1: what an address can ask for.
 pub fn open_at(tank: &Tank, name: &str, step: usize) {
-    fetch_lesson(tank, name.to_owned(), move |tank| {
-        let steps = open().map_or(1, |open| open.lesson.steps.len());
-        go(tank, step.clamp(1, steps) - 1);
-    });
+    fetch_lesson(tank, name, move |tank| go(tank, step.saturating_sub(1)));
 }
 
-fn fetch_lesson(tank: &Tank, name: String, then: impl FnOnce(&Tank) + 'static) {
-    let tank = tank.clone();
+fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
+    let (tank, name) = (tank.clone(), name.to_owned());
     ASKED.set(name.clone());
     spawn_local(async move {
         let found = load::find(&name).await;
@@ -104,10 +91,10 @@ fn fetch_lesson(tank: &Tank, name: String, then: impl FnOnce(&Tank) + 'static) {
                 if open().is_none() {
                     BEFORE.set(Some(tank.here()));
                 }
-                let goes_on = !load::is_endless(&name);
-                let progress = if goes_on { progress::of(&name) } else { progress::new(&name) };
+                // Only the lessons of the course keep their name when their text changes.
+                let stored = if found.place.is_some() { found.presentation.progress_name(&name) } else { name };
+                let progress = if load::is_endless(&stored) { progress::new(&stored) } else { progress::of(&stored) };
                 OPEN.set(Some(Open::new(found, progress)));
-                progress::change(|record| record.open = Some(name).filter(|_| goes_on));
                 then(&tank);
                 if let Some(trouble) = progress::trouble() {
                     tank.notify(Tone::Trouble, trouble);
@@ -120,46 +107,69 @@ fn fetch_lesson(tank: &Tank, name: String, then: impl FnOnce(&Tank) + 'static) {
 
 /// Closes the lesson. At its end the cluster is the learner's; who leaves earlier goes back to the run before.
 pub fn close(tank: &Tank) {
-    let over = open().is_none_or(|open| open.progress.step + 1 >= open.lesson.steps.len());
+    let over = open().is_none_or(|open| open.is_last());
+    ASKED.take();
     OPEN.set(None);
-    if let Some(before) = BEFORE.take().filter(|_| !over) {
-        tank.return_to(before);
-    }
-    progress::change(|record| record.open = None);
     offer(None);
+    history::leave();
+    match BEFORE.take().filter(|_| !over) {
+        Some(before) => tank.return_to(before),
+        None => tank.end_playback(),
+    }
     tank.touch();
 }
 
 /// Goes on to the next step: with the learner's own run, if it is where the lesson wants it.
 pub fn next(tank: &Tank) {
-    let Some(open) = open() else { return };
-    let next = open.progress.step + 1;
-    if open.is_quiz() {
-        return begin(tank, &open.progress.lesson);
+    let Some(before) = open() else { return };
+    if before.is_quiz() {
+        return begin(tank, before.name());
     }
-    let Some(step) = open.lesson.steps.get(next) else { return close(tank) };
-    change(tank, |open| open.enter(next));
-    let is_fair = || {
-        let task = self::open().and_then(|open| open.task());
-        task.is_some_and(|task| step.goals.is_empty() || task.foul(&tank.recording()).is_none())
+    if before.is_last() {
+        return close(tank);
+    }
+    let is_own = before.asks().is_none() && before.is_solved() && !before.visit.shown;
+    let is_own = is_own && !source::is_happening(tank) && tracking::is_watched(tank);
+    enter(tank, before.progress.step + 1);
+    let Some(open) = open() else { return };
+    let is_fair = |task: Rc<Task>| {
+        open.step().goals.is_empty() || task.foul(&tank.recording()).is_none()
     };
-    let own = open.is_done()
-        && !open.shown
-        && is_fair()
-        && open.watch.is_some_and(|watch| source::is_watched(tank, &watch));
+    // A learner who did just what the lesson shows gets the moment for which its text was written.
+    let goes_on = is_own && !source::is_as_shown(tank, &open) && open.task().is_some_and(is_fair);
     // An experiment ends with the run in which the property was violated, whoever did that.
-    if (own || open.experiment.is_some()) && step.opening.is_none() {
+    if (goes_on || open.experiment.is_some()) && open.step().opening.is_none() && !open.shown().plays {
         tank.end_playback();
-        settle(tank, source::handover(tank, step));
+        tank.pause();
+        settle(tank, source::handover(tank, &open));
     } else {
         again(tank);
+    }
+    if open.lesson.par.is_some() && is_own {
+        change(tank, |open| open.visit.status.gestures = before.visit.status.gestures);
+    }
+}
+
+/// Goes back one step.
+pub fn back(tank: &Tank) {
+    if let Some(before) = open_step().and_then(|step| step.checked_sub(1)) {
+        go(tank, before);
     }
 }
 
 /// Goes to a step, with the run that belongs to it.
 pub fn go(tank: &Tank, step: usize) {
-    change(tank, |open| open.enter(step));
+    enter(tank, step);
     again(tank);
+}
+
+fn enter(tank: &Tank, step: usize) {
+    change(tank, |open| open.enter(step));
+    // The address comes first, since a new run marks the entry of the history in which it begins.
+    open().iter().for_each(history::follow);
+    tank.use_automatic_speed();
+    tank.dismiss_shown();
+    tank.select(None);
 }
 
 /// Begins the step again. In a challenge this is a new attempt, which has to reach every goal again.
@@ -175,199 +185,33 @@ pub fn again(tank: &Tank) {
                 tank.notify(Tone::Trouble, error.to_string());
             }
             settle(tank, handover);
+            if open.shown().plays {
+                replay::play_step(tank, &open);
+            }
         }
         Err(flaw) => broken(tank, &flaw),
     }
 }
 
-/// From here on it is the learner who acts.
-fn settle(tank: &Tank, Handover { watch, actions, events }: Handover) {
-    change(tank, |open| {
-        offer(open.step().tools.clone().map(|acts| Offer { acts, task: open.task() }));
-        open.watch = Some(watch);
-        (open.shown, open.wrong, open.before) = (false, None, actions);
-        (open.acts, open.gestures, open.seen) = (0, 0, 0);
-        (open.from, open.foul) = (events, false);
-    });
+/// From here on it is the learner who acts. What the set-up did is not told, not even a violation.
+fn settle(tank: &Tank, handover: Handover) {
+    tank.heed();
+    change(tank, |open| open.visit.since = handover.attempt.first_event());
+    tracking::begin(tank, handover);
 }
 
-fn broken(tank: &Tank, flaw: &Flaw) {
+pub fn broken(tank: &Tank, flaw: &Flaw) {
     tank.notify(Tone::Trouble, say!("learn-unreadable", why = flaw.to_string()));
-}
-
-/// Takes an answer, and plays the predicted event. A generated question stays open after a wrong answer; repeating that answer
-/// gives up.
-pub fn answer(tank: &Tank, chosen: usize) {
-    let Some(open) = open() else { return };
-    let Some(question) = open.asks() else { return };
-    let Outcome { right, clip, handover } = match source::outcome(tank, &open, question) {
-        Ok(outcome) => outcome,
-        Err(flaw) => return broken(tank, &flaw),
-    };
-    let Some(right) = right else {
-        return tank.notify(Tone::Trouble, say!("learn-undecided"));
-    };
-    if open.is_quiz() && open.missed.is_empty() {
-        progress::change(|record| record.count(chosen == right));
-    }
-    if open.is_quiz() && chosen != right && !open.missed.contains(&chosen) {
-        change(tank, |open| open.missed.push(chosen));
-        return;
-    }
-    if question.then.is_some() {
-        show(tank, clip, &say!("learn-happens"));
-    }
-    change(tank, |open| open.progress.answers.push((open.progress.step, Answer { chosen, right })));
-    settle(tank, handover);
-}
-
-/// Reveals the answer of a generated question.
-pub fn give_up(tank: &Tank) {
-    if let Some(last) = open().and_then(|open| open.missed.last().copied()) {
-        answer(tank, last);
-    }
-}
-
-/// Shows the run that confirms or refutes the answer.
-pub fn prove(tank: &Tank) {
-    let Some(Evidence { title, run, from }) = open().and_then(|open| open.evidence().cloned()) else {
-        return;
-    };
-    if let Err(error) = tank.present_from(run, title.to_string(), from) {
-        tank.notify(Tone::Trouble, error.to_string());
-    }
-}
-
-/// Takes an order of events for the first time.
-pub fn sorted(tank: &Tank, right: bool) {
-    progress::change(|record| record.count(right));
-    tank.touch();
-}
-
-/// Shows the run that an order of events has come to.
-pub fn watch(tank: &Tank, played: &Played) {
-    let Some(open) = open() else { return };
-    match source::replay(&open, played) {
-        Ok(clip) => show(tank, clip, &say!("learn-happens")),
-        Err(flaw) => broken(tank, &flaw),
-    }
-}
-
-/// Shows the first solution, from the beginning of the step.
-pub fn demonstrate(tank: &Tank) {
-    let Some(open) = open() else { return };
-    if let Some(experiment) = &open.experiment {
-        let title = say!("learn-solution").to_string();
-        return match tank.present_by_actions(experiment.recording.clone(), title) {
-            Ok(()) => note_shown(tank),
-            Err(error) => tank.notify(Tone::Trouble, error.to_string()),
-        };
-    }
-    let Some(solution) = open.step().solutions.first() else { return };
-    match source::solution(&open, solution) {
-        Ok(clip) => {
-            show(tank, clip, &say!("learn-solution"));
-            note_shown(tank);
-        }
-        Err(flaw) => broken(tank, &flaw),
-    }
-}
-
-fn note_shown(tank: &Tank) {
-    change(tank, |open| {
-        open.shown = true;
-        open.progress.looked |= open.is_challenge();
-    });
-}
-
-/// Plays a clip on the stage.
-fn show(tank: &Tank, Clip { recording, from, lasts_us }: Clip, title: &Said) {
-    match tank.present_from(recording, title.to_string(), from) {
-        Ok(()) => {
-            tank.set_playback_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
-            tank.play();
-        }
-        Err(error) => tank.notify(Tone::Trouble, error.to_string()),
-    }
-}
-
-/// Does the learner's run again with the rule on that was off, up to the first step that it refuses.
-pub fn repair(tank: &Tank) {
-    let Some(experiment) = open().and_then(|open| open.experiment) else { return };
-    if let Err(error) = tank.repair_and_replay(Rules::without(&experiment.rules)) {
-        tank.notify(Tone::Trouble, error.to_string());
-    }
 }
 
 /// One more hint.
 pub fn hint(tank: &Tank) {
     let Some(open) = open() else { return };
     let step = open.step();
-    if open.hints < step.hints.len() {
-        change(tank, |open| open.hints += 1);
+    if open.visit.hints < step.hints.len() {
+        change(tank, |open| open.visit.hints += 1);
     } else {
-        let left = (0..step.goals.len()).filter(|goal| !open.is_reached(*goal));
+        let left = (0..step.goals.len()).filter(|goal| !open.is_ticked(*goal));
         distance::measure(tank, all_of(left.map(|goal| &step.goals[goal].goal)));
-    }
-}
-
-/// Looks at what has happened since.
-pub fn follow(tank: &Tank) {
-    let Some(mut watch) = OPEN.with_borrow_mut(|open| {
-        let open = open.as_mut().filter(|open| !open.shown && !open.foul && open.asks().is_none())?;
-        open.watch.take()
-    }) else {
-        return;
-    };
-    let (caught_up, acts) = source::follow(tank, &mut watch, STEPS_MAX);
-    let news = OPEN.with_borrow(|open| {
-        let open = open.as_ref()?;
-        let goals = open.step().goals.len();
-        let (reached, wrong) = watch.reached().split_at(goals.min(watch.reached().len()));
-        let new: Vec<usize> =
-            (0..reached.len()).filter(|goal| reached[*goal] && !open.is_reached(*goal)).collect();
-        let wrong = wrong.iter().position(|wrong| *wrong);
-        let (acts, gestures) = (acts.saturating_sub(open.before), watch.gestures());
-        let is_known = new.is_empty() && (wrong, acts, gestures) == (open.wrong, open.acts, open.seen);
-        (!is_known).then_some((new, wrong, acts, gestures))
-    });
-    OPEN.with_borrow_mut(|open| {
-        if let Some(open) = open {
-            open.watch = Some(watch);
-        }
-    });
-    if let Some((new, wrong, acts, gestures)) = news {
-        change(tank, |open| {
-            let step = open.progress.step;
-            let was_done = open.is_done();
-            if !new.is_empty()
-                && let Some(task) = open.task()
-            {
-                let run = tank.recording();
-                open.foul = task.foul(&run).is_some() || task.misses_the_point(&run);
-            }
-            if open.foul {
-                return;
-            }
-            open.progress.reached.extend(new.iter().map(|goal| (step, *goal)));
-            if !new.is_empty() && open.experiment.is_none() && !open.is_quiz() {
-                // Grading replays this run.
-                let work = Work { step, goals: new, from: open.from, run: Arc::new(tank.recording()) };
-                open.progress.works.push(work);
-            }
-            (open.wrong, open.acts, open.seen) = (wrong, acts, gestures);
-            if was_done {
-                // What is done after that costs nothing.
-                return;
-            }
-            open.gestures = gestures;
-            if open.is_challenge() && open.is_done() && !open.progress.looked {
-                let score = open.task().and_then(|task| source::score(tank, &task));
-                open.progress.best = open.progress.best.into_iter().chain(score).min();
-            }
-        });
-    } else if !caught_up {
-        // The rest in the next frame.
-        tank.touch_calmly();
     }
 }

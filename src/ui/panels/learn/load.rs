@@ -1,9 +1,10 @@
 //! Loads a lesson by its name: a file beside the page, the user's own lesson, an experiment, or a generated question.
 
+use super::course::{self, Place};
 use super::{pairs, progress, texts};
 use crate::i18n::say;
 use crate::learn::lesson::{
-    Evidence, Flaw, Lesson, Par, Quiz, Sorting, experiment, parse, question, sorting,
+    Evidence, Flaw, Lesson, Par, Presentation, Quiz, Sorting, experiment, parse_presented, question, sorting,
 };
 use crate::learn::own::OWN;
 use crate::raft::Rule;
@@ -22,6 +23,9 @@ pub const PAIR: &str = "pair:";
 pub const QUIZ: &str = "quiz";
 /// See above.
 pub const SORT: &str = "sort";
+
+/// How many kinds of questions a level mixes.
+const QUIZ_KINDS: u64 = 3;
 
 /// What an experiment of the laboratory has beside its lesson.
 pub struct Experiment {
@@ -44,6 +48,9 @@ pub fn is_endless(name: &str) -> bool {
 /// What was found under a name.
 pub struct Found {
     pub lesson: Lesson,
+    pub presentation: Presentation,
+    /// Where it stands, if it comes with the page.
+    pub place: Option<Place>,
     pub experiment: Option<Experiment>,
     pub sorting: Option<Sorting>,
     pub evidence: Vec<Option<Evidence>>,
@@ -51,7 +58,8 @@ pub struct Found {
 
 impl From<Lesson> for Found {
     fn from(lesson: Lesson) -> Found {
-        Found { lesson, experiment: None, sorting: None, evidence: Vec::new() }
+        let presentation = Presentation::plain(&lesson);
+        Found { lesson, presentation, place: None, experiment: None, sorting: None, evidence: Vec::new() }
     }
 }
 
@@ -63,7 +71,9 @@ fn drawn<T>(question: Option<T>) -> Result<T, String> {
 /// The lesson of that name, the experiment, or a new question.
 pub async fn find(name: &str) -> Result<Found, String> {
     if name == QUIZ {
-        let quiz = question(fresh_seed().0, progress::look(|record| record.level));
+        // The seed's remainder chooses the kind, so the kinds take turns.
+        let (asked, level) = progress::look(|record| (record.asked, record.level));
+        let quiz = question(fresh_seed().0 * QUIZ_KINDS + u64::from(asked), level);
         let Quiz { lesson, evidence } = drawn(quiz)?;
         return Ok(Found { evidence, ..lesson.into() });
     }
@@ -86,16 +96,20 @@ pub async fn find(name: &str) -> Result<Found, String> {
     let Some(recorded) = name.strip_prefix(LAB) else {
         let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
         let read = |text: String| {
-            parse(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)).to_string())
+            let read = parse_presented(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)));
+            read.map(|(lesson, presentation)| Found { presentation, ..lesson.into() }).map_err(String::from)
         };
         if name.starts_with(OWN) {
             let text = texts::text_of(name).ok_or_else(|| say!("own-gone").to_string())?;
-            return Ok(read(text)?.into());
+            return read(text);
         }
         if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             return Err(say!("learn-no-lesson").into());
         }
-        return Ok(read(file(&format!("{name}.md")).await?)?.into());
+        let found = read(file(&format!("{name}.md")).await?)?;
+        // Without the index, the lesson only lacks its number.
+        let rows = course::rows().await.unwrap_or_default();
+        return Ok(Found { place: Some(course::place(&rows, name)), ..found });
     };
     let rows = rules_panel::rows().await?;
     let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));

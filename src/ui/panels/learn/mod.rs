@@ -1,16 +1,24 @@
-//! Lessons: the list of them behind its tab, and the open one in the rail. Each is a file beside the page
-//! (`crate::learn::lesson`), fetched when it is opened.
+//! Lessons: the map of the course, and the card of the open one. Each is a file beside the page (`crate::learn::lesson`), fetched
+//! when it is opened.
 
+mod course;
 mod desk;
 mod distance;
+mod goals;
+mod history;
+mod laboratory;
 mod list;
 mod load;
 mod open;
 mod own;
 mod pairs;
+mod paper;
+mod player;
+mod prediction;
 mod progress;
 mod prose;
 mod reason;
+mod replay;
 mod sheet;
 mod shelf;
 mod sorter;
@@ -18,17 +26,17 @@ mod source;
 mod studio;
 mod study;
 mod texts;
+mod toolbox;
+mod tracking;
 
+pub use course::continue_course;
 pub use desk::{close, open_step};
-pub use list::{Lessons, continue_course};
+pub use history::link;
+pub use list::Lessons;
 pub use own::{Flaws, has_flaws, take_file};
+pub use paper::Paper;
+pub use player::{Player, Scenery, scenery, turn};
 pub use progress::has_begun;
-pub use sheet::{Sheet, shows_prediction};
+pub use replay::shows_prediction;
+pub use sheet::Sheet;
 pub use studio::{Studio, is_recording};
-
-use crate::ui::tank::Tank;
-
-/// Opens the lesson that an address names, at a step: one of the page's own, or the one that stands in the address.
-pub fn open(tank: &Tank, name: &str, step: usize) {
-    if name == own::SHARED { own::take_link(tank, step) } else { desk::open_at(tank, name, step) }
-}

@@ -1,8 +1,11 @@
 //! The state of an open lesson: its step, and what the learner has done there.
 
+use super::course::Place;
 use super::load::{Experiment, Found, is_endless};
-use super::progress::{Answer, Progress};
-use crate::learn::lesson::{Evidence, Lesson, Question, Sorting, Step, Task, Watch};
+use super::progress::Progress;
+use crate::learn::lesson::{
+    Evidence, Lesson, Presentation, Question, Sorting, Step, StepPresentation, Stuck, Task, unversioned,
+};
 use crate::ui::browser::language::Language;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -10,8 +13,10 @@ use std::rc::Rc;
 /// What is open.
 #[derive(Clone)]
 pub struct Open {
-    /// The lesson.
     pub lesson: Rc<Lesson>,
+    pub presentation: Rc<Presentation>,
+    /// Where it stands in the course, if it belongs to it.
+    pub place: Option<Place>,
     /// The language that it is written in.
     pub language: &'static str,
     /// Whether it is an experiment.
@@ -20,75 +25,89 @@ pub struct Open {
     pub sorting: Option<Rc<Sorting>>,
     /// Of a generated question: for each answer, the run that confirms or refutes it.
     evidence: Rc<[Option<Evidence>]>,
-    /// How far it is.
+    /// What is stored of it.
     pub progress: Progress,
-    /// Of a generated question: the wrong answers that were tried, in order.
-    pub missed: Vec<usize>,
-    /// Whether a goal was reached with a rule or a tool that the step does not allow, or in a way that the missing rule would not prevent.
-    pub foul: bool,
-    /// How many hints are shown.
-    pub hints: usize,
-    /// Whether the solution is being shown: what is reached meanwhile is not the learner's.
-    pub shown: bool,
-    /// Which of the foreseen wrong ways was taken.
-    pub wrong: Option<usize>,
-    /// How much the learner has done in this step.
-    pub acts: usize,
-    /// The same in gestures, as pars are counted.
-    pub gestures: u32,
-    /// How many gestures were counted, those after the goals included.
-    pub seen: u32,
-    /// How many actions there were at the beginning of the step.
-    pub before: usize,
-    /// How many events there were then.
-    pub from: u64,
-    /// Checks the run for the step's goals and wrong ways.
-    pub watch: Option<Watch>,
+    pub visit: Visit,
     /// The step's task, built on first use because that replays all its solutions.
     task: Rc<OnceCell<Option<Rc<Task>>>>,
 }
 
+/// What has happened since the step was opened. A question is asked anew each time, and only its first answer is stored.
+#[derive(Clone, Default, PartialEq)]
+pub struct Visit {
+    pub answer: Option<Prediction>,
+    /// Of a generated question: the wrong answers that were tried, in order.
+    pub missed: Vec<usize>,
+    /// How many hints are shown.
+    pub hints: usize,
+    /// Whether the solution is being shown: what is reached meanwhile is not the learner's.
+    pub shown: bool,
+    /// How many events the run had when the step opened. The caption tells only what follows.
+    pub since: u64,
+    pub status: Status,
+}
+
+/// A question that is over.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Prediction {
+    /// `None` if a presenter has revealed the answer.
+    pub chosen: Option<usize>,
+    pub right: usize,
+}
+
+/// How the attempt at the goals stands.
+#[derive(Clone, Default, PartialEq)]
+pub struct Status {
+    /// Which goals hold now.
+    pub holds: Vec<bool>,
+    /// Whether those that are not kept have held at once.
+    pub is_met: bool,
+    /// Whether they were reached with a rule or a tool that the step does not allow, or in a way that the missing rule would not prevent.
+    pub foul: bool,
+    pub stuck: Option<Stuck>,
+    /// Whether anything has happened.
+    pub is_begun: bool,
+    pub can_undo: bool,
+    /// What it has cost so far, or up to its success, as pars are counted.
+    pub gestures: u32,
+}
+
 impl PartialEq for Open {
     fn eq(&self, other: &Open) -> bool {
-        let seen = |open: &Open| {
-            (open.progress.clone(), open.hints, open.shown, open.wrong, open.acts, open.gestures)
-        };
-        Rc::ptr_eq(&self.lesson, &other.lesson)
-            && seen(self) == seen(other)
-            && (&self.missed, self.foul) == (&other.missed, other.foul)
+        Rc::ptr_eq(&self.lesson, &other.lesson) && self.progress == other.progress && self.visit == other.visit
     }
 }
 
 impl Open {
     /// A lesson that has just been loaded.
     #[must_use]
-    pub fn new(Found { lesson, experiment, sorting, evidence }: Found, progress: Progress) -> Open {
+    pub fn new(found: Found, mut progress: Progress) -> Open {
+        let Found { lesson, presentation, place, experiment, sorting, evidence } = found;
+        progress.step = progress.step.min(lesson.steps.len() - 1);
         Open {
             lesson: Rc::new(lesson),
+            presentation: Rc::new(presentation),
+            place,
             language: Language::spoken().code,
             experiment: experiment.map(Rc::new),
             sorting: sorting.map(Rc::new),
             evidence: evidence.into(),
             progress,
-            missed: Vec::new(),
-            foul: false,
-            hints: 0,
-            shown: false,
-            wrong: None,
-            acts: 0,
-            gestures: 0,
-            seen: 0,
-            before: 0,
-            from: 0,
-            watch: None,
+            visit: Visit::default(),
             task: Rc::default(),
         }
     }
 
-    /// Moves to a step, by its number from 0.
+    /// The name by which it is opened.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        unversioned(&self.progress.lesson)
+    }
+
+    /// Moves to a step, by its number from 0, or to the last one.
     pub fn enter(&mut self, step: usize) {
-        self.progress.step = step;
-        self.hints = 0;
+        self.progress.step = step.min(self.lesson.steps.len() - 1);
+        self.visit = Visit::default();
         self.task = Rc::default();
     }
 
@@ -101,28 +120,49 @@ impl Open {
     /// The step that is open.
     #[must_use]
     pub fn step(&self) -> &Step {
-        &self.lesson.steps[self.progress.step.min(self.lesson.steps.len() - 1)]
+        &self.lesson.steps[self.progress.step]
     }
 
-    /// What was predicted in it.
+    /// How that step is shown.
     #[must_use]
-    pub fn answer(&self) -> Option<Answer> {
-        let own = |(step, _): &&(usize, Answer)| *step == self.progress.step;
-        self.progress.answers.iter().find(own).map(|(_, answer)| *answer)
+    pub fn shown(&self) -> &StepPresentation {
+        &self.presentation.steps[self.progress.step]
     }
 
-    /// Whether a goal of it was reached.
+    #[must_use]
+    pub fn is_last(&self) -> bool {
+        self.progress.step + 1 == self.lesson.steps.len()
+    }
+
+    /// Whether a goal was reached in any attempt.
     #[must_use]
     pub fn is_reached(&self, goal: usize) -> bool {
         self.progress.reached.contains(&(self.progress.step, goal))
     }
 
-    /// Whether everything that it asks for is done.
+    /// Whether a goal has its tick.
+    #[must_use]
+    pub fn is_ticked(&self, goal: usize) -> bool {
+        if self.shown().kept[goal] { self.is_reached(goal) } else { self.visit.status.holds.get(goal) == Some(&true) }
+    }
+
+    /// Whether this attempt has reached the step's goals.
+    #[must_use]
+    pub fn is_solved(&self) -> bool {
+        let is_met = |(goal, kept): (usize, &bool)| if *kept { self.is_reached(goal) } else { self.visit.status.is_met };
+        self.shown().kept.iter().enumerate().all(is_met)
+    }
+
+    /// Whether everything that the step asks for is done, now or earlier.
     #[must_use]
     pub fn is_done(&self) -> bool {
-        let step = self.step();
-        (step.question.is_none() || self.answer().is_some())
-            && (0..step.goals.len()).all(|goal| self.is_reached(goal))
+        self.asks().is_none() && (0..self.step().goals.len()).all(|goal| self.is_reached(goal))
+    }
+
+    /// Whether the learner may act. In format 2 that ends with success, so that the next step begins there.
+    #[must_use]
+    pub fn is_learners_turn(&self) -> bool {
+        self.presentation.version.is_none() || self.asks().is_none() && !self.is_solved() && !self.visit.shown
     }
 
     /// Whether the lesson is complete. Skipping its goals does not complete it.
@@ -131,7 +171,7 @@ impl Open {
         let (steps, progress) = (&self.lesson.steps, &self.progress);
         let solved =
             |at: usize| (0..steps[at].goals.len()).all(|goal| progress.reached.contains(&(at, goal)));
-        (self.is_challenge() || progress.step + 1 == steps.len()) && (0..steps.len()).all(solved)
+        (self.is_challenge() || self.is_last()) && (0..steps.len()).all(solved)
     }
 
     /// Whether the step has goals with a par.
@@ -145,14 +185,14 @@ impl Open {
     pub fn has_hint(&self) -> bool {
         let searchable =
             self.step().searchable || self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
-        self.hints < self.step().hints.len() || searchable && !self.is_done() && !self.shown
+        self.visit.hints < self.step().hints.len() || searchable && !self.visit.shown
     }
 
     /// The run that confirms or refutes the learner's answer.
     #[must_use]
     pub fn evidence(&self) -> Option<&Evidence> {
-        let last = self.answer().map(|answer| answer.chosen).or(self.missed.last().copied());
-        self.evidence.get(last?)?.as_ref()
+        let answered = self.visit.answer.map(|answer| answer.chosen.unwrap_or(answer.right));
+        self.evidence.get(answered.or(self.visit.missed.last().copied())?)?.as_ref()
     }
 
     /// Whether it is a question without end.
@@ -161,15 +201,16 @@ impl Open {
         is_endless(&self.progress.lesson)
     }
 
-    /// Whether a solution can be shown.
+    /// Whether a solution can be shown. It comes after the written hints.
     #[must_use]
     pub fn has_solution(&self) -> bool {
-        !self.step().solutions.is_empty() || self.experiment.is_some() && !self.step().goals.is_empty()
+        let step = self.step();
+        (!step.solutions.is_empty() || self.experiment.is_some()) && self.visit.hints >= step.hints.len()
     }
 
     /// Whether something is left to be predicted, so that the rest of the step waits.
     #[must_use]
     pub fn asks(&self) -> Option<&Question> {
-        self.step().question.as_ref().filter(|_| self.answer().is_none())
+        self.step().question.as_ref().filter(|_| self.visit.answer.is_none())
     }
 }

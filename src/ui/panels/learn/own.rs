@@ -16,8 +16,6 @@ use crate::ui::work::news::News;
 use crate::ui::work::worker::Work;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
@@ -117,31 +115,6 @@ pub fn take_link(tank: &Tank, step: usize) {
     }
 }
 
-/// Opens a lesson whenever a link to one comes into the address.
-#[hook]
-pub fn use_links(tank: &Tank) {
-    use_effect_with(tank.clone(), |tank| {
-        let tank = tank.clone();
-        let come = Closure::<dyn Fn()>::new(move || {
-            if link::lesson(&address::hash()).is_some() {
-                take_link(&tank, 0);
-            }
-        });
-        let window = web_sys::window();
-        if let Some(window) = &window {
-            // Without it, a link opens when the page is loaded.
-            let _ = window.add_event_listener_with_callback("hashchange", come.as_ref().unchecked_ref());
-        }
-        move || {
-            if let Some(window) = &window {
-                let _ =
-                    window.remove_event_listener_with_callback("hashchange", come.as_ref().unchecked_ref());
-            }
-            drop(come);
-        }
-    });
-}
-
 /// Whether [`Flaws`] has anything to show.
 #[must_use]
 pub fn has_flaws() -> bool {
@@ -152,7 +125,6 @@ pub fn has_flaws() -> bool {
 #[component]
 pub fn Flaws() -> Html {
     let tank = use_tank();
-    use_links(&tank);
     let found = use_view(|_| FOUND.with_borrow(Clone::clone));
     let Some(found) = &*found else { return Html::default() };
     let close = move |_: MouseEvent| {

@@ -16,12 +16,10 @@ thread_local! {
     static IS_KEPT: Cell<bool> = const { Cell::new(true) };
 }
 
-/// The record with what other tabs have added. Which lesson is open is this tab's own.
+/// The record with what other tabs have added.
 fn with<T>(work: impl FnOnce(&mut Shared<Saved>) -> T) -> T {
     SAVED.with_borrow_mut(|saved| {
-        let open = saved.value.record.open.take();
         saved.refresh();
-        saved.value.record.open = open;
         work(saved)
     })
 }
@@ -31,7 +29,7 @@ pub fn look<T>(look: impl FnOnce(&Record) -> T) -> T {
     with(|saved| look(&saved.value.record))
 }
 
-/// Whether a lesson was ever opened in this browser. The first screen asks, so the record is not parsed.
+/// Whether a lesson was ever begun in this browser. The first screen asks, so the record is not parsed.
 pub fn has_begun() -> bool {
     prefs::read(KEY).is_some()
 }
@@ -88,11 +86,8 @@ pub fn save() -> Result<(), String> {
 /// # Errors
 /// A sentence, when it is none.
 pub fn load(text: &str) -> Result<(), Said> {
-    let mut new = Saved::parse(text)?;
-    with(|saved| {
-        new.record.open = saved.value.record.open.take();
-        saved.value.replace(new);
-    });
+    let new = Saved::parse(text)?;
+    with(|saved| saved.value.replace(new));
     change(|_| ());
     Ok(())
 }

@@ -5,8 +5,7 @@ use crate::i18n::say;
 use crate::learn::lesson::{Span, Text, Thing};
 use crate::ui::panels::figure2;
 use crate::ui::pieces::context::{use_tank, use_view_of};
-use crate::ui::pieces::page_state::use_page;
-use crate::ui::tank::Selected;
+use crate::ui::pieces::page_state::{Layout, use_page};
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
@@ -20,6 +19,14 @@ pub fn words(text: &Text) -> Html {
         Span::Thing(words, thing) => html! { <Pointer words={words.clone()} thing={*thing} /> },
     };
     html! { <>{ for text.iter().map(span) }</> }
+}
+
+/// A paragraph without its marks.
+pub fn plain(text: &Text) -> String {
+    let words = |span: &Span| match span {
+        Span::Plain(words) | Span::Strong(words) | Span::Code(words) | Span::Thing(words, _) => words.clone(),
+    };
+    text.iter().map(words).collect()
 }
 
 /// A link shows its whole address, so that a lesson from anywhere can't disguise one.
@@ -37,28 +44,20 @@ struct PointerProps {
     thing: Thing,
 }
 
-/// Words that are underlined in the colour of their thing. Pointing at them lights it up, and a click selects it.
+/// Words that light up their thing while they are pointed at. An entry has its colour, and a rule leads to Figure 2.
 #[component]
 fn Pointer(props: &PointerProps) -> Html {
     let (tank, page, thing) = (use_tank(), use_page(), props.thing);
     let term = use_view_of(tank.clone(), thing, |tank, thing| source::term_of(tank, *thing));
-    let (server, title) = match thing {
-        Thing::Server(id) | Thing::Entry(id, _) => (Some(id.to_string()), say!("learn-select")),
-        Thing::Link(..) => (None, say!("learn-select")),
-        Thing::Rule(_) => (None, say!("learn-select-rule")),
+    let (server, lights) = match thing {
+        Thing::Server(id) => (Some(id), None),
+        Thing::Entry(id, index) => (Some(id), Some(format!("[data-log={id}] [data-index='{index}']"))),
+        Thing::Link(from, to) => (None, Some(format!("[data-link={}-{}]", from.min(to), from.max(to)))),
+        Thing::Rule(_) if page.layout != Layout::Workbench => return html! { { &props.words } },
+        Thing::Rule(rule) => {
+            let onclick = move |_: MouseEvent| figure2::point_at(&tank, &page, rule);
+            return html! { <button type="button" class="text-button" {onclick} title={say!("learn-select-rule").to_string()}>{ &props.words }</button> };
+        }
     };
-    let lights = match thing {
-        Thing::Entry(id, index) => Some(format!("[data-log={id}] [data-index='{index}']")),
-        Thing::Link(from, to) => Some(format!("[data-link={}-{}]", from.min(to), from.max(to))),
-        Thing::Server(_) | Thing::Rule(_) => None,
-    };
-    let onclick = move |_: MouseEvent| match thing {
-        Thing::Server(id) => tank.select(Some(Selected::Server(id))),
-        Thing::Link(from, to) => tank.select(Some(Selected::Link(from, to))),
-        Thing::Entry(id, index) => tank.select(Some(Selected::Entry(id, index))),
-        Thing::Rule(rule) => figure2::point_at(&tank, &page, rule),
-    };
-    html! {
-        <button type="button" class={classes!("thing", term.map(term_class))} data-server={server} data-lights={lights} {onclick} title={title.to_string()}>{ &props.words }</button>
-    }
+    html! { <b class={classes!("thing", term.map(term_class))} data-server={server.map(|id| id.to_string())} data-lights={lights}>{ &props.words }</b> }
 }

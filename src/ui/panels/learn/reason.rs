@@ -1,44 +1,37 @@
-//! The reason behind a prediction. If it is a line of Figure 2, the learner first looks for that line among its neighbours.
+//! The extra after a prediction: finding the deciding line of Figure 2 among its neighbours.
 
-use super::prose::words;
 use crate::i18n::say;
 use crate::learn::figure2::part_of;
-use crate::learn::lesson::Text;
 use crate::raft::Rule;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// The reason to be shown.
 #[derive(Clone, PartialEq, Properties)]
-pub struct ReasonProps {
-    /// The rule that decided, if the lesson names one.
-    pub rule: Option<Rule>,
-    /// The explanation.
-    pub because: Text,
+pub struct RuleQuestionProps {
+    /// The rule that decided.
+    pub rule: Rule,
 }
 
-/// The question which rule decided, and then the explanation.
+/// The question which rule decided, folded away.
 #[component]
-pub fn Reason(props: &ReasonProps) -> Html {
+pub fn RuleQuestion(props: &RuleQuestionProps) -> Html {
     let chosen = use_state(|| None::<Rule>);
-    let asked = props.rule.filter(|right| *chosen != Some(*right));
-    let Some((right, (part, lines))) = asked.zip(asked.and_then(part_of)) else {
-        return html! { <p class="because">{ words(&props.because) }</p> };
-    };
-    let choose = |rule: Rule| {
-        let chosen = chosen.setter();
-        move |_: MouseEvent| chosen.set(Some(rule))
+    let Some((part, lines)) = part_of(props.rule) else { return html! {} };
+    let line = |&rule: &Rule| {
+        let (choose, right) = (chosen.setter(), rule == props.rule);
+        let mark = (*chosen == Some(rule)).then_some(if right { "right" } else { "wrong" });
+        html! {
+            <li key={rule.name()}>
+                <button type="button" class={classes!("choice", mark)} data-reason={rule.name()} onclick={move |_: MouseEvent| choose.set(Some(rule))}>{ rule.title().into_html() }</button>
+                <div role="status">if mark.is_some() { <p class="par">{ say!("figure2-verdict", right).into_html() }</p> }</div>
+            </li>
+        }
     };
     html! {
-        <div class="which-rule">
-            <p><strong>{ say!("learn-which-rule").into_html() }</strong>{ " " }<button type="button" class="button small" data-do="lesson-tell" onclick={choose(right)}>{ say!("learn-tell").into_html() }</button></p>
+        <details class="which-rule">
+            <summary>{ say!("learn-which-rule").into_html() }</summary>
             <p class="par">{ say!("figure2-part", part).into_html() }</p>
-            <ul class="plain">{ for lines.iter().map(|rule| html! {
-                <li key={rule.name()}>
-                    <button type="button" class="button small" data-reason={rule.name()} onclick={choose(*rule)}>{ rule.title().into_html() }</button>
-                    if *chosen == Some(*rule) { <p class="is-wrong">{ say!("figure2-verdict", right = false).into_html() }</p> }
-                </li>
-            }) }</ul>
-        </div>
+            <ul class="plain">{ for lines.iter().map(line) }</ul>
+        </details>
     }
 }

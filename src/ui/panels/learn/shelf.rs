@@ -82,7 +82,7 @@ pub fn OwnLessons() -> Html {
         html! { <p role="status">{ say!("own-removed", title) }{ " " }<button type="button" class="button small" data-do="own-undo" {onclick}>{ say!("own-undo").into_html() }</button></p> }
     });
     html! {
-        <section class="own-lessons">
+        <section class="chapter own-lessons">
             <h3>{ say!("own-title").into_html() }</h3>
             <p>{ say!("own-about").into_html() }</p>
             <p class="group">

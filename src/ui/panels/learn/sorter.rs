@@ -1,6 +1,6 @@
 //! Events that are put in order. Buttons move them, so a keyboard or a finger is enough, and a screen reader hears each place.
 
-use super::desk;
+use super::replay;
 use super::source::{self, Played};
 use crate::i18n::{Said, say};
 use crate::learn::lesson::{Sorting, Verdict};
@@ -123,7 +123,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
             let (verdict, played) = source::judge(&sorting, &order.lines);
             let said = sorting.said(&verdict, &order.lines);
             if !order.counted {
-                desk::sorted(&tank, verdict == Verdict::Right);
+                replay::sorted(&tank, verdict == Verdict::Right);
             }
             order.set(Order {
                 judged: Some((verdict, said, Rc::new(played))),
@@ -144,7 +144,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
     };
     let verdict = |(verdict, said, played): &(Verdict, Said, Rc<Played>)| {
         let (tank, played, right) = (tank.clone(), Rc::clone(played), *verdict == Verdict::Right);
-        let watch = move |_: MouseEvent| desk::watch(&tank, &played);
+        let watch = move |_: MouseEvent| replay::watch(&tank, &played);
         html! {
             <div data-right={right.to_string()}>
                 <p class={if right { "is-right" } else { "is-wrong" }}>{ said.clone().into_html() }</p>

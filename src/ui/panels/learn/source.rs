@@ -1,28 +1,49 @@
 //! Reads what a lesson needs from the learner's run, and from the runs that the lesson plays off the stage.
 
 use super::open::Open;
-use crate::i18n::say;
-use crate::learn::lesson::{Flaw, Question, Script, Sorting, Step, Task, Thing, Verdict, Watch};
-use crate::raft::Term;
-use crate::timeline::{Recording, Run, Timeline};
+use crate::collections::by_key;
+use crate::i18n::{Said, say};
+use crate::learn::lesson::{Attempt, Control, Flaw, Lesson, Question, Script, Sorting, Stuck, Task, Thing, Verdict};
+use crate::raft::{Body, Index, Term};
+use crate::sim::{Action, Content, Packet, Server, World};
+use crate::timeline::{Recording, Run, Stamped, Timeline};
+use crate::ui::acts::{Do, Kind, On, Scene};
+use crate::ui::picture::role_key;
 use crate::ui::tank::Tank;
+use crate::ui::words::{clip, command_text, content_name, kind_words};
 
 /// The moment from which the learner acts.
 pub struct Handover {
     /// Checks the run from here on for the step's goals and wrong ways.
-    pub watch: Watch,
+    pub attempt: Attempt,
     /// How many actions there have been.
     pub actions: usize,
-    /// How many events there have been.
-    pub events: u64,
 }
 
 impl Handover {
-    fn of(run: &Run, step: &Step) -> Handover {
-        let goals = step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone());
-        let watch = Watch::new(run, goals.collect());
-        Handover { watch, actions: run.actions().len(), events: run.world().events() }
+    fn of(run: &Run, open: &Open) -> Handover {
+        Handover { attempt: Attempt::new(run, open.step(), open.shown()), actions: run.actions().len() }
     }
+}
+
+/// Something that a tool can act on.
+#[derive(Clone, PartialEq)]
+pub struct Target {
+    pub on: On,
+    /// Its name for programs, and its words.
+    pub name: String,
+    pub label: String,
+    /// What a message is.
+    pub about: Option<String>,
+}
+
+/// A step for paper.
+#[derive(Default)]
+pub struct Printed {
+    /// Each server in words, and the terms of its entries.
+    pub servers: Vec<(String, Vec<String>)>,
+    /// The right answer.
+    pub right: Option<usize>,
 }
 
 /// The last part of a run, to be played on the stage.
@@ -72,18 +93,85 @@ fn moment(run: &Run) -> Began {
 // The learner's run.
 
 /// Begins a step with the run as it is.
-pub fn handover(tank: &Tank, step: &Step) -> Handover {
-    tank.with(|run| Handover::of(run, step))
+pub fn handover(tank: &Tank, open: &Open) -> Handover {
+    tank.with(|run| Handover::of(run, open))
 }
 
-/// Whether the run on the stage is the one that a watch follows.
-pub fn is_watched(tank: &Tank, watch: &Watch) -> bool {
-    tank.with(|run| watch.is_of(run))
+/// Whether the run on the stage is the one that an attempt follows.
+pub fn is_watched(tank: &Tank, attempt: &Attempt) -> bool {
+    tank.with(|run| attempt.watch().is_of(run))
 }
 
-/// Lets a watch examine at most `steps` more steps. Returns whether it has caught up, and how many actions the run has.
-pub fn follow(tank: &Tank, watch: &mut Watch, steps: u64) -> (bool, usize) {
-    tank.with(|run| (watch.follow(run, steps), run.actions().len()))
+/// Lets an attempt examine at most `steps` more steps. Returns whether it has caught up, and how many actions the run has.
+pub fn follow(tank: &Tank, attempt: &mut Attempt, steps: u64) -> (bool, usize) {
+    tank.with(|run| (attempt.follow(run, steps), run.actions().len()))
+}
+
+pub fn stuck(tank: &Tank, attempt: &Attempt, open: &Open) -> Option<Stuck> {
+    tank.with(|run| attempt.stuck(run, open.shown()))
+}
+
+pub fn events(tank: &Tank) -> u64 {
+    tank.with(|run| run.world().events())
+}
+
+pub fn is_manual(tank: &Tank) -> bool {
+    tank.with(|run| run.world().is_manual())
+}
+
+/// Whether the learner has come to the open step by the lesson's own actions, at whatever times.
+pub fn is_as_shown(tank: &Tank, open: &Open) -> bool {
+    let actions = |run: &Run| run.actions().iter().map(|done: &Stamped| done.action.clone()).collect::<Vec<_>>();
+    let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.version.is_some());
+    shown.is_some_and(|shown| tank.with(actions) == actions(&shown))
+}
+
+/// What a button or a slider would do now.
+pub fn actions(tank: &Tank, control: &Control, value: u32) -> Result<Vec<Action>, Said> {
+    tank.with(|run| control.actions(run, value))
+}
+
+/// What an act can act on now. Messages are in the order of their links, and then of their age.
+pub fn targets(scene: &Scene, act: &Do) -> Vec<Target> {
+    let mut all = scene.tank.with(|run| candidates(run.world(), act));
+    all.retain(|target| act.look(scene, target.on).is_some_and(|look| look.why_not.is_none()));
+    all
+}
+
+fn candidates(world: &World, act: &Do) -> Vec<Target> {
+    let server = |server: &Server| {
+        let id = server.node.id();
+        let beats = act.name == "fire" && server.node.is_leader();
+        let label = if beats { say!("learn-heartbeat", server = id).into() } else { id.to_string() };
+        Target { on: On::Server(id), name: id.to_string(), label, about: None }
+    };
+    let message = |packet: &Packet| {
+        let name = packet.name;
+        let label = format!("{} → {}", name.from, name.to);
+        Target { on: On::Message(name), name: name.to_string(), label, about: Some(about(&packet.content)) }
+    };
+    let way = |(from, to)| Target { on: On::Way(from, to), name: format!("{from}>{to}"), label: format!("{from} → {to}"), about: None };
+    match act.on {
+        Kind::All => Vec::new(),
+        Kind::Server => world.servers().iter().map(server).collect(),
+        Kind::Message => by_key(world.network().packets(), |packet| packet.name).into_iter().map(message).collect(),
+        Kind::Way => {
+            let pairs = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
+            pairs.filter(|(from, to)| from != to).map(way).collect()
+        }
+    }
+}
+
+/// What a message is: the commands that it carries, or else its kind and term.
+fn about(content: &Content) -> String {
+    let kind = kind_words(content_name(content));
+    let Content::Raft(message) = content else { return kind.into() };
+    let entries = if let Body::AppendEntries { entries, .. } = &message.body { &entries[..] } else { &[] };
+    let commands: Vec<String> = entries.iter().map(|entry| command_text(&entry.payload)).collect();
+    if commands.is_empty() || commands.iter().any(String::is_empty) {
+        return say!("learn-message", kind, term = message.term).into();
+    }
+    clip(&commands.join(", "), 40)
 }
 
 /// How many gestures the learner has needed for a task, if the run counts as a solution.
@@ -91,12 +179,11 @@ pub fn score(tank: &Tank, task: &Task) -> Option<u32> {
     tank.with(|run| task.score(run))
 }
 
-/// The term in whose colour a thing is drawn.
+/// The term of an entry.
 pub fn term_of(tank: &Tank, thing: Thing) -> Option<Term> {
     tank.with(|run| match thing {
-        Thing::Server(id) => Some(run.world().server(id)?.node.term()),
         Thing::Entry(id, index) => run.world().server(id)?.node.log().term_at(index),
-        Thing::Link(..) | Thing::Rule(_) => None,
+        Thing::Server(_) | Thing::Link(..) | Thing::Rule(_) => None,
     })
 }
 
@@ -110,13 +197,13 @@ pub fn is_happening(tank: &Tank) -> bool {
 /// Begins the open step with the lesson's own run: its recording, and the moment at which that ends.
 pub fn beginning(open: &Open) -> Result<(Recording, Handover), Flaw> {
     let run = run_at_beginning(open)?;
-    Ok((run.recording(), Handover::of(&run, open.step())))
+    Ok((run.recording(), Handover::of(&run, open)))
 }
 
 /// The run at the beginning of the step. A prediction that was answered has happened already.
 fn run_at_beginning(open: &Open) -> Result<Run, Flaw> {
     let mut run = open.lesson.opening(open.progress.step)?;
-    if open.answer().is_some() {
+    if open.visit.answer.is_some() {
         open.step().happen(&mut run)?;
     }
     Ok(run)
@@ -132,7 +219,7 @@ pub fn outcome(tank: &Tank, open: &Open, question: &Question) -> Result<Outcome,
     Ok(Outcome {
         right: question.right(&run),
         clip: Played::of(&run).since(before),
-        handover: Handover::of(&run, open.step()),
+        handover: Handover::of(&run, open),
     })
 }
 
@@ -153,6 +240,25 @@ pub fn solution(open: &Open, solution: &Script) -> Result<Clip, Flaw> {
     let before = moment(&run);
     solution.perform(&mut run)?;
     Ok(Played::of(&run).since(before))
+}
+
+/// A step as it opens, or for a step that is watched as it ends. A step that can't be played has neither servers nor an answer.
+pub fn printed(lesson: &Lesson, at: usize) -> Printed {
+    let step = &lesson.steps[at];
+    let Ok(mut run) = lesson.opening(at) else { return Printed::default() };
+    if let Some(watched) = step.solutions.first().filter(|_| step.goals.is_empty()) {
+        let _ = watched.perform(&mut run);
+    }
+    let server = |server: &Server| {
+        let (brief, log) = (server.brief(), server.node.log());
+        let role = say!("stage-role", role = if server.up { role_key(brief.role) } else { "crashed" });
+        let terms = (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
+        let words = format!("{} · {role} · {}", server.node.id(), say!("stage-term", term = brief.term));
+        (words, terms.map(Option::unwrap_or_default).collect())
+    };
+    let servers = run.world().servers().iter().map(server).collect();
+    let right = step.happen(&mut run).ok().and_then(|()| step.question.as_ref()?.right(&run));
+    Printed { servers, right }
 }
 
 /// The verdict on an order of events, and the run that the order leads to.

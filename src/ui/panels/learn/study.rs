@@ -1,5 +1,6 @@
 //! The eight topics of the first study about Raft: its students' results beside the learner's, before and after the course.
 
+use super::course;
 use super::progress::Record;
 use crate::i18n::say;
 use crate::ui::pieces::said::IntoHtml;
@@ -23,8 +24,9 @@ const AFTER: &str = "study-after";
 /// The results, topic by topic.
 pub fn results(record: &Record) -> Html {
     let answer = |lesson: &str, step: usize| {
-        let answers = &record.lessons.iter().find(|one| one.lesson == lesson)?.answers;
-        answers.iter().find(|(at, _)| *at == step).map(|(_, answer)| answer.chosen == answer.right)
+        // Every version asks about the same topic in the same step, and the first answer counts.
+        let mut answers = course::versions(record, lesson).flat_map(|one| &one.answers);
+        answers.find(|(at, _)| *at == step).map(|(_, answer)| answer.chosen == answer.right)
     };
     let cell = |lesson: &str, step: usize| {
         let answer = match answer(lesson, step) {

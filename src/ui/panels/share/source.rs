@@ -1,6 +1,7 @@
 //! Reads from the run what there is to share.
 
 use crate::timeline::Document;
+use crate::ui::panels::learn;
 use crate::ui::runs::address;
 use crate::ui::tank::Tank;
 
@@ -8,7 +9,7 @@ use crate::ui::tank::Tank;
 pub struct Shared {
     /// The run with all its branches.
     pub document: Document,
-    /// The address of what is shown, if it is one of the page's own recordings.
+    /// The address of what is shown, if it is a lesson or one of the page's own recordings.
     pub step: Option<String>,
     /// After how many events the page stands.
     pub events: u64,
@@ -22,8 +23,11 @@ pub fn shared(tank: &Tank) -> Shared {
     Shared { document: tank.document(), step: short_link(tank), events, now_us }
 }
 
-/// The address of this step, if one of the page's own recordings is shown.
+/// The address of this step, if a lesson or one of the page's own recordings is shown.
 pub fn short_link(tank: &Tank) -> Option<String> {
+    if learn::open_step().is_some() {
+        return learn::link();
+    }
     let view = tank.playback()?;
     Some(address::with_query(&format!("?show={}&step={}", view.example?, view.done)))
 }

@@ -45,6 +45,9 @@ pub struct StageProps {
     pub arrangement: Arrangement,
     /// Whether it shows every write to a disk.
     pub detailed: bool,
+    /// Whether each server has its first value beside it.
+    #[prop_or_default]
+    pub shows_values: bool,
 }
 
 /// The stage.
@@ -52,7 +55,7 @@ pub struct StageProps {
 pub fn Stage(props: &StageProps) -> Html {
     let tank = use_tank();
     let page = use_page();
-    let view = use_view_of(tank.clone(), (props.room, props.arrangement, props.detailed), source::stage);
+    let view = use_view_of(tank.clone(), props.clone(), source::stage);
     let root = use_node_ref();
     let painter = use_mut_ref(Painter::default);
     let drag = use_state(|| None::<Drag>);

@@ -98,6 +98,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
                 }
             </g>
             { labels(server, *geometry) }
+            if let Some(value) = &server.value { <text class="server-value beside" x={format!("{:.0}", radius + 14.0)} y="9">{ value }</text> }
             { for server.waiting.iter().enumerate().map(|(n, waiting)| wait(server, n, waiting, places, radius)) }
             if let Some(side) = side {
                 <g class={classes!("side", (*side == 'B').then_some("b"))} transform={format!("translate({:.0} {:.0})", radius * 0.85, -radius * 0.85)}>

@@ -1,5 +1,6 @@
 //! Reads the view of the stage from the run.
 
+use super::StageProps;
 use super::view::{
     ClientView, Glyph, Label, LinkView, PacketView, ServerView, Shape, StageView, Vote, WaitingView, fraction,
 };
@@ -14,10 +15,9 @@ use crate::sim::{
     Action, Answer, ClientId, Content, DropReason, Endpoint, Outcome, Packet, PacketName, Server, What, World,
 };
 use crate::timeline::Run;
-use crate::ui::picture::geometry::{Geometry, LABEL_WIDTH, Places, Room, groups};
+use crate::ui::picture::geometry::{Geometry, LABEL_WIDTH, Places, groups};
 use crate::ui::picture::majority::Count;
 use crate::ui::picture::text::{self, shortened};
-use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::tank::{Selected, Tank, place};
 use crate::ui::words;
 
@@ -27,7 +27,7 @@ const PACKETS_MAX: usize = 400;
 const LABELLED_MAX: usize = 40;
 
 /// What the stage shows now. Unless it is `detailed`, it shows writes only of unusual disks.
-pub fn stage(tank: &Tank, &(room, arrangement, detailed): &(Room, Arrangement, bool)) -> StageView {
+pub fn stage(tank: &Tank, &StageProps { room, arrangement, detailed, shows_values }: &StageProps) -> StageView {
     let selected = tank.selected();
     let accused = tank.accused().map(|(servers, _)| servers).unwrap_or_default();
     let flow = tank.is_flow();
@@ -42,6 +42,9 @@ pub fn stage(tank: &Tank, &(room, arrangement, detailed): &(Room, Arrangement, b
         let view = |s: &Server| {
             let mut view = server(world, s, &members, &places, selected);
             view.accused = accused.contains(view.id);
+            if shows_values && s.up {
+                view.value = s.store.iter().next().map(|(key, value)| shortened(&format!("{key} = {value}"), LABEL_WIDTH));
+            }
             if detailed || view.oddity.is_some() {
                 (view.writes, view.waiting) = (s.disk.queue.len(), waiting(s));
             }
@@ -194,6 +197,7 @@ fn server(
         writes: 0,
         waiting: Vec::new(),
         inbox: server.inbox.len(),
+        value: None,
         selected: selected == Some(Selected::Server(id)),
         accused: false,
     }

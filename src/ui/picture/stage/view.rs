@@ -123,6 +123,8 @@ pub struct ServerView {
     pub waiting: Vec<WaitingView>,
     /// Messages that wait for the server to go on.
     pub inbox: usize,
+    /// Its first value, where a lesson shows values without logs.
+    pub value: Option<String>,
     /// Whether it is selected.
     pub selected: bool,
     /// Whether it makes a promise broken.
@@ -152,6 +154,7 @@ impl ServerView {
             writes: 0,
             waiting: Vec::new(),
             inbox: 0,
+            value: None,
             selected: false,
             accused: false,
         }

@@ -55,7 +55,7 @@ pub(super) fn note_address() {
 
 /// Calls [`note_address`], and marks this entry of the browser's history with the run. A timer must not do that: the entry may
 /// already belong to a link whose `hashchange` is still to come.
-pub(super) fn note_session() {
+pub fn note_session() {
     note_address();
     if let Some(history) = history() {
         // In a frame that has no history, *Back* leaves the page as it is.

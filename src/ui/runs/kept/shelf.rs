@@ -9,6 +9,7 @@ use crate::timeline::shelf::{Record, runs_in};
 use crate::timeline::{DOCUMENT, Document, NAME_MAX, TEXT_MAX};
 use crate::ui::browser::files;
 use crate::ui::runs::address;
+use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -119,6 +120,8 @@ pub fn follow(tank: &Tank) {
     let tank = tank.clone();
     let function = Closure::<dyn Fn()>::new(move || match of_history() {
         None => address::open(&tank),
+        // A lesson loads the run of its step itself.
+        Some(_) if url::parse(&address::query()).lesson.is_some() => {}
         Some(id) => {
             let tank = tank.clone();
             spawn_local(async move {

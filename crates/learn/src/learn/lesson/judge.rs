@@ -3,7 +3,7 @@
 use super::markdown::like_a_directive;
 use super::script::Script;
 use super::tools::acts_for;
-use super::{Flaw, Lesson, Right, Step, Watch};
+use super::{Flaw, Lesson, Attempt, Presentation, Right, Step, StepPresentation, Watch};
 use crate::i18n::{Said, all, say};
 use crate::timeline::Run;
 
@@ -11,11 +11,18 @@ use crate::timeline::Run;
 /// it is what happens, every solution reaches all goals by the means that the step offers, and no wrong way does.
 #[must_use]
 pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
-    let steps = lesson.steps.iter().enumerate();
-    steps.flat_map(|(at, step)| judge_step(lesson, at, step).unwrap_or_else(|flaw| vec![flaw])).collect()
+    judge_presented(lesson, &Presentation::plain(lesson))
 }
 
-fn judge_step(lesson: &Lesson, at: usize, step: &Step) -> Result<Vec<Flaw>, Flaw> {
+/// As [`judge`], and goals that are not kept have to hold at once.
+#[must_use]
+pub fn judge_presented(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
+    let steps = presentation.steps.iter().take(lesson.steps.len()).enumerate();
+    steps.flat_map(|(at, shown)| judge_step(lesson, at, shown).unwrap_or_else(|flaw| vec![flaw])).collect()
+}
+
+fn judge_step(lesson: &Lesson, at: usize, shown: &StepPresentation) -> Result<Vec<Flaw>, Flaw> {
+    let step = &lesson.steps[at];
     let mut run = lesson.opening(at)?;
     let meant = step.prose.iter().filter_map(like_a_directive);
     let mut flaws: Vec<Flaw> =
@@ -30,8 +37,14 @@ fn judge_step(lesson: &Lesson, at: usize, step: &Step) -> Result<Vec<Flaw>, Flaw
         flaws.push(Flaw { line: goal.line, what: say!("lesson-goal-from-the-start") });
     }
     for (n, solution) in step.solutions.iter().enumerate() {
+        let Played { goals, wrong, gestures, is_done } = play(step, shown, &run, solution)?;
+        if shown.plays {
+            continue;
+        }
         judge_tools(step, solution, &mut flaws);
-        let (goals, wrong, gestures) = play(step, &run, solution)?;
+        if !is_done && goals.iter().all(|reached| *reached) {
+            flaws.push(Flaw { line: solution.line, what: say!("lesson-goals-apart") });
+        }
         if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != gestures) {
             flaws.push(Flaw { line: solution.line, what: say!("lesson-not-par", gestures, par) });
         }
@@ -48,8 +61,8 @@ fn judge_step(lesson: &Lesson, at: usize, step: &Step) -> Result<Vec<Flaw>, Flaw
     }
     let mut hit = vec![false; step.wrong.len()];
     for way in &step.wrong_ways {
-        let (goals, wrong, _) = play(step, &run, way)?;
-        if goals.iter().all(|reached| *reached) {
+        let Played { wrong, is_done, .. } = play(step, shown, &run, way)?;
+        if is_done {
             flaws.push(Flaw { line: way.line, what: say!("lesson-wrong-way-leads-there") });
         }
         hit.iter_mut().zip(wrong).for_each(|(hit, now)| *hit |= now);
@@ -64,13 +77,23 @@ fn watch(step: &Step, run: &Run) -> Watch {
     Watch::new(run, step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone()).collect())
 }
 
-/// Which goals a way reaches, which wrong ways it takes, and how many gestures it is long.
-fn play(step: &Step, run: &Run, way: &Script) -> Result<(Vec<bool>, Vec<bool>, u32), Flaw> {
-    let (mut run, mut watch) = (run.clone(), watch(step, run));
+/// What comes of a way.
+struct Played {
+    /// Which goals it reaches, and which wrong ways it takes.
+    goals: Vec<bool>,
+    wrong: Vec<bool>,
+    gestures: u32,
+    is_done: bool,
+}
+
+fn play(step: &Step, shown: &StepPresentation, run: &Run, way: &Script) -> Result<Played, Flaw> {
+    let (mut run, mut attempt) = (run.clone(), Attempt::new(run, step, shown));
     way.perform(&mut run)?;
-    watch.follow(&run, u64::MAX);
-    let (goals, wrong) = watch.reached().split_at(step.goals.len());
-    Ok((goals.to_vec(), wrong.to_vec(), watch.gestures()))
+    attempt.follow(&run, u64::MAX);
+    let (goals, wrong) = attempt.watch().reached().split_at(step.goals.len());
+    let is_met = attempt.solution().is_some() || !shown.kept.contains(&false);
+    let is_done = is_met && goals.iter().all(|reached| *reached);
+    Ok(Played { goals: goals.to_vec(), wrong: wrong.to_vec(), gestures: attempt.watch().gestures(), is_done })
 }
 
 fn judge_question(step: &Step, run: &Run, flaws: &mut Vec<Flaw>) {

@@ -5,8 +5,12 @@ use crate::spelling::nearest;
 
 /// What can stand at the head of a lesson.
 pub(super) const HEAD: [&str; 3] = ["minutes", "source", "par"];
+/// The same in format 2.
+pub(super) const HEAD_2: [&str; 6] = ["minutes", "source", "par", "format", "layout", "extra"];
 /// What can stand in a step, before a colon.
 pub(super) const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
+/// What format 2 adds. These count only in small letters, since sentences may well begin with “Show:”.
+pub(super) const DIRECTIVES_2: [&str; 5] = ["show", "point", "do", "slider", "kept"];
 
 /// The text with `\n` for line ends and plain spaces, and without comments. Every line keeps its number.
 pub(super) fn normalised(text: &str) -> String {

@@ -3,6 +3,7 @@
 //! **A lesson proves itself.** It contains its own solutions and wrong ways as commands, so [`judge()`] plays it from
 //! start to finish in the engine, and the page's right answers are what happens there.
 
+mod attempt;
 mod gestures;
 mod judge;
 mod lab;
@@ -10,6 +11,7 @@ mod markdown;
 mod par;
 mod par_search;
 mod parser;
+mod presentation;
 mod prose;
 mod quiz;
 mod script;
@@ -19,11 +21,13 @@ mod to_script;
 mod tools;
 mod watch;
 
-pub use judge::judge;
+pub use attempt::{Attempt, Stuck};
+pub use judge::{judge, judge_presented};
 pub use lab::experiment;
 pub use par::{Par, shorten};
 pub use par_search::all_of;
-pub use parser::{TEXT_MAX, parse};
+pub use parser::{TEXT_MAX, parse, parse_presented};
+pub use presentation::{Control, Presentation, StepPresentation, unversioned};
 pub use prose::{Span, Text, Thing};
 pub use quiz::{Evidence, LEVEL_MAX, Quiz, question};
 pub use script::{Hand, Move, Script};
@@ -92,7 +96,7 @@ pub struct Step {
     pub tools: Option<Vec<String>>,
     /// What is to be predicted.
     pub question: Option<Question>,
-    /// What is to be brought about. Each part is reached by itself, and stays reached.
+    /// What is to be brought about. [`StepPresentation::kept`] says whether they have to hold at once.
     pub goals: Vec<Part>,
     /// Of an experiment: the missing rules. A run does not count if it reaches the goals with these rules on as well.
     pub missing: Vec<Rule>,

@@ -1,6 +1,9 @@
 //! From the text of a lesson to the lesson, or to everything that is wrong with it.
 
-use super::markdown::{self, DIRECTIVES, HEAD, fence, is_rule, item, keyword, numbered_item};
+mod format_2;
+
+use super::markdown::{self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item};
+use super::presentation::{self, Presentation, StepPresentation};
 use super::script::{Move, Script, goal_flaw};
 use super::tools::TOOLS;
 use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Span, Step, Text, prose};
@@ -25,6 +28,14 @@ const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
 /// # Errors
 /// Everything that is wrong with it, in the order of the lines.
 pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
+    parse_presented(text).map(|(lesson, _)| lesson)
+}
+
+/// Reads a lesson, and how it is shown.
+///
+/// # Errors
+/// Everything that is wrong with it, in the order of the lines.
+pub fn parse_presented(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> {
     if text.len() > TEXT_MAX {
         let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
         return Err(vec![Flaw { line: 1, what }]);
@@ -34,12 +45,19 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
     read(&text, true).or_else(|flaws| read(&text, false).map_err(|_| flaws))
 }
 
-fn read(text: &str, lenient: bool) -> Result<Lesson, Vec<Flaw>> {
-    let mut parser = Parser { lines: text.lines().peekable(), line: 0, flaws: Vec::new(), lenient };
+fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> {
+    let (lines, presentation) = (text.lines().peekable(), format_2::is_declared(text).then(Presentation::default));
+    let mut parser = Parser { lines, line: 0, flaws: Vec::new(), lenient, presentation, shown: format_2::step(None) };
     let lesson = parser.lesson();
-    let mut flaws = parser.flaws;
-    flaws.sort_by_key(|flaw| flaw.line);
-    if flaws.is_empty() { Ok(lesson) } else { Err(flaws) }
+    parser.flaws.sort_by_key(|flaw| flaw.line);
+    if !parser.flaws.is_empty() {
+        return Err(parser.flaws);
+    }
+    let presentation = match parser.presentation {
+        Some(read) => Presentation { version: Some(presentation::version(&lesson, text)), ..read },
+        None => Presentation::plain(&lesson),
+    };
+    Ok((lesson, presentation))
 }
 
 struct Parser<'a> {
@@ -49,6 +67,9 @@ struct Parser<'a> {
     flaws: Vec<Flaw>,
     /// Whether the spellings count that earlier versions took for prose: capitals, other bullets and other rules.
     lenient: bool,
+    /// In format 2: the steps so far, and the one that is being read.
+    presentation: Option<Presentation>,
+    shown: StepPresentation,
 }
 
 impl<'a> Parser<'a> {
@@ -99,7 +120,7 @@ impl<'a> Parser<'a> {
     fn head(&mut self, lesson: &mut Lesson) {
         let mut minutes = false;
         while let Some(line) = self.next_of_head() {
-            let (name, value) = keyword(line, &HEAD).or(line.split_once(':')).unwrap_or((line, ""));
+            let (name, value) = keyword(line, self.head_words()).or(line.split_once(':')).unwrap_or((line, ""));
             let unit = ["minutes", "mins", "min"].iter().find_map(|unit| value.strip_suffix(unit));
             let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
             match (name, number) {
@@ -109,7 +130,8 @@ impl<'a> Parser<'a> {
                 }
                 ("source", _) => lesson.source = value.into(),
                 ("minutes" | "par", _) => self.flaw(self.line, say!("lesson-no-number", name, found = value)),
-                _ => self.unknown("head", name, &HEAD),
+                _ if self.presentation.is_some() => self.head_of_format_2(name, value),
+                _ => self.unknown("head", name, &HEAD_2[..4]),
             }
         }
         if !minutes {
@@ -118,9 +140,13 @@ impl<'a> Parser<'a> {
         }
     }
 
+    fn head_words(&self) -> &'static [&'static str] {
+        if self.presentation.is_some() { &HEAD_2 } else { &HEAD }
+    }
+
     fn next_of_head(&mut self) -> Option<&'a str> {
         let mut filled = self.lines.clone().filter(|line| !line.trim().is_empty());
-        if self.lenient && filled.next().is_some_and(|line| keyword(line, &HEAD).is_some()) {
+        if self.lenient && filled.next().is_some_and(|line| keyword(line, self.head_words()).is_some()) {
             self.skip_empty_lines();
         }
         let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && !is_rule(line));
@@ -137,7 +163,8 @@ impl<'a> Parser<'a> {
     }
 
     /// A step is over.
-    fn end(&mut self, step: Step, lesson: &mut Lesson) {
+    fn end(&mut self, mut step: Step, lesson: &mut Lesson) {
+        self.end_in_format_2(&mut step);
         if step.prose.is_empty() {
             self.flaw(step.line, say!("lesson-empty-step"));
         }
@@ -215,6 +242,9 @@ impl<'a> Parser<'a> {
 
     fn directive(&mut self, word: &str, rest: &'a str, step: &mut Step) {
         match word {
+            "tools" if self.presentation.is_some() => {
+                self.shown.tools = (!rest.eq_ignore_ascii_case("all")).then(|| self.tools(rest));
+            }
             "tools" => step.tools = Some(self.tools(rest)),
             "ask" => {
                 let text = self.text(rest);
@@ -231,7 +261,14 @@ impl<'a> Parser<'a> {
                     None => self.flaw(self.line, say!("lesson-reason-without-question")),
                 }
             }
-            "goal" => step.goals.extend(self.part(rest)),
+            "kept" | "show" | "point" | "do" | "slider" if self.presentation.is_none() => {
+                self.flaw(self.line, say!("lesson-needs-format", word));
+            }
+            "goal" | "kept" => {
+                step.goals.extend(self.part(rest));
+                self.shown.kept.push(word == "kept");
+            }
+            "show" | "point" | "do" | "slider" => self.directive_of_format_2(word, rest),
             "wrong" => step.wrong.extend(self.part(rest)),
             "hint" if rest.eq_ignore_ascii_case("search") => step.searchable = true,
             "hint" => {
@@ -239,7 +276,7 @@ impl<'a> Parser<'a> {
                 step.hints.push(hint);
             }
             "otherwise" => step.otherwise = Some(self.text(rest)),
-            _ => self.unknown("directive", word, &DIRECTIVES),
+            _ => self.unknown("directive", word, &[DIRECTIVES.as_slice(), &DIRECTIVES_2].concat()),
         }
     }
 
@@ -300,7 +337,8 @@ impl<'a> Parser<'a> {
             }
         }
         let name = name.to_lowercase();
-        if is_for_readers(&name, &lines) {
+        let plays = name == "play" && self.presentation.is_some();
+        if !plays && is_for_readers(&name, &lines) {
             let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
             return step.prose.push(vec![Span::Code(code.join("\n") + "\n")]);
         }
@@ -317,6 +355,10 @@ impl<'a> Parser<'a> {
         match (name, &mut step.question) {
             ("then", Some(question)) => question.then = Some(script),
             ("then", None) => self.flaw(begin, say!("lesson-event-without-question")),
+            _ if plays => {
+                self.shown.plays = true;
+                step.solutions.push(script);
+            }
             ("solution", _) => step.solutions.push(script),
             ("wrong", _) => step.wrong_ways.push(script),
             _ => {

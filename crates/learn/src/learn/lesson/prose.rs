@@ -36,7 +36,7 @@ pub enum Thing {
 }
 
 impl Thing {
-    fn read(text: &str) -> Option<Thing> {
+    pub(super) fn read(text: &str) -> Option<Thing> {
         if let Some(rule) = PARTS.iter().flat_map(|(_, rules)| *rules).find(|rule| rule.name() == text) {
             return Some(Thing::Rule(*rule));
         }

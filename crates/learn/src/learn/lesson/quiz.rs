@@ -1,8 +1,9 @@
 //! Questions without end, about states to which random runs have come. The engine finds the answers.
 
 use super::script::act;
-use super::{Lesson, Move, parse};
+use super::{Lesson, Move, Span, parse};
 use crate::check::goal::can_win;
+use crate::explain::{Scene, sentence};
 use crate::explore::{self, Grain, Plan};
 use crate::i18n::{Arg, Said, all, say};
 use crate::questions::{self, Asked, Slot};
@@ -45,8 +46,25 @@ struct Question {
     choices: Vec<String>,
     /// What is to be predicted; without anything, the state itself is in question.
     then: String,
+    /// The engine's explanation of this case, from the run after the predicted event.
+    case: Box<dyn Fn(&Run) -> String>,
+    /// The general rule.
     because: Said,
     evidence: Vec<Option<Evidence>>,
+}
+
+/// The engine's answer to a question.
+fn answer_to(question: questions::Question) -> Box<dyn Fn(&Run) -> String> {
+    Box::new(move |run| Asked::from(question).answer(run).text)
+}
+
+/// The engine's sentence for what a server has last done with a message.
+fn last_receipt(server: ServerId) -> Box<dyn Fn(&Run) -> String> {
+    Box::new(move |run| {
+        let decided = run.events().iter().rev().find(|it| it.server == Some(server) && !it.guards.is_empty());
+        let told = decided.map(|event| sentence(event, Scene::of(run)).text);
+        told.map(|text| format!("{text}{}", say!("full-stop"))).unwrap_or_default()
+    })
 }
 
 /// An answer that is right if a goal holds afterwards.
@@ -70,7 +88,7 @@ const MIXED: usize = 3;
 /// The most difficult level.
 pub const LEVEL_MAX: u32 = (KINDS.len() - MIXED) as u32;
 
-/// The question of that seed, at a level from 0 to [`LEVEL_MAX`]. Nothing if no state was found for it.
+/// The question of that seed, at a level from 0 to [`LEVEL_MAX`]. Consecutive seeds give different kinds. Nothing if no state was found for it.
 #[must_use]
 pub fn question(seed: u64, level: u32) -> Option<Quiz> {
     let kind = KINDS[level.min(LEVEL_MAX) as usize + (seed % MIXED as u64) as usize];
@@ -79,13 +97,15 @@ pub fn question(seed: u64, level: u32) -> Option<Quiz> {
         let mut run = Run::from_start(&Setup::new(SERVERS, 1), Start::State(state.clone())).ok()?;
         act(&mut run, Action::Manual { on: true }).ok()?;
         let question = kind(&run, seed / MIXED as u64 + 2 * n)?;
-        let lesson = parse(&question.written(&state)).ok()?;
+        let mut lesson = parse(&question.written(&state)).ok()?;
+        let from = run.world().events();
+        lesson.steps[0].happen(&mut run).ok()?;
+        let case = Some((question.case)(&run)).filter(|case| !case.is_empty());
+        lesson.steps[0].question.as_mut()?.because.splice(..0, case.map(|case| Span::Plain(case + " ")));
         if question.then.is_empty() {
             return Some(Quiz { lesson, evidence: question.evidence });
         }
         // The predicted event settles every answer.
-        let from = run.world().events();
-        lesson.steps[0].happen(&mut run).ok()?;
         let event = Evidence { title: say!("quiz-event"), run: run.recording(), from };
         Some(Quiz { lesson, evidence: vec![Some(event); question.choices.len()] })
     })
@@ -201,6 +221,7 @@ fn winners(run: &Run, _: u64) -> Option<Question> {
         ask: say!("quiz-winners"),
         choices: sets.iter().map(|set| right_if(named(set), condition(set))).collect(),
         then: String::new(),
+        case: answer_to(questions::Question::Elections),
         because: say!("quiz-winners-why"),
         evidence: sets.iter().map(refutation).collect(),
     })
@@ -220,6 +241,7 @@ fn vote(run: &Run, seed: u64) -> Option<Question> {
             right_if(say!("quiz-vote-log"), format!("{same} and {vote} = none")),
         ],
         then: format!("timeout {candidate}\ndeliver {candidate} {voter}"),
+        case: answer_to(questions::Question::Vote { voter, candidate }),
         because: say!("quiz-vote-why"),
         evidence: Vec::new(),
     })
@@ -247,6 +269,7 @@ fn append(run: &Run, seed: u64) -> Option<Question> {
             right_if(say!("quiz-append-term"), format!("not role({leader}) = leader")),
         ],
         then: format!("exchange {leader} {follower}"),
+        case: last_receipt(follower),
         because: say!("quiz-append-why"),
         evidence: Vec::new(),
     })
@@ -267,9 +290,10 @@ fn next(run: &Run, seed: u64) -> Option<Question> {
         right_if(text, format!("next({leader}, {follower}) = {first}"))
     };
     Some(Question {
-        ask: say!("quiz-next", leader, follower, trips),
+        ask: say!("quiz-next", leader, follower, trips, next = last + 1),
         choices: (1..=last + 1).filter(|first| plausible.contains(first)).map(choice).collect(),
         then: vec![format!("exchange {leader} {follower}"); trips as usize].join("\n"),
+        case: last_receipt(follower),
         because: say!("quiz-next-why"),
         evidence: Vec::new(),
     })
@@ -309,6 +333,8 @@ fn exists(run: &Run, seed: u64) -> Option<Question> {
         ask,
         choices: yes_or_no(possible),
         then: String::new(),
+        // The objection or the run is about this case already.
+        case: Box::new(|_| String::new()),
         because,
         evidence: vec![evidence; 2],
     })
@@ -345,6 +371,7 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
         ask: say!("quiz-safe", server, index),
         choices: yes_or_no(lost),
         then: String::new(),
+        case: answer_to(questions::Question::Safe(Slot { index, log: Some(server) })),
         because: say!("quiz-safe-why", lost),
         evidence: vec![Some(evidence); 2],
     })

@@ -5,7 +5,7 @@
 
 use super::gestures::gestures;
 use crate::check::goal::{Goal, Lookout};
-use crate::timeline::{Run, Script};
+use crate::timeline::{Recording, Run, Script};
 
 /// Looks out for goals in a run.
 #[derive(Clone, Debug)]
@@ -23,6 +23,9 @@ pub struct Watch {
     given: usize,
     /// How much the learner has done, in gestures.
     gestures: u32,
+    /// The goals that have to hold at once, and the run up to the first moment at which they did.
+    together: Vec<usize>,
+    met: Option<Recording>,
 }
 
 impl Watch {
@@ -38,10 +41,28 @@ impl Watch {
             forked: None,
             given: run.actions().len(),
             gestures: 0,
+            together: Vec::new(),
+            met: None,
             goals,
         };
         watch.begin();
         watch
+    }
+
+    /// Also looks out for a moment at which the goals with these numbers hold at once.
+    pub(super) fn with_together(self, together: Vec<usize>) -> Watch {
+        Watch { together, ..self }
+    }
+
+    pub(super) fn met(&self) -> Option<&Recording> {
+        self.met.as_ref()
+    }
+
+    /// Whether the run goes on from what it has seen.
+    pub(super) fn leads_to(&self, run: &Run) -> bool {
+        let (known, stamp) = (self.run.actions(), self.run.stamp());
+        let next = run.actions().get(known.len()).map_or(run.stamp(), |next| next.when);
+        run.actions().starts_with(known) && stamp <= next
     }
 
     /// Which of them hold at the moment.
@@ -120,6 +141,10 @@ impl Watch {
         for (n, lookout) in self.lookouts.iter_mut().enumerate() {
             self.holds[n] = lookout.look(&scene);
             self.reached[n] |= self.holds[n] && events >= self.from;
+        }
+        let all_hold = !self.together.is_empty() && self.together.iter().all(|goal| self.holds[*goal]);
+        if all_hold && events >= self.from && self.met.is_none() {
+            self.met = Some(self.run.recording());
         }
     }
 }

@@ -1,0 +1,113 @@
+//! A learner's attempt at the goals of a step: which of them hold, whether it is done, and whether it is stuck.
+
+use super::{Step, StepPresentation, Watch};
+use crate::timeline::{Recording, Run};
+
+/// How many actions beyond twice the longest solution an attempt may take without a remark.
+const SPARE_ACTIONS: usize = 2;
+/// The same for the time since the last action, beyond twice that of the first solution, in microseconds.
+const SPARE_US: u64 = 700_000;
+/// The tools that need a message in flight.
+const MESSAGE_TOOLS: [&str; 5] = ["deliver", "drop", "hold", "release", "duplicate"];
+
+/// An attempt. It follows the run as it is: what was undone has not happened.
+#[derive(Clone, Debug)]
+pub struct Attempt {
+    /// Looks out for the step's goals, and then for its wrong ways.
+    watch: Watch,
+    unstarted: Watch,
+    goals: usize,
+    /// The number of actions and events before the learner's turn, and its time.
+    given: (usize, u64, u64),
+    actions_max: usize,
+    patience_us: u64,
+}
+
+/// Why an attempt should go back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Stuck {
+    /// It has taken the step's wrong way of that number.
+    Wrong(usize),
+    /// The step offers nothing that can still be done.
+    NoMove,
+    /// It has taken far more actions or time than the solutions.
+    TooLong,
+}
+
+impl Attempt {
+    /// An attempt that begins at this moment of a run.
+    #[must_use]
+    pub fn new(run: &Run, step: &Step, shown: &StepPresentation) -> Attempt {
+        let goals = step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone());
+        let together = (0..step.goals.len()).filter(|goal| shown.kept.get(*goal) == Some(&false));
+        let watch = Watch::new(run, goals.collect()).with_together(together.collect());
+        let (world, mut solved) = (run.world(), run.clone());
+        // A solution that fails after the learner's own earlier steps still gives an estimate.
+        let _ = step.solutions.first().map(|solution| solution.perform(&mut solved));
+        let longest = step.solutions.iter().map(|solution| solution.moves.len()).max();
+        Attempt {
+            unstarted: watch.clone(),
+            watch,
+            goals: step.goals.len(),
+            given: (run.actions().len(), world.events(), world.now_us()),
+            actions_max: longest.map_or(usize::MAX, |moves| 2 * moves + SPARE_ACTIONS),
+            patience_us: longest.map_or(u64::MAX, |_| 2 * (solved.world().now_us() - world.now_us()) + SPARE_US),
+        }
+    }
+
+    /// Takes in at most `steps` more steps of the run. Returns whether that was all.
+    pub fn follow(&mut self, run: &Run, steps: u64) -> bool {
+        if self.watch.is_of(run) && !self.watch.leads_to(run) {
+            self.watch = self.unstarted.clone();
+        }
+        self.watch.follow(run, steps)
+    }
+
+    /// What it has seen of the run.
+    #[must_use]
+    pub fn watch(&self) -> &Watch {
+        &self.watch
+    }
+
+    /// The run up to the first moment at which all goals that are not kept held at once.
+    #[must_use]
+    pub fn solution(&self) -> Option<&Recording> {
+        self.watch.met()
+    }
+
+    /// How many events there were before the learner's turn.
+    #[must_use]
+    pub fn first_event(&self) -> u64 {
+        self.given.1
+    }
+
+    /// How many actions the learner has taken.
+    #[must_use]
+    pub fn actions(&self, run: &Run) -> usize {
+        run.actions().len().saturating_sub(self.given.0)
+    }
+
+    /// Why an attempt that is not done should go back, if it should.
+    #[must_use]
+    pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<Stuck> {
+        if let Some(wrong) = self.watch.reached()[self.goals..].iter().position(|taken| *taken) {
+            return Some(Stuck::Wrong(wrong));
+        }
+        if !has_move(run, shown) {
+            return Some(Stuck::NoMove);
+        }
+        let acted_us = run.actions().last().map_or(0, |last| last.when.at_us).max(self.given.2);
+        let waited_us = run.world().now_us().saturating_sub(acted_us);
+        (self.actions(run) > self.actions_max || waited_us > self.patience_us).then_some(Stuck::TooLong)
+    }
+}
+
+/// Whether time can run, or the step offers something that can be done.
+fn has_move(run: &Run, shown: &StepPresentation) -> bool {
+    let has_messages = run.world().network().packets().next().is_some();
+    let is_usable = |tool: &String| has_messages || !MESSAGE_TOOLS.contains(&tool.as_str());
+    !run.world().is_manual()
+        || shown.tools.as_ref().is_none_or(|tools| tools.iter().any(is_usable))
+        || shown.controls.iter().any(|control| control.actions(run, control.first_value()).is_ok())
+}

@@ -1,0 +1,70 @@
+//! The lines that only format 2 has.
+
+use super::super::markdown::{HEAD_2, keyword};
+use super::super::presentation::{Control, LAYERS, StepPresentation};
+use super::super::{Step, Thing};
+use super::Parser;
+use crate::i18n::say;
+
+/// Whether the head has a line `format:`. It may come after lines that depend on it.
+pub(super) fn is_declared(text: &str) -> bool {
+    let below_title = text.lines().filter(|line| !line.trim().is_empty()).skip(1);
+    let mut head = below_title.map_while(|line| keyword(line, &HEAD_2));
+    head.any(|(word, value)| word == "format" && value.parse::<u32>().is_ok())
+}
+
+/// A step before its first line.
+pub(super) fn step(layers: Option<Vec<&'static str>>) -> StepPresentation {
+    StepPresentation { layers, tools: Some(Vec::new()), ..StepPresentation::default() }
+}
+
+impl Parser<'_> {
+    pub(super) fn head_of_format_2(&mut self, name: &str, value: &str) {
+        let Some(presentation) = &mut self.presentation else { return };
+        match (name, value.to_lowercase().as_str()) {
+            ("format", "2") => {}
+            ("format", _) => self.flaw(self.line, say!("lesson-other-format", found = value)),
+            ("layout", "tour") => presentation.is_tour = true,
+            ("layout", _) => self.flaw(self.line, say!("lesson-move-usage", usage = "layout: tour")),
+            ("extra", "rule") => presentation.asks_rule = true,
+            ("extra", _) => self.flaw(self.line, say!("lesson-move-usage", usage = "extra: rule")),
+            _ => self.unknown("head", name, &HEAD_2),
+        }
+    }
+
+    pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str) {
+        let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
+        match word {
+            "show" => self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect()),
+            "point" => items.for_each(|item| match Thing::read(item) {
+                Some(Thing::Entry(server, index)) => self.shown.cells.push((server, index)),
+                _ => self.flaw(self.line, say!("lesson-move-usage", usage = "point: S1:2, S3:2")),
+            }),
+            _ => {
+                let control = self.need(Control::read(rest, word == "slider"));
+                self.shown.controls.extend(control);
+            }
+        }
+    }
+
+    fn layer(&mut self, name: &str) -> Option<&'static str> {
+        let layer = LAYERS.into_iter().find(|layer| layer.eq_ignore_ascii_case(name));
+        if layer.is_none() {
+            self.unknown("layer", name, &LAYERS);
+        }
+        layer
+    }
+
+    pub(super) fn end_in_format_2(&mut self, ended: &mut Step) {
+        let next = step(self.shown.layers.clone());
+        let shown = std::mem::replace(&mut self.shown, next);
+        if shown.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
+            self.flaw(ended.line, say!("lesson-play-not-alone"));
+        }
+        let Some(presentation) = &mut self.presentation else { return };
+        // What a button does is allowed, whichever control it comes from.
+        let of_controls = shown.controls.iter().flat_map(Control::tools);
+        ended.tools = shown.tools.clone().map(|tools| tools.into_iter().chain(of_controls).collect());
+        presentation.steps.push(shown);
+    }
+}

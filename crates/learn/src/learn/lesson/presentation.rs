@@ -1,0 +1,173 @@
+//! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
+
+use super::tools::acts_for;
+use super::{Lesson, Move};
+use crate::i18n::{Said, say};
+use crate::raft::{Index, ServerId};
+use crate::sim::{Action, Digest};
+use crate::timeline::Run;
+use std::ops::RangeInclusive;
+
+/// What `show:` can name.
+pub(super) const LAYERS: [&str; 10] =
+    ["ring", "rows", "roles", "terms", "timers", "logs", "values", "client", "indexes", "captions"];
+
+/// How a lesson is shown.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Presentation {
+    /// In format 2, a digest of the steps, commands, conditions and right answers. Translations share it.
+    pub version: Option<String>,
+    /// Whether it has one large sentence below the picture.
+    pub is_tour: bool,
+    /// Whether the learner may pick the deciding rule after a prediction.
+    pub asks_rule: bool,
+    /// One for each step.
+    pub steps: Vec<StepPresentation>,
+}
+
+/// How a step is shown.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct StepPresentation {
+    /// The words of its `show:` line, or of the last one before it. Without any, the picture has everything.
+    pub layers: Option<Vec<&'static str>>,
+    /// The cells that are marked.
+    pub cells: Vec<(ServerId, Index)>,
+    /// The tools in its card; `None` for all of them.
+    pub tools: Option<Vec<String>>,
+    /// Its buttons and sliders.
+    pub controls: Vec<Control>,
+    /// For each goal, whether its tick stays.
+    pub kept: Vec<bool>,
+    /// Whether its first solution is a block `play`, which the learner only watches.
+    pub plays: bool,
+}
+
+/// A button or a slider.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Control {
+    /// Its words.
+    pub label: String,
+    /// The values of a slider.
+    pub range: Option<RangeInclusive<u32>>,
+    /// Whether time runs afterwards.
+    pub plays: bool,
+    /// Its commands, with `{}` for a slider's value.
+    commands: Vec<String>,
+}
+
+impl Presentation {
+    /// That of a lesson in format 1, or of a generated one.
+    #[must_use]
+    pub fn plain(lesson: &Lesson) -> Presentation {
+        let steps = lesson.steps.iter().map(|step| StepPresentation {
+            tools: step.tools.clone(),
+            kept: vec![true; step.goals.len()],
+            ..StepPresentation::default()
+        });
+        Presentation { asks_rule: true, steps: steps.collect(), ..Presentation::default() }
+    }
+
+    /// The name under which progress in this version of a lesson is stored.
+    #[must_use]
+    pub fn progress_name(&self, lesson: &str) -> String {
+        self.version.as_ref().map_or_else(|| lesson.into(), |version| format!("{lesson}@{version}"))
+    }
+}
+
+/// The lesson that progress belongs to, whatever its version.
+#[must_use]
+pub fn unversioned(progress_name: &str) -> &str {
+    progress_name.split_once('@').map_or(progress_name, |(lesson, _)| lesson)
+}
+
+/// The [`Presentation::version`] of a lesson.
+pub(super) fn version(lesson: &Lesson, text: &str) -> String {
+    let lines: Vec<&str> = text.lines().collect();
+    let line = |number: usize| lines.get(number - 1).copied().unwrap_or_default().trim();
+    let mut digest = Digest::default();
+    let mut add = |part: &str| digest.bytes(format!("{part}\n").as_bytes());
+    for step in &lesson.steps {
+        add("---");
+        let question = step.question.as_ref();
+        let then = question.and_then(|question| question.then.as_ref());
+        let start = step.opening.iter().flat_map(|opening| opening.line + 1..=lines.len());
+        start.map(line).take_while(|line| super::markdown::fence(line).is_none()).for_each(&mut add);
+        then.iter().flat_map(|script| &script.moves).for_each(|(number, _)| add(line(*number)));
+        for choice in question.iter().flat_map(|question| &question.choices) {
+            match &choice.right {
+                super::Right::Stated(right) => add(&right.to_string()),
+                super::Right::If(goal) => add(&goal.to_string()),
+            }
+        }
+        step.goals.iter().for_each(|part| add(&part.goal.to_string()));
+    }
+    digest.to_string().chars().take(8).collect()
+}
+
+impl Control {
+    /// Reads what follows `do:` or `slider:`.
+    pub(super) fn read(text: &str, is_slider: bool) -> Result<Control, Said> {
+        let usage = || {
+            let usage = match is_slider {
+                true => "slider: Timeout :: option election 150-{150..600}ms",
+                false => "do: Crash S1 :: kill S1",
+            };
+            say!("lesson-move-usage", usage)
+        };
+        let (label, commands) = text.split_once("::").ok_or_else(usage)?;
+        let (commands, range) = match is_slider {
+            true => without_range(commands).map(|(commands, range)| (commands, Some(range))).ok_or_else(usage)?,
+            false => (commands.into(), None),
+        };
+        let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
+        let plays = commands.pop_if(|last| last == "play").is_some();
+        let control = Control { label: label.trim().into(), range, plays, commands };
+        let takes_time = |one: &Move| matches!(one, Move::Wait(_) | Move::Events(_) | Move::Until(_));
+        if control.moves(control.first_value())?.iter().any(takes_time) {
+            return Err(say!("lesson-control-waits"));
+        }
+        if control.label.is_empty() { Err(usage()) } else { Ok(control) }
+    }
+
+    /// Where a slider begins.
+    #[must_use]
+    pub fn first_value(&self) -> u32 {
+        self.range.as_ref().map_or(0, |range| *range.start())
+    }
+
+    fn moves(&self, value: u32) -> Result<Vec<Move>, Said> {
+        let filled = |command: &String| match self.range {
+            Some(_) => command.replace("{}", &value.to_string()),
+            None => command.clone(),
+        };
+        self.commands.iter().map(|command| Move::read(&filled(command))).collect()
+    }
+
+    /// The tools that do the same as its commands.
+    pub(super) fn tools(&self) -> Vec<String> {
+        let moves = self.moves(self.first_value()).unwrap_or_default();
+        moves.iter().flat_map(|one| acts_for(one.word())).map(String::from).collect()
+    }
+
+    /// What it would do in a run, with a slider at that value.
+    ///
+    /// # Errors
+    /// Why one of its commands would fail.
+    pub fn actions(&self, run: &Run, value: u32) -> Result<Vec<Action>, Said> {
+        let mut tried = run.clone();
+        self.moves(value)?.iter().try_for_each(|one| one.perform(&mut tried))?;
+        Ok(tried.actions()[run.actions().len()..].iter().map(|done| done.action.clone()).collect())
+    }
+}
+
+/// The text with `{}` in the place of a range such as `{150..600}`, and that range.
+fn without_range(text: &str) -> Option<(String, RangeInclusive<u32>)> {
+    let (before, rest) = text.split_once('{')?;
+    let (range, after) = rest.split_once('}')?;
+    let (least, most) = range.split_once("..")?;
+    let range = least.parse().ok()?..=most.parse().ok()?;
+    (!range.is_empty()).then(|| (format!("{before}{{}}{after}"), range))
+}

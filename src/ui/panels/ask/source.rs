@@ -1,0 +1,8 @@
+//! Reads from the run what the field for writes needs.
+
+use crate::ui::tank::Tank;
+
+/// The name of the server that the client will ask first.
+pub fn target(tank: &Tank) -> String {
+    tank.with(|run| run.world().clients().first().map(|client| client.target.to_string())).unwrap_or_default()
+}

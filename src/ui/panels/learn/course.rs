@@ -1,0 +1,94 @@
+//! The order of the course, from the index beside its lessons.
+
+use super::{desk, load, progress};
+use crate::i18n::say;
+use crate::learn::lesson::unversioned;
+use crate::learn::record::{Progress, Record};
+use crate::ui::browser::language::Language;
+use crate::ui::tank::{Tank, Tone};
+use serde::Deserialize;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+/// The chapter of the two tests, which have no numbers.
+pub const STUDY: &str = "study";
+
+/// A row of the index, which a test holds against the lessons.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct Row {
+    /// The file, without its ending.
+    pub lesson: String,
+    /// Its chapter.
+    pub group: String,
+    pub title: String,
+    pub minutes: u32,
+    /// Of a challenge: the fewest gestures.
+    pub par: Option<u32>,
+}
+
+/// Where a lesson stands in the course.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Place {
+    /// Its number, and how many lessons have one. Challenges and tests have none.
+    pub number: Option<(usize, usize)>,
+    /// The next numbered lesson.
+    pub next: Option<Row>,
+}
+
+impl Row {
+    pub fn is_numbered(&self) -> bool {
+        self.par.is_none() && self.group != STUDY
+    }
+}
+
+thread_local! {
+    /// The index, and its language.
+    static KNOWN: RefCell<(&'static str, Rc<Vec<Row>>)> = RefCell::default();
+}
+
+/// The index in the language of the page.
+pub async fn rows() -> Result<Rc<Vec<Row>>, String> {
+    let language = Language::spoken().code;
+    if KNOWN.with_borrow(|(known, _)| *known != language) {
+        let rows = serde_json::from_str(&load::file("index.json").await?);
+        let rows = rows.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
+        KNOWN.set((language, Rc::new(rows)));
+    }
+    Ok(KNOWN.with_borrow(|(_, rows)| Rc::clone(rows)))
+}
+
+/// Where a lesson stands among these rows.
+pub fn place(rows: &[Row], name: &str) -> Place {
+    let Some(at) = rows.iter().position(|row| row.lesson == name) else { return Place::default() };
+    let count = |rows: &[Row]| rows.iter().filter(|row| row.is_numbered()).count();
+    Place {
+        number: rows[at].is_numbered().then(|| (count(&rows[..=at]), count(rows))),
+        next: rows[at + 1..].iter().find(|row| row.is_numbered()).cloned(),
+    }
+}
+
+/// The progress in every version of a lesson.
+pub fn versions<'a>(record: &'a Record, name: &'a str) -> impl DoubleEndedIterator<Item = &'a Progress> {
+    record.lessons.iter().filter(move |one| unversioned(&one.lesson) == name)
+}
+
+/// The first numbered lesson that is not done in any version.
+pub fn upcoming<'a>(rows: &'a [Row], record: &Record) -> Option<&'a Row> {
+    rows.iter().find(|row| row.is_numbered() && !versions(record, &row.lesson).any(|one| one.done))
+}
+
+/// Opens the upcoming lesson where it was left. After the last one, the course begins again.
+pub fn continue_course(tank: &Tank) {
+    let tank = tank.clone();
+    spawn_local(async move {
+        match rows().await {
+            Ok(rows) => {
+                if let Some(row) = progress::look(|record| upcoming(&rows, record)).or(rows.first()) {
+                    desk::begin(&tank, &row.lesson);
+                }
+            }
+            Err(sentence) => tank.notify(Tone::Trouble, sentence),
+        }
+    });
+}

@@ -1,0 +1,74 @@
+//! The laboratory in the map of the course: one next experiment, and all others behind it.
+
+use super::{desk, load, pairs, progress};
+use crate::check::Property;
+use crate::i18n::say;
+use crate::ui::panels::rules_panel;
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
+use crate::ui::tank::Tone;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// Each experiment's name and title. The title has only the property, since the name of the rule would say too much.
+async fn experiments() -> Result<Vec<(String, String)>, String> {
+    let (singles, pairs) = (rules_panel::rows().await?, pairs::all().await?);
+    let singles = singles.iter().filter_map(|row| Some((row.property?, load::LAB, row.recording.as_ref()?)));
+    let pairs = pairs.iter().map(|pair| (pair.property, load::PAIR, &pair.recording));
+    let all: Vec<_> = singles.chain(pairs).collect();
+    let mut experiments = Vec::new();
+    for (kind, rules) in [(load::LAB, "one"), (load::PAIR, "two")] {
+        for property in Property::ALL {
+            for (n, (.., file)) in all.iter().filter(|it| (it.0, it.1) == (property, kind)).enumerate() {
+                let title = say!("lab-experiment", rules, property = property.name(), number = n + 1);
+                experiments.push((format!("{kind}{file}"), title.into()));
+            }
+        }
+    }
+    Ok(experiments)
+}
+
+/// The laboratory.
+#[component]
+pub fn Laboratory() -> Html {
+    let (tank, all) = (use_tank(), use_state(Vec::new));
+    {
+        let (tank, all) = (tank.clone(), all.setter());
+        use_effect_with((), move |()| {
+            spawn_local(async move {
+                match experiments().await {
+                    Ok(known) => all.set(known),
+                    Err(sentence) => tank.notify(Tone::Trouble, sentence),
+                }
+            });
+        });
+    }
+    let record = use_view(|_| progress::look(Clone::clone));
+    let is_done = |name: &str| record.lessons.iter().any(|one| one.lesson == name && one.done);
+    let opens = |name: &str| {
+        let (tank, name) = (tank.clone(), name.to_owned());
+        move |_: MouseEvent| desk::begin(&tank, &name)
+    };
+    let done = all.iter().filter(|(name, _)| is_done(name)).count();
+    html! {
+        <section class="chapter laboratory">
+            <h3>{ say!("lab-name").into_html() }</h3>
+            <p>{ say!("lab-about").into_html() }</p>
+            if let Some((name, title)) = all.iter().find(|(name, _)| !is_done(name)) {
+                <button type="button" class="course-entry optional" data-do="next-experiment" onclick={opens(name)}>
+                    <span class="course-mark" /><b>{ title }</b><span class="course-facts">{ say!("lab-next").into_html() }</span>
+                </button>
+            }
+            <details>
+                <summary>{ say!("lab-all", done, count = all.len()).into_html() }</summary>
+                <ul class="plain">{ for all.iter().map(|(name, title)| html! {
+                    <li key={name.as_str()}>
+                        <button type="button" class="course-entry optional" data-lesson={name.clone()} data-state={if is_done(name) { "done" } else { "new" }} onclick={opens(name)}>
+                            <span class="course-mark" /><b>{ title }</b>
+                        </button>
+                    </li>
+                }) }</ul>
+            </details>
+        </section>
+    }
+}

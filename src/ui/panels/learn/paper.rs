@@ -1,0 +1,56 @@
+//! The open lesson on paper: all its steps with their clusters, and the answers on a page of their own.
+
+use super::desk;
+use super::prose::plain;
+use super::source::{self, Printed};
+use crate::i18n::say;
+use crate::learn::lesson::{Lesson, Step, Text};
+use crate::ui::pieces::context::use_view;
+use crate::ui::pieces::said::IntoHtml;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Hidden on a screen. It is there beforehand, since a browser does not wait for the page before it prints.
+#[component]
+pub fn Paper() -> Html {
+    let address = use_view(|_| desk::open().map(|open| Rc::as_ptr(&open.lesson)));
+    let sheets = use_memo(*address, |_| desk::open().map(|open| sheets(&open.lesson)));
+    sheets.as_ref().clone().unwrap_or_default()
+}
+
+fn sheets(lesson: &Lesson) -> Html {
+    let steps: Vec<_> = lesson.steps.iter().enumerate().map(|(at, step)| (step, source::printed(lesson, at))).collect();
+    let answer = |(at, (step, printed)): (usize, &(&Step, Printed))| {
+        let question = step.question.as_ref()?;
+        let right = question.choices.get(printed.right?)?;
+        Some(html! { <li value={(at + 1).to_string()}><b>{ plain(&right.text) }</b>{ " " }{ plain(&question.because) }</li> })
+    };
+    let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
+    html! {
+        <article class="paper">
+            <h2>{ &lesson.title }</h2>
+            <ol>{ for steps.iter().map(|(step, printed)| one(step, printed)) }</ol>
+            if !answers.is_empty() { <section class="paper-answers"><h2>{ say!("learn-answers").into_html() }</h2><ol>{ for answers }</ol></section> }
+        </article>
+    }
+}
+
+fn one(step: &Step, printed: &Printed) -> Html {
+    let items = |texts: Vec<&Text>| texts.into_iter().map(|text| html! { <li>{ plain(text) }</li> }).collect::<Html>();
+    html! {
+        <li>
+            { for step.prose.iter().map(|text| html! { <p>{ plain(text) }</p> }) }
+            <table>{ for printed.servers.iter().map(|(server, terms)| html! {
+                <tr><th>{ server }</th>{ for terms.iter().map(|term| html! { <td>{ term }</td> }) }</tr>
+            }) }</table>
+            if let Some(question) = &step.question {
+                <p><b>{ plain(&question.text) }</b></p>
+                <ul>{ items(question.choices.iter().map(|choice| &choice.text).collect()) }</ul>
+            }
+            if !step.goals.is_empty() {
+                <p><b>{ say!("learn-goals").into_html() }</b></p>
+                <ul>{ items(step.goals.iter().map(|goal| &goal.text).collect()) }</ul>
+            }
+        </li>
+    }
+}

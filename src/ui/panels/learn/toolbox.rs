@@ -1,0 +1,167 @@
+//! The tools of a step, in its card: the lesson's own buttons and sliders, and acts with what they can act on.
+
+use super::open::Open;
+use super::source;
+use crate::i18n::say;
+use crate::learn::lesson::Control;
+use crate::sim::Action;
+use crate::ui::acts::{self, Do, DoButton, Kind, On, Scene};
+use crate::ui::browser::sight::Revealed;
+use crate::ui::panels::ask::Ask;
+use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
+use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::page_state::{Layout, use_page};
+use crate::ui::pieces::said::IntoHtml;
+use crate::ui::tank::{Tank, Tone};
+use crate::ui::words::sentence;
+use yew::prelude::*;
+
+/// What a step offers that allows everything. The rest is among the page's tools.
+const USUAL: [&str; 12] = [
+    "deliver", "fire", "propose", "drop", "crash", "restart", "send", "ask-server", "partition", "cut-way", "heal", "manual",
+];
+/// Further tools fold behind *More*.
+const UNFOLDED: usize = 3;
+/// A step's only tool lists at most this many targets without being asked.
+const LISTED_MAX: usize = 4;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ToolboxProps {
+    pub open: Open,
+}
+
+/// The tools of the open step.
+#[component]
+pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
+    let (tank, page, shown) = (use_tank(), use_page(), open.shown());
+    let (manual, playing) = *use_view(|tank| (source::is_manual(tank), tank.is_playing()));
+    // The workbench has all acts in their usual places.
+    let in_workbench = page.tools && page.layout == Layout::Workbench;
+    let names = shown.tools.as_ref().map_or(USUAL.into(), |tools| tools.iter().map(String::as_str).collect());
+    let act_of = |name: &str| acts::named(if name == "partition" { "cut-off" } else { name });
+    let tools: Vec<&'static Do> = if in_workbench { Vec::new() } else { Vec::into_iter(names).filter_map(act_of).collect() };
+    let chosen = use_state(|| {
+        let is_short = |act: &&Do| source::targets(&Scene { tank: &tank, page: &page }, act).len() <= LISTED_MAX;
+        tools.first().copied().filter(|_| tools.len() == 1 && shown.controls.is_empty()).filter(is_short)
+    });
+    let unfolded = use_state(|| false);
+    let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(shown.controls.len()).max(1) };
+    let tool = |act: &'static Do| match act.name {
+        "ask" => {
+            let tank = tank.clone();
+            html! { <div key="ask" onsubmit={move |_: SubmitEvent| run_on(&tank)}><Ask /></div> }
+        }
+        "manual" => clock_switch(&tank, manual),
+        _ if act.on == Kind::All => html! { <DoButton key={act.name} {act} on={On::All} /> },
+        tool => {
+            let (choose, is_open) = (chosen.setter(), *chosen == Some(act));
+            html! {
+                <button key={tool} type="button" class="button tool" data-tool={tool} aria-expanded={is_open.to_string()}
+                    onclick={move |_: MouseEvent| choose.set((!is_open).then_some(act))}>{ say!("learn-tool", tool).into_html() }</button>
+            }
+        }
+    };
+    let starts_itself = tools.is_empty() && shown.controls.iter().any(|control| control.plays);
+    let has_play = !in_workbench && !manual && (!starts_itself || playing || open.visit.status.is_begun);
+    let unfold = unfolded.setter();
+    html! {
+        <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>
+            { shown.controls.iter().map(|control| html! { <ControlInput control={control.clone()} /> }).collect::<Html>() }
+            { tools.iter().take(count).map(|act| tool(act)).collect::<Html>() }
+            if tools.len() > count {
+                <button type="button" class="button quiet" data-do="more-tools" onclick={move |_: MouseEvent| unfold.set(true)}>{ say!("learn-more-tools").into_html() }</button>
+            }
+            if let Some(act) = acts::named("play").filter(|_| has_play) { <DoButton {act} on={On::All} /> }
+            if let Some(act) = chosen.filter(|act| act.on != Kind::All) { <Revealed key={act.name}><Targets {act} /></Revealed> }
+        </div>
+    }
+}
+
+/// Lets time run, if it can.
+fn run_on(tank: &Tank) {
+    if !source::is_manual(tank) {
+        tank.play();
+    }
+}
+
+fn clock_switch(tank: &Tank, manual: bool) -> Html {
+    let tank = tank.clone();
+    let onclick = move |_: MouseEvent| {
+        acts::act(&tank, Action::Manual { on: !manual });
+        if manual { tank.play() } else { tank.pause() }
+    };
+    html! { <button key="manual" type="button" class="button" data-tool="manual" {onclick}>{ say!("learn-time", manual).into_html() }</button> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct TargetsProps {
+    act: &'static Do,
+}
+
+/// A button for everything that an act can act on now.
+#[component]
+fn Targets(&TargetsProps { act }: &TargetsProps) -> Html {
+    let (tank, page) = (use_tank(), use_page());
+    let targets = use_view_of(tank.clone(), page.clone(), move |tank, page| source::targets(&Scene { tank, page }, act));
+    let target = |target: &source::Target| {
+        let (tank, page, on) = (tank.clone(), page.clone(), target.on);
+        let lights = matches!(on, On::Message(_)).then(|| format!("[data-message='{}']", target.name));
+        let server = matches!(on, On::Server(_)).then(|| target.name.clone());
+        // Without a key, the focus stays in the list when its message is gone.
+        html! {
+            <button type="button" class="button target" data-target={target.name.clone()} data-lights={lights} data-server={server}
+                onclick={move |_: MouseEvent| act.perform(&Scene { tank: &tank, page: &page }, on)}>
+                { &target.label }
+                if let Some(about) = &target.about { <small>{ about }</small> }
+            </button>
+        }
+    };
+    html! {
+        <div class="targets" role="group" aria-label={say!("learn-tool", tool = act.name).to_string()}>
+            { for targets.iter().map(target) }
+            if targets.is_empty() { <p class="par">{ say!("learn-no-target").into_html() }</p> }
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ControlProps {
+    control: Control,
+}
+
+/// A button or a slider of the lesson's own.
+#[component]
+fn ControlInput(ControlProps { control }: &ControlProps) -> Html {
+    let (tank, value) = (use_tank(), use_state(|| control.first_value()));
+    let why_not = use_view_of(tank.clone(), control.clone(), |tank, control| {
+        control.range.is_none().then(|| source::actions(tank, control, 0).err().map(sentence)).flatten()
+    });
+    let own = control.clone();
+    let perform = move |value: u32| match source::actions(&tank, &own, value) {
+        Ok(actions) => {
+            actions.into_iter().for_each(|action| acts::act(&tank, action));
+            if own.plays {
+                run_on(&tank);
+            }
+        }
+        // A slider that comes back to the value in force has nothing to do.
+        Err(_) if own.range.is_some() => {}
+        Err(why) => tank.notify(Tone::Trouble, why),
+    };
+    let Some(range) = &control.range else {
+        let idle = why_not.is_some();
+        return html! {
+            <button type="button" class="button primary" data-control="" aria-disabled={idle.to_string()} title={(*why_not).clone()}
+                onclick={move |_: MouseEvent| _ = (!idle).then(|| perform(0))}>{ &control.label }</button>
+        };
+    };
+    let (set, now) = (value.setter(), *value);
+    let oninput = move |event: InputEvent| set.set(value_of(&event).parse().unwrap_or(now));
+    let onchange = move |event: Event| perform(value_of(&event).parse().unwrap_or(now));
+    html! {
+        <label class="lesson-slider">
+            <span>{ &control.label }</span><output aria-hidden="true">{ now }</output>
+            <input type="range" min={range.start().to_string()} max={range.end().to_string()} value={now.to_string()} {oninput} {onchange} />
+        </label>
+    }
+}

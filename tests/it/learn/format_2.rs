@@ -1,0 +1,61 @@
+//! What `format: 2` adds to a lesson file, and that files without it stay as they were.
+
+use wavetank::learn::lesson::{Presentation, judge_presented, parse_presented};
+
+const START: &str = "Go.\n\n```start\nservers 3\nmanual\n```\n";
+const TWO_GOALS: &str = "tools: crash, restart\ngoal: Down :: not up(S1)\ngoal: Back :: up(S1) and once(not up(S1))\n\
+                         ```solution\nkill S1\nrestart S1\n```\n";
+
+fn file(head: &str, step: &str) -> String {
+    format!("# A\n{head}minutes: 1\n\n{START}{step}")
+}
+
+fn flaws(text: &str) -> String {
+    let flaws = parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
+    flaws.iter().map(ToString::to_string).collect()
+}
+
+#[test]
+fn goals_hold_at_once_only_in_format_2_and_unless_they_are_kept() {
+    assert_eq!(flaws(&file("", TWO_GOALS)), "");
+    assert!(flaws(&file("format: 2\n", TWO_GOALS)).contains("never hold at once"));
+    assert_eq!(flaws(&file("format: 2\n", &TWO_GOALS.replacen("goal:", "kept:", 1))), "");
+}
+
+#[test]
+fn a_file_without_the_line_has_no_version_and_keeps_its_prose() {
+    let text = "# A\nminutes: 1\n\nFormat: free.\n\nShow: everything.\n\nDo: nothing.\n";
+    let (lesson, presentation) = parse_presented(text).unwrap();
+    assert_eq!((lesson.steps[0].prose.len(), presentation.progress_name("a")), (3, "a".into()));
+    assert_eq!(presentation, Presentation::plain(&lesson));
+}
+
+#[test]
+fn a_mistake_is_named_with_what_to_write() {
+    let table = [
+        ("", "show: rows\n", "needs the line “format: 2”"),
+        ("format: 3\n", "", "not format 3"),
+        ("format: 2\nlayout: wide\n", "", "layout: tour"),
+        ("format: 2\n", "show: rows, trms\n", "Did you mean “terms”"),
+        ("format: 2\n", "point: S1\n", "point: S1:2"),
+        ("format: 2\n", "do: kill S1\n", "do: Crash S1 :: kill S1"),
+        ("format: 2\n", "do: Wait :: wait 1s\n", "take no time"),
+        ("format: 2\n", "slider: T :: option election {9..1}ms\n", "{150..600}"),
+        ("format: 2\n", "goal: Down :: not up(S1)\n```play\nkill S1\n```\n", "has no question, goal or solution"),
+        ("format: 2\n", "goal: Down :: not up(S1)\n```solution\nkill S1\n```\n", "offers none of the tools"),
+    ];
+    for (head, step, wanted) in table {
+        let said = flaws(&file(head, step));
+        assert!(said.contains(wanted), "{head}{step}: {said}");
+    }
+}
+
+#[test]
+fn the_version_follows_steps_conditions_and_answers_but_not_words() {
+    let text = file("format: 2\n", &format!("ask: Is it?\n- [x] Yes\n- [ ] No\nbecause: So.\n{TWO_GOALS}"));
+    let version = |text: &str| parse_presented(text).unwrap().1.version.unwrap();
+    assert_eq!(version(&text.replace("Go.", "Go on,\nand on.\n\nshow: rows")), version(&text));
+    for (old, new) in [("Go.", "First.\n\n---\n\nGo."), ("servers 3", "servers 5"), ("[x] Yes\n- [ ]", "[ ] Yes\n- [x]"), ("not up(S1)\n", "not up(S2)\n")] {
+        assert_ne!(version(&text.replace(old, new)), version(&text), "{new}");
+    }
+}

@@ -1,0 +1,130 @@
+// Takes a lesson as a learner does: with the controls that its card shows, by mouse or by touch.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { call } from "./lib.mjs";
+
+const read = (file) => readFileSync(new URL(`../../static/lessons/en/${file}`, import.meta.url), "utf8");
+
+/** The rows of the course's index. */
+export const LESSONS = JSON.parse(read("index.json"));
+
+/** The commands of each block of a kind. */
+const blocks = (text, kind) => [...text.matchAll(new RegExp("^```" + kind + "\n([^]*?)^```", "gm"))].map(([, block]) => block.trim().split("\n"));
+
+/** The steps of a lesson: what each asks and offers, and its ways. */
+export const steps = (lesson) =>
+  read(`${lesson}.md`)
+    .split(/^---$/m)
+    .map((text) => ({
+      asks: /^ask: /m.test(text),
+      goals: (text.match(/^(goal|kept): /gm) ?? []).length,
+      buttons: [...text.matchAll(/^do: (.+) :: (.+?)(; play)?$/gm)].map(([, label, commands]) => ({ label, commands: commands.split("; ") })),
+      solution: blocks(text, "solution")[0] ?? [],
+      others: blocks(text, "solution").slice(1),
+      wrong: blocks(text, "wrong"),
+    }));
+
+/** For `prepare`: each frame counts as 50 ms, the most that the page accepts, so a lesson plays about three times as fast. */
+export function quickFrames(page) {
+  return page.addInitScript(() => {
+    const request = requestAnimationFrame;
+    let [frame, last] = [0, null];
+    window.requestAnimationFrame = (callback) => request((now) => {
+      if (now !== last) [frame, last] = [frame + 1, now];
+      callback(frame * 50);
+    });
+  });
+}
+
+export const card = (page) => page.locator(".lesson");
+export const atStep = (page, number) => page.locator(`.lesson[data-step="${number}"]`).waitFor();
+/** Playwright refuses what is hidden, covered or disabled. */
+const use = (locator) => (locator.page().viewportSize().width < 500 ? locator.tap() : locator.click());
+export const press = (page, name) => use(card(page).locator(`[data-do=${name}]`));
+export const solved = (page) => card(page).locator("[data-solved=true]").waitFor({ state: "attached", timeout: 120_000 });
+
+/** Gives the answer of that number, and waits for the explanation. */
+export async function answer(page, number) {
+  await use(card(page).locator(`[data-choice="${number}"]`));
+  await card(page).locator(".because").waitFor({ timeout: 60_000 });
+}
+
+/** A tool's button, from behind "More" if need be. */
+async function tool(page, selector) {
+  const button = card(page).locator(selector);
+  if (!(await button.count())) await press(page, "more-tools");
+  return button;
+}
+
+async function useOn(page, name, target) {
+  const button = await tool(page, `[data-tool=${name}]`);
+  if ((await button.getAttribute("aria-expanded")) === "false") await use(button);
+  await use(card(page).locator(target).first());
+}
+
+const onServers = (name) => async (page, ...servers) => {
+  for (const server of servers.filter((word) => /^S\d$/.test(word))) await useOn(page, name, `[data-target=${server}]`);
+};
+const onLink = (name) => (page, from, to) => useOn(page, name, `[data-target="${from}>${to}"]`);
+/** The oldest message on its way between two. */
+const onMessage = (name) => (page, from, to) => useOn(page, name, `[data-target^="${from}>${to}@"]`);
+
+async function setPlaying(page, playing) {
+  const button = card(page).locator("[data-do=play]");
+  if ((await button.count()) && /Pause/.test(await button.innerText()) !== playing) await use(button);
+}
+
+/** Plays for so many virtual milliseconds, or until the step is done. */
+async function wait(page, ms) {
+  const until = (await call(page, "state")).nowUs + 1000 * ms;
+  await setPlaying(page, true);
+  const over = (until) => window.wavetank.state().nowUs >= until || !document.querySelector(".lesson [data-do=play]");
+  await page.waitForFunction(over, until, { polling: 50, timeout: 60_000 });
+  await setPlaying(page, false);
+}
+
+/** What a learner does for each command of a solution. */
+const COMMANDS = {
+  timeout: onServers("fire"),
+  heartbeat: onServers("fire"),
+  kill: onServers("crash"),
+  restart: onServers("restart"),
+  propose: onServers("propose"),
+  at: onServers("ask-server"),
+  remove: onServers("remove"),
+  partition: (page, server) => onServers("cut-off")(page, server),
+  cut: onLink("cut-way"),
+  mend: onLink("mend-way"),
+  send: onLink("send"),
+  ...Object.fromEntries(["deliver", "drop", "hold", "release"].map((name) => [name, onMessage(name)])),
+  exchange: async (page, from, to) => {
+    await onMessage("deliver")(page, from, to);
+    await onMessage("deliver")(page, to, from);
+  },
+  heal: async (page) => use(await tool(page, "[data-do=heal]")),
+  manual: async (page) => use(await tool(page, "[data-tool=manual]")),
+  option: (page, _, range) => card(page).getByRole("slider").fill(/(\d+)ms$/.exec(range)[1]),
+  wait: (page, time) => wait(page, time.endsWith("ms") ? parseFloat(time) : 1000 * parseFloat(time)),
+};
+
+/** Takes a way through a step. Commands that a button has are that button. */
+export async function solve(page, { buttons }, way) {
+  for (let at = 0; at < way.length; at += 1) {
+    if (await card(page).locator("[data-solved=true]").count()) return;
+    const buttonAt = (at) => buttons.find(({ commands }) => commands.every((command, n) => command === way[at + n]));
+    const [button, [word, ...rest]] = [buttonAt(at), way[at].split(" ")];
+    if (button) {
+      await use(card(page).getByRole("button", { name: button.label, exact: true }));
+      at += button.commands.length - 1;
+    } else if (word !== "until") {
+      assert.ok(COMMANDS[word], `the card has nothing for "${way[at]}"`);
+      await COMMANDS[word](page, ...rest);
+    } else if (at + 1 < way.length) {
+      // Long enough for an election and a commit.
+      await wait(page, 500);
+    } else {
+      await setPlaying(page, true);
+    }
+  }
+}
