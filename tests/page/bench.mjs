@@ -60,7 +60,7 @@ async function lessons() {
   return fresh(async (page) => {
     await started(page);
     await showPanel(page, "Lessons");
-    const cards = page.locator(".example[data-lesson]");
+    const cards = page.locator(".chapter > ul [data-lesson]");
     await cards.first().waitFor();
     const times = [];
     for (const card of await cards.all()) {

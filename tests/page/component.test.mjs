@@ -43,6 +43,15 @@ test("an example at one of its steps is shown inside another page, also when tha
   await run.getByText("step 3 of 5").waitFor();
 });
 
+test("a lesson inside another page has its text, its question and its goals", async (t) => {
+  const { run } = await foreign(t, '<script src="https://…/wavetank-run.js"></script><wavetank-run lesson="votes" step="5"></wavetank-run>');
+  await run.locator("[data-choice]").last().click();
+  await run.locator(".because").waitFor();
+  await run.getByRole("button", { name: "Next", exact: true }).click();
+  await run.getByRole("list", { name: "Goals" }).waitFor();
+  await run.getByRole("button", { name: "Deliver" }).waitFor();
+});
+
 /** A run with two actions, as the page saves it. */
 async function saved(t) {
   const page = await open(t, { query: "?seed=7" });

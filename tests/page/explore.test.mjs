@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, call, harness, pauseAt, started } from "./lib.mjs";
+import { SIZES, THEMES, call, controls, harness, pauseAt, started } from "./lib.mjs";
 import { moments } from "./moments.mjs";
 
 const { open, close } = harness();
@@ -23,16 +23,6 @@ async function atMoment(t, name, options) {
   await prepare(page);
   return page;
 }
-
-/** The names of the controls in view, without servers, messages and entries. */
-const controls = (page) =>
-  page.locator("button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]").evaluateAll((all) => {
-    const inView = (it) => {
-      const { left, right, top, bottom, width } = it.getBoundingClientRect();
-      return it.checkVisibility() && width > 2 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight;
-    };
-    return all.filter((it) => !it.closest("svg") && inView(it)).map((it) => it.dataset.do ?? it.className);
-  });
 
 for (const size of SCREENS) {
   test(`the first screen has at most ${CONTROLS_MAX} controls, also after a write, a crash and a partition, at ${size.width} × ${size.height}`, async (t) => {

@@ -321,7 +321,6 @@ test("a learner writes, crashes, partitions and goes back in time without the to
 test("every lesson opens without the tools", options, async (t) => {
   const { page } = await withoutTools(t, { query: "?lesson=votes" });
   for (const lesson of LESSONS) {
-    await page.locator("[data-do=lesson-close]").click();
     await page.locator("[data-do=show-lessons]").click();
     await page.locator(`[data-lesson="${lesson}"]`).click();
     await page.locator(".lesson").waitFor();

@@ -1,31 +1,13 @@
-// Lessons as a learner takes them: opened from the list, predicted, solved with the page's own buttons, kept.
+// Lessons, challenges, experiments and practice among the tools. lesson.test.mjs has them on a screen of their own.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, THEMES, UNLESS_LONG, call, drawn, harness, pauseAt, showPanel } from "./lib.mjs";
+import { steps } from "./course.mjs";
+import { SIZES, THEMES, call, harness, pauseAt, showPanel } from "./lib.mjs";
 
 const { open } = harness();
-
-const FOLDER = new URL("../../static/lessons/en/", import.meta.url);
-const read = (file) => readFileSync(new URL(file, FOLDER), "utf8");
-const LESSONS = JSON.parse(read("index.json"));
-
-/** The commands of each block of a kind. */
-const blocks = (text, kind) => [...text.matchAll(new RegExp("^```" + kind + "\n([^]*?)^```", "gm"))].map(([, block]) => block.trim().split("\n"));
-
-/** The steps of a lesson: whether each asks and has goals, its first solution, the other ones, and its wrong ways. */
-const steps = (lesson) =>
-  read(`${lesson}.md`)
-    .split(/^---$/m)
-    .map((text) => ({
-      asks: /^ask: /m.test(text),
-      goals: (text.match(/^goal: /gm) ?? []).length,
-      solution: blocks(text, "solution")[0] ?? [],
-      others: blocks(text, "solution").slice(1),
-      wrong: blocks(text, "wrong"),
-    }));
 
 const sheet = (page) => page.locator(".lesson");
 const press = (page, name) => sheet(page).locator(`[data-do=${name}]`).click();
@@ -33,8 +15,15 @@ const press = (page, name) => sheet(page).locator(`[data-do=${name}]`).click();
 /** Opens a lesson from the list. */
 async function begin(page, lesson) {
   await showPanel(page, "Lessons");
+  if (lesson.includes(":")) await page.locator(".laboratory summary").click();
   await page.locator(`[data-lesson="${lesson}"]`).click();
   await sheet(page).waitFor();
+}
+
+/** Asks for the solution, which comes after the hints. */
+async function showSolution(page) {
+  while (!(await sheet(page).locator("[data-do=lesson-show]").count())) await press(page, "lesson-hint");
+  await press(page, "lesson-show");
 }
 
 /** Waits until what was predicted has been shown, and the answer judged. */
@@ -115,54 +104,6 @@ async function solve(page, solution) {
   }
 }
 
-for (const { lesson } of LESSONS) {
-  test(`${lesson} is solved from start to finish`, async (t) => {
-    const page = await open(t);
-    await begin(page, lesson);
-    const all = steps(lesson);
-    for (const [n, step] of all.entries()) {
-      await page.locator(`.lesson[data-step="${n + 1}"]`).waitFor();
-      if (step.asks) {
-        assert.equal(await sheet(page).locator(".goals").count(), 0, "the goals wait for the prediction");
-        await sheet(page).locator("[data-choice]").last().click();
-        await judged(page);
-      }
-      if (step.goals) {
-        assert.equal(await sheet(page).locator("[data-reached=true]").count(), 0, `step ${n + 1} is still to be done`);
-        await solve(page, step.solution);
-        await sheet(page).locator("[data-reached=true]").nth(step.goals - 1).waitFor({ timeout: 30_000 });
-        assert.equal(await sheet(page).getByText("so it does not count").count(), 0, `step ${n + 1} counts`);
-      }
-      await press(page, "lesson-next");
-    }
-    await sheet(page).waitFor({ state: "detached" });
-    await showPanel(page, "Lessons");
-    await page.locator(`[data-lesson="${lesson}"][data-state=done]`).waitFor();
-  });
-}
-
-// tests/it/learn/lessons.rs plays the same ways in the engine every time.
-for (const { lesson } of LESSONS) {
-  for (const [n, { asks, goals, others, wrong }] of steps(lesson).entries()) {
-    for (const [nth, way] of [...others, ...wrong].entries()) {
-      const good = others.includes(way);
-      test(`${lesson}, step ${n + 1}: other way ${nth + 1} is ${good ? "accepted" : "refused"}`, { skip: UNLESS_LONG }, async (t) => {
-        const page = await open(t, { query: `?lesson=${lesson}&step=${n + 1}`, reducedMotion: true });
-        await sheet(page).waitFor();
-        if (asks) {
-          await sheet(page).locator("[data-choice]").last().click();
-          await press(page, "lesson-again");
-        }
-        await solve(page, way);
-        await drawn(page);
-        const reached = sheet(page).locator("[data-reached=true]");
-        if (good) await reached.nth(goals - 1).waitFor();
-        else assert.ok((await reached.count()) < goals);
-      });
-    }
-  }
-}
-
 test("a lesson is where it was left after a reload, and the record goes out and in as a file", async (t) => {
   const page = await open(t);
   await begin(page, "votes");
@@ -173,7 +114,7 @@ test("a lesson is where it was left after a reload, and the record goes out and 
   await showPanel(page, "Lessons");
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=lessons-save]").click()]);
   const record = JSON.parse(readFileSync(await download.path(), "utf8"));
-  assert.equal(record.lessons[0].lesson, "votes");
+  assert.match(record.lessons[0].lesson, /^votes@\w{8}$/);
   record.lessons.push({ lesson: "commit", step: 5, done: true });
   const file = { name: "progress.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(record)) };
   await page.locator(".learn-record input").setInputFiles(file);
@@ -182,18 +123,14 @@ test("a lesson is where it was left after a reload, and the record goes out and 
 
 test("a foreseen wrong way gets its reply; hints, the demonstration and going back are always there", async (t) => {
   const page = await open(t);
-  await begin(page, "two-kings");
-  await onServer(page, "S1", "fire");
-  await onMessage(page, "S1", "S2", "deliver");
-  await onMessage(page, "S2", "S1", "deliver");
-  await onServer(page, "S2", "fire");
-  await onMessage(page, "S2", "S1", "deliver");
-  await sheet(page).getByText("The second candidate asked the old leader for its vote").waitFor();
+  await begin(page, "deadlock");
+  for (const server of ["S1", "S2", "S1"]) await onServer(page, server, "fire");
+  await sheet(page).getByText("The next term began before all four servers had voted").waitFor();
   await press(page, "lesson-hint");
-  await sheet(page).getByText("An old leader steps down when it hears of a later term").waitFor();
-  await press(page, "lesson-show");
+  await sheet(page).getByText("A candidate votes for itself").waitFor();
+  await showSolution(page);
   await sheet(page).getByText("This is one solution").waitFor();
-  assert.equal(await sheet(page).locator("[data-reached=true]").count(), 0, "looking earns nothing");
+  assert.equal(await sheet(page).locator("[data-solved=true]").count(), 0, "looking earns nothing");
   await press(page, "lesson-again");
   await page.waitForFunction(() => window.wavetank.state().servers.every(({ term }) => term === 0));
 });
@@ -202,7 +139,7 @@ test("an experiment names only the property; with the rule on, the run is refuse
   const page = await open(t);
   await begin(page, "lab:oneVotePerTerm.json");
   assert.doesNotMatch(await sheet(page).innerText(), /votes for/);
-  await press(page, "lesson-show");
+  await showSolution(page);
   await sheet(page).getByText("This is one solution").waitFor();
   await press(page, "lesson-next");
   await sheet(page).getByText("a server votes for at most one candidate per term").waitFor();
@@ -215,7 +152,7 @@ test("without two rules, the run is refused as well, and the experiment has a pa
   await begin(page, "pair:prevLogIndex.matchFromRequest.json");
   await sheet(page).getByText("Two rules of Raft are off").waitFor();
   await sheet(page).getByText("Par: 6").waitFor();
-  await press(page, "lesson-show");
+  await showSolution(page);
   await sheet(page).getByText("This is one solution").waitFor();
   await press(page, "lesson-next");
   await press(page, "lesson-repair");
@@ -310,9 +247,9 @@ for (const theme of THEMES) {
 test("an address opens a lesson at its step, and the lesson follows the page's language", async (t) => {
   const page = await open(t, { query: "?lesson=votes&step=3" });
   await page.locator('.lesson[data-step="3"]').waitFor();
-  assert.match(await sheet(page).innerText(), /^Votes and terms/);
+  assert.match(await sheet(page).innerText(), /^Can there be two leaders\?/);
   await page.locator("[data-do=language]").click();
-  await sheet(page).getByRole("heading", { name: "投票与任期" }).waitFor();
+  await sheet(page).getByRole("heading", { name: "会有两个领导者吗？" }).waitFor();
   await page.locator('.lesson[data-step="3"]').waitFor();
 });
 
@@ -341,14 +278,14 @@ test("a second attempt at a challenge improves the best result, and a reload for
   await begin(page, "two-kings");
   await solve(page, ["timeout S3", ...KINGS.slice(0, 2)]);
   await page.reload();
-  await sheet(page).getByText("So far: 3").waitFor();
+  await sheet(page).getByText("Moves: 3").waitFor();
   await solve(page, ["drop S3 S2", ...KINGS.slice(2)]);
-  await sheet(page).getByText("Done in 5").waitFor();
+  await sheet(page).getByText("Your moves: 5").waitFor();
   assert.match(await listed(page), /your best: 5/);
   await press(page, "lesson-again");
   assert.equal(await sheet(page).locator("[data-reached=true]").count(), 0);
   await solve(page, KINGS);
-  await sheet(page).getByText("Done in 4").waitFor();
+  await sheet(page).getByText("Your moves: 4").waitFor();
   assert.match(await listed(page), /your best: 4/);
   const works = await page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons[0].works);
   assert.equal(works.length, 2, "both attempts are kept for grading");
@@ -359,9 +296,11 @@ test("skipping a challenge does not complete it, and copying its solution sets n
   await begin(page, "two-kings");
   await press(page, "lesson-next");
   assert.doesNotMatch(await listed(page), /done/);
-  for (const name of ["lesson-back", "lesson-show", "lesson-again"]) await press(page, name);
+  await press(page, "lesson-back");
+  await showSolution(page);
+  await press(page, "lesson-again");
   await solve(page, KINGS);
-  await sheet(page).getByText("Done in 4").waitFor();
+  await sheet(page).getByText("Your moves: 4").waitFor();
   assert.doesNotMatch(await listed(page), /your best/);
 });
 
@@ -369,11 +308,11 @@ test("after the written hints, a search says how many gestures away the goal is"
   const page = await open(t);
   await begin(page, "two-kings");
   for (let hint = 0; hint < 3; hint += 1) await press(page, "lesson-hint");
-  await sheet(page).getByText("from here in 4 gestures").waitFor();
+  await sheet(page).getByText("from here in 4 moves").waitFor();
   await solve(page, KINGS.slice(0, 3));
   assert.equal(await sheet(page).getByText("from here in").count(), 0);
   await press(page, "lesson-hint");
-  await sheet(page).getByText("from here in one gesture").waitFor();
+  await sheet(page).getByText("from here in one move").waitFor();
 });
 
 test("a difficult question has a run that settles the answer", async (t) => {
@@ -386,6 +325,7 @@ test("a difficult question has a run that settles the answer", async (t) => {
     await sheet(page).locator("[data-right], [data-do=lesson-give-up]").waitFor();
     if (await sheet(page).locator("[data-do=lesson-evidence]").count()) break;
     await page.reload();
+    await sheet(page).waitFor();
   }
   await press(page, "lesson-evidence");
   await page.getByRole("list", { name: "Steps" }).getByRole("listitem").first().waitFor();
@@ -434,23 +374,25 @@ test("an experiment about disks is solved between two events, in as many gesture
   await begin(page, "lab:replyAfterFsync.json");
   await sheet(page).getByText("To act during a write").waitFor();
   await solve(page, readFileSync(new URL("../experiments/replyAfterFsync.txt", import.meta.url), "utf8").trim().split("\n"));
-  await sheet(page).getByText(/Done in (\d+); par is \1\./).waitFor();
+  await sheet(page).getByText("You matched the par.").waitFor();
 });
 
-test("after a prediction the learner picks the deciding rule, and the reason leads to its line of Figure 2", async (t) => {
-  const page = await open(t, { query: "?lesson=figure-8&step=2" });
+test("after the explanation the learner may pick the deciding rule, and the reason leads to its line of Figure 2", async (t) => {
+  const page = await open(t, { query: "?lesson=figure-8&step=4" });
   await sheet(page).locator("[data-choice]").first().click();
+  await sheet(page).locator(".because").waitFor();
+  await sheet(page).locator(".which-rule summary").click();
   await sheet(page).locator("[data-reason=matchFromRequest]").click();
   await sheet(page).getByText("No. Try another one.").waitFor();
-  assert.equal(await sheet(page).locator(".because").count(), 0);
   await sheet(page).locator("[data-reason=commitOnlyCurrentTerm]").click();
+  await sheet(page).getByText("Yes, this one.").waitFor();
   await sheet(page).getByRole("button", { name: "Figure 2, Leaders" }).click();
   assert.match(await page.locator(".figure2 .rust mark").innerText(), /Rule::CommitOnlyCurrentTerm/);
   await accessible(page, ".rail");
 });
 
 test("on a phone, a new hint scrolls into sight above the buttons", async (t) => {
-  const page = await open(t, { size: SIZES.phone, query: "?lesson=two-kings" });
+  const page = await open(t, { size: SIZES.phone, query: "?lesson=two-kings", tools: false });
   await press(page, "lesson-hint");
   await press(page, "lesson-hint");
   const [hint, buttons] = await Promise.all([".reply", ".actions"].map((it) => sheet(page).locator(it).last().boundingBox()));
@@ -462,7 +404,7 @@ test("pointing at a word lights up its entry or its link", async (t) => {
   const text = "# Point\nminutes: 1\n\n[entry](S2:1) [link](S3>S1)\n\n```start\nS1:L1 11 / S2:F1 11 / S3:F1 1\nmanual\n```\n";
   await page.locator("#open-files").setInputFiles({ name: "point.md", mimeType: "text/markdown", buffer: Buffer.from(text) });
   for (const [name, thing] of [["entry", "[data-log=S2] [data-index='1']"], ["link", "[data-link=S1-S3]"]]) {
-    await sheet(page).getByRole("button", { name, exact: true }).hover();
+    await sheet(page).getByText(name, { exact: true }).hover();
     await page.locator(`${thing}[data-lit]`).waitFor();
     assert.equal(await page.locator("[data-lit]").count(), 1);
   }

@@ -96,42 +96,49 @@ const example = (name) => [
   [pressIfThere("next-step"), pressIfThere("previous-step")],
 ];
 
-/** Answers a step's question, asks for its hint and its solution, and goes on. */
+/** Answers a step's question, tries its tools, asks for its hints and its solution, and goes on. */
 const LESSON_STEP = (page) =>
   page.evaluate(async () => {
     const frames = async () => {
       await new Promise(requestAnimationFrame);
       await new Promise(requestAnimationFrame);
     };
-    for (const selector of ["[data-choice]", "[data-do=lesson-hint]", "[data-do=lesson-show]", "[data-do=lesson-next]"]) {
-      const button = document.querySelector(`.lesson ${selector}`);
-      if (!button) continue;
+    const names = ["lesson-undo", "lesson-hint", "lesson-hint", "lesson-show", "lesson-again", "lesson-next"].map((name) => `[data-do=${name}]`);
+    for (const selector of ["[data-watching=true] > *", "[data-choice]", "[data-control]", "[data-tool][aria-expanded=false]", "[data-target]", ...names]) {
+      const button = document.querySelector(`.lesson:is(${selector}), .lesson ${selector}, .lesson > :is(${selector})`);
+      // Further hints start a search, which is one of the tools.
+      if (!button || (/hint/.test(selector) && document.querySelector("[data-do=lesson-show]"))) continue;
       button.click();
       await frames();
-      if (/choice|show/.test(selector)) window.wavetank.runFor(400);
+      if (/watching|choice|control|show/.test(selector)) window.wavetank.runFor(400);
       await frames();
     }
   });
-const lesson = (name) => [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), LESSON_STEP, LESSON_STEP, LESSON_STEP, pressIfThere("lesson-close")];
+const lesson = (name, steps = 3) => [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), Array(steps).fill(LESSON_STEP), press("explore")];
+
+/** Takes the tour as it plays by itself, with time skipped in small steps. */
+const TOUR_STEP = [click("[data-control]", true), click("[data-choice]", true), watch(250), run(60, 6), pressIfThere("lesson-next")];
+const TOUR = [press("start-course"), until(".lesson"), Array(16).fill(TOUR_STEP), pressIfThere("next-lesson"), until(".lesson:not(.tour)"), pressIfThere("lesson-next")];
 
 /** The names of the built-in lessons. */
 export const LESSONS = JSON.parse(readFileSync(new URL("../../static/lessons/en/index.json", import.meta.url), "utf8")).map((it) => it.lesson);
 
 /** The visits: the address, the size of the window, and the steps. The longest come first. */
 export const VISITS = [
-  ...[0, 1].map((half) => ({ query: "?seed=5", steps: LESSONS.filter((_, n) => n % 2 === half).map(lesson) })),
+  ...[0, 1].map((half) => ({ query: "?seed=5", steps: LESSONS.filter((_, n) => n % 2 === half).map((name) => lesson(name)) })),
+  { query: "?seed=5", steps: [TOUR, pressIfThere("lesson-back"), (page) => page.goBack()] },
   { query: "?seed=7", steps: [EXPLORE, LIST, press("explore")] },
-  { query: "?seed=21", size: SIZES.phone, steps: [EXPLORE, press("start-course"), until(".lesson"), pressIfThere("lesson-close"), lesson("commit")] },
+  { query: "?seed=21", size: SIZES.phone, steps: [EXPLORE, press("start-course"), until(".lesson"), press("explore"), lesson("commit")] },
   { query: "?seed=7", steps: SELECT },
   ...[[7, 0], [8, 500], [9, 2000]].map(([seed, ms]) => ({ query: `?seed=${seed}`, steps: play(ms) })),
   { query: "?seed=7", steps: [example("figure-8"), example("split-vote")] },
   {
     query: "?lesson=votes&step=2",
     // A second visit finds the progress and the preferences of the first.
-    again: [until(".lesson"), pressIfThere("lesson-close"), LIST],
-    steps: [until(".lesson"), click(server("S1")), pressIfThere("fire"), press("lesson-next"), click("[data-choice]"), until("[data-right]"), LIST],
+    again: [until(".lesson"), press("explore"), LIST],
+    steps: [until(".lesson"), click(server("S1")), click("[data-control]"), press("lesson-next"), click("[data-choice]"), until("[data-right]"), LIST],
   },
-  { query: "?lesson=order&lang=zh", steps: [until(".lesson"), LESSON_STEP, pressIfThere("lesson-close"), press("ask"), run(600), WHY] },
+  { query: "?lesson=order&lang=zh", steps: [until(".lesson"), LESSON_STEP, press("explore"), press("ask"), run(600), WHY] },
 ];
 
 /** Takes the steps, and lets the page draw after each. */

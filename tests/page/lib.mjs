@@ -369,3 +369,13 @@ export async function showPanel(page, name) {
   if (place) await tab(place).click();
   await tab(name).click();
 }
+
+/** The names of the controls in view, without servers, messages and entries. */
+export const controls = (page) =>
+  page.locator("button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]").evaluateAll((all) => {
+    const inView = (it) => {
+      const { left, right, top, bottom, width } = it.getBoundingClientRect();
+      return it.checkVisibility() && width > 2 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight;
+    };
+    return all.filter((it) => !it.closest("svg") && inView(it)).map((it) => it.dataset.do ?? it.className);
+  });

@@ -102,7 +102,7 @@ export const moments = [
     await page.waitForTimeout(1200);
   }),
   moment("figure-8", "?show=figure-8&step=3", (page) => page.locator(".cell").first().waitFor()),
-  moment("lesson", "?lesson=figure-8&step=2", (page) => page.locator(".prediction").waitFor()),
+  moment("lesson", "?lesson=figure-8&step=4", (page) => page.locator(".prediction").waitFor()),
   moment("tools", "?seed=7", async (page) => {
     await minorityLeader(page);
     await tools(page);

@@ -63,7 +63,7 @@ test("without a network the page opens, also as index.html, with a lesson, an ex
   await page.goto(`${server.url}?show=figure-8`);
   await page.locator(".playback").waitFor();
   await page.goto(`${server.url}?lesson=votes&lang=zh`);
-  assert.match(await page.locator(".lesson h2").first().textContent(), /任期/);
+  assert.match(await page.locator(".lesson h2").first().textContent(), /会有两个领导者吗？/);
 });
 
 test("nothing is fetched for later until all parts are there", async (t) => {

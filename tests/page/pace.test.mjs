@@ -64,7 +64,7 @@ test("the write field replicates text, and runs commands in the console", async 
 
 test("in a restricted step of a lesson the write field runs no command", async (t) => {
   const page = await open(t, { query: "?lesson=majority&step=3" });
-  await page.getByText("x=5").first().waitFor();
+  await page.locator(".lesson").waitFor();
   const before = await call(page, "recording");
   await type(page, "wipe S1");
   await page.locator(".notice").getByText("is a command for the console").waitFor();

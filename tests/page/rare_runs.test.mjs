@@ -301,7 +301,7 @@ test("missing or damaged words, lists, lessons and stored runs are explained", a
   }
   await showPanel(page, "Legend");
   await showPanel(page, "Lessons");
-  await page.locator('.examples input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));
+  await page.locator('.course-map input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));
   await notice(page, "This file contains no lesson progress: it is some other JSON.");
 
   await page.route(/lessons\/en\/votes\.md/, damaged);

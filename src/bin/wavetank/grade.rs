@@ -59,7 +59,8 @@ pub fn grade(arguments: &Arguments) -> CameOut {
     let written = text(&arguments.assignment, TEXT_MAX as u64)?;
     let (lesson, presentation) =
         parse_presented(&written).map_err(|flaws| about(&arguments.assignment, flaws[0].to_string()))?;
-    let assignment = Assignment::new(lesson).map_err(|flaw| about(&arguments.assignment, flaw.to_string()))?;
+    let assignment =
+        Assignment::new(lesson).map_err(|flaw| about(&arguments.assignment, flaw.to_string()))?;
     let name = arguments.assignment.file_stem().unwrap_or_default().to_string_lossy();
     // Opened from a file or a link, it is known by its text.
     let names = [&*presentation.progress_name(&name), &name_of(&written)];
@@ -122,7 +123,9 @@ fn row(assignment: &Assignment, lesson: [&str; 2], file: &Path) -> Row {
     else {
         let name = unversioned(lesson[0]);
         return refused(match record.lessons.iter().any(|progress| unversioned(&progress.lesson) == name) {
-            true => format!("another version of the lesson ‘{name}’ was done; grade against that version's file"),
+            true => {
+                format!("another version of the lesson ‘{name}’ was done; grade against that version's file")
+            }
             false => format!("the lesson ‘{name}’ was not begun"),
         });
     };

@@ -7,7 +7,9 @@ use crate::search::tell;
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
-use wavetank::learn::lesson::{Flaw, Lesson, Script, TEXT_MAX, judge_presented, parse, parse_presented, shorten};
+use wavetank::learn::lesson::{
+    Flaw, Lesson, Script, TEXT_MAX, judge_presented, parse, parse_presented, shorten,
+};
 use wavetank::timeline::Run;
 
 #[derive(Args)]

@@ -97,7 +97,8 @@ fn handle(event: &KeyboardEvent, tank: &Tank, page: &Page) -> bool {
     if !page.shortcuts && !chord && name != "Esc" {
         return false;
     }
-    let turns_lesson = page.layout != Layout::Workbench && name.starts_with("Page") && learn::open_step().is_some();
+    let turns_lesson =
+        page.layout != Layout::Workbench && name.starts_with("Page") && learn::open_step().is_some();
     if turns_lesson && learn::turn(tank, name == "PageDown") {
         return true;
     }

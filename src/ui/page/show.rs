@@ -33,7 +33,8 @@ fn exit(layout: Layout) -> Html {
 #[component]
 pub fn Show() -> Html {
     let page = use_page();
-    let (told, lesson) = (use_view(|tank| tank.playback()), use_view(|tank| (learn::scenery(tank), learn::open_step())));
+    let (told, lesson) =
+        (use_view(|tank| tank.playback()), use_view(|tank| (learn::scenery(tank), learn::open_step())));
     let class = if page.layout == Layout::Present { "present" } else { "embed" };
     if let Some(Scenery { layers, detailed, has_caption, since }) = lesson.0.clone() {
         return html! {

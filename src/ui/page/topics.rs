@@ -87,7 +87,9 @@ pub fn shows_details(tank: &Tank, page: &Page) -> bool {
 fn ordered(tank: &Tank, page: &Page) -> Vec<Topic> {
     // Without the tools, nothing but its own errors may stand beside a lesson.
     let is_bare = !page.tools && learn::open_step().is_some();
-    let shows = |topic: &Topic| if is_bare { *topic == Topic::Flaws } else { !topic.is_details() || shows_details(tank, page) };
+    let shows = |topic: &Topic| {
+        if is_bare { *topic == Topic::Flaws } else { !topic.is_details() || shows_details(tank, page) }
+    };
     let others = open(tank).into_iter().filter(shows);
     [Topic::Tab(page.tabs_asked)].into_iter().chain(others).collect()
 }

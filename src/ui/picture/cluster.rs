@@ -125,8 +125,8 @@ pub fn Picture(props: &PictureProps) -> Html {
         (false, false) => Entries::None,
     };
     let layers = props.layers.as_ref();
-    let Division { arrangement, stage, logs } =
-        layers.map_or_else(|| divide(*room, page.arrangement, entries), |layers| layers.divide(*room, entries));
+    let Division { arrangement, stage, logs } = layers
+        .map_or_else(|| divide(*room, page.arrangement, entries), |layers| layers.divide(*room, entries));
     let marked = layers.map(|layers| layers.cells.clone()).unwrap_or_default();
     let shows_values = layers.is_none_or(|layers| !layers.hidden.contains(&"values"));
     let class = if arrangement == Arrangement::Rows { "in-rows" } else { "in-ring" };

@@ -80,7 +80,9 @@ impl Tank {
 
     /// Takes away the notes and errors that have been shown.
     pub fn dismiss_shown(&self) {
-        [Tone::Note, Tone::Trouble].into_iter().for_each(|tone| self.0.notices.borrow_mut().remove_shown(tone));
+        [Tone::Note, Tone::Trouble]
+            .into_iter()
+            .for_each(|tone| self.0.notices.borrow_mut().remove_shown(tone));
         self.changed();
     }
 

@@ -136,7 +136,8 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
         Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Lesson(text) => {
-            let flaws = parse_presented(&text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
+            let flaws = parse_presented(&text)
+                .map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
             Ok(News::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))
         }
     };

@@ -13,19 +13,32 @@ fn moves(run: &Run, shown: &StepPresentation, task: &Task) -> Vec<Vec<Action>> {
     let world = run.world();
     let mut singles = vec![("heal", Action::Heal), ("manual", Action::Manual { on: !world.is_manual() })];
     for server in world.ids() {
-        singles.extend([Timer::Election, Timer::Heartbeat].map(|timer| ("fire", Action::Fire { server, timer })));
+        singles.extend(
+            [Timer::Election, Timer::Heartbeat].map(|timer| ("fire", Action::Fire { server, timer })),
+        );
         singles.extend([("crash", Action::Crash { server }), ("restart", Action::Restart { server })]);
         singles.push(("propose", Action::Propose { server, op: wavetank::kv::Op::put("x", "9") }));
         singles.extend(world.ids().map(|to| ("cut-way", Action::Cut { from: server, to })));
-        singles.push(("ask-server", Action::Submit { op: wavetank::kv::Op::put("x", "9"), to: Some(server), mode: None, client: None }));
+        singles.push((
+            "ask-server",
+            Action::Submit {
+                op: wavetank::kv::Op::put("x", "9"),
+                to: Some(server),
+                mode: None,
+                client: None,
+            },
+        ));
     }
     for message in world.network().packets().map(|packet| packet.name) {
         singles.extend([("deliver", Action::Deliver { message }), ("drop", Action::Drop { message })]);
         singles.extend([("hold", Action::Hold { message }), ("release", Action::Release { message })]);
     }
     let is_offered = |tool: &str| shown.tools.as_ref().is_none_or(|tools| tools.iter().any(|it| it == tool));
-    singles.retain(|(tool, action)| is_offered(tool) && task.forbids(action).is_none() && world.check(action).is_ok());
-    let value = |control: &wavetank::learn::lesson::Control| control.range.as_ref().map_or(0, |range| *range.end());
+    singles.retain(|(tool, action)| {
+        is_offered(tool) && task.forbids(action).is_none() && world.check(action).is_ok()
+    });
+    let value =
+        |control: &wavetank::learn::lesson::Control| control.range.as_ref().map_or(0, |range| *range.end());
     let buttons = shown.controls.iter().filter_map(|control| control.actions(run, value(control)).ok());
     let waiting = (!world.is_manual()).then(Vec::new);
     singles.into_iter().map(|(_, action)| vec![action]).chain(buttons).chain(waiting).collect()
@@ -60,12 +73,14 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
     for name in names() {
         let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
         for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.goals.is_empty()) {
-            let (shown, task, mut first) = (&presentation.steps[at], lesson.task(at).unwrap(), lesson.opening(at).unwrap());
+            let (shown, task, mut first) =
+                (&presentation.steps[at], lesson.task(at).unwrap(), lesson.opening(at).unwrap());
             step.happen(&mut first).unwrap();
             for seed in 0..seeds {
                 let mut state: u64 = seed * 1000 + at as u64;
                 let mut random = |count: usize| {
-                    state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                    state =
+                        state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
                     (state >> 33) as usize % count
                 };
                 let (mut runs, mut attempt) = (vec![first.clone()], Attempt::new(&first, step, shown));
@@ -81,7 +96,8 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
                             runs.push(run);
                         }
                     }
-                    let (run, place) = (&runs[runs.len() - 1], format!("{name}, step {}, seed {seed}, turn {turn}", at + 1));
+                    let (run, place) =
+                        (&runs[runs.len() - 1], format!("{name}, step {}, seed {seed}, turn {turn}", at + 1));
                     attempt.follow(run, u64::MAX);
                     let holds = truth(run, step);
                     assert_eq!(attempt.watch().holds()[..holds.len()], holds, "{place}");

@@ -26,7 +26,11 @@ fn no_lesson_uses_a_word_before_the_one_that_teaches_it() {
         ("configuration", "membership"),
     ];
     for (word, lesson) in taught {
-        let uses = |name: &&str| prose(name).split(|it: char| !it.is_alphabetic()).any(|it| it.strip_suffix('s').unwrap_or(it) == word);
+        let uses = |name: &&str| {
+            prose(name)
+                .split(|it: char| !it.is_alphabetic())
+                .any(|it| it.strip_suffix('s').unwrap_or(it) == word)
+        };
         assert_eq!(names().find(uses), Some(lesson), "{word}");
     }
 }
@@ -34,7 +38,9 @@ fn no_lesson_uses_a_word_before_the_one_that_teaches_it() {
 #[test]
 fn no_step_sends_the_learner_to_a_menu() {
     for name in names() {
-        for words in ["“tools”", "“options”", "“rules”", "“examples”", "below the logs", "manual mode", "panel"] {
+        for words in
+            ["“tools”", "“options”", "“rules”", "“examples”", "below the logs", "manual mode", "panel"]
+        {
             assert!(!prose(name).contains(words), "{name}: {words}");
         }
     }
@@ -58,7 +64,10 @@ fn a_generated_question_explains_its_own_case_and_claims_no_fresh_election() {
         // Whether a log can exist is settled by a run or an objection instead.
         if !format!("{:?}", asked.text).contains("Could Raft reach") {
             let Span::Plain(case) = &asked.because[0] else { panic!("{seed}") };
-            assert!(asked.because.len() > 1 && case.contains(|it: char| it.is_ascii_digit()), "{seed}: {case}");
+            assert!(
+                asked.because.len() > 1 && case.contains(|it: char| it.is_ascii_digit()),
+                "{seed}: {case}"
+            );
             explained += 1;
         }
     }

@@ -11,7 +11,8 @@ fn file(head: &str, step: &str) -> String {
 }
 
 fn flaws(text: &str) -> String {
-    let flaws = parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
+    let flaws =
+        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
     flaws.iter().map(ToString::to_string).collect()
 }
 
@@ -41,7 +42,11 @@ fn a_mistake_is_named_with_what_to_write() {
         ("format: 2\n", "do: kill S1\n", "do: Crash S1 :: kill S1"),
         ("format: 2\n", "do: Wait :: wait 1s\n", "take no time"),
         ("format: 2\n", "slider: T :: option election {9..1}ms\n", "{150..600}"),
-        ("format: 2\n", "goal: Down :: not up(S1)\n```play\nkill S1\n```\n", "has no question, goal or solution"),
+        (
+            "format: 2\n",
+            "goal: Down :: not up(S1)\n```play\nkill S1\n```\n",
+            "has no question, goal or solution",
+        ),
         ("format: 2\n", "goal: Down :: not up(S1)\n```solution\nkill S1\n```\n", "offers none of the tools"),
     ];
     for (head, step, wanted) in table {
@@ -55,7 +60,12 @@ fn the_version_follows_steps_conditions_and_answers_but_not_words() {
     let text = file("format: 2\n", &format!("ask: Is it?\n- [x] Yes\n- [ ] No\nbecause: So.\n{TWO_GOALS}"));
     let version = |text: &str| parse_presented(text).unwrap().1.version.unwrap();
     assert_eq!(version(&text.replace("Go.", "Go on,\nand on.\n\nshow: rows")), version(&text));
-    for (old, new) in [("Go.", "First.\n\n---\n\nGo."), ("servers 3", "servers 5"), ("[x] Yes\n- [ ]", "[ ] Yes\n- [x]"), ("not up(S1)\n", "not up(S2)\n")] {
+    for (old, new) in [
+        ("Go.", "First.\n\n---\n\nGo."),
+        ("servers 3", "servers 5"),
+        ("[x] Yes\n- [ ]", "[ ] Yes\n- [x]"),
+        ("not up(S1)\n", "not up(S2)\n"),
+    ] {
         assert_ne!(version(&text.replace(old, new)), version(&text), "{new}");
     }
 }

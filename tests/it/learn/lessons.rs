@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use wavetank::check::goal::Lookout;
 use wavetank::explore::{Grain, arrive, fresh, search, way};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
-use wavetank::learn::lesson::{LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, judge_presented, parse, parse_presented, question, shorten};
+use wavetank::learn::lesson::{
+    LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, judge_presented, parse, parse_presented, question, shorten,
+};
 use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, Shorthand};
 use wavetank::timeline::{Run, Start};
@@ -16,10 +18,33 @@ const COURSE: &[(&str, &[&str])] = &[
     ("log", &["commit", "consistency", "repair", "missing-and-extra", "honest-loss"]),
     (
         "safety",
-        &["winners", "only-one", "lost-write", "safe", "figure-8", "replaced", "late-justice", "same-index", "decree", "disk"],
+        &[
+            "winners",
+            "only-one",
+            "lost-write",
+            "safe",
+            "figure-8",
+            "replaced",
+            "late-justice",
+            "same-index",
+            "decree",
+            "disk",
+        ],
     ),
     ("clients", &["once", "twice", "reads", "stale-read"]),
-    ("cluster", &["disruption", "sabotage", "snapshots", "membership", "old-bug", "transfer", "pipelining", "figure-7"]),
+    (
+        "cluster",
+        &[
+            "disruption",
+            "sabotage",
+            "snapshots",
+            "membership",
+            "old-bug",
+            "transfer",
+            "pipelining",
+            "figure-7",
+        ],
+    ),
     (STUDY, &["study-before", "study-after"]),
 ];
 /// It has one way through each step.
@@ -50,9 +75,20 @@ fn bones(text: &str) -> Vec<&str> {
             bones.push(line);
         } else if inside
             || line == "---"
-            || ["minutes:", "source:", "par:", "format:", "layout:", "extra:", "show:", "point:", "tools:", "hint: search"]
-                .iter()
-                .any(|word| line.starts_with(word))
+            || [
+                "minutes:",
+                "source:",
+                "par:",
+                "format:",
+                "layout:",
+                "extra:",
+                "show:",
+                "point:",
+                "tools:",
+                "hint: search",
+            ]
+            .iter()
+            .any(|word| line.starts_with(word))
         {
             bones.push(line);
         } else if let Some((_, condition)) = line.rsplit_once(" :: ") {

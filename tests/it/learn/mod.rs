@@ -1,7 +1,7 @@
 //! The console, lessons and examples.
 
-mod author;
 mod attempts;
+mod author;
 mod beliefs;
 mod broken_rules;
 mod console;

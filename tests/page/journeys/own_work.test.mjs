@@ -43,7 +43,7 @@ test("progress: a second tab keeps the work of the first, and a record of a late
   await second.bringToFront();
   await beginLesson(second, "two-kings");
   const [unread, votes] = await stored(second);
-  assert.deepEqual([unread, votes.lesson, votes.step], [later, "votes", 1]);
+  assert.deepEqual([unread, votes.lesson.split("@")[0], votes.step], [later, "votes", 1]);
   await second.close();
 });
 

@@ -40,7 +40,7 @@ test("examples and lessons: Figure 8 is stepped through, and a challenge is solv
       await page.locator(".details [data-do=deliver]").click();
     }
   }
-  await lesson.getByText("Done in 4").waitFor();
+  await lesson.getByText("Your moves: 4").waitFor();
   assert.deepEqual((await state(page)).leaders.toSorted(), ["S1", "S2"]);
 });
 

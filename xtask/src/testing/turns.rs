@@ -10,8 +10,14 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 /// The page's test files that never wait for their turn.
-const ALWAYS: [&str; 6] =
-    ["course.test.mjs", "late.test.mjs", "offline.test.mjs", "generic.test.mjs", "released.test.mjs", "sizes.test.mjs"];
+const ALWAYS: [&str; 6] = [
+    "course.test.mjs",
+    "late.test.mjs",
+    "offline.test.mjs",
+    "generic.test.mjs",
+    "released.test.mjs",
+    "sizes.test.mjs",
+];
 
 /// The native tests that have more seeds in `--full`, in parts of a few minutes.
 const SEEDED: [&str; 11] = [

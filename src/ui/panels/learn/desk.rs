@@ -56,7 +56,8 @@ pub fn resume(tank: &Tank, name: &str, step: usize) {
         }
         // The goals come after the prediction.
         let stored = open.progress.answers.iter().find(|(at, _)| *at == open.progress.step);
-        let answer = stored.map(|(_, answer)| Prediction { chosen: Some(answer.chosen), right: answer.right });
+        let answer =
+            stored.map(|(_, answer)| Prediction { chosen: Some(answer.chosen), right: answer.right });
         change(tank, |open| open.visit.answer = answer);
         // The moves of a challenge count from its beginning.
         let counted = open.is_challenge() && !open.progress.looked;
@@ -92,8 +93,10 @@ fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
                     BEFORE.set(Some(tank.here()));
                 }
                 // Only the lessons of the course keep their name when their text changes.
-                let stored = if found.place.is_some() { found.presentation.progress_name(&name) } else { name };
-                let progress = if load::is_endless(&stored) { progress::new(&stored) } else { progress::of(&stored) };
+                let stored =
+                    if found.place.is_some() { found.presentation.progress_name(&name) } else { name };
+                let progress =
+                    if load::is_endless(&stored) { progress::new(&stored) } else { progress::of(&stored) };
                 OPEN.set(Some(Open::new(found, progress)));
                 then(&tank);
                 if let Some(trouble) = progress::trouble() {
@@ -132,9 +135,7 @@ pub fn next(tank: &Tank) {
     let is_own = is_own && !source::is_happening(tank) && tracking::is_watched(tank);
     enter(tank, before.progress.step + 1);
     let Some(open) = open() else { return };
-    let is_fair = |task: Rc<Task>| {
-        open.step().goals.is_empty() || task.foul(&tank.recording()).is_none()
-    };
+    let is_fair = |task: Rc<Task>| open.step().goals.is_empty() || task.foul(&tank.recording()).is_none();
     // A learner who did just what the lesson shows gets the moment for which its text was written.
     let goes_on = is_own && !source::is_as_shown(tank, &open) && open.task().is_some_and(is_fair);
     // An experiment ends with the run in which the property was violated, whoever did that.

@@ -51,7 +51,11 @@ pub fn state(tank: &Tank, open: &Open) -> Html {
 
 fn reply(open: &Open, stuck: Stuck) -> Html {
     let step = open.step();
-    let own = if let Stuck::Wrong(way) = stuck { step.wrong.get(way).map(|part| &part.text) } else { step.otherwise.as_ref() };
+    let own = if let Stuck::Wrong(way) = stuck {
+        step.wrong.get(way).map(|part| &part.text)
+    } else {
+        step.otherwise.as_ref()
+    };
     html! {
         <>
             if stuck == Stuck::NoMove { { say!("learn-no-move") }{ " " } } else if own.is_none() { { say!("learn-otherwise") } }
@@ -102,6 +106,8 @@ pub fn result(open: &Open) -> Html {
                 if let Some(best) = best.filter(|best| *best < moves) { <p class="par">{ say!("learn-best", best).into_html() }</p> }
             </>
         },
-        None => html! { if !open.progress.done { <p class="par">{ say!("learn-unsolved").into_html() }</p> } },
+        None => {
+            html! { if !open.progress.done { <p class="par">{ say!("learn-unsolved").into_html() }</p> } }
+        }
     }
 }

@@ -41,7 +41,8 @@ pub fn link() -> Option<String> {
 /// Puts the open step into the address.
 pub fn follow(open: &Open) {
     let (query, hash) = query(open);
-    let is_here = asked().is_some_and(|(name, step)| name == open.name() && step.max(1) == open.progress.step + 1);
+    let is_here =
+        asked().is_some_and(|(name, step)| name == open.name() && step.max(1) == open.progress.step + 1);
     let is_new_lesson = asked().is_none_or(|(name, _)| name != open.name());
     // An address whose step does not exist is corrected, or Back would lead to it again and again.
     let is_beyond = !is_new_lesson && asked().is_some_and(|(_, step)| step > open.lesson.steps.len());

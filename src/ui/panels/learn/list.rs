@@ -51,13 +51,19 @@ pub fn Lessons() -> Html {
         <div class="course-map">
             <p class="course-about">{ say!("learn-course-about").into_html() }</p>
             <div class="chapters">{ for rows.chunk_by(|one, other| one.group == other.group).map(chapter) }</div>
-            if !rows.is_empty() { <div class="chapters"><Laboratory /><OwnLessons /></div> }
+            <div class="chapters"><Laboratory /><OwnLessons /></div>
             { storage(&tank) }
         </div>
     }
 }
 
-fn entry(tank: &Tank, name: &str, class: Classes, state: &'static str, [mark, title, about]: [String; 3]) -> Html {
+fn entry(
+    tank: &Tank,
+    name: &str,
+    class: Classes,
+    state: &'static str,
+    [mark, title, about]: [String; 3],
+) -> Html {
     let (tank, opened) = (tank.clone(), name.to_owned());
     html! {
         <li key={name}>
@@ -88,7 +94,13 @@ fn lesson(tank: &Tank, rows: &[Row], row: &Row, record: &Record) -> Html {
 }
 
 fn practice(tank: &Tank, name: &str, title: Said) -> Html {
-    entry(tank, name, classes!("optional"), "new", [String::new(), title.into(), say!("learn-practice").into()])
+    entry(
+        tank,
+        name,
+        classes!("optional"),
+        "new",
+        [String::new(), title.into(), say!("learn-practice").into()],
+    )
 }
 
 /// Where the progress is kept, and the way out and in as a file.

@@ -74,7 +74,9 @@ pub struct Status {
 
 impl PartialEq for Open {
     fn eq(&self, other: &Open) -> bool {
-        Rc::ptr_eq(&self.lesson, &other.lesson) && self.progress == other.progress && self.visit == other.visit
+        Rc::ptr_eq(&self.lesson, &other.lesson)
+            && self.progress == other.progress
+            && self.visit == other.visit
     }
 }
 
@@ -143,13 +145,19 @@ impl Open {
     /// Whether a goal has its tick.
     #[must_use]
     pub fn is_ticked(&self, goal: usize) -> bool {
-        if self.shown().kept[goal] { self.is_reached(goal) } else { self.visit.status.holds.get(goal) == Some(&true) }
+        if self.shown().kept[goal] {
+            self.is_reached(goal)
+        } else {
+            self.visit.status.holds.get(goal) == Some(&true)
+        }
     }
 
     /// Whether this attempt has reached the step's goals.
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        let is_met = |(goal, kept): (usize, &bool)| if *kept { self.is_reached(goal) } else { self.visit.status.is_met };
+        let is_met = |(goal, kept): (usize, &bool)| {
+            if *kept { self.is_reached(goal) } else { self.visit.status.is_met }
+        };
         self.shown().kept.iter().enumerate().all(is_met)
     }
 

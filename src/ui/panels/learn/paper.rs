@@ -19,11 +19,14 @@ pub fn Paper() -> Html {
 }
 
 fn sheets(lesson: &Lesson) -> Html {
-    let steps: Vec<_> = lesson.steps.iter().enumerate().map(|(at, step)| (step, source::printed(lesson, at))).collect();
+    let steps: Vec<_> =
+        lesson.steps.iter().enumerate().map(|(at, step)| (step, source::printed(lesson, at))).collect();
     let answer = |(at, (step, printed)): (usize, &(&Step, Printed))| {
         let question = step.question.as_ref()?;
         let right = question.choices.get(printed.right?)?;
-        Some(html! { <li value={(at + 1).to_string()}><b>{ plain(&right.text) }</b>{ " " }{ plain(&question.because) }</li> })
+        Some(
+            html! { <li value={(at + 1).to_string()}><b>{ plain(&right.text) }</b>{ " " }{ plain(&question.because) }</li> },
+        )
     };
     let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
     html! {
@@ -36,7 +39,9 @@ fn sheets(lesson: &Lesson) -> Html {
 }
 
 fn one(step: &Step, printed: &Printed) -> Html {
-    let items = |texts: Vec<&Text>| texts.into_iter().map(|text| html! { <li>{ plain(text) }</li> }).collect::<Html>();
+    let items = |texts: Vec<&Text>| {
+        texts.into_iter().map(|text| html! { <li>{ plain(text) }</li> }).collect::<Html>()
+    };
     html! {
         <li>
             { for step.prose.iter().map(|text| html! { <p>{ plain(text) }</p> }) }

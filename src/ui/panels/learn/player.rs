@@ -81,9 +81,13 @@ pub fn Player(props: &PlayerProps) -> Html {
         let listener = Closure::<dyn Fn()>::new(move || history::moved(&moved));
         let window = web_sys::window();
         // Without the listener, Back changes only the address.
-        let _ = window.as_ref().map(|it| it.add_event_listener_with_callback("popstate", listener.as_ref().unchecked_ref()));
+        let _ = window
+            .as_ref()
+            .map(|it| it.add_event_listener_with_callback("popstate", listener.as_ref().unchecked_ref()));
         move || {
-            let _ = window.map(|it| it.remove_event_listener_with_callback("popstate", listener.as_ref().unchecked_ref()));
+            let _ = window.map(|it| {
+                it.remove_event_listener_with_callback("popstate", listener.as_ref().unchecked_ref())
+            });
             drop(subscription);
         }
     });

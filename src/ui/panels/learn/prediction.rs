@@ -22,7 +22,12 @@ pub fn prediction(tank: &Tank, open: &Open, question: &Question, watching: bool)
         let is_wrong = !is_right && (missed.contains(&n) || is_chosen && judged.is_some());
         let (idle, tank) = (answer.is_some() || is_wrong, tank.clone());
         let onclick = move |_: MouseEvent| _ = (!idle).then(|| replay::answer(&tank, Some(n)));
-        let class = classes!("choice", is_chosen.then_some("chosen"), is_right.then_some("right"), is_wrong.then_some("wrong"));
+        let class = classes!(
+            "choice",
+            is_chosen.then_some("chosen"),
+            is_right.then_some("right"),
+            is_wrong.then_some("wrong")
+        );
         html! {
             <li key={n}>
                 <button type="button" {class} data-choice={(n + 1).to_string()} aria-disabled={idle.to_string()} {onclick}>
@@ -53,7 +58,12 @@ pub fn prediction(tank: &Tank, open: &Open, question: &Question, watching: bool)
     }
 }
 
-fn explanation(tank: &Tank, open: &Open, question: &Question, Prediction { chosen, right }: Prediction) -> Html {
+fn explanation(
+    tank: &Tank,
+    open: &Open,
+    question: &Question,
+    Prediction { chosen, right }: Prediction,
+) -> Html {
     let reply = chosen.and_then(|chosen| question.choices.get(chosen)?.reply.as_ref());
     let is_right = chosen == Some(right);
     html! {

@@ -44,7 +44,9 @@ pub fn answer(tank: &Tank, chosen: Option<usize>) {
     desk::change(tank, |open| {
         let step = open.progress.step;
         let is_first = open.progress.answers.iter().all(|(at, _)| *at != step);
-        open.progress.answers.extend(chosen.filter(|_| is_first).map(|chosen| (step, Answer { chosen, right })));
+        open.progress
+            .answers
+            .extend(chosen.filter(|_| is_first).map(|chosen| (step, Answer { chosen, right })));
         open.visit.answer = Some(Prediction { chosen: chosen.or(open.visit.missed.last().copied()), right });
     });
     tracking::begin(tank, handover);
@@ -87,7 +89,9 @@ pub fn demonstrate(tank: &Tank) {
     let Some(open) = desk::open() else { return };
     let title = say!("learn-solution");
     match (&open.experiment, open.step().solutions.first()) {
-        (Some(experiment), _) => play(tank, tank.present_by_actions(experiment.recording.clone(), title.into())),
+        (Some(experiment), _) => {
+            play(tank, tank.present_by_actions(experiment.recording.clone(), title.into()))
+        }
         (None, Some(solution)) => show(tank, source::solution(&open, solution), &title),
         (None, None) => return,
     }

@@ -153,7 +153,8 @@ fn ways(tank: &Tank, page: &Page, open: &Open, is_task: bool, watching: bool) ->
 fn exits(tank: &Tank, page: &Page, open: &Open, is_ready: bool) -> Html {
     let next = open.place.as_ref().and_then(|place| place.next.clone());
     let label = if next.is_some() { say!("learn-next-lesson") } else { say!("learn-course") };
-    let (title, opener, page_change) = (next.as_ref().map(|row| row.title.clone()), tank.clone(), page.dispatcher());
+    let (title, opener, page_change) =
+        (next.as_ref().map(|row| row.title.clone()), tank.clone(), page.dispatcher());
     let onclick = move |_: MouseEvent| match &next {
         Some(row) => desk::begin(&opener, &row.lesson),
         None => page_change.dispatch(Change::Tab(LESSONS)),

@@ -3,7 +3,9 @@
 use super::open::Open;
 use crate::collections::by_key;
 use crate::i18n::{Said, say};
-use crate::learn::lesson::{Attempt, Control, Flaw, Lesson, Question, Script, Sorting, Stuck, Task, Thing, Verdict};
+use crate::learn::lesson::{
+    Attempt, Control, Flaw, Lesson, Question, Script, Sorting, Stuck, Task, Thing, Verdict,
+};
 use crate::raft::{Body, Index, Term};
 use crate::sim::{Action, Content, Packet, Server, World};
 use crate::timeline::{Recording, Run, Stamped, Timeline};
@@ -121,7 +123,8 @@ pub fn is_manual(tank: &Tank) -> bool {
 
 /// Whether the learner has come to the open step by the lesson's own actions, at whatever times.
 pub fn is_as_shown(tank: &Tank, open: &Open) -> bool {
-    let actions = |run: &Run| run.actions().iter().map(|done: &Stamped| done.action.clone()).collect::<Vec<_>>();
+    let actions =
+        |run: &Run| run.actions().iter().map(|done: &Stamped| done.action.clone()).collect::<Vec<_>>();
     let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.version.is_some());
     shown.is_some_and(|shown| tank.with(actions) == actions(&shown))
 }
@@ -150,11 +153,18 @@ fn candidates(world: &World, act: &Do) -> Vec<Target> {
         let label = format!("{} → {}", name.from, name.to);
         Target { on: On::Message(name), name: name.to_string(), label, about: Some(about(&packet.content)) }
     };
-    let way = |(from, to)| Target { on: On::Way(from, to), name: format!("{from}>{to}"), label: format!("{from} → {to}"), about: None };
+    let way = |(from, to)| Target {
+        on: On::Way(from, to),
+        name: format!("{from}>{to}"),
+        label: format!("{from} → {to}"),
+        about: None,
+    };
     match act.on {
         Kind::All => Vec::new(),
         Kind::Server => world.servers().iter().map(server).collect(),
-        Kind::Message => by_key(world.network().packets(), |packet| packet.name).into_iter().map(message).collect(),
+        Kind::Message => {
+            by_key(world.network().packets(), |packet| packet.name).into_iter().map(message).collect()
+        }
         Kind::Way => {
             let pairs = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
             pairs.filter(|(from, to)| from != to).map(way).collect()
@@ -252,7 +262,8 @@ pub fn printed(lesson: &Lesson, at: usize) -> Printed {
     let server = |server: &Server| {
         let (brief, log) = (server.brief(), server.node.log());
         let role = say!("stage-role", role = if server.up { role_key(brief.role) } else { "crashed" });
-        let terms = (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
+        let terms =
+            (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
         let words = format!("{} · {role} · {}", server.node.id(), say!("stage-term", term = brief.term));
         (words, terms.map(Option::unwrap_or_default).collect())
     };

@@ -18,7 +18,18 @@ use yew::prelude::*;
 
 /// What a step offers that allows everything. The rest is among the page's tools.
 const USUAL: [&str; 12] = [
-    "deliver", "fire", "propose", "drop", "crash", "restart", "send", "ask-server", "partition", "cut-way", "heal", "manual",
+    "deliver",
+    "fire",
+    "propose",
+    "drop",
+    "crash",
+    "restart",
+    "send",
+    "ask-server",
+    "partition",
+    "cut-way",
+    "heal",
+    "manual",
 ];
 /// Further tools fold behind *More*.
 const UNFOLDED: usize = 3;
@@ -39,9 +50,11 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     let in_workbench = page.tools && page.layout == Layout::Workbench;
     let names = shown.tools.as_ref().map_or(USUAL.into(), |tools| tools.iter().map(String::as_str).collect());
     let act_of = |name: &str| acts::named(if name == "partition" { "cut-off" } else { name });
-    let tools: Vec<&'static Do> = if in_workbench { Vec::new() } else { Vec::into_iter(names).filter_map(act_of).collect() };
+    let tools: Vec<&'static Do> =
+        if in_workbench { Vec::new() } else { Vec::into_iter(names).filter_map(act_of).collect() };
     let chosen = use_state(|| {
-        let is_short = |act: &&Do| source::targets(&Scene { tank: &tank, page: &page }, act).len() <= LISTED_MAX;
+        let is_short =
+            |act: &&Do| source::targets(&Scene { tank: &tank, page: &page }, act).len() <= LISTED_MAX;
         tools.first().copied().filter(|_| tools.len() == 1 && shown.controls.is_empty()).filter(is_short)
     });
     let unfolded = use_state(|| false);
@@ -102,7 +115,9 @@ struct TargetsProps {
 #[component]
 fn Targets(&TargetsProps { act }: &TargetsProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
-    let targets = use_view_of(tank.clone(), page.clone(), move |tank, page| source::targets(&Scene { tank, page }, act));
+    let targets = use_view_of(tank.clone(), page.clone(), move |tank, page| {
+        source::targets(&Scene { tank, page }, act)
+    });
     let target = |target: &source::Target| {
         let (tank, page, on) = (tank.clone(), page.clone(), target.on);
         let lights = matches!(on, On::Message(_)).then(|| format!("[data-message='{}']", target.name));

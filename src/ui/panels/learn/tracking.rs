@@ -64,7 +64,8 @@ fn show(tank: &Tank, recording: &Recording) {
 
 /// Looks at what has happened since.
 pub fn follow(tank: &Tank) {
-    let Some(open) = desk::open().filter(|open| open.asks().is_none() && !open.step().goals.is_empty()) else {
+    let Some(open) = desk::open().filter(|open| open.asks().is_none() && !open.step().goals.is_empty())
+    else {
         return;
     };
     let Some(mut tracked) = TRACKED.take() else { return };
@@ -91,7 +92,8 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
     };
     let new: Vec<usize> = (0..kept.len()).filter(is_new).collect();
     let run = (!new.is_empty()).then(|| solution.cloned().unwrap_or_else(|| tank.recording()));
-    let is_foul = |run: &Recording| open.task().is_some_and(|it| it.foul(run).is_some() || it.misses_the_point(run));
+    let is_foul =
+        |run: &Recording| open.task().is_some_and(|it| it.foul(run).is_some() || it.misses_the_point(run));
     let foul = before.foul || run.as_ref().is_some_and(is_foul);
     let status = Status {
         holds: watch.holds()[..kept.len()].to_vec(),
@@ -109,7 +111,16 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
     desk::change(tank, |open| {
         open.visit.status = status;
         if let Some(run) = run.clone().filter(|_| !foul) {
-            store(tank, open, Work { step: open.progress.step, goals: new, from: attempt.first_event(), run: Arc::new(run) });
+            store(
+                tank,
+                open,
+                Work {
+                    step: open.progress.step,
+                    goals: new,
+                    from: attempt.first_event(),
+                    run: Arc::new(run),
+                },
+            );
         }
         offer_tools(open);
     });
@@ -123,7 +134,8 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
 }
 
 fn store(tank: &Tank, open: &mut Open, work: Work) {
-    let new: Vec<_> = work.goals.iter().filter(|goal| !open.is_reached(**goal)).map(|goal| (work.step, *goal)).collect();
+    let new: Vec<_> =
+        work.goals.iter().filter(|goal| !open.is_reached(**goal)).map(|goal| (work.step, *goal)).collect();
     // Grading replays this run.
     if !new.is_empty() && open.experiment.is_none() {
         open.progress.works.push(work);

@@ -27,7 +27,10 @@ const PACKETS_MAX: usize = 400;
 const LABELLED_MAX: usize = 40;
 
 /// What the stage shows now. Unless it is `detailed`, it shows writes only of unusual disks.
-pub fn stage(tank: &Tank, &StageProps { room, arrangement, detailed, shows_values }: &StageProps) -> StageView {
+pub fn stage(
+    tank: &Tank,
+    &StageProps { room, arrangement, detailed, shows_values }: &StageProps,
+) -> StageView {
     let selected = tank.selected();
     let accused = tank.accused().map(|(servers, _)| servers).unwrap_or_default();
     let flow = tank.is_flow();
@@ -43,7 +46,11 @@ pub fn stage(tank: &Tank, &StageProps { room, arrangement, detailed, shows_value
             let mut view = server(world, s, &members, &places, selected);
             view.accused = accused.contains(view.id);
             if shows_values && s.up {
-                view.value = s.store.iter().next().map(|(key, value)| shortened(&format!("{key} = {value}"), LABEL_WIDTH));
+                view.value = s
+                    .store
+                    .iter()
+                    .next()
+                    .map(|(key, value)| shortened(&format!("{key} = {value}"), LABEL_WIDTH));
             }
             if detailed || view.oddity.is_some() {
                 (view.writes, view.waiting) = (s.disk.queue.len(), waiting(s));

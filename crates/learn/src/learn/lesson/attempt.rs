@@ -52,7 +52,8 @@ impl Attempt {
             goals: step.goals.len(),
             given: (run.actions().len(), world.events(), world.now_us()),
             actions_max: longest.map_or(usize::MAX, |moves| 2 * moves + SPARE_ACTIONS),
-            patience_us: longest.map_or(u64::MAX, |_| 2 * (solved.world().now_us() - world.now_us()) + SPARE_US),
+            patience_us: longest
+                .map_or(u64::MAX, |_| 2 * (solved.world().now_us() - world.now_us()) + SPARE_US),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::markdown::like_a_directive;
 use super::script::Script;
 use super::tools::acts_for;
-use super::{Flaw, Lesson, Attempt, Presentation, Right, Step, StepPresentation, Watch};
+use super::{Attempt, Flaw, Lesson, Presentation, Right, Step, StepPresentation, Watch};
 use crate::i18n::{Said, all, say};
 use crate::timeline::Run;
 

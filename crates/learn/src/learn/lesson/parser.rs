@@ -2,7 +2,9 @@
 
 mod format_2;
 
-use super::markdown::{self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item};
+use super::markdown::{
+    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item,
+};
 use super::presentation::{self, Presentation, StepPresentation};
 use super::script::{Move, Script, goal_flaw};
 use super::tools::TOOLS;
@@ -46,8 +48,10 @@ pub fn parse_presented(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> 
 }
 
 fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> {
-    let (lines, presentation) = (text.lines().peekable(), format_2::is_declared(text).then(Presentation::default));
-    let mut parser = Parser { lines, line: 0, flaws: Vec::new(), lenient, presentation, shown: format_2::step(None) };
+    let (lines, presentation) =
+        (text.lines().peekable(), format_2::is_declared(text).then(Presentation::default));
+    let mut parser =
+        Parser { lines, line: 0, flaws: Vec::new(), lenient, presentation, shown: format_2::step(None) };
     let lesson = parser.lesson();
     parser.flaws.sort_by_key(|flaw| flaw.line);
     if !parser.flaws.is_empty() {
@@ -120,7 +124,8 @@ impl<'a> Parser<'a> {
     fn head(&mut self, lesson: &mut Lesson) {
         let mut minutes = false;
         while let Some(line) = self.next_of_head() {
-            let (name, value) = keyword(line, self.head_words()).or(line.split_once(':')).unwrap_or((line, ""));
+            let (name, value) =
+                keyword(line, self.head_words()).or(line.split_once(':')).unwrap_or((line, ""));
             let unit = ["minutes", "mins", "min"].iter().find_map(|unit| value.strip_suffix(unit));
             let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
             match (name, number) {

@@ -119,7 +119,9 @@ impl Control {
         };
         let (label, commands) = text.split_once("::").ok_or_else(usage)?;
         let (commands, range) = match is_slider {
-            true => without_range(commands).map(|(commands, range)| (commands, Some(range))).ok_or_else(usage)?,
+            true => {
+                without_range(commands).map(|(commands, range)| (commands, Some(range))).ok_or_else(usage)?
+            }
             false => (commands.into(), None),
         };
         let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();

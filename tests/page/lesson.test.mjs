@@ -1,0 +1,177 @@
+// A lesson on a screen of its own: few controls, a silent set-up, true ticks, the address, the map, and other places.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { LESSONS, answer, atStep, card, press, quickFrames, solve, solved, steps } from "./course.mjs";
+import { SIZES, THEMES, call, controls, harness } from "./lib.mjs";
+
+const { open, close } = harness();
+
+const lesson = (t, name, step, options) => open(t, { tools: false, query: `?lesson=${name}&step=${step}`, prepare: quickFrames, ...options });
+const ticks = (page) => card(page).locator("[data-reached]").evaluateAll((all) => all.map((it) => it.dataset.reached === "true"));
+const stored = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons);
+
+test("every step opens with at most 12 controls, the tour with 5 below the header, an empty caption, and the focus", async (t) => {
+  const page = await open(t, { tools: false });
+  let [most, mostInTour] = [0, 0];
+  for (const { lesson: name } of LESSONS) {
+    await page.locator("[data-do=show-lessons]").click();
+    await page.locator(`[data-lesson="${name}"]`).click();
+    for (const [n] of steps(name).entries()) {
+      if (n > 0) await press(page, "lesson-next");
+      await atStep(page, n + 1);
+      const [all, where] = [(await controls(page)).filter((it) => !it.startsWith("choice")), `${name}, step ${n + 1}`];
+      const inHeader = await page.locator(".top nav button").filter({ visible: true }).count();
+      most = Math.max(most, all.length);
+      if (name === "tour") mostInTour = Math.max(mostInTour, all.length - inHeader);
+      assert.ok(most <= 12 && mostInTour <= 5, `${where}: ${all}`);
+      const caption = (await page.locator(".caption").allTextContents()).join("");
+      assert.ok(caption === "" || (await card(page).getAttribute("data-happens")) === "true", `${where}: ${caption}`);
+      assert.ok(await page.locator(".lesson-body:focus").count(), where);
+    }
+  }
+  t.diagnostic(`at most ${most} controls, and ${mostInTour} in the tour`);
+});
+
+test("the tour draws each thing when it is introduced, and Back leads through all its steps", async (t) => {
+  const page = await lesson(t, "tour", steps("tour").length);
+  const drawn = [];
+  for (let step = steps("tour").length; step > 0; step -= 1) {
+    await atStep(page, step);
+    const visible = (selector) => page.locator(selector).filter({ visible: true }).count();
+    drawn.unshift(await Promise.all([".server", ".arc-election", ".logs", ".term-badge"].map(visible)));
+    if (step > 1) await press(page, "lesson-back");
+  }
+  const firstWith = (thing, count = 1) => drawn.findIndex((counts) => counts[thing] >= count) + 1;
+  assert.deepEqual([firstWith(0, 3), firstWith(1), firstWith(2), firstWith(3)], [5, 6, 11, 0]);
+});
+
+test("answers stay in place and are marked, the explanation follows, and only the first answer is stored", async (t) => {
+  const page = await lesson(t, "figure-8", 4);
+  const choices = card(page).locator("[data-choice]");
+  await page.locator(".cell-mark").first().waitFor();
+  const before = await choices.first().boundingBox();
+  await answer(page, 1);
+  assert.deepEqual(await choices.first().boundingBox(), before);
+  assert.deepEqual(await choices.evaluateAll((all) => all.map((it) => it.className)), ["choice chosen wrong", "choice right"]);
+  await press(page, "lesson-next");
+  await press(page, "lesson-back");
+  await answer(page, 2);
+  assert.deepEqual((await stored(page))[0].answers, [[3, { chosen: 0, right: 1 }]]);
+});
+
+test("a dead end says so, and Undo and Start over take the ticks back", async (t) => {
+  const [page, step] = [await lesson(t, "order", 3), steps("order")[2]];
+  await solve(page, step, ["deliver S1 S3", "deliver S2 S3", "deliver S1 S4", "deliver S2 S4"]);
+  await card(page).locator(".dead-end").waitFor();
+  assert.deepEqual(await ticks(page), [true, false]);
+  await press(page, "lesson-undo");
+  assert.deepEqual(await ticks(page), [false, false]);
+  await press(page, "lesson-again");
+  assert.equal(await card(page).locator(".dead-end").count(), 0);
+  await solve(page, step, step.solution);
+  await solved(page);
+  await press(page, "lesson-again");
+  assert.deepEqual(await ticks(page), [false, false]);
+});
+
+test("a kept tick survives Start over", async (t) => {
+  const page = await lesson(t, "winners", 3);
+  await solve(page, steps("winners")[2], steps("winners")[2].solution.slice(0, 2));
+  await card(page).locator("[data-reached=true]").waitFor();
+  await press(page, "lesson-again");
+  assert.deepEqual(await ticks(page), [true, false]);
+});
+
+test("a challenge ends with moves against par, and leads to the next lesson", async (t) => {
+  const [page, [step]] = [await lesson(t, "two-kings", 1), steps("two-kings")];
+  await solve(page, step, ["timeout S3", ...step.solution]);
+  await solved(page);
+  await press(page, "lesson-next");
+  await card(page).getByText("Your moves: 5 · Par: 4").waitFor();
+  await press(page, "next-lesson");
+  await page.waitForURL(/lesson=split&step=1$/);
+});
+
+test("the address follows the step, the browser's Back works, and Share links to the step", async (t) => {
+  const page = await open(t, { tools: false });
+  await page.locator("[data-do=start-course]").click();
+  await press(page, "lesson-next");
+  await page.waitForURL(/\?lesson=tour&step=2$/);
+  await page.locator("[data-do=share]").click();
+  assert.equal(await page.locator(".share-link input").inputValue(), page.url());
+  await page.keyboard.press("Escape");
+  await page.goBack();
+  await atStep(page, 1);
+  await page.goBack();
+  await card(page).waitFor({ state: "detached" });
+  assert.equal((await call(page, "recording")).setup.servers, 5);
+  await page.goForward();
+  await atStep(page, 1);
+});
+
+test("a lesson that was done in release 53864b0 stays done, and its answers stay apart from the new version's", async (t) => {
+  const old = readFileSync(new URL("../released/53864b0/data/student.json", import.meta.url), "utf8");
+  const prepare = (page) => page.addInitScript((old) => (localStorage["wavetank.lessons"] ??= old), old);
+  const page = await lesson(t, "votes", 3, { prepare });
+  await answer(page, 1);
+  const [before, now] = await stored(page);
+  assert.deepEqual(before, JSON.parse(old).lessons[0]);
+  assert.deepEqual(now.answers, [[2, { chosen: 0, right: 1 }]]);
+  await page.locator("[data-do=show-lessons]").click();
+  await page.locator("[data-lesson=votes][data-state=done]").waitFor();
+});
+
+test("the map numbers its lessons, and the laboratory offers one next experiment", async (t) => {
+  const page = await open(t, { tools: false });
+  await page.locator("[data-do=show-lessons]").click();
+  assert.match(await page.locator(".upcoming").innerText(), /^1\s+How does Raft work\?\s+3 min$/);
+  await page.locator("[data-do=next-experiment]", { hasText: "Break Election Safety" }).waitFor();
+  assert.equal(await page.locator(".laboratory button").filter({ visible: true }).count(), 1);
+  await accessible(page, ".course-map");
+  await page.locator("[data-do=next-experiment]").click();
+  await card(page).locator("[data-tool=fire]").waitFor();
+});
+
+test("in present mode the hall sees the question before the answer, even after a rehearsal", async (t) => {
+  const page = await lesson(t, "votes", 3);
+  await answer(page, 1);
+  await press(page, "lesson-back");
+  await page.keyboard.press("i");
+  await page.locator(".present").waitFor();
+  await page.keyboard.press("PageDown");
+  await atStep(page, 3);
+  assert.equal(await card(page).locator(".because, .right").count(), 0);
+  await page.keyboard.press("PageDown");
+  await card(page).locator(".because").waitFor();
+  await page.keyboard.press("PageDown");
+  await atStep(page, 4);
+});
+
+test("on paper a lesson has all its steps, with the answers apart", async (t) => {
+  const page = await lesson(t, "figure-8", 2);
+  await page.emulateMedia({ media: "print" });
+  await page.locator(".paper").waitFor();
+  assert.equal(await page.locator(".paper > ol > li").count(), steps("figure-8").length);
+  assert.match(await page.locator(".paper > ol > li").nth(3).innerText(), /S5 · crashed · term 3\s+1\s+3[^]*Does S1 commit it\?/);
+  assert.match(await page.locator(".paper-answers").innerText(), /No, it can still be lost/);
+  assert.equal(await card(page).isVisible(), false);
+  await page.emulateMedia({ media: null });
+});
+
+for (const theme of THEMES) {
+  test(`the card lies beside or below the picture, with its goals in view, and everyone can use it (${theme})`, async (t) => {
+    for (const size of [SIZES.wide, { width: 1280, height: 720 }, SIZES.phone]) {
+      const page = await lesson(t, "votes", 6, { size, theme });
+      await card(page).locator("[data-tool=deliver]").waitFor();
+      await page.locator(".server").first().click();
+      const [own, picture, goals] = await Promise.all([".lesson", ".picture", ".goals"].map((it) => page.locator(it).boundingBox()));
+      assert.ok(own.x + own.width <= picture.x || picture.y + picture.height <= own.y, JSON.stringify({ own, picture }));
+      assert.ok(goals.y + goals.height <= size.height && own.width >= 380, JSON.stringify({ own, goals }));
+      await accessible(page, "main");
+      await close(page);
+    }
+  });
+}
