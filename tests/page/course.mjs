@@ -42,7 +42,9 @@ export const atStep = (page, number) => page.locator(`.lesson[data-step="${numbe
 /** Playwright refuses what is hidden, covered or disabled. */
 const use = (locator) => (locator.page().viewportSize().width < 500 ? locator.tap() : locator.click());
 export const press = (page, name) => use(card(page).locator(`[data-do=${name}]`));
-export const solved = (page) => card(page).locator("[data-solved=true]").waitFor({ state: "attached", timeout: 120_000 });
+export const solved = (page) => card(page).locator("[data-solved=true]").waitFor({ state: "attached", timeout: 60_000 });
+
+const isSolved = (page) => card(page).locator("[data-solved=true]").count();
 
 /** Gives the answer of that number, and waits for the explanation. */
 export async function answer(page, number) {
@@ -67,19 +69,20 @@ const onServers = (name) => async (page, ...servers) => {
   for (const server of servers.filter((word) => /^S\d$/.test(word))) await useOn(page, name, `[data-target=${server}]`);
 };
 const onLink = (name) => (page, from, to) => useOn(page, name, `[data-target="${from}>${to}"]`);
-/** The oldest message on its way between two. */
-const onMessage = (name) => (page, from, to) => useOn(page, name, `[data-target^="${from}>${to}@"]`);
+/** The oldest message on its way between two. What is held lets the others pass. */
+const onMessage = (name) => (page, from, to) =>
+  useOn(page, name, `[data-target^="${from}>${to}@"]${name === "release" ? "" : ':not(:has-text("held"))'}`);
 
 async function setPlaying(page, playing) {
   const button = card(page).locator("[data-do=play]");
   if ((await button.count()) && /Pause/.test(await button.innerText()) !== playing) await use(button);
 }
 
-/** Plays for so many virtual milliseconds, or until the step is done. */
+/** Plays for so many virtual milliseconds, or until the page stops at a goal. */
 async function wait(page, ms) {
   const until = (await call(page, "state")).nowUs + 1000 * ms;
   await setPlaying(page, true);
-  const over = (until) => window.wavetank.state().nowUs >= until || !document.querySelector(".lesson [data-do=play]");
+  const over = (until) => window.wavetank.state().nowUs >= until || !document.querySelector(".lesson [data-do=play]")?.textContent.includes("Pause");
   await page.waitForFunction(over, until, { polling: 50, timeout: 60_000 });
   await setPlaying(page, false);
 }
@@ -100,7 +103,7 @@ const COMMANDS = {
   ...Object.fromEntries(["deliver", "drop", "hold", "release"].map((name) => [name, onMessage(name)])),
   exchange: async (page, from, to) => {
     await onMessage("deliver")(page, from, to);
-    await onMessage("deliver")(page, to, from);
+    if (!(await isSolved(page))) await onMessage("deliver")(page, to, from);
   },
   heal: async (page) => use(await tool(page, "[data-do=heal]")),
   manual: async (page) => use(await tool(page, "[data-tool=manual]")),
@@ -111,7 +114,7 @@ const COMMANDS = {
 /** Takes a way through a step. Commands that a button has are that button. */
 export async function solve(page, { buttons }, way) {
   for (let at = 0; at < way.length; at += 1) {
-    if (await card(page).locator("[data-solved=true]").count()) return;
+    if (await isSolved(page)) return;
     const buttonAt = (at) => buttons.find(({ commands }) => commands.every((command, n) => command === way[at + n]));
     const [button, [word, ...rest]] = [buttonAt(at), way[at].split(" ")];
     if (button) {

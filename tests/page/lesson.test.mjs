@@ -62,6 +62,17 @@ test("answers stay in place and are marked, the explanation follows, and only th
   assert.deepEqual((await stored(page))[0].answers, [[3, { chosen: 0, right: 1 }]]);
 });
 
+test("Next during a predicted event leads to its explanation, and a refusal gets a caption", async (t) => {
+  const page = await lesson(t, "split", 4, { prepare: undefined });
+  await card(page).locator("[data-choice]").first().click();
+  await press(page, "lesson-next");
+  await card(page).locator(".because").waitFor();
+  assert.equal(await card(page).getAttribute("data-step"), "4");
+  const other = await lesson(t, "consistency", 4);
+  await card(other).locator("[data-control]").first().click();
+  await other.locator(".caption-text", { hasText: "S4" }).waitFor();
+});
+
 test("a dead end says so, and Undo and Start over take the ticks back", async (t) => {
   const [page, step] = [await lesson(t, "order", 3), steps("order")[2]];
   await solve(page, step, ["deliver S1 S3", "deliver S2 S3", "deliver S1 S4", "deliver S2 S4"]);
@@ -87,7 +98,7 @@ test("a kept tick survives Start over", async (t) => {
 
 test("a challenge ends with moves against par, and leads to the next lesson", async (t) => {
   const [page, [step]] = [await lesson(t, "two-kings", 1), steps("two-kings")];
-  await solve(page, step, ["timeout S3", ...step.solution]);
+  await solve(page, step, ["timeout S3", "drop S3 S2", ...step.solution]);
   await solved(page);
   await press(page, "lesson-next");
   await card(page).getByText("Your moves: 5 · Par: 4").waitFor();

@@ -69,7 +69,7 @@ fn perform(run: &mut Run, actions: &[Action]) {
 #[test]
 fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
     let seeds = if std::env::var_os("WAVETANK_LONG").is_some() { 40 } else { 3 };
-    let (mut solved, mut stuck, mut without_move) = (0, 0, 0);
+    let (mut solved, mut stuck) = (0, 0);
     for name in names() {
         let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
         for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.goals.is_empty()) {
@@ -108,12 +108,24 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
                     assert!(is_solved || has_move || why.is_some(), "{place}: a silent dead end");
                     solved += usize::from(is_solved);
                     stuck += usize::from(matches!(why, Some(Stuck::Wrong(_))));
-                    without_move += usize::from(!is_solved && !has_move);
                 }
             }
         }
     }
-    assert!(solved > 0 && stuck > 0 && without_move > 0, "{solved}, {stuck}, {without_move}");
+    assert!(solved > 0 && stuck > 0, "{solved} solved, {stuck} stuck");
+}
+
+#[test]
+fn an_attempt_without_a_move_left_is_told_so() {
+    let text = "# A\nformat: 2\nminutes: 1\n\nGo.\n\n```start\nservers 2\nmanual\ntimeout S1\n```\ntools: deliver, drop\n\
+                goal: S1 leads :: leaders = 1\n```solution\nexchange S1 S2\n```\n```wrong\ndrop S1 S2\n```\n";
+    let (lesson, presentation) = parse_presented(text).unwrap();
+    let (mut run, step, shown) = (lesson.opening(0).unwrap(), &lesson.steps[0], &presentation.steps[0]);
+    let mut attempt = Attempt::new(&run, step, shown);
+    assert_eq!(attempt.stuck(&run, shown), None);
+    step.wrong_ways[0].perform(&mut run).unwrap();
+    attempt.follow(&run, u64::MAX);
+    assert_eq!(attempt.stuck(&run, shown), Some(Stuck::NoMove));
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Reads from the run what the caption says.
 
-use crate::explain::{Headline, headline, situation};
+use crate::explain::{Headline, Scene, headline, sentence, situation};
 use crate::i18n::say;
 use crate::questions::{Asked, Status};
 use crate::raft::ServerId;
 use crate::sim::{EventId, Server, World};
-use crate::timeline::Start;
+use crate::timeline::{Run, Start};
 use crate::ui::tank::Tank;
 use std::rc::Rc;
 
@@ -56,8 +56,15 @@ impl Latest {
             if self.generation != tank.generation() || happened < self.next {
                 *self = Latest { generation: tank.generation(), since: self.since, ..Latest::default() };
             }
-            match headline(run, EventId(self.next.max(self.since.unwrap_or(0)))) {
-                Headline::Found(said) if said.acted && self.since.is_some() => self.news = None,
+            let from = self.next.max(self.since.unwrap_or(0));
+            match headline(run, EventId(from)) {
+                // While time stands still, each delivery is the learner's, and deserves its sentence.
+                Headline::NoNews if self.since.is_some() && run.world().is_manual() && happened > from => {
+                    self.news = last_decision(run, from).or(self.news.take());
+                }
+                Headline::Found(said) if said.acted && self.since.is_some() => {
+                    self.news = last_decision(run, from).filter(|_| run.world().is_manual())
+                }
                 Headline::Found(said) => self.news = Some(Rc::new(Status::of_event(run, &said))),
                 Headline::NoNews => {}
                 // The old sentence may no longer be true.
@@ -72,6 +79,17 @@ impl Latest {
     pub fn held(&mut self, tank: &Tank) -> Option<Rc<Status>> {
         if self.generation == tank.generation() { self.shown.clone() } else { self.look(tank) }
     }
+}
+
+/// The last decision of a server, from the event of that number on.
+fn last_decision(run: &Run, from: u64) -> Option<Rc<Status>> {
+    let event = run
+        .events()
+        .iter()
+        .rev()
+        .take_while(|event| event.id.0 >= from)
+        .find(|event| !event.guards.is_empty())?;
+    Some(Rc::new(Status::of_event(run, &sentence(event, Scene::of(run)))))
 }
 
 /// What the caption says before anything has happened.

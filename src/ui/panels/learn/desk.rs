@@ -5,16 +5,17 @@ use super::source::{self, Handover};
 use super::{distance, history, load, progress, replay, tracking};
 use crate::i18n::say;
 use crate::learn::lesson::{Flaw, Task, all_of};
+use crate::timeline::Target;
 use crate::ui::acts::offer;
 use crate::ui::tank::{Earlier, Tank, Tone};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 thread_local! {
     static OPEN: RefCell<Option<Open>> = const { RefCell::new(None) };
-    /// What was asked for last: whatever arrives after that is late.
-    static ASKED: RefCell<String> = const { RefCell::new(String::new()) };
+    /// Grows with every change of lesson or step, so that a lesson that arrives late is dropped.
+    static ASKED: Cell<u64> = const { Cell::new(0) };
     /// What was looked at before the lesson was opened.
     static BEFORE: RefCell<Option<Earlier>> = const { RefCell::new(None) };
 }
@@ -50,19 +51,22 @@ pub fn resume(tank: &Tank, name: &str, step: usize) {
     fetch_lesson(tank, name, move |tank| {
         change(tank, |open| open.enter(step.saturating_sub(1)));
         let Some(open) = open() else { return };
-        let goes_on = !open.shown().plays && open.task().is_some_and(|task| task.begins(&tank.recording()));
-        if !goes_on || open.step().goals.is_empty() {
-            return go(tank, open.progress.step);
-        }
         // The goals come after the prediction.
         let stored = open.progress.answers.iter().find(|(at, _)| *at == open.progress.step);
         let answer =
             stored.map(|(_, answer)| Prediction { chosen: Some(answer.chosen), right: answer.right });
-        change(tank, |open| open.visit.answer = answer);
-        // The moves of a challenge count from its beginning.
-        let counted = open.is_challenge() && !open.progress.looked;
-        let begun = counted.then(|| source::beginning(&open).ok()).flatten();
-        settle(tank, begun.map_or_else(|| source::handover(tank, &open), |(_, handover)| handover));
+        let mut answered = open.clone();
+        answered.visit.answer = answer;
+        // Only work on the goals is worth continuing, and not a solution that was shown.
+        let is_work =
+            !open.step().goals.is_empty() && answered.asks().is_none() && !source::is_solution(tank);
+        match source::beginning(&answered) {
+            Ok((beginning, handover)) if is_work && source::continues(tank, &beginning) => {
+                change(tank, |open| open.visit.answer = answer);
+                settle(tank, handover);
+            }
+            _ => go(tank, open.progress.step),
+        }
     });
 }
 
@@ -81,10 +85,11 @@ pub fn open_at(tank: &Tank, name: &str, step: usize) {
 
 fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
     let (tank, name) = (tank.clone(), name.to_owned());
-    ASKED.set(name.clone());
+    let asked = ASKED.get() + 1;
+    ASKED.set(asked);
     spawn_local(async move {
         let found = load::find(&name).await;
-        if ASKED.with_borrow(|asked| *asked != name) {
+        if ASKED.get() != asked {
             return;
         }
         match found {
@@ -97,6 +102,7 @@ fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
                     if found.place.is_some() { found.presentation.progress_name(&name) } else { name };
                 let progress =
                     if load::is_endless(&stored) { progress::new(&stored) } else { progress::of(&stored) };
+                tracking::end();
                 OPEN.set(Some(Open::new(found, progress)));
                 then(&tank);
                 if let Some(trouble) = progress::trouble() {
@@ -111,7 +117,7 @@ fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
 /// Closes the lesson. At its end the cluster is the learner's; who leaves earlier goes back to the run before.
 pub fn close(tank: &Tank) {
     let over = open().is_none_or(|open| open.is_last());
-    ASKED.take();
+    ASKED.set(ASKED.get() + 1);
     OPEN.set(None);
     offer(None);
     history::leave();
@@ -125,6 +131,10 @@ pub fn close(tank: &Tank) {
 /// Goes on to the next step: with the learner's own run, if it is where the lesson wants it.
 pub fn next(tank: &Tank) {
     let Some(before) = open() else { return };
+    // The explanation always follows a prediction, so this only ends the wait for it.
+    if before.visit.answer.is_some() && source::is_happening(tank) && replay::shows_prediction(tank) {
+        return tank.seek(Target::End);
+    }
     if before.is_quiz() {
         return begin(tank, before.name());
     }
@@ -165,6 +175,8 @@ pub fn go(tank: &Tank, step: usize) {
 }
 
 fn enter(tank: &Tank, step: usize) {
+    ASKED.set(ASKED.get() + 1);
+    tracking::end();
     change(tank, |open| open.enter(step));
     // The address comes first, since a new run marks the entry of the history in which it begins.
     open().iter().for_each(history::follow);

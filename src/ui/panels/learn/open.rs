@@ -170,7 +170,9 @@ impl Open {
     /// Whether the learner may act. In format 2 that ends with success, so that the next step begins there.
     #[must_use]
     pub fn is_learners_turn(&self) -> bool {
-        self.presentation.version.is_none() || self.asks().is_none() && !self.is_solved() && !self.visit.shown
+        // Kept goals may have been reached long ago.
+        let is_over = self.is_solved() && (self.visit.status.is_met || self.step().goals.is_empty());
+        self.presentation.version.is_none() || self.asks().is_none() && !is_over && !self.visit.shown
     }
 
     /// Whether the lesson is complete. Skipping its goals does not complete it.

@@ -19,8 +19,7 @@ pub fn Paper() -> Html {
 }
 
 fn sheets(lesson: &Lesson) -> Html {
-    let steps: Vec<_> =
-        lesson.steps.iter().enumerate().map(|(at, step)| (step, source::printed(lesson, at))).collect();
+    let steps: Vec<_> = lesson.steps.iter().zip(source::printed(lesson)).collect();
     let answer = |(at, (step, printed)): (usize, &(&Step, Printed))| {
         let question = step.question.as_ref()?;
         let right = question.choices.get(printed.right?)?;

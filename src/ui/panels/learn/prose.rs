@@ -33,7 +33,8 @@ pub fn plain(text: &Text) -> String {
 fn with_links(words: &str) -> Html {
     let is_address = words.starts_with("https://") || words.starts_with("http://");
     if !is_address || words.contains(char::is_whitespace) {
-        return html! { { words } };
+        // A line does not break within “x = 5”.
+        return html! { { words.replace(" = ", "\u{a0}=\u{a0}") } };
     }
     html! { <a class="address" href={words.to_owned()} target="_blank" rel="noopener noreferrer">{ words }</a> }
 }

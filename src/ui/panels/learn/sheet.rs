@@ -28,8 +28,12 @@ pub fn Sheet() -> Html {
     let (step, watching) = (open.step(), *happening && *predicted);
     let is_task = open.asks().is_none() && !watching && !step.goals.is_empty();
     let is_end = open.is_last() && open.progress.step > 0 && step.question.is_none() && step.goals.is_empty();
-    // A lesson in format 1 may offer tools without a goal.
-    let has_tools = is_task || open.presentation.version.is_none() && step.tools.is_some();
+    // A lesson in format 1 offers tools without a goal too.
+    let has_tools = is_task
+        || open.presentation.version.is_none()
+            && open.asks().is_none()
+            && !open.is_quiz()
+            && open.experiment.is_none();
     let key = format!("{:p} {}", open.lesson, open.progress.step);
     let class = classes!("panel", "lesson", open.presentation.is_tour.then_some("tour"));
     html! {

@@ -4,9 +4,9 @@ use super::open::Open;
 use crate::collections::by_key;
 use crate::i18n::{Said, say};
 use crate::learn::lesson::{
-    Attempt, Control, Flaw, Lesson, Question, Script, Sorting, Stuck, Task, Thing, Verdict,
+    Attempt, Control, Flaw, Lesson, Question, Script, Sorting, Step, Stuck, Task, Thing, Verdict,
 };
-use crate::raft::{Body, Index, Term};
+use crate::raft::{AppendOutcome, Body, Index, Term};
 use crate::sim::{Action, Content, Packet, Server, World};
 use crate::timeline::{Recording, Run, Stamped, Timeline};
 use crate::ui::acts::{Do, Kind, On, Scene};
@@ -129,19 +129,32 @@ pub fn is_as_shown(tank: &Tank, open: &Open) -> bool {
     shown.is_some_and(|shown| tank.with(actions) == actions(&shown))
 }
 
+/// Whether the branch on the stage is a lesson's solution.
+pub fn is_solution(tank: &Tank) -> bool {
+    tank.look(|timeline| *timeline.branch().name() == *say!("learn-solution").to_string())
+}
+
+/// Whether the run on the stage goes on from this one.
+pub fn continues(tank: &Tank, earlier: &Recording) -> bool {
+    let run = tank.recording();
+    (&run.setup, &run.start) == (&earlier.setup, &earlier.start)
+        && run.actions.starts_with(&earlier.actions)
+        && run.end >= earlier.end
+}
+
 /// What a button or a slider would do now.
 pub fn actions(tank: &Tank, control: &Control, value: u32) -> Result<Vec<Action>, Said> {
     tank.with(|run| control.actions(run, value))
 }
 
 /// What an act can act on now. Messages are in the order of their links, and then of their age.
-pub fn targets(scene: &Scene, act: &Do) -> Vec<Target> {
-    let mut all = scene.tank.with(|run| candidates(run.world(), act));
+pub fn targets(scene: &Scene, act: &Do, has_terms: bool) -> Vec<Target> {
+    let mut all = scene.tank.with(|run| candidates(run.world(), act, has_terms));
     all.retain(|target| act.look(scene, target.on).is_some_and(|look| look.why_not.is_none()));
     all
 }
 
-fn candidates(world: &World, act: &Do) -> Vec<Target> {
+fn candidates(world: &World, act: &Do, has_terms: bool) -> Vec<Target> {
     let server = |server: &Server| {
         let id = server.node.id();
         let beats = act.name == "fire" && server.node.is_leader();
@@ -150,8 +163,12 @@ fn candidates(world: &World, act: &Do) -> Vec<Target> {
     };
     let message = |packet: &Packet| {
         let name = packet.name;
-        let label = format!("{} → {}", name.from, name.to);
-        Target { on: On::Message(name), name: name.to_string(), label, about: Some(about(&packet.content)) }
+        let older = world.network().between(name.from, name.to).filter(|other| other.name < name).count();
+        let number = if older > 0 { format!(" ({})", older + 1) } else { String::new() };
+        let label = format!("{} → {}{number}", name.from, name.to);
+        let held = packet.held.then(|| format!(" · {}", say!("panel-message-held")));
+        let about = about(&packet.content, has_terms) + &held.unwrap_or_default();
+        Target { on: On::Message(name), name: name.to_string(), label, about: Some(about) }
     };
     let way = |(from, to)| Target {
         on: On::Way(from, to),
@@ -172,10 +189,17 @@ fn candidates(world: &World, act: &Do) -> Vec<Target> {
     }
 }
 
-/// What a message is: the commands that it carries, or else its kind and term.
-fn about(content: &Content) -> String {
+/// What a message is: the commands that it carries, or else its kind and term. Before a lesson has terms, a reply is only “ok” or “no”.
+fn about(content: &Content, has_terms: bool) -> String {
     let kind = kind_words(content_name(content));
     let Content::Raft(message) = content else { return kind.into() };
+    if let (false, Body::AppendEntriesReply { outcome, .. }) = (has_terms, &message.body) {
+        return say!(
+            "stage-message-word",
+            kind = if *outcome == AppendOutcome::Success { "ok" } else { "no" }
+        )
+        .into();
+    }
     let entries = if let Body::AppendEntries { entries, .. } = &message.body { &entries[..] } else { &[] };
     let commands: Vec<String> = entries.iter().map(|entry| command_text(&entry.payload)).collect();
     if commands.is_empty() || commands.iter().any(String::is_empty) {
@@ -252,12 +276,23 @@ pub fn solution(open: &Open, solution: &Script) -> Result<Clip, Flaw> {
     Ok(Played::of(&run).since(before))
 }
 
-/// A step as it opens, or for a step that is watched as it ends. A step that can't be played has neither servers nor an answer.
-pub fn printed(lesson: &Lesson, at: usize) -> Printed {
-    let step = &lesson.steps[at];
-    let Ok(mut run) = lesson.opening(at) else { return Printed::default() };
-    if let Some(watched) = step.solutions.first().filter(|_| step.goals.is_empty()) {
-        let _ = watched.perform(&mut run);
+/// Each step as it opens, or for a step that is watched as it ends. One run is carried through them, as far as they can be played.
+pub fn printed(lesson: &Lesson) -> Vec<Printed> {
+    let mut run = None;
+    let step = |(at, step): (usize, &Step)| {
+        if at == 0 || step.opening.is_some() {
+            run = lesson.opening(at).ok();
+        }
+        run.as_mut().map(|run| print_and_play(step, run)).unwrap_or_default()
+    };
+    lesson.steps.iter().enumerate().map(step).collect()
+}
+
+fn print_and_play(step: &Step, run: &mut Run) -> Printed {
+    // The checker reports a solution that fails.
+    let solve = |run: &mut Run| _ = step.solutions.first().map(|solution| solution.perform(run));
+    if step.goals.is_empty() {
+        solve(run);
     }
     let server = |server: &Server| {
         let (brief, log) = (server.brief(), server.node.log());
@@ -268,7 +303,10 @@ pub fn printed(lesson: &Lesson, at: usize) -> Printed {
         (words, terms.map(Option::unwrap_or_default).collect())
     };
     let servers = run.world().servers().iter().map(server).collect();
-    let right = step.happen(&mut run).ok().and_then(|()| step.question.as_ref()?.right(&run));
+    let right = step.happen(run).ok().and_then(|()| step.question.as_ref()?.right(run));
+    if !step.goals.is_empty() {
+        solve(run);
+    }
     Printed { servers, right }
 }
 

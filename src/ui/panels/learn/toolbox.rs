@@ -54,7 +54,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
         if in_workbench { Vec::new() } else { Vec::into_iter(names).filter_map(act_of).collect() };
     let chosen = use_state(|| {
         let is_short =
-            |act: &&Do| source::targets(&Scene { tank: &tank, page: &page }, act).len() <= LISTED_MAX;
+            |act: &&Do| source::targets(&Scene { tank: &tank, page: &page }, act, true).len() <= LISTED_MAX;
         tools.first().copied().filter(|_| tools.len() == 1 && shown.controls.is_empty()).filter(is_short)
     });
     let unfolded = use_state(|| false);
@@ -77,6 +77,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     let starts_itself = tools.is_empty() && shown.controls.iter().any(|control| control.plays);
     let has_play = !in_workbench && !manual && (!starts_itself || playing || open.visit.status.is_begun);
     let unfold = unfolded.setter();
+    let has_terms = shown.layers.as_ref().is_none_or(|layers| layers.contains(&"terms"));
     html! {
         <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>
             { shown.controls.iter().map(|control| html! { <ControlInput control={control.clone()} /> }).collect::<Html>() }
@@ -85,7 +86,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
                 <button type="button" class="button quiet" data-do="more-tools" onclick={move |_: MouseEvent| unfold.set(true)}>{ say!("learn-more-tools").into_html() }</button>
             }
             if let Some(act) = acts::named("play").filter(|_| has_play) { <DoButton {act} on={On::All} /> }
-            if let Some(act) = chosen.filter(|act| act.on != Kind::All) { <Revealed key={act.name}><Targets {act} /></Revealed> }
+            if let Some(act) = chosen.filter(|act| act.on != Kind::All) { <Revealed key={act.name}><Targets {act} {has_terms} /></Revealed> }
         </div>
     }
 }
@@ -109,14 +110,15 @@ fn clock_switch(tank: &Tank, manual: bool) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct TargetsProps {
     act: &'static Do,
+    has_terms: bool,
 }
 
 /// A button for everything that an act can act on now.
 #[component]
-fn Targets(&TargetsProps { act }: &TargetsProps) -> Html {
+fn Targets(&TargetsProps { act, has_terms }: &TargetsProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
     let targets = use_view_of(tank.clone(), page.clone(), move |tank, page| {
-        source::targets(&Scene { tank, page }, act)
+        source::targets(&Scene { tank, page }, act, has_terms)
     });
     let target = |target: &source::Target| {
         let (tank, page, on) = (tank.clone(), page.clone(), target.on);

@@ -33,6 +33,11 @@ pub fn begin(tank: &Tank, Handover { attempt, actions }: Handover) {
     });
 }
 
+/// Forgets the attempt, whose step is over.
+pub fn end() {
+    TRACKED.set(None);
+}
+
 /// Lets the picture and the keys offer what the card does.
 pub fn offer_tools(open: &Open) {
     let mut acts = if open.is_learners_turn() { open.shown().tools.clone() } else { Some(Vec::new()) };
@@ -91,7 +96,10 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
         false => solution.is_some() && !before.is_met,
     };
     let new: Vec<usize> = (0..kept.len()).filter(is_new).collect();
-    let run = (!new.is_empty()).then(|| solution.cloned().unwrap_or_else(|| tank.recording()));
+    let run = (!new.is_empty()).then(|| match solution {
+        Some(solution) if new.iter().all(|goal| !kept[*goal]) => solution.clone(),
+        _ => tank.recording(),
+    });
     let is_foul =
         |run: &Recording| open.task().is_some_and(|it| it.foul(run).is_some() || it.misses_the_point(run));
     let foul = before.foul || run.as_ref().is_some_and(is_foul);
@@ -127,7 +135,7 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
     if let Some(run) = run.filter(|_| !foul && open.presentation.version.is_some()) {
         tank.pause();
         // One frame may have gone past the moment of success.
-        if solution.is_some() && watch.holds()[..kept.len()].contains(&false) {
+        if watch.holds().iter().zip(kept).any(|(holds, kept)| !holds && !kept) && solution.is_some() {
             show(tank, &run);
         }
     }

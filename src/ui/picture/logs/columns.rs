@@ -56,11 +56,16 @@ impl Columns {
         left: f64,
         right: f64,
     ) -> Columns {
-        let note = if size.pitch - size.cell < NOTE_GAP { NOTE.min((right - left) * 0.4) } else { 0.0 };
-        let (mut first, room) = (*indexes.start(), (right - left - note).max(1.0));
-        let fold = |first: u64| if first > 1 { (room * 0.2).clamp(52.0, 88.0).round() } else { 0.0 };
+        let mut first = *indexes.start();
         let mut columns: Vec<(f64, f64)> = indexes.map(|index| widths(rows, index, size)).collect();
         let least = |columns: &[(f64, f64)]| columns.iter().map(|(least, _)| least).sum::<f64>();
+        let mut note = if size.pitch - size.cell < NOTE_GAP { NOTE.min((right - left) * 0.4) } else { 0.0 };
+        // Logs that were given as terms are there to be compared, which matters more than a note.
+        if columns.iter().all(|(least, _)| *least == NARROW) {
+            note = note.min(right - left - least(&columns)).max(0.0);
+        }
+        let room = (right - left - note).max(1.0);
+        let fold = |first: u64| if first > 1 { (room * 0.2).clamp(52.0, 88.0).round() } else { 0.0 };
         let mut shrunk = 0;
         while columns.len() > 1 && fold(first) + least(&columns) > room {
             if least(&columns[shrunk + 1..]) >= room * READABLE {
@@ -143,6 +148,16 @@ mod tests {
         for room in -40..120 {
             assert!(fit(1..=5, "x = 1", f64::from(room)).span(5).is_some_and(|(_, width)| width >= NARROW));
         }
+    }
+
+    #[test]
+    fn given_logs_take_the_room_of_a_note_before_they_fold() {
+        let cells = (1..=8).map(|index| Cell::new(Index(index), Term(1), String::new())).collect();
+        let row = Rc::new(Row { cells, ..Row::unknown(ServerId::new(1).unwrap()) });
+        assert_eq!(
+            Columns::fit(&[row], 1..=8, RowSize { pitch: 50.0, cell: 40.0, ..SIZE }, 0.0, 260.0).first,
+            1
+        );
     }
 
     #[test]

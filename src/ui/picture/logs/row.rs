@@ -216,6 +216,9 @@ fn note(LogRowProps { row, columns, size, .. }: &LogRowProps, waiting: Waiting) 
             words,
         );
     }
+    if beside + width * 0.45 > columns.right {
+        return html! {};
+    }
     let spaces = words.match_indices(' ').map(|(at, _)| at);
     let (first, second) = words.split_at(spaces.min_by_key(|at| at.abs_diff(words.len() / 2)).unwrap_or(0));
     html! { <>{ text_at(class, beside, middle - 8.0, first.into()) }{ text_at(class, beside, middle + 7.0, second.into()) }</> }

@@ -11,6 +11,7 @@ mod message;
 mod painter;
 pub mod server;
 pub mod source;
+mod spread;
 mod sprites;
 pub mod view;
 mod way;

@@ -68,6 +68,9 @@ pub fn stage(
             }
         }
         packets.retain(|packet| packet.stands.is_some());
+        if world.is_manual() {
+            super::spread::spread(&mut packets, geometry, &places);
+        }
         StageView {
             links: links(world, &servers, !places.walls.is_empty(), selected),
             servers,
