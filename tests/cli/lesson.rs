@@ -15,7 +15,7 @@ fn a_good_lesson_ends_with_0_and_can_show_its_states() {
 #[test]
 fn a_solution_that_misses_its_goal_ends_with_1_and_later_files_are_still_checked() {
     let (good, bad) = (file(LESSON), folder("lesson-check").join("bad.md").display().to_string());
-    fs::write(&bad, fs::read_to_string(&good).unwrap().replacen("kill S3 S4 S5", "kill S3", 1)).unwrap();
+    fs::write(&bad, fs::read_to_string(&good).unwrap().replacen("\nkill S3 S4 S5", "\nkill S3", 1)).unwrap();
     let out = ends(&["lesson", "check", &bad, &good], 1);
     let line = out.strip_prefix(&format!("{bad}:")).and_then(|rest| rest.split(':').next());
     assert!(line.is_some_and(|line| line.parse::<usize>().is_ok()), "{out}");

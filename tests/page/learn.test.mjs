@@ -341,6 +341,7 @@ test("a generated question can be tried again, and only the first try counts", a
     for (let tries = 0; tries < 40; tries += 1) {
       await untried.first().click();
       if (await giveUp.count()) return tally();
+      await judged(page);
       await press(page, "lesson-next");
     }
     assert.fail("no question stayed open");

@@ -23,7 +23,8 @@ pub fn Sheet() -> Html {
     let (tank, page, card) = (use_tank(), use_page(), use_node_ref());
     let view = use_view(|tank| (desk::open(), is_happening(tank), replay::shows_prediction(tank)));
     let (open, happening, predicted) = &*view;
-    use_focus(&card, open.as_ref());
+    // The map hides the card until it has given way.
+    use_focus(&card, open.as_ref().filter(|_| page.tools || page.tab != LESSONS));
     let Some(open) = open else { return html! {} };
     let (step, watching) = (open.step(), *happening && *predicted);
     let is_task = open.asks().is_none() && !watching && !step.goals.is_empty();
