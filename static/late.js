@@ -1,7 +1,7 @@
 // The loader of a page that was cut in parts (docs/loading.md): starts the first, has each further one fetched once the one
 // before is drawn, and says so if it does not come. `cargo xtask dist` puts this in front of wasm-bindgen's glue, in which `begin`
-// and `imports` are its own functions, and fills in the names of files: WORDS, STYLE, and PARTS, which has [module, words] for the
-// learner's part and for the tools. Where the page ships whole, PARTS is empty. `trunk serve` does without.
+// and `imports` are its own functions, and fills in the names of files: WORDS, and STYLES and PARTS, which have a style sheet and [module, words]
+// for the learner's part and for the tools. Where the page ships whole, PARTS is empty. `trunk serve` does without.
 
 import { begin, imports } from "./glue.js";
 
@@ -99,8 +99,9 @@ if (!inPage && globalThis.name === "compiler") {
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 /** The module of a part, once its words and the styles are there too. */
-const fetchPart = async ([wasm, text], compile, options) => {
-  const [module] = await Promise.all([compile(beside(wasm), options), learn(text, options), inPage && style()]);
+const fetchPart = async (index, compile, options) => {
+  const [wasm, text] = PARTS[index];
+  const [module] = await Promise.all([compile(beside(wasm), options), learn(text, options), inPage && style(index)]);
   await nextTask();
   return module;
 };
@@ -108,7 +109,7 @@ const fetchPart = async ([wasm, text], compile, options) => {
 /** Starts the page with as few parts as it needs. A worker has no use for less than all. */
 export default async ({ module_or_path: url }) => {
   const object = { ...imports(), late: { load: placeNow } };
-  const parts = PARTS.slice(0, inPage ? needed() : PARTS.length).map((part) => fetchPart(part, compiled));
+  const parts = PARTS.slice(0, inPage ? needed() : PARTS.length).map((_, index) => fetchPart(index, compiled));
   const [module, , ...modules] = await Promise.all([compiled(url), learn(WORDS), ...parts]);
   const instance = new WebAssembly.Instance(module, object);
   const { exports } = instance;
@@ -119,7 +120,7 @@ export default async ({ module_or_path: url }) => {
     HELD.forEach((kind) => addEventListener(kind, hold, { capture: true, passive: false }));
     fetchRest();
   } else if (inPage && !PARTS.length) {
-    style();
+    STYLES.forEach((_, index) => style(index));
     stay();
   }
   begin(instance, module);
@@ -155,7 +156,7 @@ const fetchRest = async () => {
     let options;
     while (placed <= index) {
       try {
-        place(index, await fetchPart(PARTS[index], compiledAside, options));
+        place(index, await fetchPart(index, compiledAside, options));
       } catch (error) {
         if (placed <= index) await failed(error, [arrived, complete][index]);
         // What a cache holds may be what was wrong.
@@ -242,7 +243,7 @@ const release = () => {
     HELD.forEach((kind) => removeEventListener(kind, hold, { capture: true }));
     stay();
   }
-  style();
+  for (let index = 0; index < placed; index += 1) style(index);
   for (const [event, target] of held.splice(0)) {
     if (target.isConnected !== false) target.dispatchEvent(new event.constructor(event.type, event));
   }
@@ -260,15 +261,15 @@ const stay = async () => {
   await navigator.serviceWorker?.register(new URL("offline.js", document.baseURI)).catch(() => {});
 };
 
-let styling = null;
+const styling = [];
 
-/** Fetches the styles of what only the later parts show. The page works without them, and after a failure the next call tries again. */
-const style = () =>
-  (styling ??= new Promise((resolve) => {
-    const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href: beside(STYLE), onload: resolve });
+/** Fetches the styles of one of PARTS. The page works without them, and after a failure the next call tries again. */
+const style = (index) =>
+  (styling[index] ??= new Promise((resolve) => {
+    const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href: beside(STYLES[index]), onload: resolve });
     link.onerror = () => {
       link.remove();
-      styling = null;
+      styling[index] = null;
       resolve();
     };
     document.head.append(link);

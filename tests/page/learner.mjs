@@ -114,18 +114,18 @@ const LESSON_STEP = (page) =>
       await frames();
     }
   });
-const lesson = (name, steps = 3) => [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), Array(steps).fill(LESSON_STEP), press("explore")];
+const lesson = (name) => [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), LESSON_STEP, LESSON_STEP, LESSON_STEP, press("explore")];
 
 /** Takes the tour as it plays by itself, with time skipped in small steps. */
 const TOUR_STEP = [click("[data-control]", true), click("[data-choice]", true), watch(250), run(60, 6), pressIfThere("lesson-next")];
-const TOUR = [press("start-course"), until(".lesson"), Array(16).fill(TOUR_STEP), pressIfThere("next-lesson"), until(".lesson:not(.tour)"), pressIfThere("lesson-next")];
+const TOUR = [press("start-course"), until(".lesson"), Array.from({ length: 16 }, () => TOUR_STEP), pressIfThere("next-lesson"), until(".lesson:not(.tour)"), pressIfThere("lesson-next")];
 
 /** The names of the built-in lessons. */
 export const LESSONS = JSON.parse(readFileSync(new URL("../../static/lessons/en/index.json", import.meta.url), "utf8")).map((it) => it.lesson);
 
 /** The visits: the address, the size of the window, and the steps. The longest come first. */
 export const VISITS = [
-  ...[0, 1].map((half) => ({ query: "?seed=5", steps: LESSONS.filter((_, n) => n % 2 === half).map((name) => lesson(name)) })),
+  ...[0, 1].map((half) => ({ query: "?seed=5", steps: LESSONS.filter((_, n) => n % 2 === half).map(lesson) })),
   { query: "?seed=5", steps: [TOUR, pressIfThere("lesson-back"), (page) => page.goBack()] },
   { query: "?seed=7", steps: [EXPLORE, LIST, press("explore")] },
   { query: "?seed=21", size: SIZES.phone, steps: [EXPLORE, press("start-course"), until(".lesson"), press("explore"), lesson("commit")] },

@@ -164,10 +164,10 @@ test("in present mode the hall sees the question before the answer, even after a
 test("on paper a lesson has all its steps, with the answers apart", async (t) => {
   const page = await lesson(t, "figure-8", 2);
   await page.emulateMedia({ media: "print" });
-  await page.locator(".paper").waitFor();
-  assert.equal(await page.locator(".paper > ol > li").count(), steps("figure-8").length);
-  assert.match(await page.locator(".paper > ol > li").nth(3).innerText(), /S5 · crashed · term 3\s+1\s+3[^]*Does S1 commit it\?/);
-  assert.match(await page.locator(".paper-answers").innerText(), /No, it can still be lost/);
+  await page.locator(".printout").waitFor();
+  assert.equal(await page.locator(".printout > ol > li").count(), steps("figure-8").length);
+  assert.match(await page.locator(".printout > ol > li").nth(3).innerText(), /S5 · crashed · term 3\s+1\s+3[^]*Does S1 commit it\?/);
+  assert.match(await page.locator(".printout-answers").innerText(), /No, it can still be lost/);
   assert.equal(await card(page).isVisible(), false);
   await page.emulateMedia({ media: null });
 });

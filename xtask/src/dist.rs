@@ -176,7 +176,10 @@ impl<'a> Work<'a> {
         };
         let icon = site.put("icon.svg", &read(&root.join(&parts.icon))?)?;
         let style = site.put("page.css", &all(&parts.styles)?)?;
-        let late_style = site.put("late.css", &all(&parts.late_styles)?)?;
+        let late_styles = [
+            site.put("late.css", &all(&parts.late_styles)?)?,
+            site.put("tools.css", &all(&parts.tool_styles)?)?,
+        ];
         let at = self.way.public_url.unwrap_or("./");
         let at = if at.ends_with('/') { at.to_string() } else { format!("{at}/") };
         // Each other language is one file, fetched by those who choose it.
@@ -188,7 +191,7 @@ impl<'a> Work<'a> {
         }
         let files = [
             ("PARTS", format!("{later:?}")),
-            ("STYLE", format!("{late_style:?}")),
+            ("STYLES", format!("{late_styles:?}")),
             ("WORDS", format!("{words:?}")),
         ];
         let page = site.put("page.js", &self.loader(&self.path(pieces.glue), &files)?)?;

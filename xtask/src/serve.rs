@@ -80,14 +80,16 @@ fn assemble(parts: &Parts, bound: &Path, folder: PathBuf) -> Outcome<Site> {
         "<meta name=\"page-module\" content=\"page.js\"><meta name=\"page-wasm\" content=\"page_bg.wasm\">\n",
     );
     let name = |path: &str| path.rsplit('/').next().unwrap_or(path).to_string();
-    for style in parts.styles.iter().chain(&parts.late_styles) {
+    for style in parts.styles.iter().chain(&parts.late_styles).chain(&parts.tool_styles) {
         head += &format!("<link rel=\"stylesheet\" href=\"{}\">\n", name(style));
     }
     for script in &parts.scripts {
         head += &format!("<script src=\"{}\" defer></script>\n", name(script));
     }
     head += &format!("<link rel=\"icon\" href=\"{}\" type=\"image/svg+xml\">", name(&parts.icon));
-    let files = [&parts.styles, &parts.late_styles, &parts.scripts, &parts.copies].into_iter().flatten();
+    let files = [&parts.styles, &parts.late_styles, &parts.tool_styles, &parts.scripts, &parts.copies]
+        .into_iter()
+        .flatten();
     for file in files.chain([&parts.icon]) {
         site.copy(&project::root().join(file))?;
     }
@@ -174,7 +176,8 @@ mod tests {
         let html = std::fs::read_to_string(site.folder().join("index.html")).unwrap();
         let quoted: Vec<&str> =
             html.split('"').filter(|text| text.ends_with(".js") || text.ends_with(".css")).collect();
-        let (scripts, styles) = (parts.scripts.len() + 1, parts.styles.len() + parts.late_styles.len());
+        let (scripts, styles) =
+            (parts.scripts.len() + 1, parts.styles.len() + parts.late_styles.len() + parts.tool_styles.len());
         assert_eq!(quoted.len(), scripts + styles);
         for name in
             quoted.into_iter().chain(["page_bg.wasm", "icon.svg", "worker.js", "snippets/one/inline0.js"])

@@ -10,9 +10,10 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Parts {
     pub icon: String,
-    /// Styles that the first frame needs, and those that come with the learner's part.
+    /// Styles that the first frame needs, and those that come with the learner's part and with the tools.
     pub styles: Vec<String>,
     pub late_styles: Vec<String>,
+    pub tool_styles: Vec<String>,
     pub scripts: Vec<String>,
     /// Files and folders that are fetched when they are wanted.
     pub copies: Vec<String>,
@@ -37,6 +38,7 @@ impl Parts {
             match attribute(line, "rel") {
                 Some("icon") => parts.icon = file,
                 Some("css") if line.contains("data-late") => parts.late_styles.push(file),
+                Some("css") if line.contains("data-tools") => parts.tool_styles.push(file),
                 Some("css") => parts.styles.push(file),
                 Some("copy-file" | "copy-dir") => parts.copies.push(file),
                 Some("rust") => {}

@@ -4,6 +4,7 @@ pub mod closing;
 pub mod context;
 pub mod dialog;
 pub mod fields;
+pub mod link_field;
 pub mod menu;
 pub mod notices;
 pub mod page_state;

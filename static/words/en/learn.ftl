@@ -295,8 +295,6 @@ figure2-firing = { $server }: { $why }
 ## Questions without end
 
 quiz-title = Endless questions
-quiz-offer = Predict what Raft does in random cluster states. The simulator knows the answers.
-quiz-begin = Ask me
 quiz-about = A random run with crashes and lost messages has led to this state.
 quiz-none = No question was found. Try again.
 quiz-tally = { $right } of { $asked } right so far.

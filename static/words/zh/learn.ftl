@@ -166,7 +166,7 @@ learn-select-rule = 在 Figure 2 中显示这条规则
 learn-evidence = 在运行中查看
 learn-ways = 课程的步骤
 learn-back = 上一步
-learn-again = 重做
+learn-again = 重新开始
 learn-hint = 提示
 learn-show = 演示
 learn-next = { $label ->
@@ -279,8 +279,6 @@ figure2-firing = { $server }：{ $why }
 ## 无尽的问题
 
 quiz-title = 无尽的问题
-quiz-offer = 集群的随机状态，以及 Raft 在其中的行为。模拟器知道答案。
-quiz-begin = 考考我
 quiz-about = 一次带有崩溃和消息丢失的随机运行到达了这个状态。
 quiz-none = 没有找到问题。请再试一次。
 quiz-tally = 目前答对 { $right } 题，共 { $asked } 题。

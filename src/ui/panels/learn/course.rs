@@ -1,15 +1,13 @@
 //! The order of the course, from the index beside its lessons.
 
-use super::{desk, load, progress};
 use crate::i18n::say;
 use crate::learn::lesson::unversioned;
 use crate::learn::record::{Progress, Record};
+use crate::ui::browser::fetch;
 use crate::ui::browser::language::Language;
-use crate::ui::tank::{Tank, Tone};
 use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 
 /// The chapter of the two tests, which have no numbers.
 pub const STUDY: &str = "study";
@@ -51,7 +49,7 @@ thread_local! {
 pub async fn rows() -> Result<Rc<Vec<Row>>, String> {
     let language = Language::spoken().code;
     if KNOWN.with_borrow(|(known, _)| *known != language) {
-        let rows = serde_json::from_str(&load::file("index.json").await?);
+        let rows = serde_json::from_str(&file("index.json").await?);
         let rows = rows.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
         KNOWN.set((language, Rc::new(rows)));
     }
@@ -78,17 +76,7 @@ pub fn upcoming<'a>(rows: &'a [Row], record: &Record) -> Option<&'a Row> {
     rows.iter().find(|row| row.is_numbered() && !versions(record, &row.lesson).any(|one| one.done))
 }
 
-/// Opens the upcoming lesson where it was left. After the last one, the course begins again.
-pub fn continue_course(tank: &Tank) {
-    let tank = tank.clone();
-    spawn_local(async move {
-        match rows().await {
-            Ok(rows) => {
-                if let Some(row) = progress::look(|record| upcoming(&rows, record)).or(rows.first()) {
-                    desk::begin(&tank, &row.lesson);
-                }
-            }
-            Err(sentence) => tank.notify(Tone::Trouble, sentence),
-        }
-    });
+/// A file of the lessons, in the language of the page.
+pub async fn file(name: &str) -> Result<String, String> {
+    fetch::text(&format!("lessons/{}/{name}", Language::spoken().code)).await
 }

@@ -1,10 +1,10 @@
-//! Opens a lesson and moves through its steps. The open lesson outlives the components that show it.
+//! Opens a lesson and moves through its steps.
 
+use super::current::{self, broken, change, open, open_step};
 use super::open::{Open, Prediction};
 use super::source::{self, Handover};
-use super::{distance, history, load, progress, replay, tracking};
-use crate::i18n::say;
-use crate::learn::lesson::{Flaw, Task, all_of};
+use super::{course, distance, history, load, progress, replay, tracking};
+use crate::learn::lesson::{Task, all_of};
 use crate::timeline::Target;
 use crate::ui::acts::offer;
 use crate::ui::tank::{Earlier, Tank, Tone};
@@ -13,37 +13,10 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 thread_local! {
-    static OPEN: RefCell<Option<Open>> = const { RefCell::new(None) };
     /// Grows with every change of lesson or step, so that a lesson that arrives late is dropped.
     static ASKED: Cell<u64> = const { Cell::new(0) };
     /// What was looked at before the lesson was opened.
     static BEFORE: RefCell<Option<Earlier>> = const { RefCell::new(None) };
-}
-
-/// The number of the step that is open, from 0.
-#[must_use]
-pub fn open_step() -> Option<usize> {
-    OPEN.with_borrow(|open| open.as_ref().map(|open| open.progress.step))
-}
-
-/// The lesson that is open.
-pub fn open() -> Option<Open> {
-    OPEN.with_borrow(Clone::clone)
-}
-
-/// Changes what is open, and has it shown.
-pub fn change(tank: &Tank, change: impl FnOnce(&mut Open)) {
-    let changed = OPEN.with_borrow_mut(|open| {
-        let open = open.as_mut()?;
-        let before = open.progress.clone();
-        change(open);
-        open.progress.done |= open.is_complete();
-        (open.progress != before && !open.is_quiz()).then(|| (before, open.progress.clone()))
-    });
-    if let Some((before, after)) = changed {
-        progress::keep(&before, &after);
-    }
-    tank.touch();
 }
 
 /// Opens a lesson at a step, by its number from 1, with the run as it is: after a reload, or in another language.
@@ -103,7 +76,7 @@ fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
                 let progress =
                     if load::is_endless(&stored) { progress::new(&stored) } else { progress::of(&stored) };
                 tracking::end();
-                OPEN.set(Some(Open::new(found, progress)));
+                current::set(Some(Open::new(found, progress)));
                 then(&tank);
                 if let Some(trouble) = progress::trouble() {
                     tank.notify(Tone::Trouble, trouble);
@@ -118,7 +91,7 @@ fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
 pub fn close(tank: &Tank) {
     let over = open().is_none_or(|open| open.is_last());
     ASKED.set(ASKED.get() + 1);
-    OPEN.set(None);
+    current::set(None);
     offer(None);
     history::leave();
     match BEFORE.take().filter(|_| !over) {
@@ -213,10 +186,6 @@ fn settle(tank: &Tank, handover: Handover) {
     tracking::begin(tank, handover);
 }
 
-pub fn broken(tank: &Tank, flaw: &Flaw) {
-    tank.notify(Tone::Trouble, say!("learn-unreadable", why = flaw.to_string()));
-}
-
 /// One more hint.
 pub fn hint(tank: &Tank) {
     let Some(open) = open() else { return };
@@ -227,4 +196,19 @@ pub fn hint(tank: &Tank) {
         let left = (0..step.goals.len()).filter(|goal| !open.is_ticked(*goal));
         distance::measure(tank, all_of(left.map(|goal| &step.goals[goal].goal)));
     }
+}
+
+/// Opens the upcoming lesson where it was left. After the last one, the course begins again.
+pub fn continue_course(tank: &Tank) {
+    let tank = tank.clone();
+    spawn_local(async move {
+        match course::rows().await {
+            Ok(rows) => {
+                if let Some(row) = progress::look(|record| course::upcoming(&rows, record)).or(rows.first()) {
+                    begin(&tank, &row.lesson);
+                }
+            }
+            Err(sentence) => tank.notify(Tone::Trouble, sentence),
+        }
+    });
 }

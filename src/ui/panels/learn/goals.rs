@@ -1,9 +1,9 @@
 //! The goals of a step: their ticks, what to do in a dead end, hints, and the result of a challenge.
 
+use super::button::button;
 use super::distance::Distance;
 use super::open::Open;
 use super::prose::words;
-use super::sheet::button;
 use super::{desk, tracking};
 use crate::i18n::say;
 use crate::learn::lesson::{Par, Part, Stuck};

@@ -1,15 +1,17 @@
 //! The page's address names the open step, and the browser's history leads through the steps.
 
+use super::current;
 use super::open::Open;
-use super::{desk, own};
 use crate::learn::own::{OWN, name_of};
 use crate::timeline::link;
 use crate::ui::runs::{address, kept};
 use crate::ui::setup::url;
-use crate::ui::tank::Tank;
+
+/// The lesson that stands behind the `#` of the address: `?lesson=shared#l1.…`.
+pub const SHARED: &str = "shared";
 
 /// The lesson in the address, by its name, and the step, from 1. A packed lesson is known by its text.
-fn asked() -> Option<(String, usize)> {
+pub fn asked() -> Option<(String, usize)> {
     let wanted = url::parse(&address::query());
     let name = match link::lesson(&address::hash()) {
         Some(Ok(text)) => name_of(&text),
@@ -19,21 +21,21 @@ fn asked() -> Option<(String, usize)> {
 }
 
 /// Whether the address holds a whole lesson, or a damaged one.
-fn is_packed() -> bool {
+pub fn is_packed() -> bool {
     link::lesson(&address::hash()).is_some()
 }
 
 /// The address of the open step from its `?` on. A lesson that came in the address stays there.
 fn query(open: &Open) -> (String, String) {
     let is_packed = is_packed() && asked().is_some_and(|(name, _)| name == open.name());
-    let (name, hash) = if is_packed { (own::SHARED, address::hash()) } else { (open.name(), String::new()) };
+    let (name, hash) = if is_packed { (SHARED, address::hash()) } else { (open.name(), String::new()) };
     (format!("?lesson={}&step={}", url::encode(name), open.progress.step + 1), hash)
 }
 
 /// The link to the open step, unless its lesson exists only in this browser.
 #[must_use]
 pub fn link() -> Option<String> {
-    let open = desk::open()?;
+    let open = current::open()?;
     let (query, hash) = query(&open);
     (!open.name().starts_with(OWN) || !hash.is_empty()).then(|| address::with_query(&(query + &hash)))
 }
@@ -55,25 +57,5 @@ pub fn leave() {
     if asked().is_some() {
         address::go_to("", "", true);
         kept::note_session();
-    }
-}
-
-/// Opens what the address asks for. With `goes_on`, the run on the stage is the one that the tab showed at this address.
-pub fn open_asked(tank: &Tank, goes_on: bool) {
-    match asked() {
-        Some((name, step)) if goes_on && name != own::SHARED => desk::resume(tank, &name, step),
-        Some((name, step)) if name == own::SHARED || is_packed() => own::take_link(tank, step),
-        Some((name, step)) => desk::open_at(tank, &name, step),
-        None if is_packed() => own::take_link(tank, 0),
-        None => {}
-    }
-}
-
-/// The browser has gone back or forward.
-pub fn moved(tank: &Tank) {
-    match (desk::open(), asked()) {
-        (Some(open), Some((name, step))) if name == open.name() => desk::go(tank, step.saturating_sub(1)),
-        (Some(_), None) if !is_packed() => desk::close(tank),
-        _ => open_asked(tank, false),
     }
 }

@@ -10,7 +10,6 @@ use crate::learn::own::OWN;
 use crate::raft::Rule;
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
-use crate::ui::browser::language::Language;
 use crate::ui::panels::rules_panel;
 use crate::ui::runs::begin::fresh_seed;
 use std::collections::BTreeMap;
@@ -33,11 +32,6 @@ pub struct Experiment {
     pub rules: Vec<Rule>,
     /// One way to violate the property.
     pub recording: Recording,
-}
-
-/// A file of the lessons, in the language of the page.
-pub async fn file(name: &str) -> Result<String, String> {
-    fetch::text(&format!("lessons/{}/{name}", Language::spoken().code)).await
 }
 
 /// Whether there is a new one under this name each time.
@@ -106,7 +100,7 @@ pub async fn find(name: &str) -> Result<Found, String> {
         if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             return Err(say!("learn-no-lesson").into());
         }
-        let found = read(file(&format!("{name}.md")).await?)?;
+        let found = read(course::file(&format!("{name}.md")).await?)?;
         // Without the index, the lesson only lacks its number.
         let rows = course::rows().await.unwrap_or_default();
         return Ok(Found { place: Some(course::place(&rows, name)), ..found });

@@ -1,7 +1,9 @@
 //! Lessons: the map of the course, and the card of the open one. Each is a file beside the page (`crate::learn::lesson`), fetched
 //! when it is opened.
 
+mod button;
 mod course;
+mod current;
 mod desk;
 mod distance;
 mod goals;
@@ -29,8 +31,8 @@ mod texts;
 mod toolbox;
 mod tracking;
 
-pub use course::continue_course;
-pub use desk::{close, open_step};
+pub use current::open_step;
+pub use desk::{close, continue_course};
 pub use history::link;
 pub use list::Lessons;
 pub use own::{Flaws, has_flaws, take_file};

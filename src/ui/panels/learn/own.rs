@@ -20,8 +20,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-/// The lesson that stands behind the `#` of the address: `?lesson=shared#l1.…`.
-pub const SHARED: &str = "shared";
 /// What is wrong with a lesson that was opened last.
 #[derive(Clone, Debug, PartialEq)]
 struct Found {

@@ -1,6 +1,6 @@
 //! The open lesson on paper: all its steps with their clusters, and the answers on a page of their own.
 
-use super::desk;
+use super::current;
 use super::prose::plain;
 use super::source::{self, Printed};
 use crate::i18n::say;
@@ -13,8 +13,8 @@ use yew::prelude::*;
 /// Hidden on a screen. It is there beforehand, since a browser does not wait for the page before it prints.
 #[component]
 pub fn Paper() -> Html {
-    let address = use_view(|_| desk::open().map(|open| Rc::as_ptr(&open.lesson)));
-    let sheets = use_memo(*address, |_| desk::open().map(|open| sheets(&open.lesson)));
+    let address = use_view(|_| current::open().map(|open| Rc::as_ptr(&open.lesson)));
+    let sheets = use_memo(*address, |_| current::open().map(|open| sheets(&open.lesson)));
     sheets.as_ref().clone().unwrap_or_default()
 }
 
@@ -29,10 +29,10 @@ fn sheets(lesson: &Lesson) -> Html {
     };
     let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
     html! {
-        <article class="paper">
+        <article class="printout">
             <h2>{ &lesson.title }</h2>
             <ol>{ for steps.iter().map(|(step, printed)| one(step, printed)) }</ol>
-            if !answers.is_empty() { <section class="paper-answers"><h2>{ say!("learn-answers").into_html() }</h2><ol>{ for answers }</ol></section> }
+            if !answers.is_empty() { <section class="printout-answers"><h2>{ say!("learn-answers").into_html() }</h2><ol>{ for answers }</ol></section> }
         </article>
     }
 }

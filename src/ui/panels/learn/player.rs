@@ -1,6 +1,7 @@
 //! Keeps the open lesson going, in every layout of the page, and tells the page what to show around it.
 
-use super::{desk, history, replay, tracking};
+use super::history::{SHARED, asked, is_packed};
+use super::{current, desk, own, replay, tracking};
 use crate::ui::browser::language::Language;
 use crate::ui::picture::cluster::Layers;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -31,7 +32,7 @@ pub struct Scenery {
 /// What the open step wants around its card, if a lesson is open.
 #[must_use]
 pub fn scenery(tank: &Tank) -> Option<Scenery> {
-    let open = desk::open()?;
+    let open = current::open()?;
     let shown = open.shown();
     let names = |layer| shown.layers.as_ref().is_some_and(|layers| layers.contains(&layer));
     let has = |layer| shown.layers.is_none() || names(layer);
@@ -48,7 +49,7 @@ pub fn scenery(tank: &Tank) -> Option<Scenery> {
 
 /// Turns a step as a presenter's keys do: forward, an open question is revealed first. Returns whether there was a step to go to.
 pub fn turn(tank: &Tank, forward: bool) -> bool {
-    let Some(open) = desk::open() else { return false };
+    let Some(open) = current::open() else { return false };
     match forward {
         true if open.asks().is_some() => replay::reveal(tank),
         true if !open.is_last() || open.is_quiz() => desk::next(tank),
@@ -56,6 +57,26 @@ pub fn turn(tank: &Tank, forward: bool) -> bool {
         _ => return false,
     }
     true
+}
+
+/// Opens what the address asks for. With `goes_on`, the run on the stage is the one that the tab showed at this address.
+fn open_asked(tank: &Tank, goes_on: bool) {
+    match asked() {
+        Some((name, step)) if goes_on && name != SHARED => desk::resume(tank, &name, step),
+        Some((name, step)) if name == SHARED || is_packed() => own::take_link(tank, step),
+        Some((name, step)) => desk::open_at(tank, &name, step),
+        None if is_packed() => own::take_link(tank, 0),
+        None => {}
+    }
+}
+
+/// The browser has gone back or forward.
+fn moved(tank: &Tank) {
+    match (current::open(), asked()) {
+        (Some(open), Some((name, step))) if name == open.name() => desk::go(tank, step.saturating_sub(1)),
+        (Some(_), None) if !is_packed() => desk::close(tank),
+        _ => open_asked(tank, false),
+    }
 }
 
 /// What the player needs.
@@ -71,14 +92,14 @@ pub fn Player(props: &PlayerProps) -> Html {
     let (tank, page, goes_on) = (use_tank(), use_page(), props.goes_on);
     use_effect_with(tank, move |tank| {
         if !HAS_STARTED.replace(true) {
-            history::open_asked(tank, goes_on);
+            open_asked(tank, goes_on);
         }
-        if let Some(open) = desk::open().filter(|open| open.language != Language::spoken().code) {
+        if let Some(open) = current::open().filter(|open| open.language != Language::spoken().code) {
             desk::resume(tank, open.name(), open.progress.step + 1);
         }
         let (followed, moved) = (tank.clone(), tank.clone());
         let subscription = tank.subscribe(move || tracking::follow(&followed));
-        let listener = Closure::<dyn Fn()>::new(move || history::moved(&moved));
+        let listener = Closure::<dyn Fn()>::new(move || self::moved(&moved));
         let window = web_sys::window();
         // Without the listener, Back changes only the address.
         let _ = window
@@ -92,7 +113,7 @@ pub fn Player(props: &PlayerProps) -> Html {
         }
     });
     // The map gives way to the step that opens.
-    let step = use_view(|_| desk::open().map(|open| (Rc::as_ptr(&open.lesson), open.progress.step)));
+    let step = use_view(|_| current::open().map(|open| (Rc::as_ptr(&open.lesson), open.progress.step)));
     use_effect_with(*step, move |step| {
         if step.is_some() && !page.tools {
             page.dispatch(Change::Explore);

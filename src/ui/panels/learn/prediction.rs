@@ -1,10 +1,10 @@
 //! A step's question. Its answers stay in their places, and are marked once the predicted event has happened.
 
+use super::button::button;
 use super::open::{Open, Prediction};
 use super::prose::{plain, words};
 use super::reason::RuleQuestion;
 use super::replay;
-use super::sheet::button;
 use crate::i18n::say;
 use crate::learn::lesson::{Choice, Question};
 use crate::ui::browser::sight::Revealed;

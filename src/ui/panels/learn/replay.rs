@@ -3,7 +3,7 @@
 use super::open::{Open, Prediction};
 use super::progress::{self, Answer};
 use super::source::{self, Clip, Outcome, Played};
-use super::{desk, tracking};
+use super::{current, tracking};
 use crate::i18n::{Said, say};
 use crate::learn::lesson::{Evidence, Flaw};
 use crate::raft::Rules;
@@ -21,11 +21,11 @@ pub fn shows_prediction(tank: &Tank) -> bool {
 
 /// Takes an answer, or none, and plays the predicted event. A generated question stays open after a wrong answer.
 pub fn answer(tank: &Tank, chosen: Option<usize>) {
-    let Some(open) = desk::open() else { return };
+    let Some(open) = current::open() else { return };
     let Some(question) = open.asks() else { return };
     let Outcome { right, clip, handover } = match source::outcome(tank, &open, question) {
         Ok(outcome) => outcome,
-        Err(flaw) => return desk::broken(tank, &flaw),
+        Err(flaw) => return current::broken(tank, &flaw),
     };
     let Some(right) = right else {
         return tank.notify(Tone::Trouble, say!("learn-undecided"));
@@ -35,13 +35,13 @@ pub fn answer(tank: &Tank, chosen: Option<usize>) {
             progress::change(|record| record.count(chosen == right));
         }
         if chosen != right {
-            return desk::change(tank, |open| open.visit.missed.push(chosen));
+            return current::change(tank, |open| open.visit.missed.push(chosen));
         }
     }
     if question.then.is_some() {
         show(tank, Ok(clip), &say!("learn-happens"));
     }
-    desk::change(tank, |open| {
+    current::change(tank, |open| {
         let step = open.progress.step;
         let is_first = open.progress.answers.iter().all(|(at, _)| *at != step);
         open.progress
@@ -59,7 +59,7 @@ pub fn reveal(tank: &Tank) {
 
 /// Shows the run that confirms or refutes the answer.
 pub fn prove(tank: &Tank) {
-    if let Some(Evidence { title, run, from }) = desk::open().and_then(|open| open.evidence().cloned()) {
+    if let Some(Evidence { title, run, from }) = current::open().and_then(|open| open.evidence().cloned()) {
         play(tank, tank.present_from(run, title.to_string(), from));
     }
 }
@@ -72,7 +72,7 @@ pub fn sorted(tank: &Tank, right: bool) {
 
 /// Shows the run that an order of events has come to.
 pub fn watch(tank: &Tank, played: &Played) {
-    if let Some(open) = desk::open() {
+    if let Some(open) = current::open() {
         show(tank, source::replay(&open, played), &say!("learn-happens"));
     }
 }
@@ -86,7 +86,7 @@ pub fn play_step(tank: &Tank, open: &Open) {
 
 /// Shows the first solution, from the beginning of the step.
 pub fn demonstrate(tank: &Tank) {
-    let Some(open) = desk::open() else { return };
+    let Some(open) = current::open() else { return };
     let title = say!("learn-solution");
     match (&open.experiment, open.step().solutions.first()) {
         (Some(experiment), _) => {
@@ -95,7 +95,7 @@ pub fn demonstrate(tank: &Tank) {
         (None, Some(solution)) => show(tank, source::solution(&open, solution), &title),
         (None, None) => return,
     }
-    desk::change(tank, |open| {
+    current::change(tank, |open| {
         open.visit.shown = true;
         open.progress.looked |= open.is_challenge();
         tracking::offer_tools(open);
@@ -108,7 +108,7 @@ fn show(tank: &Tank, clip: Result<Clip, Flaw>, title: &Said) {
             play(tank, tank.present_from(recording, title.to_string(), from));
             tank.set_playback_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
         }
-        Err(flaw) => desk::broken(tank, &flaw),
+        Err(flaw) => current::broken(tank, &flaw),
     }
 }
 
@@ -125,7 +125,7 @@ fn play(tank: &Tank, presented: Result<(), RecordingError>) {
 
 /// Does the learner's run again with the rule on that was off, up to the first step that it refuses.
 pub fn repair(tank: &Tank) {
-    let Some(experiment) = desk::open().and_then(|open| open.experiment) else { return };
+    let Some(experiment) = current::open().and_then(|open| open.experiment) else { return };
     if let Err(error) = tank.repair_and_replay(Rules::without(&experiment.rules)) {
         tank.notify(Tone::Trouble, error.to_string());
     }

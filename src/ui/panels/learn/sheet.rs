@@ -1,13 +1,14 @@
 //! The card of the open step: what it says, asks and offers, and the way on.
 
+use super::button::button;
 use super::open::Open;
 use super::prediction::prediction;
 use super::prose::words;
 use super::sorter::Sorter;
 use super::source::is_happening;
 use super::toolbox::Toolbox;
-use super::{desk, goals, progress, replay};
-use crate::i18n::{Said, say};
+use super::{current, desk, goals, progress, replay};
+use crate::i18n::say;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::page_state::{Change, LESSONS, Layout, Page, use_page};
 use crate::ui::pieces::said::IntoHtml;
@@ -21,7 +22,7 @@ use yew::prelude::*;
 #[component]
 pub fn Sheet() -> Html {
     let (tank, page, card) = (use_tank(), use_page(), use_node_ref());
-    let view = use_view(|tank| (desk::open(), is_happening(tank), replay::shows_prediction(tank)));
+    let view = use_view(|tank| (current::open(), is_happening(tank), replay::shows_prediction(tank)));
     let (open, happening, predicted) = &*view;
     // The map hides the card until it has given way.
     use_focus(&card, open.as_ref().filter(|_| page.tools || page.tab != LESSONS));
@@ -116,12 +117,6 @@ fn ending(open: &Open) -> Html {
 fn tally() -> Html {
     let (asked, right) = progress::look(|record| (record.asked, record.right));
     html! { if asked > 0 { <p class="par">{ say!("quiz-tally", asked, right).into_html() }</p> } }
-}
-
-/// A button of the card.
-pub fn button(tank: &Tank, name: &'static str, label: Said, class: &'static str, does: fn(&Tank)) -> Html {
-    let tank = tank.clone();
-    html! { <button type="button" class={classes!("button", class)} data-do={name} onclick={move |_: MouseEvent| does(&tank)}>{ label.into_html() }</button> }
 }
 
 /// The buttons at the foot. Each appears when it is of use.

@@ -1,12 +1,13 @@
 //! The list of lessons that do not come with the page, and how to get more.
 
-use super::own::{SHARED, save, take_file};
+use super::history::SHARED;
+use super::own::{save, take_file};
 use super::texts::{Own, all, change, forget};
 use super::{desk, progress, studio};
 use crate::i18n::{Said, say};
 use crate::ui::browser::{files, pack};
-use crate::ui::panels::share::{LinkField, Made};
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::link_field::{LinkField, Made};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use wasm_bindgen_futures::spawn_local;

@@ -1,6 +1,6 @@
 //! Recording a lesson by playing it: a list of what is to do, which knows where the author stands (`crate::learn::author`).
 
-use super::{desk, own, progress, texts};
+use super::{current, desk, own, progress, texts};
 use crate::i18n::{Said, say};
 use crate::learn::author::{Aim, Draft, Part, Proposal};
 use crate::timeline::{Recording, RecordingError};
@@ -77,7 +77,7 @@ pub fn is_recording() -> bool {
 
 /// Opens the panel, with what was there before.
 pub fn open(tank: &Tank) {
-    if desk::open_step().is_some() {
+    if current::open_step().is_some() {
         desk::close(tank);
     }
     change(tank, |desk| desk.open = true);
@@ -236,10 +236,10 @@ fn field(tank: &Tank, name: &'static str, value: &str, long: bool, put: fn(&mut 
 #[component]
 pub fn Studio() -> Html {
     let tank = use_tank();
-    let _ = use_view(|_| (VERSION.get(), desk::open_step().is_some()));
+    let _ = use_view(|_| (VERSION.get(), current::open_step().is_some()));
     let searched = use_view(|_| work::task().filter(|task| is_own(&task.job)));
     let now = look();
-    if !now.open || desk::open_step().is_some() {
+    if !now.open || current::open_step().is_some() {
         return Html::default();
     }
     let next = now.draft.next();

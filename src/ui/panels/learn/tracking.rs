@@ -1,6 +1,6 @@
 //! Follows the learner's attempt at the goals of the open step, and stores what it achieves.
 
-use super::desk;
+use super::current;
 use super::open::{Open, Status};
 use super::progress::Work;
 use super::source::{self, Handover};
@@ -27,7 +27,7 @@ thread_local! {
 /// Begins an attempt.
 pub fn begin(tank: &Tank, Handover { attempt, actions }: Handover) {
     TRACKED.set(Some(Tracked { attempt, moves: vec![actions] }));
-    desk::change(tank, |open| {
+    current::change(tank, |open| {
         (open.visit.shown, open.visit.status) = (false, Status::default());
         offer_tools(open);
     });
@@ -69,7 +69,7 @@ fn show(tank: &Tank, recording: &Recording) {
 
 /// Looks at what has happened since.
 pub fn follow(tank: &Tank) {
-    let Some(open) = desk::open().filter(|open| open.asks().is_none() && !open.step().goals.is_empty())
+    let Some(open) = current::open().filter(|open| open.asks().is_none() && !open.step().goals.is_empty())
     else {
         return;
     };
@@ -116,7 +116,7 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
     if status == *before && run.is_none() {
         return;
     }
-    desk::change(tank, |open| {
+    current::change(tank, |open| {
         open.visit.status = status;
         if let Some(run) = run.clone().filter(|_| !foul) {
             store(

@@ -1,0 +1,92 @@
+//! A link to be copied.
+
+use super::said::IntoHtml;
+use crate::i18n::{Said, say};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Longer links are cut off by some chats and mail programs, which is worth a word.
+const SHORT_CHARACTERS: usize = 2000;
+
+/// What became of the link.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Made {
+    /// Packing takes a moment.
+    Packing,
+    /// It is there.
+    Link(AttrValue),
+    /// Why there is none.
+    Trouble(AttrValue),
+}
+
+/// What the field for a link needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct LinkProps {
+    /// The link, as far as it is there.
+    pub made: Made,
+}
+
+/// The link, to be copied.
+#[component]
+pub fn LinkField(props: &LinkProps) -> Html {
+    let said = use_state(|| None::<Said>);
+    {
+        let said = said.setter();
+        use_effect_with(props.made.clone(), move |_| said.set(None));
+    }
+    let field = use_node_ref();
+    let Made::Link(link) = &props.made else {
+        return match &props.made {
+            Made::Trouble(why) => html! { <p class="trouble" role="alert">{ why }</p> },
+            _ => html! { <p class="faint" role="status">{ say!("panel-share-packing").into_html() }</p> },
+        };
+    };
+    let copy = {
+        let (link, field, said) = (link.clone(), field.clone(), said.setter());
+        move |_: MouseEvent| {
+            let (link, field, said) = (link.clone(), field.clone(), said.clone());
+            spawn_local(async move {
+                let copied = copied(&link).await;
+                if !copied && let Some(field) = field.cast::<HtmlInputElement>() {
+                    // A field that takes no focus can still be selected by hand.
+                    let _ = field.focus();
+                    field.select();
+                }
+                said.set(Some(if copied { say!("panel-copied") } else { say!("panel-copy-blocked") }));
+            });
+        }
+    };
+    let select = |event: FocusEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            field.select();
+        }
+    };
+    let count = link.chars().count();
+    html! {
+        <>
+            <div class="share-link">
+                <input ref={field} class="field mono" type="text" readonly={true} value={link.clone()} aria-label={say!("panel-link").to_string()} spellcheck="false" onfocus={select} />
+                <button type="button" class="button primary" data-do="share-copy" onclick={copy}>{ say!("panel-link-copy").into_html() }</button>
+                <a class="button" target="_blank" rel="noopener" href={link.clone()}>{ say!("panel-link-try").into_html() }</a>
+            </div>
+            <p class="share-said">
+                <span>{ say!("panel-link-length", count) }{ " " }</span>
+                if count > SHORT_CHARACTERS {
+                    <span class="warning">{ say!("panel-link-long") }{ " " }</span>
+                }
+                <span role="status">{ for (*said).clone() }</span>
+            </p>
+        </>
+    }
+}
+
+/// Whether the clipboard took it.
+async fn copied(text: &str) -> bool {
+    let Some(window) = web_sys::window() else { return false };
+    let navigator = window.navigator();
+    // There is none on a page that came without encryption.
+    let has_clipboard =
+        js_sys::Reflect::get(&navigator, &"clipboard".into()).is_ok_and(|clipboard| clipboard.is_object());
+    has_clipboard && JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
+}
