@@ -75,7 +75,9 @@ const onMessage = (name) => (page, from, to) =>
 
 async function setPlaying(page, playing) {
   const button = card(page).locator("[data-do=play]");
-  if ((await button.count()) && /Pause/.test(await button.innerText()) !== playing) await use(button);
+  const [label] = await button.allTextContents();
+  // The button goes when the step is done, which may be at any moment while time runs.
+  if (label && /Pause/.test(label) !== playing) await Promise.any([use(button), solved(page)]);
 }
 
 /** Plays for so many virtual milliseconds, or until the page stops at a goal. */

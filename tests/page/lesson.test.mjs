@@ -16,6 +16,7 @@ const stored = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("wa
 test("every step opens with at most 12 controls, the tour with 5 below the header, an empty caption, and the focus", async (t) => {
   const page = await open(t, { tools: false });
   let [most, mostInTour] = [0, 0];
+  const faults = [];
   for (const { lesson: name } of LESSONS) {
     await page.locator("[data-do=show-lessons]").click();
     await page.locator(`[data-lesson="${name}"]`).click();
@@ -26,13 +27,15 @@ test("every step opens with at most 12 controls, the tour with 5 below the heade
       const inHeader = await page.locator(".top nav button").filter({ visible: true }).count();
       most = Math.max(most, all.length);
       if (name === "tour") mostInTour = Math.max(mostInTour, all.length - inHeader);
-      assert.ok(most <= 12 && mostInTour <= 5, `${where}: ${all}`);
+      if (all.length > 12) faults.push(`${where}: ${all}`);
       const caption = (await page.locator(".caption").allTextContents()).join("");
-      assert.ok(caption === "" || (await card(page).getAttribute("data-happens")) === "true", `${where}: ${caption}`);
-      assert.ok(await page.locator(".lesson-body:focus").count(), where);
+      if (caption && (await card(page).getAttribute("data-happens")) === "false") faults.push(`${where}: ${caption}`);
+      if (!(await page.locator(".lesson-body:focus").count())) faults.push(`${where}: no focus`);
     }
   }
   t.diagnostic(`at most ${most} controls, and ${mostInTour} in the tour`);
+  assert.deepEqual(faults, []);
+  assert.ok(mostInTour <= 5);
 });
 
 test("the tour draws each thing when it is introduced, and Back leads through all its steps", async (t) => {
@@ -75,7 +78,11 @@ test("Next during a predicted event leads to its explanation, and a refusal gets
 
 test("a dead end says so, and Undo and Start over take the ticks back", async (t) => {
   const [page, step] = [await lesson(t, "order", 3), steps("order")[2]];
-  await solve(page, step, ["deliver S1 S3", "deliver S2 S3", "deliver S1 S4", "deliver S2 S4"]);
+  const other = card(page).locator('[data-target^="S1>S4"]');
+  const place = await other.boundingBox();
+  await solve(page, step, ["deliver S1 S3"]);
+  assert.deepEqual(await other.boundingBox(), place, "no message slides under the pointer");
+  await solve(page, step, ["deliver S2 S3", "deliver S1 S4", "deliver S2 S4"]);
   await card(page).locator(".dead-end").waitFor();
   assert.deepEqual(await ticks(page), [true, false]);
   await press(page, "lesson-undo");

@@ -33,8 +33,10 @@ const USUAL: [&str; 12] = [
 ];
 /// Further tools fold behind *More*.
 const UNFOLDED: usize = 3;
-/// A step's only tool lists at most this many targets without being asked.
+/// A step's only tool lists its targets without being asked if they are at most this many, with *Play*.
 const LISTED_MAX: usize = 4;
+/// A list of messages closes its gaps when it has more than this many.
+const GAPS_MAX: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolboxProps {
@@ -52,13 +54,18 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     let act_of = |name: &str| acts::named(if name == "partition" { "cut-off" } else { name });
     let tools: Vec<&'static Do> =
         if in_workbench { Vec::new() } else { Vec::into_iter(names).filter_map(act_of).collect() };
-    let chosen = use_state(|| {
-        let is_short =
-            |act: &&Do| source::targets(&Scene { tank: &tank, page: &page }, act, true).len() <= LISTED_MAX;
+    let listed = *use_memo((), |()| {
+        let is_short = |act: &&Do| {
+            source::targets(&Scene { tank: &tank, page: &page }, act, true).len() + usize::from(!manual)
+                <= LISTED_MAX
+        };
         tools.first().copied().filter(|_| tools.len() == 1 && shown.controls.is_empty()).filter(is_short)
     });
+    let chosen = use_state(|| listed);
     let unfolded = use_state(|| false);
-    let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(shown.controls.len()).max(1) };
+    // A challenge also has *Play* while time can run, and explains its moves.
+    let taken = shown.controls.len() + usize::from(!manual && open.is_challenge());
+    let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(taken).max(1) };
     let tool = |act: &'static Do| match act.name {
         "ask" => {
             let tank = tank.clone();
@@ -66,6 +73,9 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
         }
         "manual" => clock_switch(&tank, manual),
         _ if act.on == Kind::All => html! { <DoButton key={act.name} {act} on={On::All} /> },
+        tool if listed.is_some() => {
+            html! { <b key={tool} data-tool={tool}>{ say!("learn-tool", tool).into_html() }</b> }
+        }
         tool => {
             let (choose, is_open) = (chosen.setter(), *chosen == Some(act));
             html! {
@@ -120,11 +130,20 @@ fn Targets(&TargetsProps { act, has_terms }: &TargetsProps) -> Html {
     let targets = use_view_of(tank.clone(), page.clone(), move |tank, page| {
         source::targets(&Scene { tank, page }, act, has_terms)
     });
-    let target = |target: &source::Target| {
+    let slots = use_mut_ref(Vec::new);
+    if act.on == Kind::Message {
+        keep_places(&mut slots.borrow_mut(), &targets);
+    } else {
+        slots.replace(targets.iter().cloned().map(Some).collect());
+    }
+    let target = |slot: &Option<source::Target>| {
+        // Without keys, the focus stays on a place when its message is gone.
+        let Some(target) = slot else {
+            return html! { <button type="button" class="button target gone" aria-disabled="true" aria-label={say!("panel-message-over").to_string()} /> };
+        };
         let (tank, page, on) = (tank.clone(), page.clone(), target.on);
         let lights = matches!(on, On::Message(_)).then(|| format!("[data-message='{}']", target.name));
         let server = matches!(on, On::Server(_)).then(|| target.name.clone());
-        // Without a key, the focus stays in the list when its message is gone.
         html! {
             <button type="button" class="button target" data-target={target.name.clone()} data-lights={lights} data-server={server}
                 onclick={move |_: MouseEvent| act.perform(&Scene { tank: &tank, page: &page }, on)}>
@@ -135,10 +154,22 @@ fn Targets(&TargetsProps { act, has_terms }: &TargetsProps) -> Html {
     };
     html! {
         <div class="targets" role="group" aria-label={say!("learn-tool", tool = act.name).to_string()}>
-            { for targets.iter().map(target) }
+            { for slots.borrow().iter().map(target) }
             if targets.is_empty() { <p class="par">{ say!("learn-no-target").into_html() }</p> }
         </div>
     }
+}
+
+/// Leaves a gap for a message that is gone, so that no other one slides under the pointer. New ones come last.
+fn keep_places(slots: &mut Vec<Option<source::Target>>, targets: &[source::Target]) {
+    let known: Vec<On> = slots.iter().flatten().map(|target| target.on).collect();
+    for slot in slots.iter_mut() {
+        *slot = targets.iter().find(|target| slot.as_ref().is_some_and(|old| old.on == target.on)).cloned();
+    }
+    if slots.iter().filter(|slot| slot.is_none()).count() > GAPS_MAX {
+        slots.retain(Option::is_some);
+    }
+    slots.extend(targets.iter().filter(|target| !known.contains(&target.on)).cloned().map(Some));
 }
 
 #[derive(Clone, PartialEq, Properties)]

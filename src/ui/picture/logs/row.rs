@@ -216,7 +216,7 @@ fn note(LogRowProps { row, columns, size, .. }: &LogRowProps, waiting: Waiting) 
             words,
         );
     }
-    if beside + width * 0.45 > columns.right {
+    if beside + width * 0.6 > columns.right {
         return html! {};
     }
     let spaces = words.match_indices(' ').map(|(at, _)| at);

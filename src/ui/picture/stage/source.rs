@@ -383,6 +383,10 @@ fn raft_glyph(body: &Body, term: Term, width: f64) -> Glyph {
 fn entry_glyph(entry: &Entry, more: bool, width: f64) -> Glyph {
     let command = words::command_text(&entry.payload);
     let text = if command.is_empty() { entry.term.to_string() } else { shortened(&command, width) };
-    let text = if more && text::width(&text) + 1.6 <= width { format!("{text}, …") } else { text };
+    let text = match (more, text::width(&text) + 1.6 <= width) {
+        (false, _) => text,
+        (true, true) => format!("{text}, …"),
+        (true, false) => shortened(&format!("{}…", text.replace(' ', "")), width),
+    };
     Glyph { shape: Shape::Entry, label: Label::Text(text.into()), term: Some(entry.term) }
 }
