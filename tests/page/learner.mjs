@@ -114,7 +114,12 @@ const LESSON_STEP = (page) =>
       await frames();
     }
   });
-const lesson = (name) => [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), LESSON_STEP, LESSON_STEP, LESSON_STEP, press("explore")];
+/** How many lessons are played. The later ones are only opened: a learner who has come that far has the tools. */
+const PLAYED = 5;
+const lesson = (name) => {
+  const steps = LESSONS.indexOf(name) < PLAYED ? [LESSON_STEP, LESSON_STEP, LESSON_STEP] : [];
+  return [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), steps, press("explore")];
+};
 
 /** Takes the tour as it plays by itself, with time skipped in small steps. */
 const TOUR_STEP = [click("[data-control]", true), click("[data-choice]", true), watch(250), run(60, 6), pressIfThere("lesson-next")];

@@ -226,8 +226,8 @@ lab-about = Each experiment turns off one or two rules of Raft and tells you onl
 lab-next = Next experiment
 lab-all = All experiments ({ $done } of { $count } done)
 lab-experiment = { $rules ->
-    [one] Break { $property }, way { $number }
-   *[two] Break { $property } with two rules off, way { $number }
+    [single] Break { $property }, way { $number }
+   *[pair] Break { $property } with two rules off, way { $number }
 }
 lab-title = Break it: { $property }
 lab-task = { $count ->

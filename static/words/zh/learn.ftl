@@ -220,8 +220,8 @@ lab-about = 每个实验都会关闭 Raft 的一条或两条规则，只告诉�
 lab-next = 下一个实验
 lab-all = 全部实验（已完成 { $done } / { $count }）
 lab-experiment = { $rules ->
-    [one] 破坏 { $property }，第 { $number } 种方式
-   *[two] 关闭两条规则，破坏 { $property }，第 { $number } 种方式
+    [single] 破坏 { $property }，第 { $number } 种方式
+   *[pair] 关闭两条规则，破坏 { $property }，第 { $number } 种方式
 }
 lab-title = 打破它：{ $property }
 lab-task = { $count ->

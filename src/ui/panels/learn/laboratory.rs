@@ -17,7 +17,7 @@ async fn experiments() -> Result<Vec<(String, String)>, String> {
     let pairs = pairs.iter().map(|pair| (pair.property, load::PAIR, &pair.recording));
     let all: Vec<_> = singles.chain(pairs).collect();
     let mut experiments = Vec::new();
-    for (kind, rules) in [(load::LAB, "one"), (load::PAIR, "two")] {
+    for (kind, rules) in [(load::LAB, "single"), (load::PAIR, "pair")] {
         for property in Property::ALL {
             for (n, (.., file)) in all.iter().filter(|it| (it.0, it.1) == (property, kind)).enumerate() {
                 let title = say!("lab-experiment", rules, property = property.name(), number = n + 1);
