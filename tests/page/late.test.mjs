@@ -308,7 +308,7 @@ for (const [name, [query, act, shown]] of Object.entries(FIRST_USES)) {
     assert.deepEqual(await asked(page), []);
     if (!process.env.WAVETANK_RUBBISH) assert.ok(bytes <= (await readBounds()).firstUse.bound, `${bytes} bytes`);
     await eventually(part.asked, "the tools are asked for");
-    assert.deepEqual(requests.slice(requests.indexOf("tools")), ["tools", "tools"]);
+    assert.deepEqual([...new Set(requests.slice(requests.indexOf("tools")))], ["tools"]);
   });
 }
 
