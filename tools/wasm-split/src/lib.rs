@@ -15,6 +15,7 @@ pub mod kinds;
 pub mod linked;
 pub mod module;
 pub mod names;
+mod order;
 pub mod outline;
 pub mod parts;
 pub mod profile;

@@ -181,8 +181,11 @@ impl<'a> Plan<'a> {
                 }
             }
         }
-        contents.functions = inside.into_iter().collect();
-        contents.functions.sort_by_cached_key(|function| place(self.module, *function));
+        let mut functions: Vec<u32> = inside.into_iter().collect();
+        functions.sort_by_cached_key(|function| place(self.module, *function));
+        let body = |function: &u32| self.own(*function).map_or(&[][..], |own| &own.body[..]);
+        let order = crate::order::by_similarity(&functions.iter().map(body).collect::<Vec<_>>());
+        contents.functions = order.into_iter().map(|at| functions[at]).collect();
         Ok(contents)
     }
 

@@ -159,7 +159,7 @@ impl<W: Write> Listener for Perfetto<W> {
             What::Synced { .. } => "synced".into(),
             What::Acted { action, refused: None } => {
                 // The name of the action: the rest is in the recording.
-                let action = serde_json::to_value(action)?;
+                let action: serde_json::Value = serde_json::from_str(&serde_json::to_string(action)?)?;
                 action
                     .as_str()
                     .map(String::from)

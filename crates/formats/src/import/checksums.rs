@@ -78,6 +78,12 @@ impl Crc {
     }
 }
 
+/// The checksum of gzip and zip.
+#[must_use]
+pub fn crc32(data: &[u8]) -> u32 {
+    GZIP.of(0, data)
+}
+
 /// A number for some bytes; different ones have different numbers, but for one case in 2^64 (FNV-1a).
 pub(super) fn content(data: &[u8]) -> u64 {
     more(0xcbf2_9ce4_8422_2325, data)

@@ -171,7 +171,7 @@ fn link_clocks(facts: &[Fact], points: &mut [Point]) {
         let Some(clock) = clock(fact) else { continue };
         let before = latest.insert(fact.server, clock).unwrap_or_default();
         let Some(point) = point_of(points, number) else { continue };
-        let before: BTreeMap<Server, u64> = before.iter().copied().collect();
+        let before: BTreeMap<Server, u64> = crate::collections::gathered(before.iter().copied());
         let is_new = |(server, count): &Tick| *server != fact.server && before.get(server) < Some(count);
         let news: Vec<Tick> = clock.iter().copied().filter(is_new).collect();
         points[point].arrows = direct(&news, &drawn);
@@ -181,7 +181,7 @@ fn link_clocks(facts: &[Fact], points: &mut [Point]) {
 
 /// Arrows from those of the events `news` that no other one of them knew of.
 fn direct(news: &[Tick], drawn: &HashMap<Tick, (usize, &[Tick])>) -> Vec<Arrow> {
-    let mut left: BTreeMap<Server, u64> = news.iter().copied().collect();
+    let mut left: BTreeMap<Server, u64> = crate::collections::gathered(news.iter().copied());
     for sender in news.iter().take(SENDERS_MAX) {
         for (server, count) in drawn.get(sender).into_iter().flat_map(|(_, clock)| *clock) {
             if *server != sender.0 && left.get(server).is_some_and(|new| new <= count) {

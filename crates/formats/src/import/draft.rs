@@ -1,6 +1,7 @@
 //! What one file says, as its reader has it so far.
 
 use super::account::{Damage, Fact, LeftOut, Server, System, What};
+use crate::collections;
 use crate::i18n::{Said, say};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -197,7 +198,7 @@ impl Draft {
 
     /// A server has a new configuration. It is told when something else happens to that server, if it is still new then.
     pub(super) fn voters(&mut self, strand: StrandId, at: u64, at_us: Option<i64>, mut voters: Vec<Server>) {
-        voters.sort_unstable();
+        collections::sort(&mut voters);
         voters.dedup();
         let before_us = self.strands[strand].new_voters.as_ref().and_then(|(_, at_us, _)| *at_us);
         if at_us.zip(before_us).is_some_and(|(now, before)| now.saturating_sub(before) > CHANGE_US) {

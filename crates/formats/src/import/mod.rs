@@ -28,6 +28,8 @@ mod together;
 pub mod view;
 
 pub use account::{Account, Fact, Server, System, What};
+#[doc(hidden)]
+pub use checksums::crc32;
 pub use goal::{Sought, seek};
 pub use input::{PREVIEW, preview, text};
 pub use intake::{Intake, Reading, is_read, other_log};

@@ -40,8 +40,9 @@ pub fn story_ends(account: &Account, kept: usize) -> (Vec<Line>, usize) {
         run: None,
     };
     let leaders = account.leaders();
-    let by_votes: BTreeSet<usize> =
-        leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact).collect();
+    let by_votes: BTreeSet<usize> = crate::collections::gathered(
+        leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact),
+    );
     replay(account, |state, number, fact| {
         if by_votes.contains(&number)
             && let What::Entry { last: Last { term, .. }, .. } = fact.what

@@ -5,6 +5,7 @@ use super::draft::{Draft, Names, Strand};
 use super::intake::Reading;
 use super::order;
 use super::read::join_segments;
+use crate::collections;
 use crate::i18n::say;
 use crate::spelling::printable;
 use std::cmp::Reverse;
@@ -126,7 +127,7 @@ impl Group {
                 unite(&mut fact.server);
                 fact.what.each_server(unite);
                 if let What::Voters { voters } = &mut fact.what {
-                    voters.sort_unstable();
+                    collections::sort(voters);
                 }
             }
         }
@@ -144,8 +145,9 @@ impl Group {
     fn name_by_id(&mut self) {
         let sole = self.addresses.iter().filter(|(_, ids)| ids.len() == 1);
         let ids: BTreeMap<&String, &String> =
-            sole.filter_map(|(address, ids)| Some((address, ids.first()?))).collect();
-        let addresses: BTreeMap<&String, &String> = ids.iter().map(|(address, id)| (*id, *address)).collect();
+            collections::gathered(sole.filter_map(|(address, ids)| Some((address, ids.first()?))));
+        let addresses: BTreeMap<&String, &String> =
+            collections::gathered(ids.iter().map(|(address, id)| (*id, *address)));
         for names in &mut self.servers {
             if let Some(id) = ids.get(&names.ids[0]) {
                 names.ids[0].clone_from(id);
@@ -162,7 +164,7 @@ impl Group {
     fn one_strand_each(&mut self) {
         let mut kept: Vec<Joined> = Vec::new();
         let mut strands = std::mem::take(&mut self.strands);
-        strands.sort_by_key(|strand| (strand.begins, Reverse(strand.facts.len())));
+        collections::sort_by_key(&mut strands, |strand| (strand.begins, Reverse(strand.facts.len())));
         for strand in strands {
             let Some(first) = strand.facts.first() else { continue };
             let (file, begins) = (first.file as usize, (strand.begins, first.at));
@@ -184,7 +186,7 @@ impl Group {
             }
         }
         // In the order of the servers' names, whatever the order of their files.
-        kept.sort_by_key(|one| (one.strand.owner, one.system));
+        collections::sort_by_key(&mut kept, |one| (one.strand.owner, one.system));
         self.strands = kept.into_iter().map(|one| one.strand).collect();
     }
 }
@@ -251,7 +253,7 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
         ));
     }
     // Names that are numbers are in the order of these.
-    found.sort_by_cached_key(|(named, _)| {
+    collections::sort_by_key(&mut found, |(named, _)| {
         (named.name.parse::<u64>().ok(), named.name.clone(), named.id.clone())
     });
     let number_of: HashMap<usize, Server> =

@@ -8,6 +8,7 @@ use super::judge::{Judgement, Verdict, judge};
 use super::replay::{Field, Replay, Standing};
 use super::story::{notes, story_ends};
 use crate::check::goal::Goal;
+use crate::collections;
 use crate::i18n::{Said, all, say};
 use crate::raft::{MAX_SERVERS, ServerId};
 use crate::spelling::printable;
@@ -226,7 +227,7 @@ fn lines(account: &Account, judgements: &[Judgement]) -> Vec<Told> {
         let line = |fact: &usize| Told { violates: true, ..Told::at(*fact, judgement.sentence.clone()) };
         lines.extend(judgement.facts.iter().max().map(line));
     }
-    lines.sort_by_key(|line| (line.fact, line.violates));
+    collections::sort_by_key(&mut lines, |line| (line.fact, line.violates));
     lines
 }
 

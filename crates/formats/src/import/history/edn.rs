@@ -1,6 +1,7 @@
 //! EDN, the notation of Clojure's data (github.com/edn-format/edn), with what Clojure prints besides. JSON is read as well: its
 //! commas are white space, and its colons are skipped.
 
+use crate::collections;
 use crate::i18n::{Said, say};
 use crate::import::clock::moment;
 use std::borrow::Cow;
@@ -66,7 +67,7 @@ impl<'a> Value<'a> {
     /// The same within a collection, where a text needs escapes.
     fn nested(&self) -> String {
         let sorted = |mut all: Vec<String>| {
-            all.sort_unstable();
+            collections::sort(&mut all);
             all
         };
         match self {

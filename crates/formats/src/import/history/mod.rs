@@ -99,8 +99,9 @@ fn start_at(account: &mut Account, initial: Option<&str>) {
             operation.done.iter_mut().for_each(|done| done.at_us = done.at_us.saturating_add(1));
         }
     }
-    let keys: BTreeSet<String> =
-        operations.iter().filter_map(|operation| operation.op.key()).map(String::from).collect();
+    let keys: BTreeSet<String> = crate::collections::gathered(
+        operations.iter().filter_map(|operation| operation.op.key()).map(String::from),
+    );
     operations.extend(keys.into_iter().map(|key| {
         let done = Some(Done { at_us: 0, answer: Output::Done.into() });
         Operation { client: 0, op: Op::Put { key, value: value.into() }, call_us: 0, done }

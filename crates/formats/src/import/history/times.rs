@@ -1,5 +1,6 @@
 //! Times that are no whole microseconds: seconds with a fraction, and dates.
 
+use crate::collections;
 use crate::import::clock::moment;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
@@ -21,7 +22,7 @@ pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) ->
     let all = || operations.iter().flat_map(|(_, fields)| FIELDS.iter().filter_map(|name| fields.get(*name)));
     all().any(|time| time.is_f64() || time.is_string()).then_some(())?;
     let mut sorted: Vec<f64> = all().filter_map(|time| seconds(time, &mut origin_us)).collect();
-    sorted.sort_by(f64::total_cmp);
+    collections::sort_by(&mut sorted, f64::total_cmp);
     sorted.dedup();
     let (first, mut next_us) = (*sorted.first()?, 0_u64);
     let apart = |time: &f64| {

@@ -49,7 +49,8 @@ pub(super) fn changes(kind: u64, body: &[u8], draft: &mut Draft) -> Box<[Change]
     let with_key = |wanted| fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
     match kind {
         1 if let Some([_, kind, id]) = numbers(body) => {
-            let member = with_key(4).find_map(|(_, context)| serde_json::from_slice(context.bytes()).ok());
+            let member = with_key(4)
+                .find_map(|(_, context)| serde_json::from_str(str::from_utf8(context.bytes()).ok()?).ok());
             let member: Member = member.unwrap_or_default();
             if !member.name.is_empty() {
                 let server = draft.server(&format!("{id:x}"));

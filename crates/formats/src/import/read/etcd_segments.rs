@@ -1,6 +1,7 @@
 //! The segments of a server's write-ahead log, read as one log: what a record means depends on the files before it.
 
 use super::etcd_members::{Change, Members};
+use crate::collections;
 use crate::i18n::say;
 use crate::import::account::{Damage, Kind, Last, Server, What, missing_segment};
 use crate::import::draft::{Draft, StrandId};
@@ -68,7 +69,7 @@ pub(in crate::import) fn join_segments(
         }
     }
     for ([id, cluster], mut segments) in logs {
-        segments.sort_by_cached_key(|(_, segment)| Reverse(segment.records.len()));
+        collections::sort_by_key(&mut segments, |(_, segment)| Reverse(segment.records.len()));
         let mut longest: BTreeMap<u32, usize> = BTreeMap::new();
         segments.retain(|(file, segment)| {
             let original = *longest.entry(segment.first_crc).or_insert(*file);
@@ -77,7 +78,7 @@ pub(in crate::import) fn join_segments(
             }
             original == *file
         });
-        segments.sort_by_cached_key(|(_, segment)| segment.position());
+        collections::sort_by_key(&mut segments, |(_, segment)| segment.position());
         let mut log = Log::new(id, &segments);
         for (number, (file, segment)) in segments.iter().enumerate() {
             let draft = &mut *files[*file].1;

@@ -4,6 +4,7 @@
 //! `tla/example.ndjson` there. All servers are in one file, in order.
 
 use super::server_log::{LogReader, Record, split_json};
+use crate::collections;
 use crate::import::account::{Message, Role, Server, What};
 use crate::import::draft::{Draft, Left, StrandId};
 use serde::Deserialize;
@@ -160,7 +161,7 @@ impl Before {
         }
         // In joint consensus there are two lists: the second is that of the configuration before.
         let mut voters: Vec<Server> = event.conf.iter().flatten().map(|id| draft.server(id)).collect();
-        voters.sort_unstable();
+        collections::sort(&mut voters);
         voters.dedup();
         if !voters.is_empty() && voters != self.voters {
             self.voters.clone_from(&voters);

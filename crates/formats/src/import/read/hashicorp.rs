@@ -81,7 +81,7 @@ fn are_close(one: &Event, other: &Event) -> bool {
 fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
     let named: Vec<Option<Server>> =
         events.iter().map(|event| event.address.as_deref().map(|address| draft.server_at(address))).collect();
-    let all: BTreeSet<Server> = named.iter().flatten().copied().collect();
+    let all: BTreeSet<Server> = crate::collections::gathered(named.iter().flatten().copied());
     let only = all.first().copied().filter(|_| all.len() == 1);
     let mut writers = named.clone();
     // The candidates: where each began, and its term.

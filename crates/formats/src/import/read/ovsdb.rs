@@ -74,7 +74,7 @@ impl Ovsdb {
         if sha1(body) != hash {
             self.skipped = true;
             draft.damaged(line + 1, say!("foreign-hash"));
-        } else if let Ok(record) = serde_json::from_slice::<Value>(body) {
+        } else if let Ok(Ok(record)) = str::from_utf8(body).map(serde_json::from_str::<Value>) {
             self.tell(&record, line + 1, draft);
         } else {
             self.skipped = true;

@@ -4,6 +4,7 @@
 //! `partition = [0] [1 2] / crash = [3]`. The clients' operations on the same page are read by `history/porcupine.rs`.
 
 use super::Reader;
+use crate::collections;
 use crate::i18n::say;
 use crate::import::account::{Server, What};
 use crate::import::draft::{Draft, Left};
@@ -85,7 +86,7 @@ fn moments(notes: &[Note]) -> Vec<(i64, u64, Option<&Note>)> {
             moments.push((note.end.max(note.start), number, None));
         }
     }
-    moments.sort_by_key(|(time, number, _)| (*time, *number));
+    collections::sort_by_key(&mut moments, |(time, number, _)| (*time, *number));
     moments
 }
 
