@@ -13,6 +13,7 @@ mod reach;
 mod seams;
 mod search;
 mod second_program;
+mod sheet;
 mod shrink;
 mod tape;
 mod together;

@@ -48,6 +48,7 @@ mod route;
 mod search;
 mod seeds;
 mod seen;
+pub mod sheet;
 mod shrink;
 mod space;
 mod step;

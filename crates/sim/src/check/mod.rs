@@ -21,6 +21,7 @@ mod log_matching;
 mod monotone;
 mod one_vote;
 mod order;
+pub mod outlook;
 mod past;
 mod property;
 mod state_machine_safety;

@@ -257,12 +257,13 @@ mod tests {
             "S1 5,6,12; S2 5,8; S3 12; S4",
             "S0 [5, 6, 12], S1 [5, 8], S2 [12], S3 []",
             "\u{feff}(a) 5 6 12 | (b) 58 | (c) 12. | (d) empty",
-            "P1 = 5 6 12 / P2 = 5 8 / Server3: 12 / leader:",
+            "P1 = 5 6 12 / P2 = 5 8 / Server3: 12 / last:",
         ] {
             let written: Vec<String> = parse(text).expect(text).iter().map(Shorthand::to_string).collect();
             assert_eq!(written.join(" / "), "S1:F12 5.6.12 / S2:F8 58 / S3:F12 12. / S4:F0", "{text}");
         }
         assert_eq!(parse("S1: L4 1 2 c1").unwrap(), parse("S1:L4 12 c1").unwrap());
+        assert_eq!(parse("Leader 1 2 / (a) 1").unwrap(), parse("S1:L2 12 / S2:F1 1").unwrap());
     }
 
     #[test]

@@ -6,7 +6,10 @@ use super::syntax::{Domain, Expr, Recall, Relation, Variable};
 use super::words::Word;
 use super::{Memory, Scene, can_win};
 use crate::check::Property;
-use crate::raft::{Index, MAX_SERVERS, Node, RoleName, ServerId, Term, quorum};
+use crate::check::outlook::{EntryFate, Outlook};
+use crate::raft::{Configuration, Index, MAX_SERVERS, Node, RoleName, Rules, ServerId, Term, quorum};
+use crate::sim::notation::Shorthand;
+use std::cell::OnceCell;
 
 /// What something in a goal is at a moment.
 #[derive(Clone, Copy)]
@@ -31,14 +34,30 @@ struct Look<'a, S> {
     memory: u64,
     /// The values of the variables: numbers, also of servers.
     values: [u64; VARIABLES_MAX],
+    /// Worked out when it is first asked for, since that may take a search.
+    outlook: OnceCell<Option<Outlook>>,
+}
+
+impl<'a, S> Look<'a, S> {
+    fn new(scene: &'a S, memory: u64) -> Self {
+        Look { scene, memory, values: [0; VARIABLES_MAX], outlook: OnceCell::new() }
+    }
+}
+
+pub(super) fn is_decided(expr: &Expr, scene: &impl Scene) -> bool {
+    !expr.asks_fate() || Look::new(scene, 0).outlook().is_some_and(|outlook| outlook.is_complete())
 }
 
 pub(super) fn holds(condition: &Expr, scene: &impl Scene, memory: Memory) -> bool {
-    Look { scene, memory: memory.0, values: [0; VARIABLES_MAX] }.truth(condition)
+    Look::new(scene, memory.0).truth(condition)
+}
+
+pub(super) fn number(number: &Expr, scene: &impl Scene) -> u64 {
+    Look::new(scene, 0).number(number)
 }
 
 pub(super) fn remember(condition: &Expr, scene: &impl Scene, memory: Memory) -> Memory {
-    let mut look = Look { scene, memory: memory.0, values: [0; VARIABLES_MAX] };
+    let mut look = Look::new(scene, memory.0);
     look.note(condition);
     Memory(look.memory)
 }
@@ -239,6 +258,19 @@ impl<'a, S: Scene> Look<'a, S> {
                 let index = other.map_or(u64::MAX, |other| self.number(other));
                 number(self.term_at(node, Index(index)).unwrap_or_default().0)
             }
+            Word::Safe | Word::Open | Word::Doomed => {
+                let index = Index(other.map_or(u64::MAX, |other| self.number(other)));
+                let fate = self
+                    .term_at(node, index)
+                    .zip(self.outlook.get_or_init(|| self.outlook()).as_ref())
+                    .map(|(term, it)| it.fate(index, term));
+                Value::Truth(matches!(
+                    (word, fate),
+                    (Word::Safe, Some(EntryFate::Safe))
+                        | (Word::Open, Some(EntryFate::Open))
+                        | (Word::Doomed, Some(EntryFate::Doomed))
+                ))
+            }
             _ => match other.and_then(|other| self.server(other)) {
                 Some(peer) => self.of_two(word, node, peer),
                 None => nothing(word),
@@ -251,6 +283,10 @@ impl<'a, S: Scene> Look<'a, S> {
         let progress = node.progress(peer).filter(|_| self.scene.up(node.id())).unwrap_or_default();
         match word {
             Word::Voter => Value::Truth(node.configuration().all_voters().contains(peer)),
+            Word::WouldVote => {
+                let recency = |node: &Node| (node.log().last_term(), node.log().last_index());
+                Value::Truth(self.scene.node(peer).is_some_and(|peer| recency(peer) >= recency(node)))
+            }
             Word::Next => Value::Number(progress.next.0.into()),
             Word::Match => Value::Number(progress.matched.0.into()),
             Word::Agree => self.scene.node(peer).map_or(nothing(word), |peer| {
@@ -261,6 +297,26 @@ impl<'a, S: Scene> Look<'a, S> {
             }),
             _ => nothing(word),
         }
+    }
+
+    /// What can become of the entries, if all rules are on and all servers are voters.
+    fn outlook(&self) -> Option<Outlook> {
+        let scene = self.scene;
+        let state = |server: ServerId| {
+            let node = scene.node(server)?;
+            let terms = (1..=node.log().last_index().0).map(|index| self.term_at(node, Index(index)));
+            let (role, entries) = (role(scene, server), terms.collect::<Option<_>>()?);
+            (*node.configuration() == Configuration::of_first(scene.servers())).then(|| Shorthand {
+                server,
+                role,
+                term: node.term(),
+                covered: 0,
+                entries,
+                commit: node.commit(),
+            })
+        };
+        let servers: Vec<Shorthand> = ServerId::first(scene.servers()).map(state).collect::<Option<_>>()?;
+        (scene.rules() == Rules::ALL_ON).then(|| Outlook::of(&servers))
     }
 
     /// The term of an entry. What a snapshot covers was committed, and so it is known.

@@ -23,6 +23,7 @@ use crate::check::{Checker, Property};
 use crate::i18n::{Said, say};
 use crate::raft::{Index, Node, Rules, ServerId, Term};
 use crate::sim::World;
+use kind::Kind;
 use std::fmt;
 use std::str::FromStr;
 use syntax::Expr;
@@ -110,6 +111,12 @@ impl Goal {
         if self.facts.bits == 0 { memory } else { eval::remember(&self.condition, scene, memory) }
     }
 
+    /// Whether all that it asks is known at this moment. The fate of an entry may not be.
+    #[must_use]
+    pub fn is_decided(&self, scene: &impl Scene) -> bool {
+        eval::is_decided(&self.condition, scene)
+    }
+
     /// How many bits it remembers; 0 if it looks at the present alone, and at what every scene knows.
     #[must_use]
     pub fn remembers(&self) -> u32 {
@@ -157,7 +164,7 @@ impl FromStr for Goal {
     type Err = GoalError;
 
     fn from_str(text: &str) -> Result<Goal, GoalError> {
-        let (condition, facts) = parser::parse(text)?;
+        let (condition, facts) = parser::parse(text, Kind::Truth)?;
         Ok(Goal { condition, facts })
     }
 }
@@ -165,6 +172,41 @@ impl FromStr for Goal {
 impl fmt::Display for Goal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.condition.fmt(f)
+    }
+}
+
+/// A number in the language of goals, such as `count(s: canWin(s))`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Quantity(Expr);
+
+impl Quantity {
+    /// See [`Goal::is_decided`].
+    #[must_use]
+    pub fn is_decided(&self, scene: &impl Scene) -> bool {
+        eval::is_decided(&self.0, scene)
+    }
+
+    /// Its value at this moment; `None` if that is negative.
+    #[must_use]
+    pub fn value(&self, scene: &impl Scene) -> Option<u64> {
+        Some(eval::number(&self.0, scene)).filter(|number| *number != u64::MAX)
+    }
+}
+
+impl FromStr for Quantity {
+    type Err = GoalError;
+
+    fn from_str(text: &str) -> Result<Quantity, GoalError> {
+        match parser::parse(text, Kind::Number)? {
+            (number, Facts { bits: 0, .. }) => Ok(Quantity(number)),
+            _ => Err(GoalError { column: 1, what: say!("goal-number-of-past") }),
+        }
+    }
+}
+
+impl fmt::Display for Quantity {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
     }
 }
 

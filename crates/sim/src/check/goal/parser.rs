@@ -18,13 +18,16 @@ const DIGITS_MAX: usize = 15;
 /// The most that a look at one moment may cost: parts of the goal, times the values of their variables.
 const COST_MAX: u64 = 100_000;
 
+/// An entry's fate takes a look at all logs.
+const FATE_COST: u64 = 100;
+
 pub(super) type Parsed = Result<Expr, GoalError>;
 
-/// Reads a goal.
-pub(super) fn parse(text: &str) -> Result<(Expr, Facts), GoalError> {
+/// Reads a goal, or an expression of another kind.
+pub(super) fn parse(text: &str, kind: Kind) -> Result<(Expr, Facts), GoalError> {
     let mut parser =
         Parser { tokens: tokens(text)?, at: 0, scope: Vec::new(), depth: 0, facts: Facts::default() };
-    let condition = parser.condition()?;
+    let condition = parser.of_kind(kind, Parser::anything)?;
     match parser.peek() {
         Piece::End => {}
         Piece::Sign(")") => return parser.fail(say!("goal-closes-nothing")),
@@ -44,6 +47,7 @@ fn cost(expr: &Expr) -> u64 {
     let times = match expr {
         Expr::Any(variables, _) | Expr::All(variables, _) | Expr::Count(variables, _) => values(variables),
         Expr::Once(_, recall) | Expr::Lost { recall, .. } => values(&recall.axes).saturating_add(1),
+        Expr::Word(Word::Safe | Word::Open | Word::Doomed, _) => FATE_COST,
         _ => 1,
     };
     parts.saturating_mul(times)
@@ -216,7 +220,7 @@ impl Parser {
         let name = word.to_ascii_lowercase();
         let reserved =
             || SPECIAL.iter().chain(&CONNECTING).chain(&ROLES).any(|word| word.eq_ignore_ascii_case(&name));
-        if is_like_server(&name) || Word::of(&name).is_some() || reserved() {
+        if is_like_server(&name) || Word::of(&name).is_some_and(Word::is_reserved) || reserved() {
             return self.fail(say!("goal-reserved", found = self.shown()));
         }
         if self.scope.iter().any(|known| known.name == name) {

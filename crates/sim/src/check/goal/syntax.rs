@@ -160,10 +160,20 @@ impl Expr {
         names || self.parts().into_iter().any(Expr::names_old_terms)
     }
 
+    /// Whether it asks what can become of an entry.
+    pub(super) fn asks_fate(&self) -> bool {
+        matches!(self, Expr::Word(Word::Safe | Word::Open | Word::Doomed, _))
+            || self.parts().into_iter().any(Expr::asks_fate)
+    }
+
     /// See [`super::Goal::fits_search`].
     pub(super) fn beyond_search(&self) -> Option<Said> {
         let beyond = match self {
             Expr::Word(Word::Leader, _) => Some(say!("goal-search-leader")),
+            // A search takes states for equal that differ in what these words look at.
+            Expr::Word(word @ (Word::Safe | Word::Open | Word::Doomed), _) => {
+                Some(say!("goal-search-fate", word = word.name()))
+            }
             Expr::Violated(Some(property)) if !Property::FIGURE_3.contains(property) => {
                 Some(say!("goal-search-property", property = property.name()))
             }

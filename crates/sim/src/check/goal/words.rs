@@ -52,6 +52,10 @@ words! {
     Match = "match" (Server, Server) Number;
     Voter = "voter" (Server, Server) Truth;
     CanWin = "canWin" (Server) Truth;
+    WouldVote = "wouldVote" (Server, Server) Truth;
+    Safe = "safe" (Server, Number) Truth;
+    Open = "open" (Server, Number) Truth;
+    Doomed = "doomed" (Server, Number) Truth;
     LeaderOf = "leaderOf" (Number) Server;
     CommittedTerm = "committedTerm" (Number) Number;
     CommittedIn = "committedIn" (Number) Number;
@@ -61,6 +65,11 @@ impl Word {
     /// The word of this name, in whatever letters.
     pub(super) fn of(name: &str) -> Option<Word> {
         Word::ALL.iter().copied().find(|word| word.name().eq_ignore_ascii_case(name))
+    }
+
+    /// Whether no variable may have this name. Goals for release 53864b0 may have variables named as the later words.
+    pub(super) fn is_reserved(self) -> bool {
+        !matches!(self, Word::WouldVote | Word::Safe | Word::Open | Word::Doomed)
     }
 }
 

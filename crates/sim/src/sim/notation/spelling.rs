@@ -90,6 +90,9 @@ fn read_server(
 ) -> Result<ServerPattern, Said> {
     let mut pattern = ServerPattern::any(server);
     pattern.name = name.into();
+    if name.eq_ignore_ascii_case("leader") {
+        pattern.role = Some(RoleName::Leader);
+    }
     // `[5]224` is a snapshot, and `[5]` too, unless other logs are lists.
     if let Some((inside, after)) = rest.split_once('[').and_then(|(_, list)| list.split_once(']'))
         && read_number(inside).is_some()

@@ -1,0 +1,56 @@
+//! Who can win an election in a new term, and with whose votes (§5.4.1).
+
+use crate::check::outlook::recency;
+use crate::i18n::{Said, say};
+use crate::raft::{ServerId, ServerSet, quorum};
+use crate::sim::notation::{Pattern, ServerPattern};
+use serde::Serialize;
+
+/// A server as a candidate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Candidacy {
+    /// Which server.
+    pub server: ServerId,
+    /// Whether it can win; `None` if that depends on a log that was not typed.
+    pub can_win: Option<bool>,
+    /// The servers whose logs let them vote for it. It is one of them.
+    pub votes: ServerSet,
+    /// Those of them that are down, if it cannot win before some of them restart.
+    pub restarts: ServerSet,
+}
+
+pub(super) fn all(pattern: &Pattern) -> Vec<Candidacy> {
+    pattern.servers.iter().map(|candidate| candidacy(&pattern.servers, candidate)).collect()
+}
+
+fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy {
+    let grants = |voter: &ServerPattern| match (&voter.entries, &candidate.entries) {
+        _ if voter.server == candidate.server => Some(true),
+        (Some(own), Some(other)) => Some(recency(other) >= recency(own)),
+        _ => None,
+    };
+    let those = |is: &dyn Fn(&ServerPattern) -> bool| -> ServerSet {
+        servers.iter().filter(|server| is(server)).map(|server| server.server).collect()
+    };
+    let is_majority = |set: ServerSet| set.len() >= quorum::majority_of(servers.len() as u32);
+    let (votes, possible) = (those(&|it| grants(it) == Some(true)), those(&|it| grants(it) != Some(false)));
+    let running = votes.minus(those(&|it| it.role.is_none()));
+    let must_wait = is_majority(votes) && (!is_majority(running) || candidate.role.is_none());
+    Candidacy {
+        server: candidate.server,
+        can_win: (is_majority(votes) == is_majority(possible)).then(|| is_majority(votes)),
+        votes,
+        restarts: if must_wait { votes.minus(running) } else { ServerSet::EMPTY },
+    }
+}
+
+impl Candidacy {
+    pub(super) fn said(&self, servers: usize) -> Said {
+        let Candidacy { server, can_win, votes, restarts } = *self;
+        let (verdict, count) =
+            (if restarts.is_empty() { super::verdict(can_win) } else { "later" }, votes.len());
+        say!("sheet-candidate", verdict, server, votes, count, servers, restarts)
+    }
+}

@@ -1,0 +1,105 @@
+//! Whether each entry is safe, open or doomed.
+
+use super::Candidacy;
+use crate::check::outlook::{EntryFate, Outlook};
+use crate::collections::sort_by_key;
+use crate::i18n::{Said, say};
+use crate::raft::{Index, ServerSet, Term};
+use crate::sim::notation::{Pattern, Shorthand};
+use serde::Serialize;
+
+/// The most choices of the leaders' terms that are looked at.
+const CHOICES_MAX: usize = 16;
+
+/// An entry, and what can become of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct EntryOutlook {
+    /// Its index.
+    pub index: Index,
+    /// Its term.
+    pub term: Term,
+    /// The servers that have it.
+    pub servers: ServerSet,
+    /// What can become of it.
+    pub fate: EntryFate,
+}
+
+pub(super) fn all(pattern: &Pattern) -> Vec<EntryOutlook> {
+    let outlooks = outlooks(pattern);
+    let fate = |index, term| {
+        let fates = outlooks.iter().map(|outlook| outlook.fate(index, term));
+        fates.reduce(|one, other| if one == other { one } else { EntryFate::Unknown })
+    };
+    let mut entries: Vec<EntryOutlook> = Vec::new();
+    for server in &pattern.servers {
+        for (index, &term) in (1..).map(Index).zip(server.entries.iter().flatten()) {
+            let known = entries.iter().position(|entry| (entry.index, entry.term) == (index, term));
+            let at = known.unwrap_or_else(|| {
+                let fate = fate(index, term).unwrap_or(EntryFate::Unknown);
+                entries.push(EntryOutlook { index, term, servers: ServerSet::EMPTY, fate });
+                entries.len() - 1
+            });
+            entries[at].servers.insert(server.server);
+        }
+    }
+    for entry in entries.iter_mut().filter(|entry| entry.servers.len() as usize == pattern.servers.len()) {
+        entry.fate = EntryFate::Safe;
+    }
+    sort_by_key(&mut entries, |entry| (entry.term, entry.index));
+    entries
+}
+
+/// The outlook for each choice of the terms that were left out. There is none if a log is unknown, or there are too many choices.
+fn outlooks(pattern: &Pattern) -> Vec<Outlook> {
+    let (mut patterns, are_all) = pattern.with_leader_terms();
+    if patterns.len() > 1 && pattern.objections().is_empty() {
+        patterns.retain(|pattern| pattern.objections().is_empty());
+    }
+    if !are_all || patterns.len() > CHOICES_MAX || pattern.servers.iter().any(|it| it.entries.is_none()) {
+        return Vec::new();
+    }
+    // The lower a follower's term, the more leaders can repair it, so the two extremes bound all other choices.
+    let extremes = |pattern: &Pattern| {
+        let later = |(state, typed): (Shorthand, _)| match typed {
+            Some(_) => state,
+            None => Shorthand { term: pattern.highest_term().next(), ..state },
+        };
+        let typed = pattern.servers.iter().map(|server| server.term);
+        let latest: Vec<Shorthand> = pattern.filled().into_iter().zip(typed).map(later).collect();
+        [Outlook::of(&pattern.filled()), Outlook::of(&latest)]
+    };
+    patterns.iter().flat_map(extremes).collect()
+}
+
+/// A sentence for each stretch of entries that have the same term, servers and fate.
+pub(super) fn said(entries: &[EntryOutlook], elections: &[Candidacy]) -> Vec<Said> {
+    let winners: ServerSet =
+        elections.iter().filter(|it| it.can_win == Some(true)).map(|it| it.server).collect();
+    let alike = |one: &EntryOutlook, other: &EntryOutlook| {
+        (one.term, one.servers, one.fate) == (other.term, other.servers, other.fate)
+    };
+    let sentence = |first: &EntryOutlook| {
+        let last = entries.iter().rfind(|other| alike(first, other)).unwrap_or(first);
+        let against = winners.minus(first.servers);
+        let with = winners.minus(against);
+        let fate = match first.fate {
+            EntryFate::Safe => "safe",
+            EntryFate::Open if with.is_empty() || against.is_empty() => "later",
+            EntryFate::Open => "open",
+            EntryFate::Doomed => "doomed",
+            _ => "unknown",
+        };
+        let entries = range(first.index, last.index);
+        say!("sheet-entry", entries, term = first.term, servers = first.servers, fate, with, against)
+    };
+    let firsts =
+        entries.iter().enumerate().filter(|(at, one)| !entries[..*at].iter().any(|it| alike(one, it)));
+    let sentences: Vec<Said> = firsts.map(|(_, first)| sentence(first)).collect();
+    if sentences.is_empty() { vec![say!("sheet-no-entries")] } else { sentences }
+}
+
+/// “entry 3”, or “entries 3–5”.
+pub(super) fn range(first: Index, last: Index) -> Said {
+    say!("sheet-range", first, last, several = first != last)
+}

@@ -1,0 +1,155 @@
+//! What a new leader sends to each follower until that has its log (§5.3). The simulator plays it.
+
+use super::entries::range;
+use crate::i18n::{Said, say};
+use crate::raft::{AppendOutcome, Body, Index, RoleName, ServerId, Term};
+use crate::sim::notation::{Pattern, Shorthand};
+use crate::sim::{Action, Content, Endpoint, Setup};
+use crate::timeline::{Run, Start};
+use serde::Serialize;
+
+/// The most rejected requests that a sentence lists.
+const LISTED_MAX: usize = 12;
+
+/// The repair of one follower.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Repair {
+    /// The leader.
+    pub leader: ServerId,
+    /// The follower.
+    pub follower: ServerId,
+    /// The AppendEntries, in order.
+    pub requests: Vec<Request>,
+    /// Whether the follower has a later term, so that the leader steps down.
+    pub deposes_leader: bool,
+    /// How many entries the follower deletes.
+    pub deleted: u64,
+    /// How many entries it still has beyond the leader's last one.
+    pub surplus: u64,
+}
+
+/// An AppendEntries.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Request {
+    /// prevLogIndex.
+    pub prev_log_index: Index,
+    /// prevLogTerm.
+    pub prev_log_term: Term,
+    /// The terms of its entries.
+    pub entries: Vec<Term>,
+    /// Whether the follower accepts it.
+    pub success: bool,
+}
+
+/// The repairs of the followers whose logs were typed. `chosen` has a term for each leader.
+pub(super) fn all(pattern: &Pattern, chosen: &[Shorthand]) -> Vec<Repair> {
+    let is_typed = |state: &Shorthand| pattern.servers[state.server.slot()].entries.is_some();
+    let leaders = chosen.iter().filter(|state| state.role == Some(RoleName::Leader));
+    let Some(leader) = leaders.max_by_key(|state| state.term).filter(|it| is_typed(it)) else {
+        return Vec::new();
+    };
+    let follower = |state: Shorthand| Shorthand { role: Some(RoleName::Follower), ..state };
+    let mut states: Vec<Shorthand> = pattern.filled().into_iter().map(follower).collect();
+    // A leader without a term has just been elected, so no follower is ahead of it.
+    let term = pattern.servers[leader.server.slot()].term.unwrap_or(pattern.highest_term().next());
+    states[leader.server.slot()] = Shorthand { term, ..leader.clone() };
+    let text = states.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ");
+    let followers = states.iter().filter(|state| state.server != leader.server && is_typed(state));
+    followers.filter_map(|follower| play(&text, states.len() as u8, leader, follower)).collect()
+}
+
+fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> Option<Repair> {
+    let (from, to) = (leader.server, follower.server);
+    let mut setup = Setup::new(servers, 1);
+    setup.options.max_entries = setup.options.max_entries.max(leader.entries.len() as u32);
+    let mut run = Run::from_start(&setup, Start::State(state.into())).ok()?;
+    run.act(Action::Manual { on: true }).ok()?;
+    let mut requests: Vec<Request> = Vec::new();
+    let is_done = |last: &Request| last.success && last.end() == leader.entries.len() as u64;
+    let leads = |run: &Run| run.world().server(from).is_some_and(|it| it.node.is_leader());
+    while leads(&run) && !requests.last().is_some_and(is_done) {
+        if requests.len() > 2 * leader.entries.len() + 1 {
+            return None;
+        }
+        requests.push(exchange(&mut run, from, to)?);
+    }
+    let log = run.world().server(to)?.node.log();
+    let kept =
+        (1..).zip(&follower.entries).take_while(|(index, term)| log.term_at(Index(*index)) == Some(**term));
+    Some(Repair {
+        leader: from,
+        follower: to,
+        requests,
+        deposes_leader: !leads(&run),
+        deleted: (follower.entries.len() - kept.count()) as u64,
+        surplus: log.last_index().0.saturating_sub(leader.entries.len() as u64),
+    })
+}
+
+/// The leader's next request, and its reply.
+fn exchange(run: &mut Run, from: ServerId, to: ServerId) -> Option<Request> {
+    let request = deliver(run, from, to).or_else(|| {
+        run.act(Action::Send { from, to, empty: false }).ok()?;
+        deliver(run, from, to)
+    });
+    let Body::AppendEntries { prev_index, prev_term, entries, .. } = request? else { return None };
+    let Body::AppendEntriesReply { outcome, .. } = deliver(run, to, from)? else { return None };
+    Some(Request {
+        prev_log_index: prev_index,
+        prev_log_term: prev_term,
+        entries: entries.iter().map(|entry| entry.term).collect(),
+        success: outcome == AppendOutcome::Success,
+    })
+}
+
+/// Lets disks finish, and delivers the oldest message from one server to another.
+fn deliver(run: &mut Run, from: ServerId, to: ServerId) -> Option<Body> {
+    run.run_until(run.world().now_us());
+    let packet = run.world().network().between(Endpoint::Server(from), Endpoint::Server(to)).next()?;
+    let Content::Raft(message) = packet.content.clone() else { return None };
+    run.act(Action::Deliver { message: packet.name }).ok()?;
+    Some(message.body.clone())
+}
+
+impl Request {
+    /// The index of its last entry.
+    fn end(&self) -> u64 {
+        self.prev_log_index.0 + self.entries.len() as u64
+    }
+
+    fn previous(&self) -> String {
+        format!("{}/{}", self.prev_log_index, self.prev_log_term)
+    }
+}
+
+pub(super) fn said(repairs: &[Repair]) -> Vec<Said> {
+    let Some(first) = repairs.first() else { return vec![say!("sheet-no-leader")] };
+    [say!("sheet-repairs", leader = first.leader)]
+        .into_iter()
+        .chain(repairs.iter().map(Repair::said))
+        .collect()
+}
+
+impl Repair {
+    fn said(&self) -> Said {
+        let Repair { leader, follower, deleted, surplus, .. } = *self;
+        let (Some(accepted), Some(last)) = (self.requests.iter().find(|it| it.success), self.requests.last())
+        else {
+            return say!("sheet-deposed", leader, follower);
+        };
+        let mut rejected: Vec<String> =
+            self.requests.iter().filter(|it| !it.success).map(Request::previous).collect();
+        let rejections = rejected.len();
+        if rejections > LISTED_MAX {
+            rejected.splice(LISTED_MAX / 2..rejections - 2, ["…".to_owned()]);
+        }
+        let (has_entries, rejected) = (!accepted.entries.is_empty(), rejected.join(", "));
+        let (entries, accepted) =
+            (range(accepted.prev_log_index.next(), Index(last.end())), accepted.previous());
+        say!("sheet-repair", follower, rejections, rejected, accepted, has_entries, entries, deleted, surplus)
+    }
+}

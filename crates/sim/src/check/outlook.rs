@@ -1,0 +1,216 @@
+//! What can still become of the entries in a cluster's logs: which are in the log of every future leader, of some, or of none.
+//!
+//! A server can be elected if its log is at least as up-to-date as those of a majority (§5.4.1), so the median log decides who can
+//! lead. That median can fall: a leader that overwrites a follower may stop after the first entry, which can be older than those that
+//! it replaces. Two bounds settle nearly every entry, and a search over such partial repairs settles the rest.
+//!
+//! All rules are on, every server votes, crashed servers may restart, and no message is in flight.
+
+use crate::collections::{Set, sort_by_key};
+use crate::raft::{Index, RoleName, Term};
+use crate::sim::Digest;
+use crate::sim::notation::Shorthand;
+use serde::Serialize;
+
+/// The most states that the search looks at.
+const STATES_MAX: usize = 20_000;
+/// The term of a server after an election that is still to come. No leader of today can overwrite its log.
+const LATER: Term = Term(u64::MAX);
+
+/// What can become of an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum EntryFate {
+    /// Every future leader has it.
+    Safe,
+    /// It can be committed, and it can be overwritten.
+    Open,
+    /// No future leader has it, so it will never be committed.
+    Doomed,
+    /// It is not known.
+    Unknown,
+}
+
+/// The logs that future leaders can have.
+#[derive(Clone, Debug)]
+pub struct Outlook {
+    /// Logs with which a server can be elected.
+    certain: Vec<Vec<Term>>,
+    /// Logs for which that has not been ruled out.
+    doubtful: Vec<Vec<Term>>,
+}
+
+type Log<'a> = &'a [Term];
+
+/// How up-to-date a log is (§5.4.1).
+#[must_use]
+pub fn recency(log: &[Term]) -> (Term, usize) {
+    (log.last().copied().unwrap_or_default(), log.len())
+}
+
+impl Outlook {
+    /// The outlook of these servers, whose logs are not compacted.
+    #[must_use]
+    pub fn of(servers: &[Shorthand]) -> Outlook {
+        let appended: Vec<Option<Vec<Term>>> = servers.iter().map(with_next_entry).collect();
+        let logs: Vec<Log> = servers.iter().map(|server| &server.entries[..]).collect();
+        let of_leaders: Vec<Log> = appended.iter().flatten().map(|log| &log[..]).collect();
+        let mut certain = at_least(median(&logs), &[&logs[..], &of_leaders].concat());
+        let mut doubtful = upper_bound(&logs, &of_leaders);
+        doubtful.retain(|log| recency(log) < median(&logs));
+        if !doubtful.is_empty() && search(servers, &appended, &mut certain) {
+            doubtful.clear();
+        }
+        let owned = |logs: Vec<Log>| logs.into_iter().map(<[Term]>::to_vec).collect();
+        Outlook { certain: owned(certain), doubtful: owned(doubtful) }
+    }
+
+    /// Whether the fate of every entry is known.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        self.doubtful.is_empty()
+    }
+
+    /// What can become of the entry of that term at that index.
+    #[must_use]
+    pub fn fate(&self, index: Index, term: Term) -> EntryFate {
+        let place = usize::try_from(index.0).ok().and_then(|index| index.checked_sub(1));
+        let has = |log: &Vec<Term>| place.and_then(|place| log.get(place)) == Some(&term);
+        match (self.certain.iter().any(has), self.certain.iter().all(has)) {
+            (true, false) => EntryFate::Open,
+            (true, true) if self.doubtful.iter().all(has) => EntryFate::Safe,
+            (false, _) if !self.doubtful.iter().any(has) => EntryFate::Doomed,
+            _ => EntryFate::Unknown,
+        }
+    }
+}
+
+/// A leader's log after its next write. That entry makes it more up-to-date than every log of an earlier term.
+fn with_next_entry(server: &Shorthand) -> Option<Vec<Term>> {
+    (server.role == Some(RoleName::Leader)).then(|| [&server.entries[..], &[server.term]].concat())
+}
+
+/// The least recency that gets the votes of a majority.
+fn median(logs: &[Log]) -> (Term, usize) {
+    let mut all: Vec<(Term, usize)> = logs.iter().map(|log| recency(log)).collect();
+    sort_by_key(&mut all, |recency| *recency);
+    all.get(all.len() / 2).copied().unwrap_or_default()
+}
+
+fn at_least<'a>(least: (Term, usize), logs: &[Log<'a>]) -> Vec<Log<'a>> {
+    logs.iter().copied().filter(|log| recency(log) >= least).collect()
+}
+
+/// A follower's log after the leader has sent the first entry that it lacks (§5.3).
+fn after_one_entry<'a>(follower: Log, leader: Log<'a>) -> Option<Log<'a>> {
+    let common = follower.iter().zip(leader).take_while(|(own, other)| own == other).count();
+    leader.get(..=common)
+}
+
+/// The logs that are worth telling apart: those that are there, and those that end right after two of them diverge.
+fn milestones<'a>(logs: &[Log<'a>]) -> Vec<Log<'a>> {
+    let forks = logs.iter().flat_map(|one| {
+        logs.iter().filter(|other| !other.starts_with(one)).filter_map(|other| after_one_entry(one, other))
+    });
+    let mut all = Vec::new();
+    logs.iter().copied().chain(forks).for_each(|log| add(&mut all, log));
+    all
+}
+
+fn add<'a>(logs: &mut Vec<Log<'a>>, log: Log<'a>) {
+    if !logs.contains(&log) {
+        logs.push(log);
+    }
+}
+
+/// The logs that could be elected if a server kept every log that it is ever given, and voted with the oldest of them.
+fn upper_bound<'a>(logs: &[Log<'a>], of_leaders: &[Log<'a>]) -> Vec<Log<'a>> {
+    let (all, mut least) = (milestones(&[logs, of_leaders].concat()), median(logs));
+    loop {
+        let electable = at_least(least, &all);
+        let senders = [&electable[..], of_leaders].concat();
+        let oldest: Vec<Log> = logs.iter().map(|log| oldest_after_repairs(log, &senders, &all)).collect();
+        if median(&oldest) == least {
+            return electable;
+        }
+        least = median(&oldest);
+    }
+}
+
+fn oldest_after_repairs<'a>(log: Log<'a>, senders: &[Log<'a>], all: &[Log<'a>]) -> Log<'a> {
+    let (mut reached, mut next) = (vec![log], 0);
+    while let Some(&from) = reached.get(next) {
+        senders.iter().flat_map(|leader| repairs(from, leader, all)).for_each(|to| add(&mut reached, to));
+        next += 1;
+    }
+    reached.into_iter().min_by_key(|log| recency(log)).unwrap_or(log)
+}
+
+/// The milestones that a leader can make of a follower's log.
+fn repairs<'a>(follower: Log, leader: Log<'a>, all: &[Log<'a>]) -> Vec<Log<'a>> {
+    all.iter().copied().filter(|log| leader.starts_with(log) && !follower.starts_with(log)).collect()
+}
+
+/// Each server's log and currentTerm.
+type State<'a> = Vec<(Log<'a>, Term)>;
+
+/// Adds the logs that can be elected after any repairs. Returns whether it has tried them all.
+fn search<'a>(servers: &'a [Shorthand], appended: &'a [Option<Vec<Term>>], found: &mut Vec<Log<'a>>) -> bool {
+    let start: State = servers.iter().map(|server| (&server.entries[..], server.term)).collect();
+    let logs = start.iter().map(|(log, _)| *log).chain(appended.iter().flatten().map(|log| &log[..]));
+    let all = milestones(&logs.collect::<Vec<_>>());
+    let key = |state: &State| {
+        let mut digest = Digest::default();
+        for (log, term) in state {
+            digest.bytes(&[all.iter().position(|one| one == log).unwrap_or_default() as u8]);
+            digest.bytes(&term.0.to_le_bytes());
+        }
+        digest.0
+    };
+    let (mut seen, mut waiting) = (Set::new(), vec![start]);
+    while let Some(state) = waiting.pop() {
+        let logs: Vec<Log> = state.iter().map(|(log, _)| *log).collect();
+        let electable = at_least(median(&logs), &logs);
+        let next = [by_leaders(&state, servers, appended, &all), by_elections(&logs, &electable, &all)];
+        waiting.extend(next.into_iter().flatten().filter(|state| seen.insert(key(state))));
+        electable.into_iter().for_each(|log| add(found, log));
+        if seen.len() > STATES_MAX {
+            return false;
+        }
+    }
+    true
+}
+
+/// What today's leaders can do without an election: append an entry, or repair a server that has not seen a later term.
+fn by_leaders<'a>(
+    state: &State<'a>,
+    servers: &[Shorthand],
+    appended: &'a [Option<Vec<Term>>],
+    all: &[Log<'a>],
+) -> Vec<State<'a>> {
+    let mut next = Vec::new();
+    let mut change = |at: usize, to| next.push([&state[..at], &[to], &state[at + 1..]].concat());
+    for (at, &(log, term)) in state.iter().enumerate() {
+        let Some(appended) = appended[at].as_ref().filter(|_| term == servers[at].term) else { continue };
+        change(at, (&appended[..], term));
+        for (follower, (own, _)) in state.iter().enumerate().filter(|(_, (_, own))| *own <= term) {
+            repairs(own, log, all).into_iter().for_each(|log| change(follower, (log, term)));
+        }
+    }
+    next
+}
+
+/// What a new leader can do to one server. From here on servers are interchangeable, so they are sorted.
+fn by_elections<'a>(logs: &[Log<'a>], electable: &[Log<'a>], all: &[Log<'a>]) -> Vec<State<'a>> {
+    let mut next = Vec::new();
+    for (at, own) in logs.iter().enumerate() {
+        for repaired in electable.iter().flat_map(|leader| repairs(own, leader, all)) {
+            let mut state: State = logs.iter().map(|log| (*log, LATER)).collect();
+            state[at].0 = repaired;
+            sort_by_key(&mut state, |(log, _)| recency(log));
+            next.push(state);
+        }
+    }
+    next
+}
