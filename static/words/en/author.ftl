@@ -32,8 +32,9 @@ author-term = { $server } has reached term { $term }
 
 ## Lessons from files and links
 
-own-title = Your own lessons
+own-title = For teachers
 own-about = Open a lesson file, or record your own lesson. Lessons stay in this browser.
+own-no-solutions = For students: without answers and solutions
 own-open = Open a lesson file
 own-record = Record a lesson
 own-share = Share
@@ -127,18 +128,21 @@ studio-try = Try it
 handout-no = Picture or file
 handout-yes = Handout for a class
 handout-about = Students read the diagram and fill in what the logs contain at the end. The answer key is on a separate page. The handout ends at the moment currently shown.
-handout-from = Begins at (ms)
+handout-from = { $timed ->
+    [yes] Begins at (ms)
+   *[no] Begins after action
+}
 handout-title-field = Title (optional)
 handout-preview = The handout, as it will be printed
 handout-print = Print, or save as PDF
 handout-title = What do the logs contain?
 handout-name = Name: ______________________________
-handout-before = The cluster at { $time }
+handout-before = The cluster { $time }
 handout-happens = What happens next
-handout-after = Fill in the cluster's state at { $time }: each server's role, term and commitIndex, and each entry's term and command. Underline the entries that each server knows to be committed.
+handout-after = Fill in the cluster's state { $time }: each server's role, term and commitIndex, and each entry's term and command. Underline the entries that each server knows to be committed.
 handout-key = Answer key: { $title }
-handout-solution = The cluster at { $time }
-handout-committed = Underlined twice: the server knows that the entry is committed.
+handout-solution = The cluster { $time }
+handout-committed = Underlined twice: the server knows that the entry is committed. A crashed server has forgotten its commitIndex, which is 0.
 handout-column = { $column ->
     [server] Server
     [role] Role

@@ -205,6 +205,7 @@ console-help = { $command ->
     [partition] Partition the network into groups. If you name one group, the other servers form the second.
     [cut] Cut the link from S1 to S2. The other direction is not affected.
     [mend] Restore the link from S1 to S2.
+    [latency] Set the delay of the link between two servers. For all links, use `option latency`.
     [links] Cut links in a pattern such as bridge, or list the patterns.
     [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
     [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.

@@ -103,8 +103,11 @@ deed-duplicate = { $by ->
    *[ask] duplicate a message from { $from } to { $to }
 }
 deed-set-link = { $by ->
-    [done] The link from { $from } to { $to } gets a new latency and loss rate
-   *[ask] change the latency and loss rate of messages from { $from } to { $to }
+    [done] Messages from { $from } to { $to } now take { $latency }
+   *[ask] let messages from { $from } to { $to } take { $latency }
+}{ $loses ->
+    [yes] , with a loss of { $loss } %
+   *[no] {""}
 }
 deed-set-links = { $by ->
     [done] The default latency and loss rate change

@@ -32,6 +32,16 @@ lesson-rule-idle = “because” names the rule { $rule }, but no server applies
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
 lesson-no-reason = The reason for the right answer is missing. Write it below the answers, after “because: ”.
+lesson-kind-without-question = “{ $word }:” belongs to a question, and this step has no question above it.
+lesson-number-with-choices = A question with “number:” has no answers to choose from.
+lesson-number-out-of-range = The number of this question is not between 0 and { $most }.
+lesson-too-many-choices = With “select: all”, a question has at most { $most } answers.
+lesson-no-points = “points” takes a whole number from 0 to { $most }, not “{ $found }”.
+lesson-points-for-nothing = Put “points:” below the question or the goals that earn them.
+lesson-reachability-unknown = “reachable” and “impossible” need a state in a “start” block, and one of which that is known without a search.
+lesson-needs-solution = This step continues from an earlier step's solution, which students don't get. Give it a “start” block.
+lesson-needs-tools = Without this solution, the step would not allow its commands. Add their tools to “tools:”; rules can't be switched in an assignment.
+lesson-fate-unknown = It is not known here whether entries are safe, open or doomed.
 lesson-second-question = A step can ask only one question. Put “---” between the two.
 lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it.
 lesson-reply-without-choice = Put a reply below the answer that it belongs to.
@@ -96,6 +106,13 @@ learn-choice-state = { $right ->
    *[no] Wrong answer:
 }
 learn-reveal = Reveal
+learn-select-all = Select all that apply.
+learn-answer = Answer
+learn-right-number = The answer is { $number }.
+learn-recorded = { $first ->
+    [yes] Your answer is saved.
+   *[no] You have answered this before, and that answer counts.
+}
 learn-done = Done.
 learn-learned = What you learned
 learn-next-lesson = Next lesson
@@ -149,6 +166,7 @@ learn-move = A move is a timeout, a request and its reply, a write, a membership
 learn-course = Learn Raft
 learn-course-about = Short lessons on a running cluster. Take them in order; challenges and practice are optional.
 learn-practice = Practice
+learn-run = A run to watch
 learn-answers = Answers
 learn-happens = What happens
 learn-solution = The solution
@@ -203,6 +221,7 @@ learn-otherwise = This is taking longer than it needs to. You can go back, or as
 quiz-give-up = Show the answer
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.
+learn-other-site = A lesson has to lie on the same site as this page. Download it, and drop the file here.
 learn-group = { $group ->
     [basics] Leaders and majorities
     [log] The log

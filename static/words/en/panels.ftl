@@ -24,7 +24,6 @@ panel-bytes = { $bytes ->
 }
 panel-kilobytes = { $kilobytes } kB
 panel-megabytes = { $megabytes } MB
-panel-ms = { $ms } ms
 panel-percent = { $percent }%
 
 ## What can be typed
@@ -907,7 +906,7 @@ panel-line-write-time = Write time
 panel-disk-own = { $time } on this disk
 panel-line-stall = Disk stalled
 panel-disk-stall = no write finishes before { $until }
-panel-line-latency = Latency
+panel-link-latency = Latency (ms)
 panel-line-loss = Loss
 panel-line-in-flight = Messages in flight
 panel-line-session = Session (D6.3)

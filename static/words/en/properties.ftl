@@ -235,6 +235,8 @@ goal-wrong-kind = { $wanted ->
    *[log] a log is expected here, but this is { $found }
 }
 goal-search-leader = a search does not track which leader a server follows, so it cannot use ‘leader(…)’
+goal-search-fate = ‘{ $word }(…)’ is about the future, which a search cannot ask about
+goal-number-of-past = a number cannot use ‘once’ or ‘lost’
 goal-search-property = a search only checks the properties of Figure 3, and { $property } is not one of them
 
 # The search for a run that reaches a goal or a state.

@@ -415,6 +415,7 @@ diagram-title = Events { $first } to { $last }, { $from } to { $to }, { $servers
    *[other] { $servers } servers
 }
 diagram-title-empty = No events
+diagram-title-steps = Steps 1 to { $last }
 diagram-title-signs = △ timer   ● message received   ■ written to disk   ◆ action   ○ client   ✓ commitIndex advances   ✕ lost   ‖ held or waiting
 diagram-title-letters = A AppendEntries (solid)   h heartbeat (dotted)   V RequestVote (dashed)   P PreVote   I InstallSnapshot   T TimeoutNow   R ReadIndex   C client
 diagram-title-replies = hollow letter: reply, −: refused   L, F, C: role with term

@@ -28,8 +28,9 @@ author-term = { $server } 已到达任期 { $term }
 
 ## 来自文件和链接的课程
 
-own-title = 你自己的课程
+own-title = 教师专区
 own-about = 打开别人编写的课程，或自己录制一课。课程保存在此浏览器中。
+own-no-solutions = 学生版：不含答案和解法
 own-open = 打开课程文件
 own-record = 录制课程
 own-share = 分享
@@ -114,18 +115,21 @@ studio-try = 试一试
 handout-no = 图片或文件
 handout-yes = 课堂讲义
 handout-about = 学生阅读时空图，填写日志最后的内容。答案单独占一页。讲义到页面所显示的时刻为止。
-handout-from = 开始于（毫秒）
+handout-from = { $timed ->
+    [yes] 开始于（毫秒）
+   *[no] 从第几个操作之后开始
+}
 handout-title-field = 标题（可选）
 handout-preview = 讲义打印后的样子
 handout-print = 打印，或保存为 PDF
 handout-title = 日志中有什么？
 handout-name = 姓名：______________________________
-handout-before = { $time } 时的集群
+handout-before = { $time }的集群
 handout-happens = 接下来发生的事情
-handout-after = 请填写 { $time } 时的集群：每台服务器的角色、任期和 commitIndex，以及每个条目的任期和命令。在每台服务器知道已提交的条目下画线。
+handout-after = 请填写 { $time }的集群：每台服务器的角色、任期和 commitIndex，以及每个条目的任期和命令。在每台服务器知道已提交的条目下画线。
 handout-key = 答案：{ $title }
-handout-solution = { $time } 时的集群
-handout-committed = 双下划线：服务器知道该条目已提交。
+handout-solution = { $time }的集群
+handout-committed = 双下划线：服务器知道该条目已提交。崩溃的服务器已忘记其 commitIndex，即为 0。
 handout-column = { $column ->
     [server] 服务器
     [role] 角色

@@ -101,8 +101,11 @@ deed-duplicate = { $by ->
    *[ask] 重复发送 { $from } 发给 { $to } 的一条消息
 }
 deed-set-link = { $by ->
-    [done] 从 { $from } 到 { $to } 的消息延迟和丢失率已更改
-   *[ask] 更改从 { $from } 到 { $to } 的消息延迟和丢失率
+    [done] 从 { $from } 到 { $to } 的消息现在需要 { $latency }
+   *[ask] 让从 { $from } 到 { $to } 的消息需要 { $latency }
+}{ $loses ->
+    [yes] ，丢失率为 { $loss }%
+   *[no] {""}
 }
 deed-set-links = { $by ->
     [done] 默认的消息延迟和丢失率已更改

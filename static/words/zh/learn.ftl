@@ -32,6 +32,16 @@ lesson-rule-idle = “because”指向规则 { $rule }，但在“then”块中�
 lesson-no-thing = “{ $found }”不是舞台上的对象。请写 [S1]、表示链路的 [S1>S2]、表示条目的 [S1:3]，或表示 Figure 2 规则的 [oneVotePerTerm]；其他文字写在前面：[领导者](S1)。
 lesson-too-few-choices = 问题至少需要两个答案，即以“- ”开头的行。
 lesson-no-reason = 缺少正确答案的理由。请在答案下方的“because: ”之后写出。
+lesson-kind-without-question = “{ $word }:”属于一个问题，但这一步在它上面没有问题。
+lesson-number-with-choices = 带“number:”的问题没有可选答案。
+lesson-number-out-of-range = 这个问题的数不在 0 到 { $most } 之间。
+lesson-too-many-choices = 使用“select: all”时，一个问题最多有 { $most } 个答案。
+lesson-no-points = “points”需要 0 到 { $most } 的整数，而不是“{ $found }”。
+lesson-points-for-nothing = 请把“points:”放在得分的问题或目标下面。
+lesson-reachability-unknown = “reachable”和“impossible”需要“start”块中的一个状态，而且无需搜索就能判定。
+lesson-needs-solution = 这一步接着前面某一步的解法，而学生得不到它。请给它一个“start”块。
+lesson-needs-tools = 没有这个解法，这一步就不允许其中的命令。请把相应的工具加入“tools:”；作业中不能切换规则。
+lesson-fate-unknown = 此处无法确定条目是安全、未定还是注定丢失。
 lesson-second-question = 每个步骤只提一个问题。请在两者之间加上“---”。
 lesson-choice-without-question = 此答案没有问题。请在上方写“ask: ”和问题。
 lesson-reply-without-choice = 答复须写在对应的答案下方。
@@ -93,6 +103,13 @@ learn-choice-state = { $right ->
    *[no] 错误答案：
 }
 learn-reveal = 揭晓
+learn-select-all = 选出所有符合的选项。
+learn-answer = 作答
+learn-right-number = 答案是 { $number }。
+learn-recorded = { $first ->
+    [yes] 你的答案已保存。
+   *[no] 你之前已回答过，以那次的答案为准。
+}
 learn-done = 完成。
 learn-learned = 你学到了
 learn-next-lesson = 下一课
@@ -146,6 +163,7 @@ learn-move = 一步是指：一次超时、一个请求及其回复、一次写�
 learn-course = 学习 Raft
 learn-course-about = 在运行中的集群上学习的短课程。请按顺序学习；挑战和练习可以选做。
 learn-practice = 练习
+learn-run = 可观看的运行
 learn-answers = 答案
 learn-happens = 发生的事情
 learn-solution = 解法
@@ -197,6 +215,7 @@ learn-otherwise = 这比需要的更久了。你可以退回去，或者查看�
 quiz-give-up = 显示答案
 learn-no-experiment = 没有这个实验。
 learn-no-lesson = 没有这一课。“学习”标签页列出了所有课程。
+learn-other-site = 课程必须与本页面位于同一网站。请下载文件并拖到这里。
 learn-group = { $group ->
     [basics] 领导者与多数
     [log] 日志

@@ -21,7 +21,6 @@ panel-none = 无
 panel-bytes = { $bytes } 字节
 panel-kilobytes = { $kilobytes } kB
 panel-megabytes = { $megabytes } MB
-panel-ms = { $ms } ms
 panel-percent = { $percent }%
 
 ## 可以输入什么：不带句号的分句
@@ -790,7 +789,7 @@ panel-line-write-time = 写入时间
 panel-disk-own = 在此磁盘上为 { $time }
 panel-line-stall = 磁盘卡住
 panel-disk-stall = { $until } 之前没有写入能完成
-panel-line-latency = 延迟
+panel-link-latency = 延迟（毫秒）
 panel-line-loss = 丢失率
 panel-line-in-flight = 在途消息
 panel-line-session = 会话（D6.3）

@@ -225,6 +225,8 @@ goal-wrong-kind = { $wanted ->
    *[log] 这里应为日志，而这是{ $found }
 }
 goal-search-leader = 搜索不记录服务器追随哪个领导者，因此不能使用“leader(…)”
+goal-search-fate = “{ $word }(…)”涉及未来，搜索无法询问
+goal-number-of-past = 数值中不能使用“once”或“lost”
 goal-search-property = 搜索只检查 Figure 3 中的性质，而{ $property }不在其中
 
 goal-not-from-paper = 启用“paper”选项的运行每次只发送一个条目，因此不能从它开始搜索

@@ -372,6 +372,7 @@ diagram-key-about = 颜色表示任期。每种消息有自己的虚线样式，
 
 diagram-title = 事件 { $first } 到 { $last }，{ $from } 到 { $to }，{ $servers } 台服务器
 diagram-title-empty = 没有事件
+diagram-title-steps = 第 1 至 { $last } 步
 diagram-title-signs = △ 定时器   ● 收到消息   ■ 已落盘   ◆ 操作   ○ 客户端   ✓ commitIndex 前移   ✕ 丢失   ‖ 被扣留或等待中
 diagram-title-letters = A AppendEntries（实线）   h 心跳（点线）   V RequestVote（虚线）   P PreVote   I InstallSnapshot   T TimeoutNow   R ReadIndex   C 客户端
 diagram-title-replies = 空心字母：回复，−：拒绝   L、F、C：角色与任期

@@ -24,11 +24,11 @@ fn goals_hold_at_once_only_in_format_2_and_unless_they_are_kept() {
 }
 
 #[test]
-fn a_file_without_the_line_has_no_version_and_keeps_its_prose() {
+fn a_file_without_the_line_keeps_its_prose() {
     let text = "# A\nminutes: 1\n\nFormat: free.\n\nShow: everything.\n\nDo: nothing.\n";
     let (lesson, presentation) = parse_presented(text).unwrap();
-    assert_eq!((lesson.steps[0].prose.len(), presentation.progress_name("a")), (3, "a".into()));
-    assert_eq!(presentation, Presentation::plain(&lesson));
+    assert_eq!((lesson.steps[0].prose.len(), presentation.is_format_2), (3, false));
+    assert_eq!(presentation.steps, Presentation::plain(&lesson).steps);
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn a_mistake_is_named_with_what_to_write() {
 #[test]
 fn the_version_follows_steps_conditions_and_answers_but_not_words() {
     let text = file("format: 2\n", &format!("ask: Is it?\n- [x] Yes\n- [ ] No\nbecause: So.\n{TWO_GOALS}"));
-    let version = |text: &str| parse_presented(text).unwrap().1.version.unwrap();
+    let version = |text: &str| parse_presented(text).unwrap().1.version;
     assert_eq!(version(&text.replace("Go.", "Go on,\nand on.\n\nshow: rows")), version(&text));
     for (old, new) in [
         ("Go.", "First.\n\n---\n\nGo."),

@@ -189,7 +189,7 @@ fn a_translation_changes_the_words_and_nothing_else() {
     for language in LANGUAGES {
         for name in names() {
             assert_eq!(bones(&text(language, name)), bones(&text("en", name)), "{language}/{name}");
-            let version = |language| parse_presented(&text(language, name)).unwrap().1.version.expect(name);
+            let version = |language| parse_presented(&text(language, name)).unwrap().1.version;
             assert_eq!(version(language), version("en"), "{language}/{name}");
         }
     }

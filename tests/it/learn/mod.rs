@@ -1,5 +1,6 @@
 //! The console, lessons and examples.
 
+mod assignments;
 mod attempts;
 mod author;
 mod beliefs;

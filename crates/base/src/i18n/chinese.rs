@@ -19,4 +19,5 @@ pub const CHINESE: &[&str] = &[
     include_str!("../../../../static/words/zh/questions.ftl"),
     include_str!("../../../../static/words/zh/rules.ftl"),
     include_str!("../../../../static/words/zh/stage.ftl"),
+    include_str!("../../../../static/words/zh/teaching.ftl"),
 ];

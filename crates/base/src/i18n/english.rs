@@ -19,4 +19,5 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/questions.ftl"),
     include_str!("../../../../static/words/en/rules.ftl"),
     include_str!("../../../../static/words/en/stage.ftl"),
+    include_str!("../../../../static/words/en/teaching.ftl"),
 ];

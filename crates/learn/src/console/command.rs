@@ -154,6 +154,7 @@ commands! {
     "partition": "partition S1 S2 | S3 S4 S5";
     "cut": "cut S1 S2";
     "mend": "mend S1 S2";
+    "latency": "latency S1 S2 25ms|10-40ms|common [oneway]";
     "links": "links [PRESET]";
     "schedule" ["every"]: "schedule crash|crashLeader|pause|cut|partition|links PRESET|transfer|stallDisk 5s [for 1s]" | "schedule [FAULT] stop" | "schedule";
     "workload" ["load"]: "workload N clients 50ms [reads 50%] [increments 10%] [keys 5] [hot 80%] [mode readIndex]" | "workload stop" | "workload";

@@ -19,6 +19,8 @@ pub use command::{COMMANDS, Command, Help, Target};
 pub use complete::complete;
 pub use line::Line;
 pub use options::Setting;
-pub(crate) use options::{amount, changed, time};
+#[doc(hidden)]
+pub use options::changed as changed_options;
+pub(crate) use options::{amount, time};
 pub use parse::{LINE_MAX, Request, other_meaning, parse, request};
 pub use shell::Shell;

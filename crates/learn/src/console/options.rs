@@ -4,9 +4,9 @@ use super::line::{self, Line};
 use super::words::{shown, unknown};
 use crate::explain::option_value;
 use crate::i18n::{Said, all, say};
-use crate::raft::TimerRange;
-use crate::sim::Options;
+use crate::raft::{ServerId, TimerRange};
 use crate::sim::options::{Field, Row, rows};
+use crate::sim::{Action, Endpoint, Options, World};
 use crate::spelling::nearest;
 
 const SWITCH: [(&str, bool); 2] = [("on", true), ("off", false)];
@@ -21,6 +21,8 @@ pub(super) fn pick<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T
 pub struct Setting {
     row: &'static Row,
     value: String,
+    /// The directions of one link, if the latency is set only for them.
+    ways: Vec<(ServerId, ServerId)>,
 }
 
 /// Which option a word names, and whether a bare number behind it is in the small unit. Names of
@@ -68,9 +70,32 @@ impl Setting {
         let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
         let unit = if let Field::Share(_) = row.field { "ppm" } else { "us" };
         let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
-        let setting = Setting { row, value };
+        let setting = Setting { row, value, ways: Vec::new() };
         setting.put(&mut Options::default())?;
         Ok(setting)
+    }
+
+    /// The latency of some directions between servers: a range, or `common` for that of all links.
+    pub(super) fn of_link(ways: Vec<(ServerId, ServerId)>, value: &str) -> Result<Setting, Said> {
+        let is_common = value.eq_ignore_ascii_case("common");
+        let setting = Setting::read("latency", if is_common { "1ms" } else { value })?;
+        Ok(Setting { ways, value: value.into(), ..setting })
+    }
+
+    /// Whether it is about one link, and no option of the whole run.
+    pub(crate) fn is_of_link(&self) -> bool {
+        !self.ways.is_empty()
+    }
+
+    /// The actions that set one link's latency.
+    pub(super) fn link_actions(&self, world: &World) -> Vec<Action> {
+        let latency = span(&self.value).unwrap_or(world.options().link.latency);
+        let action = |&(from, to): &(ServerId, ServerId)| {
+            let mut link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
+            link.latency = latency;
+            Action::SetLink { from: Some(from), to: Some(to), link }
+        };
+        self.ways.iter().map(action).collect()
     }
 
     /// Changes that one option.
@@ -120,7 +145,8 @@ pub(super) fn table(options: &Options) -> Line {
 }
 
 /// The options that are not as usual, each as the line that sets it.
-pub(crate) fn changed(options: &Options) -> Vec<String> {
+#[must_use]
+pub fn changed(options: &Options) -> Vec<String> {
     let (mut options, mut usual) = (options.clone(), Options::default());
     let line = |row: &Row| {
         let (value, common) = (typed(row, &mut options), typed(row, &mut usual));

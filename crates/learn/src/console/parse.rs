@@ -187,6 +187,7 @@ impl Line<'_> {
             "mend" => self.two_servers().map(|(from, to)| Command::Mend(from, to)),
             "send" => self.send(),
             "heal" => self.alone(Command::Heal),
+            "latency" => self.latency(),
             "links" => self.links(),
             "schedule" => self.schedule(),
             "workload" => self.workload(),
@@ -537,6 +538,20 @@ impl Line<'_> {
             rest = others;
         }
         if rest.is_empty() { Ok(Command::Workload(Some(load))) } else { Err(self.usage()) }
+    }
+
+    fn latency(&self) -> Result<Command, Said> {
+        let mut words = self.listed(&[]);
+        let is_oneway = words.pop_if(|word| word.text.eq_ignore_ascii_case("oneway")).is_some();
+        let Some((ends, value @ [_, ..])) =
+            words.split_at_checked(2).filter(|(ends, _)| looks_like_server(&ends[0]))
+        else {
+            return Err(self.usage());
+        };
+        let (one, other) = Line { words: ends, ..*self }.two_servers()?;
+        let ways = [(one, other), (other, one)][..if is_oneway { 1 } else { 2 }].to_vec();
+        let value: Vec<&str> = value.iter().map(|word| word.text.as_str()).collect();
+        Setting::of_link(ways, &value.join(" ")).map(Command::Set)
     }
 
     fn links(&self) -> Result<Command, Said> {

@@ -101,6 +101,10 @@ impl Shell {
             Command::Wipe(servers) => each(hands, servers, |server| Action::Wipe { server }),
             Command::Clock(server, ppm) => vec![hands.act_and_say(Action::SetClock { server, ppm }, 0)],
             Command::Disk(server, change) => disk(hands, server, change),
+            Command::Set(setting) if setting.is_of_link() => {
+                let actions = setting.link_actions(hands.run.run().world());
+                actions.into_iter().map(|action| hands.act_and_say(action, 0)).collect()
+            }
             Command::Set(setting) => set(hands, &setting),
             Command::Fuzz(plan, runs) => vec![Line::Hunt(plan, runs)],
             Command::Options => vec![options::table(hands.run.run().world().options())],

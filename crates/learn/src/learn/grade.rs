@@ -1,7 +1,7 @@
 //! Grades what learners hand in. **Nothing in a record is believed**: the simulator decides which answers are right, and each run is
 //! replayed to see whether it reaches its goals.
 
-use super::lesson::{Flaw, Foul, Lesson, Task, Watch};
+use super::lesson::{AnswerKind, Flaw, Foul, Lesson, Presentation, Task, Watch};
 use super::record::{Progress, Work};
 use crate::timeline::{RecordingError, Script};
 use serde::Serialize;
@@ -13,7 +13,8 @@ const EVENTS_MAX: u64 = 200_000;
 #[derive(Debug)]
 pub struct Assignment {
     lesson: Lesson,
-    /// Each step that asks for a prediction, with the number of the right answer.
+    presentation: Presentation,
+    /// Each step that asks for a prediction, with the right answer as [`AnswerKind`] writes it.
     pub questions: Vec<(usize, usize)>,
     /// Each step that has goals, with its task.
     tasks: Vec<(usize, Task)>,
@@ -62,7 +63,7 @@ pub struct Item {
     pub answered: usize,
     /// How many of them rightly.
     pub right: usize,
-    /// The wrong answer that was chosen most often, from 1, and how often.
+    /// The wrong answer that was given most often, and how often. A single choice counts from 1.
     pub favourite: Option<(usize, usize)>,
     /// How well it tells those who are strong in the other questions from the weak: from −1 to 1, the correlation of a right answer with
     /// the number of right answers to the others. Nothing where all were alike.
@@ -75,18 +76,54 @@ impl Assignment {
     /// # Errors
     /// What can't be done in the lesson, and where.
     pub fn new(lesson: Lesson) -> Result<Assignment, Flaw> {
+        let presentation = Presentation::plain(&lesson);
+        Assignment::presented(lesson, presentation)
+    }
+
+    /// The same with the lesson's kinds of answers and its points.
+    ///
+    /// # Errors
+    /// What can't be done in the lesson, and where.
+    pub fn presented(lesson: Lesson, presentation: Presentation) -> Result<Assignment, Flaw> {
         let (mut questions, mut tasks) = (Vec::new(), Vec::new());
         for (number, step) in lesson.steps.iter().enumerate() {
             let mut run = lesson.opening(number)?;
             step.happen(&mut run)?;
-            if let Some(right) = step.question.as_ref().and_then(|question| question.right(&run)) {
+            if let Some(right) = presentation.right(&lesson, number, &run) {
                 questions.push((number, right));
             }
             if !step.goals.is_empty() {
                 tasks.push((number, lesson.task(number)?));
             }
         }
-        Ok(Assignment { lesson, questions, tasks })
+        Ok(Assignment { lesson, presentation, questions, tasks })
+    }
+
+    /// How the lesson's steps are answered, and what they earn.
+    #[must_use]
+    pub fn presentation(&self) -> &Presentation {
+        &self.presentation
+    }
+
+    /// Whether all that some progress records could be of this lesson: its keys, its goals and the beginnings of its runs.
+    #[must_use]
+    pub fn fits(&self, progress: &Progress) -> bool {
+        let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
+        let begins =
+            |work: &Work| self.tasks.iter().any(|(step, task)| *step == work.step && task.begins(&work.run));
+        progress.answers.iter().all(|(step, answer)| self.questions.contains(&(*step, answer.right)))
+            && progress.reached.iter().all(|(step, goal)| *goal < goals(*step))
+            && progress.works.iter().all(begins)
+    }
+
+    /// What each question and then each task is worth, and whether a grade earns that. Without `points:`, it is 1.
+    #[must_use]
+    pub fn points(&self, grade: &Grade) -> Vec<(u32, bool)> {
+        let steps = &self.presentation.steps;
+        let questions = self.questions.iter().map(|(step, _)| steps[*step].question_points);
+        let worth = questions.chain(self.tasks().map(|step| steps[step].goal_points));
+        let earned = self.marks(grade).chain(grade.tasks.iter().map(|outcome| *outcome == Outcome::Reached));
+        worth.map(|points| points.unwrap_or(1)).zip(earned).collect()
     }
 
     /// The numbers of the steps that have goals, from 0.
@@ -161,8 +198,9 @@ impl Assignment {
         let item = |(number, (step, right)): (usize, &(usize, usize))| {
             let answers: Vec<usize> = grades.iter().filter_map(|grade| grade.answers[number]).collect();
             let times = |choice: &usize| answers.iter().filter(|answer| *answer == choice).count();
-            let choices = self.lesson.steps[*step].question.as_ref().map_or(0, |it| it.choices.len());
-            let favourite = (0..choices).filter(|choice| choice != right).max_by_key(times);
+            let wrong = answers.iter().filter(|answer| *answer != right);
+            let favourite = wrong.max_by_key(|answer| (times(answer), **answer));
+            let first = usize::from(self.presentation.steps[*step].answer_kind == AnswerKind::One);
             let marks = grades.iter().map(|grade| {
                 let own = grade.answers[number] == Some(*right);
                 (f64::from(u8::from(own)), (self.right(grade) - usize::from(own)) as f64)
@@ -171,9 +209,7 @@ impl Assignment {
                 step: step + 1,
                 answered: answers.len(),
                 right: times(right),
-                favourite: favourite
-                    .map(|choice| (choice + 1, times(&choice)))
-                    .filter(|(_, chosen)| *chosen > 0),
+                favourite: favourite.map(|answer| (answer.saturating_add(first), times(answer))),
                 tells: correlation(&marks.collect::<Vec<_>>()),
             }
         };

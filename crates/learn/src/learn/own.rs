@@ -1,6 +1,7 @@
 //! Lessons that do not come with the page: from a file, from a link, or just recorded. Each is known by what stands in it, so that
 //! nobody has to find a name, and a changed lesson is another one.
 
+use super::lesson::{Lesson, Presentation};
 use crate::sim::Digest;
 
 /// By this begins the name of such a lesson.
@@ -17,6 +18,15 @@ pub fn name_of(text: &str) -> String {
     format!("{OWN}{digest}")
 }
 
+/// What tells such a lesson from others after its prose was mended: its version and its title. The version alone would not, since
+/// two quizzes may have their right answers in the same places.
+#[must_use]
+pub fn version_of(lesson: &Lesson, presentation: &Presentation) -> String {
+    let mut title = Digest::default();
+    title.bytes(lesson.title.as_bytes());
+    format!("{}-{:.8}", presentation.version, title.to_string())
+}
+
 /// Whether a file is a lesson, by its name and its beginning.
 #[must_use]
 pub fn is_lesson(file: &str, head: &str) -> bool {
@@ -24,7 +34,7 @@ pub fn is_lesson(file: &str, head: &str) -> bool {
     let mut lines =
         head.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
     let has_title = lines.next().is_some_and(|line| line.starts_with('#'));
-    is_markdown || has_title && lines.take(4).any(|line| line.to_lowercase().starts_with("minutes"))
+    is_markdown || has_title && lines.take(8).any(|line| line.to_lowercase().starts_with("minutes"))
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// The longest file that is taken for one, in bytes.
 pub const RECORD_MAX: usize = 16 << 20;
 /// How a file begins that carries its own digest.
-const SEAL: &str = "{\"seal\":\"";
+pub(super) const SEAL: &str = "{\"seal\":\"";
 
 /// A prediction: which answer was chosen, and which was right.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

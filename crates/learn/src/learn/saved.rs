@@ -1,12 +1,16 @@
 //! Progress as it is stored. Another tab, or a later version, may have written it, and nothing of theirs is lost.
 
-use super::record::{Progress, Record, Seal, seal_of, sealed};
+use super::record::{Progress, Record, SEAL, Seal, seal_of, sealed};
 use crate::i18n::{Said, say};
 use crate::spelling::parsers_words;
-use serde::Deserialize;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 const LESSONS: &str = "lessons";
+const STUDENT: &str = "student";
+/// The longest name of a student, in characters.
+pub const STUDENT_MAX: usize = 100;
 
 /// A record, with the parts of its text that this version does not know.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -26,20 +30,22 @@ impl Saved {
     /// A sentence that says why it is no record.
     pub fn parse(text: &str) -> Result<Saved, Said> {
         let damaged = |why: serde_json::Error| say!("learn-record-damaged", why = parsers_words(&why));
-        if !text.contains("\"lessons\"") {
+        if !text.contains("\"lessons\"") && !text.starts_with(SEAL) {
             return Err(say!("learn-no-record", kind = crate::file_type::recognise(text).to_string()));
         }
         let mut fields: Map<String, Value> =
             serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
         fields.remove("seal");
-        let lessons =
-            Vec::<Value>::deserialize(fields.remove(LESSONS).unwrap_or_default()).map_err(damaged)?;
+        let lessons = match fields.remove(LESSONS).unwrap_or_default() {
+            Value::Array(lessons) => lessons,
+            other => from_value(&other).map_err(damaged)?,
+        };
         let read = |raw: Value| {
-            let progress = Progress::deserialize(&raw).map_err(|why| parsers_words(&why));
+            let progress = from_value::<Progress>(&raw).map_err(|why| parsers_words(&why));
             (raw, progress)
         };
         let lessons: Vec<_> = lessons.into_iter().map(read).collect();
-        let mut record = Record::deserialize(&fields).map_err(damaged)?;
+        let mut record: Record = from_value(&Value::Object(fields.clone())).map_err(damaged)?;
         record.lessons = lessons.iter().filter_map(|(_, progress)| progress.clone().ok()).collect();
         Ok(Saved { record, fields, lessons })
     }
@@ -49,6 +55,18 @@ impl Saved {
         self.lessons.iter().filter_map(|(raw, read)| {
             Some((raw["lesson"].as_str().unwrap_or("?"), read.as_ref().err()?.as_str()))
         })
+    }
+
+    /// The name or ID that the learner has given; empty if there is none.
+    #[must_use]
+    pub fn student(&self) -> String {
+        let name = self.fields.get(STUDENT).and_then(Value::as_str).unwrap_or_default();
+        name.trim().chars().take(STUDENT_MAX).collect()
+    }
+
+    /// Sets that name or ID.
+    pub fn set_student(&mut self, name: &str) {
+        self.fields.insert(STUDENT.into(), name.into());
     }
 
     /// Takes the place of another record, but keeps the lessons that could not be read of that.
@@ -62,16 +80,12 @@ impl Saved {
     #[must_use]
     pub fn to_json(&self) -> String {
         let mut fields = self.fields.clone();
-        let known = serde_json::to_value(Record {
-            lessons: Vec::new(),
-            open: self.record.open.clone(),
-            ..self.record
-        });
-        fields.extend(known.ok().and_then(|known| known.as_object().cloned()).unwrap_or_default());
+        let known = to_value(&Record { lessons: Vec::new(), open: self.record.open.clone(), ..self.record });
+        fields.extend(known.as_object().cloned().unwrap_or_default());
         let unread = self.lessons.iter().filter(|(_, read)| read.is_err()).map(|(raw, _)| raw.clone());
         let written = |progress: &Progress| {
             let same = self.lessons.iter().find(|(_, read)| read.as_ref() == Ok(progress));
-            same.map_or_else(|| serde_json::to_value(progress).unwrap_or_default(), |(raw, _)| raw.clone())
+            same.map_or_else(|| to_value(progress), |(raw, _)| raw.clone())
         };
         fields.insert(LESSONS.into(), unread.chain(self.record.lessons.iter().map(written)).collect());
         Value::Object(fields).to_string()
@@ -80,7 +94,11 @@ impl Saved {
     /// The same as a file, with its digest.
     #[must_use]
     pub fn to_file(&self) -> String {
-        if self.unread().next().is_none() { self.record.to_file() } else { sealed(&self.to_json()) }
+        if self.unread().next().is_none() && self.student().is_empty() {
+            self.record.to_file()
+        } else {
+            sealed(&self.to_json())
+        }
     }
 
     /// Whether the file that this was read from is as it was saved. Saving it again with other spaces is no change.
@@ -92,6 +110,16 @@ impl Saved {
             seal => seal,
         }
     }
+}
+
+// Through text, since the page would otherwise carry a second reader and writer of runs.
+
+fn from_value<T: DeserializeOwned>(value: &Value) -> serde_json::Result<T> {
+    serde_json::from_str(&value.to_string())
+}
+
+fn to_value(value: &impl Serialize) -> Value {
+    serde_json::to_string(value).and_then(|text| serde_json::from_str(&text)).unwrap_or_default()
 }
 
 impl Progress {

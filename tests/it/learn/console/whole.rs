@@ -552,6 +552,28 @@ fn background_clients_are_set_to_work_shown_and_stopped() {
 }
 
 #[test]
+fn the_latency_of_one_link_is_set_and_given_back() {
+    use wavetank::sim::Endpoint::Server;
+    let mut run = in_state("S1:L1 1 / S2 1 / S3 1");
+    let most = |run: &Run| {
+        [(2, 3), (3, 2), (1, 2)]
+            .map(|(a, b)| run.world().network().link(Server(s(a)), Server(s(b))).latency.max_us)
+    };
+    assert_eq!(Shell::new().execute("latency S2 S3 25ms", &mut run).len(), 2);
+    assert_eq!(most(&run), [25_000, 25_000, 15_000]);
+    answer(&mut run, "latency S3 S2 common oneway").unwrap();
+    assert_eq!(most(&run), [25_000, 15_000, 15_000]);
+    for (line, words) in [
+        ("latency 25ms", "option latency"),
+        ("latency S2 S3 soon", "‘soon’"),
+        ("latency S2 S7 5ms oneway", "no S7"),
+    ] {
+        let why = answer(&mut run, line).unwrap_err();
+        assert!(why.contains(words), "{line}: {why}");
+    }
+}
+
+#[test]
 fn every_action_of_a_command_is_announced_in_order() {
     let (mut run, ..) = settled();
     let before = run.recording().actions.len();
@@ -578,6 +600,7 @@ fn every_command_has_a_line_that_does_it() {
         "cas x - 1",
         "increment n",
         "submit hello",
+        "latency S1 S2 25ms",
         "kill S5",
         "restart S5",
         "pause S4",

@@ -3,8 +3,8 @@
 use super::markdown::like_a_directive;
 use super::script::Script;
 use super::tools::acts_for;
-use super::{Attempt, Flaw, Lesson, Presentation, Right, Step, StepPresentation, Watch};
-use crate::i18n::{Said, all, say};
+use super::{AnswerKind, Attempt, Choice, Flaw, Lesson, Presentation, Right, Step, StepPresentation, Watch};
+use crate::i18n::{all, say};
 use crate::timeline::Run;
 
 /// What is wrong with a lesson, beside its grammar. Nothing, if every step opens, each prediction has exactly one right answer and
@@ -17,20 +17,23 @@ pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
 /// As [`judge`], and goals that are not kept have to hold at once.
 #[must_use]
 pub fn judge_presented(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
-    let steps = presentation.steps.iter().take(lesson.steps.len()).enumerate();
-    steps.flat_map(|(at, shown)| judge_step(lesson, at, shown).unwrap_or_else(|flaw| vec![flaw])).collect()
+    let steps = 0..lesson.steps.len().min(presentation.steps.len());
+    steps.flat_map(|at| judge_step(lesson, presentation, at).unwrap_or_else(|flaw| vec![flaw])).collect()
 }
 
-fn judge_step(lesson: &Lesson, at: usize, shown: &StepPresentation) -> Result<Vec<Flaw>, Flaw> {
-    let step = &lesson.steps[at];
+fn judge_step(lesson: &Lesson, presentation: &Presentation, at: usize) -> Result<Vec<Flaw>, Flaw> {
+    let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
     let mut run = lesson.opening(at)?;
     let meant = step.prose.iter().filter_map(like_a_directive);
     let mut flaws: Vec<Flaw> =
         meant.map(|found| Flaw { line: step.line, what: say!("lesson-like-a-directive", found) }).collect();
     let from = run.world().events();
     step.happen(&mut run)?;
+    if presentation.is_assignment {
+        return Ok(flaws);
+    }
     flaws.extend(judge_rule(step, &run, from));
-    judge_question(step, &run, &mut flaws);
+    flaws.extend(judge_question(lesson, presentation, at, &run));
     let mut early = watch(step, &run);
     early.follow(&run, u64::MAX);
     for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {
@@ -96,24 +99,25 @@ fn play(step: &Step, shown: &StepPresentation, run: &Run, way: &Script) -> Resul
     Ok(Played { goals: goals.to_vec(), wrong: wrong.to_vec(), gestures: attempt.watch().gestures(), is_done })
 }
 
-fn judge_question(step: &Step, run: &Run, flaws: &mut Vec<Flaw>) {
-    let Some(question) = &step.question else { return };
-    let goals = question.choices.iter().filter_map(|choice| match &choice.right {
-        Right::If(goal) => Some(goal.clone()),
-        Right::Stated(_) => None,
-    });
-    let mut watch = Watch::new(run, goals.collect());
-    watch.follow(run, u64::MAX);
-    let mut held = watch.holds().iter();
-    let right = question.choices.iter().filter(|choice| match choice.right {
-        Right::Stated(right) => right,
-        Right::If(_) => held.next() == Some(&true),
-    });
-    let right: Vec<String> = right.map(|choice| choice.line.to_string()).collect();
-    if right.len() != 1 {
-        let what: Said = say!("lesson-right-answers", count = right.len(), lines = all(right));
-        flaws.push(Flaw { line: question.line, what });
+fn judge_question(lesson: &Lesson, presentation: &Presentation, at: usize, run: &Run) -> Option<Flaw> {
+    let question = lesson.steps[at].question.as_ref()?;
+    let (right, scene) = (question.right_choices(run), (run.world(), run.checker()));
+    let is_undecided = |choice: &Choice| matches!(&choice.right, Right::If(goal) if !goal.is_decided(&scene));
+    if question.choices.iter().any(is_undecided)
+        || matches!(&presentation.steps[at].answer_kind, AnswerKind::Number(Some(it)) if !it.is_decided(&scene))
+    {
+        return Some(Flaw { line: question.line, what: say!("lesson-fate-unknown") });
     }
+    let what = match (&presentation.steps[at].answer_kind, right.len()) {
+        (AnswerKind::One, 1) | (AnswerKind::Several, 1..) => return None,
+        (AnswerKind::Number(_), _) if presentation.right(lesson, at, run).is_some() => return None,
+        (AnswerKind::Number(_), _) => say!("lesson-number-out-of-range", most = super::NUMBER_MAX),
+        (_, count) => {
+            let lines = all(right.iter().map(|at| question.choices[*at].line.to_string()));
+            say!("lesson-right-answers", count, lines)
+        }
+    };
+    Some(Flaw { line: question.line, what })
 }
 
 /// The rule that the learner is asked for was applied in the predicted events, which begin at `from`.

@@ -10,7 +10,8 @@ pub(super) const HEAD_2: [&str; 6] = ["minutes", "source", "par", "format", "lay
 /// What can stand in a step, before a colon.
 pub(super) const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
 /// What format 2 adds. These count only in small letters, since sentences may well begin with “Show:”.
-pub(super) const DIRECTIVES_2: [&str; 5] = ["show", "point", "do", "slider", "kept"];
+pub(super) const DIRECTIVES_2: [&str; 8] =
+    ["show", "point", "do", "slider", "kept", "select", "number", "points"];
 
 /// The text with `\n` for line ends and plain spaces, and without comments. Every line keeps its number.
 pub(super) fn normalised(text: &str) -> String {
@@ -20,7 +21,8 @@ pub(super) fn normalised(text: &str) -> String {
         rest.split_once("<!--").and_then(|(before, rest)| Some((before, rest.split_once("-->")?)))
     {
         kept.push_str(before);
-        if kept.matches('`').count() % 2 == 1 {
+        let is_in_block = kept.lines().filter_map(fence).count() % 2 == 1;
+        if is_in_block || kept.rsplit('\n').next().unwrap_or_default().matches('`').count() % 2 == 1 {
             kept.push_str("<!--");
             rest = &rest[before.len() + 4..];
             continue;
@@ -48,6 +50,19 @@ pub(super) fn numbered_item(line: &str) -> Option<&str> {
     let (mark, rest) = line.trim_start().split_once(' ')?;
     let label = mark.strip_suffix(['.', ')'])?;
     (label.parse::<u8>().is_ok() || label.len() == 1 && mark.ends_with(')')).then(|| rest.trim_start())
+}
+
+/// An answer after its `[x]` or `[ ]`, and whether it is right.
+pub(super) fn stated(answer: &str) -> Option<(&str, bool)> {
+    let marks = [("[x] ", true), ("[X] ", true), ("[ ] ", false), ("[] ", false)];
+    marks.into_iter().find_map(|(mark, right)| Some((answer.strip_prefix(mark)?, right)))
+}
+
+/// The words and the address of a line that is `![words](address)`, if the address is a path below the lesson's folder.
+pub(super) fn picture(line: &str) -> Option<(&str, &str)> {
+    let (words, address) = line.trim().strip_prefix("![")?.strip_suffix(')')?.split_once("](")?;
+    let is_below = !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..");
+    is_below.then_some((words, address))
 }
 
 /// The name of the block that a line opens; empty for the line that closes one.

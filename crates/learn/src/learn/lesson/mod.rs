@@ -3,9 +3,11 @@
 //! **A lesson proves itself.** It contains its own solutions and wrong ways as commands, so [`judge()`] plays it from
 //! start to finish in the engine, and the page's right answers are what happens there.
 
+mod assignment;
 mod attempt;
 mod gestures;
 mod judge;
+mod key;
 mod lab;
 mod markdown;
 mod par;
@@ -21,13 +23,15 @@ mod to_script;
 mod tools;
 mod watch;
 
+pub use assignment::without_solutions;
 pub use attempt::{Attempt, Stuck};
 pub use judge::{judge, judge_presented};
+pub use key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use lab::experiment;
 pub use par::{Par, shorten};
 pub use par_search::all_of;
 pub use parser::{TEXT_MAX, parse, parse_presented};
-pub use presentation::{Control, Presentation, StepPresentation, unversioned};
+pub use presentation::{Control, Picture, Presentation, StepPresentation, unversioned};
 pub use prose::{Span, Text, Thing};
 pub use quiz::{Evidence, LEVEL_MAX, Quiz, question};
 pub use script::{Hand, Move, Script};
@@ -189,17 +193,7 @@ impl Question {
     /// Which answer is right in a run in which it has happened.
     #[must_use]
     pub fn right(&self, run: &Run) -> Option<usize> {
-        let goals = self.choices.iter().filter_map(|choice| match &choice.right {
-            Right::If(goal) => Some(goal.clone()),
-            Right::Stated(_) => None,
-        });
-        let mut watch = Watch::new(run, goals.collect());
-        watch.follow(run, u64::MAX);
-        let mut held = watch.holds().iter();
-        self.choices.iter().position(|choice| match choice.right {
-            Right::Stated(right) => right,
-            Right::If(_) => held.next() == Some(&true),
-        })
+        self.right_choices(run).first().copied()
     }
 }
 

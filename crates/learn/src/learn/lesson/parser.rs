@@ -1,15 +1,17 @@
 //! From the text of a lesson to the lesson, or to everything that is wrong with it.
 
 mod format_2;
+mod questions;
 
 use super::markdown::{
-    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item,
+    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item, stated,
 };
-use super::presentation::{self, Presentation, StepPresentation};
+use super::presentation::{self, Picture, Presentation, StepPresentation};
 use super::script::{Move, Script, goal_flaw};
 use super::tools::TOOLS;
 use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Span, Step, Text, prose};
 use crate::check::goal::Goal;
+use crate::collections::sort_by_key;
 use crate::console::{self, Command};
 use crate::i18n::{Said, all, say};
 use crate::raft::MAX_SERVERS;
@@ -50,16 +52,31 @@ pub fn parse_presented(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> 
 fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> {
     let (lines, presentation) =
         (text.lines().peekable(), format_2::is_declared(text).then(Presentation::default));
-    let mut parser =
-        Parser { lines, line: 0, flaws: Vec::new(), lenient, presentation, shown: format_2::step(None) };
+    let mut parser = Parser {
+        lines,
+        line: 0,
+        flaws: Vec::new(),
+        lenient,
+        presentation,
+        shown: format_2::step(None),
+        assignment: None,
+        start: Start::Empty,
+        claims: Vec::new(),
+    };
     let lesson = parser.lesson();
-    parser.flaws.sort_by_key(|flaw| flaw.line);
+    sort_by_key(&mut parser.flaws, |flaw| flaw.line);
     if !parser.flaws.is_empty() {
         return Err(parser.flaws);
     }
-    let presentation = match parser.presentation {
-        Some(read) => Presentation { version: Some(presentation::version(&lesson, text)), ..read },
+    let mut presentation = match parser.presentation {
+        Some(read) => Presentation { is_format_2: true, ..read },
         None => Presentation::plain(&lesson),
+    };
+    presentation.is_assignment = parser.assignment.is_some();
+    let version = |with_key| presentation::version(&lesson, &presentation, text, with_key);
+    (presentation.version, presentation.students_version) = match parser.assignment {
+        Some(named) => (named.clone(), named),
+        None => (version(true), version(false)),
     };
     Ok((lesson, presentation))
 }
@@ -74,6 +91,12 @@ struct Parser<'a> {
     /// In format 2: the steps so far, and the one that is being read.
     presentation: Option<Presentation>,
     shown: StepPresentation,
+    /// In the students' copy of a lesson: the version of that lesson.
+    assignment: Option<String>,
+    /// The state of the last `start` block.
+    start: Start,
+    /// The lines of this step's answers that say whether Raft can reach that state, and what they say.
+    claims: Vec<(usize, bool)>,
 }
 
 impl<'a> Parser<'a> {
@@ -133,6 +156,11 @@ impl<'a> Parser<'a> {
                 ("par", _) if let Ok(par @ Par { gestures: 1.., .. }) = value.parse() => {
                     lesson.par = Some(par)
                 }
+                ("assignment", _)
+                    if value.len() == 8 && value.bytes().all(|byte| byte.is_ascii_hexdigit()) =>
+                {
+                    self.assignment = Some(value.into());
+                }
                 ("source", _) => lesson.source = value.into(),
                 ("minutes" | "par", _) => self.flaw(self.line, say!("lesson-no-number", name, found = value)),
                 _ if self.presentation.is_some() => self.head_of_format_2(name, value),
@@ -169,20 +197,12 @@ impl<'a> Parser<'a> {
 
     /// A step is over.
     fn end(&mut self, mut step: Step, lesson: &mut Lesson) {
+        self.end_question(&mut step);
         self.end_in_format_2(&mut step);
         if step.prose.is_empty() {
             self.flaw(step.line, say!("lesson-empty-step"));
         }
-        if let Some(question) = &step.question {
-            let line = question.line;
-            if question.choices.len() < 2 {
-                self.flaw(line, say!("lesson-too-few-choices"));
-            }
-            if question.because.is_empty() {
-                self.flaw(line, say!("lesson-no-reason"));
-            }
-        }
-        if !step.goals.is_empty() && step.solutions.is_empty() {
+        if !step.goals.is_empty() && step.solutions.is_empty() && self.assignment.is_none() {
             self.flaw(step.goals[0].line, say!("lesson-no-solution"));
         }
         lesson.steps.push(step);
@@ -193,7 +213,8 @@ impl<'a> Parser<'a> {
             return self.block(block, step);
         }
         let question = step.question.as_mut();
-        let is_asking = question.as_ref().is_some_and(|question| question.because.is_empty());
+        let is_asking =
+            self.assignment.is_none() && question.as_ref().is_some_and(|it| it.because.is_empty());
         let is_marked = |text: &&str| text.contains("::") || stated(text).is_some();
         let bullet =
             item(line).filter(|text| is_asking || is_marked(text)).or(numbered_item(line).filter(is_marked));
@@ -225,6 +246,10 @@ impl<'a> Parser<'a> {
             first.split_once("# ").filter(|(marks, _)| marks.bytes().all(|mark| mark == b'#'))
         {
             return step.prose.push(vec![Span::Strong(heading.trim().into())]);
+        }
+        if let Some((words, address)) = markdown::picture(first).filter(|_| self.presentation.is_some()) {
+            self.shown.pictures.push(Picture { paragraph: step.prose.len(), address: address.into() });
+            return step.prose.push(vec![Span::Plain(words.into())]);
         }
         let mut words = item(first)
             .map_or_else(|| first.trim_start_matches([' ', '>']).to_owned(), |item| format!("• {item}"));
@@ -266,7 +291,7 @@ impl<'a> Parser<'a> {
                     None => self.flaw(self.line, say!("lesson-reason-without-question")),
                 }
             }
-            "kept" | "show" | "point" | "do" | "slider" if self.presentation.is_none() => {
+            _ if DIRECTIVES_2.contains(&word) && self.presentation.is_none() => {
                 self.flaw(self.line, say!("lesson-needs-format", word));
             }
             "goal" | "kept" => {
@@ -274,6 +299,7 @@ impl<'a> Parser<'a> {
                 self.shown.kept.push(word == "kept");
             }
             "show" | "point" | "do" | "slider" => self.directive_of_format_2(word, rest),
+            "select" | "number" | "points" => self.about_answer(word, rest, step),
             "wrong" => step.wrong.extend(self.part(rest)),
             "hint" if rest.eq_ignore_ascii_case("search") => step.searchable = true,
             "hint" => {
@@ -320,6 +346,10 @@ impl<'a> Parser<'a> {
     fn choice(&mut self, rest: &str) -> Option<Choice> {
         let (text, right) = match (stated(rest), rest.rsplit_once("::")) {
             (Some((text, right)), _) => (text, Right::Stated(right)),
+            (None, Some((text, claim))) if ["reachable", "impossible"].contains(&claim.trim()) => {
+                self.claims.push((self.line, claim.trim() == "reachable"));
+                (text, Right::Stated(false))
+            }
             (None, Some((text, goal))) => (text, Right::If(self.goal(goal)?)),
             (None, None) => {
                 self.flaw(self.line, say!("lesson-undecided-choice"));
@@ -402,7 +432,7 @@ impl<'a> Parser<'a> {
                     state(&whole).map(|servers| (setup.servers, start) = (servers, Start::State(whole)))
                 }
                 _ => match console::parse(text) {
-                    Ok(Command::Set(setting)) => setting.put(&mut setup.options),
+                    Ok(Command::Set(setting)) if !setting.is_of_link() => setting.put(&mut setup.options),
                     Ok(Command::Rule(rule, on)) => {
                         setup.rules_off = setup.rules_off.set(rule, on);
                         Ok(())
@@ -442,23 +472,17 @@ impl Step {
 }
 
 /// Whether a line belongs to the paragraph above it.
-fn goes_on(line: &str) -> bool {
+pub(super) fn goes_on(line: &str) -> bool {
     let begins =
         fence(line).or(item(line)).is_some() || line.trim_start().starts_with("> ") || line.starts_with('#');
     let directs = keyword(line, &DIRECTIVES).or(lower_case_keyword(line)).is_some();
-    !begins && !directs && !line.trim().is_empty() && !is_rule(line)
+    !begins && !directs && markdown::picture(line).is_none() && !line.trim().is_empty() && !is_rule(line)
 }
 
 /// A word in small letters before a colon, known or not: a sentence begins with a capital.
 fn lower_case_keyword(line: &str) -> Option<(&str, &str)> {
     line.split_once(": ")
         .filter(|(word, _)| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
-}
-
-/// An answer after its `[x]` or `[ ]`, and whether it is right.
-fn stated(answer: &str) -> Option<(&str, bool)> {
-    let marks = [("[x] ", true), ("[X] ", true), ("[ ] ", false), ("[] ", false)];
-    marks.into_iter().find_map(|(mark, right)| Some((answer.strip_prefix(mark)?, right)))
 }
 
 fn is_state(line: &str) -> bool {

@@ -1,7 +1,7 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
 use super::tools::acts_for;
-use super::{Lesson, Move};
+use super::{AnswerKind, HIDDEN, Lesson, Move, NUMBER_MAX};
 use crate::i18n::{Said, say};
 use crate::raft::{Index, ServerId};
 use crate::sim::{Action, Digest};
@@ -16,8 +16,14 @@ pub(super) const LAYERS: [&str; 10] =
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Presentation {
-    /// In format 2, a digest of the steps, commands, conditions and right answers. Translations share it.
-    pub version: Option<String>,
+    /// Of a file, a digest of its steps, commands, conditions and right answers. Translations share it.
+    pub version: String,
+    /// The same without the right answers, which students could work out from a digest. It is the version of their copy.
+    pub students_version: String,
+    /// Whether the file says `format: 2`.
+    pub is_format_2: bool,
+    /// Whether it is the students' copy, which has no right answers and no solutions.
+    pub is_assignment: bool,
     /// Whether it has one large sentence below the picture.
     pub is_tour: bool,
     /// Whether the learner may pick the deciding rule after a prediction.
@@ -42,6 +48,24 @@ pub struct StepPresentation {
     pub kept: Vec<bool>,
     /// Whether its first solution is a block `play`, which the learner only watches.
     pub plays: bool,
+    /// How its question is answered.
+    pub answer_kind: AnswerKind,
+    /// What the right answer earns, if the lesson says so.
+    pub question_points: Option<u32>,
+    /// What reaching all goals earns, if the lesson says so.
+    pub goal_points: Option<u32>,
+    /// Its pictures.
+    pub pictures: Vec<Picture>,
+}
+
+/// A picture among a step's paragraphs.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Picture {
+    /// The number of the paragraph that has its words.
+    pub paragraph: usize,
+    /// Its path from the lesson's folder.
+    pub address: String,
 }
 
 /// A button or a slider.
@@ -59,6 +83,23 @@ pub struct Control {
 }
 
 impl Presentation {
+    /// The right answer to a step's question, in a run in which its event has happened.
+    #[must_use]
+    pub fn right(&self, lesson: &Lesson, step: usize, run: &Run) -> Option<usize> {
+        let question = lesson.steps.get(step)?.question.as_ref()?;
+        match &self.steps.get(step)?.answer_kind {
+            _ if self.is_assignment => Some(HIDDEN),
+            AnswerKind::One => question.right(run),
+            AnswerKind::Several => {
+                question.right_choices(run).into_iter().map(|at| 1 << at).reduce(|a, b| a | b)
+            }
+            AnswerKind::Number(quantity) => {
+                let value = quantity.as_ref()?.value(&(run.world(), run.checker()))?;
+                usize::try_from(value).ok().filter(|value| *value <= NUMBER_MAX)
+            }
+        }
+    }
+
     /// That of a lesson in format 1, or of a generated one.
     #[must_use]
     pub fn plain(lesson: &Lesson) -> Presentation {
@@ -73,31 +114,39 @@ impl Presentation {
     /// The name under which progress in this version of a lesson is stored.
     #[must_use]
     pub fn progress_name(&self, lesson: &str) -> String {
-        self.version.as_ref().map_or_else(|| lesson.into(), |version| format!("{lesson}@{version}"))
+        format!("{lesson}@{}", self.version)
     }
 }
 
 /// The lesson that progress belongs to, whatever its version.
 #[must_use]
 pub fn unversioned(progress_name: &str) -> &str {
-    progress_name.split_once('@').map_or(progress_name, |(lesson, _)| lesson)
+    progress_name.rsplit_once('@').map_or(progress_name, |(lesson, _)| lesson)
 }
 
 /// The [`Presentation::version`] of a lesson.
-pub(super) fn version(lesson: &Lesson, text: &str) -> String {
+pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, with_key: bool) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let line = |number: usize| lines.get(number - 1).copied().unwrap_or_default().trim();
     let mut digest = Digest::default();
     let mut add = |part: &str| digest.bytes(format!("{part}\n").as_bytes());
-    for step in &lesson.steps {
+    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
         add("---");
+        match &shown.answer_kind {
+            AnswerKind::Several => add("all"),
+            AnswerKind::Number(Some(quantity)) if with_key => add(&quantity.to_string()),
+            AnswerKind::Number(_) => add("number"),
+            _ => {}
+        }
         let question = step.question.as_ref();
         let then = question.and_then(|question| question.then.as_ref());
         let start = step.opening.iter().flat_map(|opening| opening.line + 1..=lines.len());
-        start.map(line).take_while(|line| super::markdown::fence(line).is_none()).for_each(&mut add);
+        let start = start.map(line).take_while(|line| super::markdown::fence(line).is_none());
+        start.filter(|line| !line.is_empty() && !line.starts_with('#')).for_each(&mut add);
         then.iter().flat_map(|script| &script.moves).for_each(|(number, _)| add(line(*number)));
         for choice in question.iter().flat_map(|question| &question.choices) {
             match &choice.right {
+                _ if !with_key => add("choice"),
                 super::Right::Stated(right) => add(&right.to_string()),
                 super::Right::If(goal) => add(&goal.to_string()),
             }

@@ -3,6 +3,7 @@
 use super::script::act;
 use super::{Lesson, Move, Span, parse};
 use crate::check::goal::can_win;
+use crate::collections;
 use crate::explain::{Scene, sentence};
 use crate::explore::{self, Grain, Plan};
 use crate::i18n::{Arg, Said, all, say};
@@ -200,7 +201,7 @@ fn winners(run: &Run, _: u64) -> Option<Question> {
         of(&|server| last(server) == best),
         of(&|_| true),
     ];
-    sets.sort();
+    collections::sort(&mut sets);
     sets.dedup();
     let named = |set: &Vec<ServerId>| {
         if set.is_empty() {

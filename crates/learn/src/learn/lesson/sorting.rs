@@ -6,6 +6,7 @@
 
 use super::script::Script;
 use super::{Lesson, Move, Opening, Span, Step, quiz};
+use crate::collections;
 use crate::explain::{Scene, sentence};
 use crate::i18n::{Arg, Said, say};
 use crate::kv::Op;
@@ -186,7 +187,7 @@ impl Cause {
                 let own = run.world().network().between(Endpoint::Server(from), Endpoint::Server(to));
                 let raft = own.filter(|packet| matches!(packet.content, Content::Raft(_)));
                 let mut names: Vec<_> = raft.map(|packet| packet.name).collect();
-                names.sort_unstable();
+                collections::sort(&mut names);
                 names.into_iter().map(|message| Action::Deliver { message }).collect()
             }
         }

@@ -45,11 +45,14 @@ impl Lesson {
         let given = self.opening(opens)?.recording();
         let mut begun = self.opening(number)?;
         step.happen(&mut begun)?;
-        let mut shown = Vec::new();
+        let kinds = |run: &Run| -> Vec<_> {
+            run.actions().iter().skip(given.actions.len()).map(|done| discriminant(&done.action)).collect()
+        };
+        let mut shown = kinds(&begun);
         for solution in &step.solutions {
             let mut run = begun.clone();
             solution.perform(&mut run)?;
-            shown.extend(run.actions()[given.actions.len()..].iter().map(|done| discriminant(&done.action)));
+            shown.extend(kinds(&run));
         }
         let goals = step.goals.iter().map(|part| part.goal.clone()).collect();
         let tools: Option<Vec<_>> =

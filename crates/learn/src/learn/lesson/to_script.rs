@@ -1,7 +1,7 @@
 //! A run that was played by hand, as the commands of a lesson.
 
 use super::script::Move;
-use crate::console::{amount, changed};
+use crate::console::{amount, changed_options};
 use crate::kv::Op;
 use crate::raft::{Change, ServerSet, Timer};
 use crate::sim::{Action, Content, Endpoint, PacketName, Setup};
@@ -19,7 +19,7 @@ pub fn opening(setup: &Setup, start: &Start) -> Vec<String> {
     };
     let rules = setup.rules_off.off().map(|rule| format!("rule {} off", rule.name()));
     let lines = [cluster, format!("seed {}", setup.seed)].into_iter();
-    lines.chain(changed(&setup.options)).chain(rules).collect()
+    lines.chain(changed_options(&setup.options)).chain(rules).collect()
 }
 
 /// What is done in a recording after what the run has done of it. The run is at the recording's end then.

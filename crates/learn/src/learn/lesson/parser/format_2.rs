@@ -8,7 +8,8 @@ use crate::i18n::say;
 
 /// Whether the head has a line `format:`. It may come after lines that depend on it.
 pub(super) fn is_declared(text: &str) -> bool {
-    let below_title = text.lines().filter(|line| !line.trim().is_empty()).skip(1);
+    let below_title =
+        text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with("assignment: ")).skip(1);
     let mut head = below_title.map_while(|line| keyword(line, &HEAD_2));
     head.any(|(word, value)| word == "format" && value.parse::<u32>().is_ok())
 }

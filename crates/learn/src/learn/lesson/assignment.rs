@@ -1,0 +1,94 @@
+//! The students' copy of a lesson: its text without right answers, reasons, solutions and comments.
+
+use super::markdown::{DIRECTIVES, fence, item, keyword, normalised, numbered_item, stated};
+use super::parser::goes_on;
+use super::{Flaw, Lesson, Presentation, Step, judge_presented, parse_presented};
+use crate::i18n::say;
+
+/// The students' copy. It names the lesson's [`Presentation::students_version`], so that their work is graded against the lesson itself.
+///
+/// # Errors
+/// What is wrong with the lesson, or why it can't be done without its solutions.
+pub fn without_solutions(text: &str) -> Result<String, Vec<Flaw>> {
+    let (lesson, presentation) = parse_presented(text)?;
+    if presentation.is_assignment {
+        return Ok(text.into());
+    }
+    refuse(judge_presented(&lesson, &presentation))?;
+    let text = normalised(text);
+    let mut lines: Vec<Option<String>> = text.lines().map(|line| Some(line.into())).collect();
+    let ends = lesson.steps.iter().skip(1).map(|next| next.line).chain([lines.len() + 1]);
+    for ((step, shown), end) in lesson.steps.iter().zip(&presentation.steps).zip(ends.collect::<Vec<_>>()) {
+        remove_answers(step, end, &mut lines);
+        let scripts = step.question.iter().flat_map(|it| &it.then).chain(&step.solutions).map(|it| it.line);
+        for first in scripts.chain(step.opening.as_ref().map(|it| it.line)) {
+            let is_comment = |line: &&mut Option<String>| {
+                line.as_deref().is_some_and(|it| it.trim_start().starts_with('#'))
+            };
+            block(&mut lines[first - 1..]).iter_mut().filter(is_comment).for_each(|line| *line = None);
+        }
+        let solutions = step.solutions.iter().filter(|_| !shown.plays);
+        solutions.chain(&step.wrong_ways).for_each(|script| block(&mut lines[script.line - 1..]).fill(None));
+    }
+    if let Some(title) = lines.iter_mut().flatten().find(|line| !line.trim().is_empty()) {
+        *title += &format!("\nassignment: {}", presentation.students_version);
+    }
+    let copy: String = lines.into_iter().flatten().map(|line| line + "\n").collect();
+    let (copied, _) = parse_presented(&copy)?;
+    refuse((0..lesson.steps.len()).filter_map(|at| depends(&lesson, &presentation, &copied, at)).collect())?;
+    Ok(copy)
+}
+
+fn refuse(flaws: Vec<Flaw>) -> Result<(), Vec<Flaw>> {
+    if flaws.is_empty() { Ok(()) } else { Err(flaws) }
+}
+
+/// The block that the first line opens.
+fn block(lines: &mut [Option<String>]) -> &mut [Option<String>] {
+    let closes = |line: &Option<String>| line.as_deref().and_then(fence) == Some("");
+    let end = lines.iter().skip(1).position(closes).map_or(lines.len(), |at| at + 2);
+    &mut lines[..end]
+}
+
+/// Leaves the question and its bare choices. The step ends before the line `end`.
+fn remove_answers(step: &Step, end: usize, lines: &mut [Option<String>]) {
+    let Some(question) = &step.question else { return };
+    let (mut is_in_block, mut is_in_reason) = (false, false);
+    for (number, slot) in (1..end).zip(lines).skip(question.line) {
+        let Some(line) = slot.as_deref() else { continue };
+        is_in_block ^= fence(line).is_some();
+        // The lines that a reason or a reply was wrapped into go with it.
+        let is_reason =
+            line.trim_start().starts_with('>') || matches!(keyword(line, &DIRECTIVES), Some(("because", _)));
+        is_in_reason = !is_in_block && (is_reason || is_in_reason && goes_on(line));
+        if is_in_block {
+            continue;
+        }
+        if question.choices.iter().any(|choice| choice.line == number) {
+            let choice = item(line).or(numbered_item(line)).unwrap_or(line);
+            let words =
+                stated(choice).map(|(words, _)| words).or(choice.rsplit_once("::").map(|(words, _)| words));
+            *slot = Some(format!("- [ ] {}", words.unwrap_or(choice).trim()));
+        } else if line.starts_with("number: ") {
+            *slot = Some("number: ?".into());
+        } else if is_in_reason {
+            *slot = None;
+        }
+    }
+}
+
+/// Why a step would not work in the copy, if it would not.
+fn depends(lesson: &Lesson, presentation: &Presentation, copy: &Lesson, at: usize) -> Option<Flaw> {
+    let step = &lesson.steps[at];
+    let is_about_run = step.question.as_ref().is_some_and(|question| {
+        question.then.is_some() || question.choices.iter().any(|it| matches!(it.right, super::Right::If(_)))
+    });
+    let is_number = matches!(presentation.steps[at].answer_kind, super::AnswerKind::Number(_));
+    let opening = |lesson: &Lesson| lesson.opening(at).ok().map(|run| run.recording());
+    if (is_about_run || is_number || !step.solutions.is_empty()) && opening(lesson) != opening(copy) {
+        return Some(Flaw { line: step.line, what: say!("lesson-needs-solution") });
+    }
+    let task = copy.task(at).ok().filter(|_| !step.goals.is_empty())?;
+    let barred = step.solutions.iter().find(|solution| task.play(solution).is_none())?;
+    Some(Flaw { line: barred.line, what: say!("lesson-needs-tools") })
+}

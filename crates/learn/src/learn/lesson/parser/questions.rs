@@ -1,0 +1,86 @@
+//! What a question can have beyond its choices: another kind of answer, points, and answers about the `start` state.
+
+use super::super::key::CHOICES_MAX;
+use super::super::script::goal_flaw;
+use super::super::{AnswerKind, Right, Step};
+use super::Parser;
+use crate::explore;
+use crate::i18n::say;
+use crate::sim::notation::Pattern;
+use crate::timeline::Start;
+
+/// The most points of a question or a task.
+const POINTS_MAX: u32 = 1000;
+
+impl Parser<'_> {
+    /// `select:`, `number:` or `points:`.
+    pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &Step) {
+        let usage = |usage: &str| say!("lesson-move-usage", usage);
+        match (word, &step.question) {
+            ("points", _) => self.points(rest, step),
+            (_, None) => self.flaw(self.line, say!("lesson-kind-without-question", word)),
+            ("select", _) if rest == "all" => self.shown.answer_kind = AnswerKind::Several,
+            ("select", _) => self.flaw(self.line, usage("select: all")),
+            _ if rest == "?" && self.assignment.is_some() => {
+                self.shown.answer_kind = AnswerKind::Number(None)
+            }
+            _ => {
+                let quantity = self.need(rest.parse().map_err(|why| goal_flaw(&why)));
+                self.shown.answer_kind = AnswerKind::Number(quantity);
+            }
+        }
+    }
+
+    /// They belong to the question or the goals, whichever came last.
+    fn points(&mut self, rest: &str, step: &Step) {
+        let Some(points) = rest.parse().ok().filter(|points| *points <= POINTS_MAX) else {
+            return self.flaw(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
+        };
+        match (step.question.as_ref().map(|it| it.line), step.goals.last().map(|it| it.line)) {
+            (None, None) => self.flaw(self.line, say!("lesson-points-for-nothing")),
+            (question, goal) if question > goal => self.shown.question_points = Some(points),
+            _ => self.shown.goal_points = Some(points),
+        }
+    }
+
+    /// A step is over: its question has to be whole.
+    pub(super) fn end_question(&mut self, step: &mut Step) {
+        if let Some(opening) = &step.opening {
+            self.start = opening.start.clone();
+        }
+        let Some(question) = &mut step.question else { return };
+        let (line, choices) = (question.line, question.choices.len());
+        match self.shown.answer_kind {
+            AnswerKind::Number(_) if choices > 0 => self.flaw(line, say!("lesson-number-with-choices")),
+            AnswerKind::Several if choices > CHOICES_MAX => {
+                self.flaw(line, say!("lesson-too-many-choices", most = CHOICES_MAX));
+            }
+            AnswerKind::One | AnswerKind::Several if choices < 2 => {
+                self.flaw(line, say!("lesson-too-few-choices"))
+            }
+            _ => {}
+        }
+        if question.because.is_empty() && self.assignment.is_none() {
+            self.flaw(line, say!("lesson-no-reason"));
+        }
+        let claims = std::mem::take(&mut self.claims);
+        if claims.is_empty() {
+            return;
+        }
+        let Some(is_reachable) = self.is_reachable() else {
+            return self.flaw(line, say!("lesson-reachability-unknown"));
+        };
+        for choice in &mut question.choices {
+            if let Some((_, claim)) = claims.iter().find(|(line, _)| *line == choice.line) {
+                choice.right = Right::Stated(*claim == is_reachable);
+            }
+        }
+    }
+
+    /// Whether Raft can reach the last `start` state as it was typed, if that is known without a search.
+    fn is_reachable(&self) -> Option<bool> {
+        let Start::State(text) = &self.start else { return None };
+        let answer = explore::answer(&Pattern::parse(text).ok()?);
+        if answer.objections.is_empty() { answer.steps.map(|_| true) } else { Some(false) }
+    }
+}

@@ -1,0 +1,150 @@
+# For teachers: answer sheets, handouts and grades.
+
+## The answer sheet
+
+sheet-begin = Answer sheet from logs
+sheet-heading = Answer sheet for the starting state
+sheet-title = What do these logs allow?
+sheet-working = Working out the answers …
+sheet-print = Print as an exercise
+sheet-run = A run that leads here
+sheet-assumptions = The cluster has { $servers ->
+    [one] 1 server
+   *[other] { $servers } servers
+}. All rules are on, no message is in flight, and crashed servers may restart.
+sheet-definitions = A cell holds the term of an entry. An entry is safe if every future leader has it, doomed if none has it, and otherwise open. The leader has just been elected, and goes back one entry at a time.
+sheet-question = { $question ->
+    [occurs] Can this state occur?
+    [elections] Who can win an election in a new term, and with whose votes?
+    [entries] Is each entry safe, open or doomed?
+   *[repairs] What does the leader send to each follower until it is repaired?
+}
+sheet-occurs = { $verdict ->
+    [yes] Yes, in a run of { $steps ->
+        [one] 1 step
+       *[other] { $steps } steps
+    }.
+    [no] No.
+   *[unknown] Not known: nothing rules it out, but the search found no run within its limits.
+}
+sheet-candidate = { $verdict ->
+    [yes] { $server } can win, with the votes of { $votes }.
+    [later] { $server } can win after a restart of { $restarts }, with the votes of { $votes }.
+    [no] { $server } cannot win: it gets only { $votes }, { $count } of { $servers }.
+   *[unknown] { $server }: not known, since logs are missing.
+}
+sheet-range = { $several ->
+    [yes] entries { $first }–{ $last }
+   *[no] entry { $first }
+}
+sheet-entry = Term { $term }, { $entries }, on { $servers }: { $fate ->
+    [safe] safe.
+    [open] open. It stays with { $with } as leader, and not with { $against }.
+    [later] open, since a repair or a new entry can change who can win.
+    [doomed] doomed.
+   *[unknown] not known. It depends on what was left out, or the search ended at its limit.
+}
+sheet-no-entries = There are no entries.
+sheet-no-leader = There is no leader to repair the logs. Mark one, as in S1:L.
+sheet-repairs = { $leader } has just been elected, and goes back one entry at a time. Each request is given as prevLogIndex/prevLogTerm.
+sheet-repair = { $follower } { $rejections ->
+    [0] {""}
+   *[other] rejects { $rejected }, then{" "}
+}accepts { $accepted }{ $has_entries ->
+    [yes] {" "}with { $entries }
+   *[no] {""}
+}.{ $deleted ->
+    [0] {""}
+    [one] {" "}It deletes 1 entry.
+   *[other] {" "}It deletes { $deleted } entries.
+}{ $surplus ->
+    [0] {""}
+   *[other] {" "}Its log stays longer by { $surplus } until the leader appends an entry.
+}
+sheet-deposed = { $follower } has a later term, so it rejects the first request and { $leader } steps down.
+
+## Handouts
+
+handout-at = at { $time }
+handout-at-start = before step 1
+handout-at-end = after the last step
+handout-votes = votedFor: { $votes }.
+handout-progress = { $server } has nextIndex/matchIndex { $known }.
+handout-granted = { $server } has the votes of { $votes }.
+handout-options = Options: { $options }.
+handout-rules = Rules that are off: { $rules }.
+handout-refused = Without effect: { $action }.
+handout-arrives = { $to } receives { $kind } from { $from }: { $fields }.
+handout-reply = { $to } receives the reply of { $from }.
+handout-lost = A message from { $from } to { $to } is lost.
+handout-no-arrival = A message is delivered.
+
+## Handing in
+
+hand-in = Hand in to a teacher
+hand-in-name = Your name or ID
+hand-in-saved = Saved as { $file }. Give this file to your teacher.
+
+## Grades
+
+grade-title = Grade a class
+grade-about = Drop the lesson and the folder or zip from Moodle or Canvas here, or choose them. Nothing leaves this computer.
+grade-choose = Choose the lesson …
+grade-files = Choose files
+grade-folder = Choose a folder
+grade-missing = { $lesson ->
+    [yes] The lesson is missing.
+   *[no] The lesson is there.
+} Students' files so far: { $files }.
+grade-working = Grading
+grade-save = Save for Excel
+grade-refused = { $file }: { $why }
+grade-students-copy = This is the students' copy, which has no answers. Use your own file of the lesson.
+grade-too-many = There are more than { $most } files. Unpack them, and grade them in parts.
+grade-unpacks-too-large = The archives unpack to more than { $megabytes } MB. Grade the class in parts.
+grade-unreadable = it can't be read ({ $why })
+grade-zip-damaged = The zip archive is damaged or incomplete. Download it again.
+grade-zip-empty = The zip archive is empty.
+grade-zip-encrypted = The zip archive has a password. Unpack it, and grade the folder.
+grade-zip-method = The zip archive uses a rare compression. Unpack it, and grade the folder.
+grade-unread = the progress in this lesson can't be read ({ $why }); a later version may have saved it
+grade-not-begun = the lesson ‘{ $lesson }’ was not begun
+grade-other-version = another version of the lesson ‘{ $lesson }’ was done; grade against that version's file
+grade-other-lesson = the work is on another lesson than ‘{ $lesson }’, or on another version of it
+grade-other-title = the work is on a lesson with the same steps and another title; grade against that file
+grade-other-name = the work is on ‘{ $name }’, which has the same steps; give the lesson's file that name to grade it
+grade-other-text = done with another text of the lesson, and recognised by its runs
+grade-edited = the file was edited after it was saved
+grade-no-digest = the file's digest is missing, so it was edited
+grade-outcome = step { $step }: the run { $outcome ->
+    [elsewhere] begins in another state
+    [rules] switches rules of Raft
+    [tools] uses a tool that the task does not offer
+    [missed] does not reach the goal
+   *[broken] can't be replayed ({ $why })
+}
+grade-not-graded = not graded: { $why }
+grade-column = { $column ->
+    [file] File
+    [student] Name or ID
+    [points] Points (of { $most })
+    [right] Right answers (of { $most })
+    [reached] Tasks solved (of { $most })
+    [notes] Notes
+    [question] Step { $step }: question (of { $most })
+    [task] Step { $step }: task (of { $most })
+   *[answer] Step { $step }: answer (key: { $most })
+}
+grade-summary = Graded: { $graded } of { $files }.{ $graded ->
+    [0] {""}
+   *[other] {" "}Mean of the points: { $mean }.
+}{ $system ->
+    [0] {""}
+   *[other] {" "}System files left out, such as .DS_Store: { $system }.
+}
+grade-item = step { $step }: { $right } of { $answered } right
+grade-favourite = answer { $answer } was chosen { $times ->
+    [one] 1 time
+   *[other] { $times } times
+}
+grade-correlation = correlation with the other questions { $correlation }

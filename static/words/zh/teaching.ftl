@@ -1,0 +1,140 @@
+# 供教师使用：答案单、讲义和评分。
+
+## 答案单
+
+sheet-begin = 根据日志生成答案单
+sheet-heading = 初始状态的答案单
+sheet-title = 这些日志允许发生什么？
+sheet-working = 正在求解……
+sheet-print = 打印为练习题
+sheet-run = 到达此状态的一次运行
+sheet-assumptions = 集群有 { $servers } 台服务器。所有规则均已开启，没有在途消息，崩溃的服务器可以重启。
+sheet-definitions = 每格中是条目的任期。若未来的每个领导者都有某条目，则它是安全的；若都没有，则它注定丢失；否则为未定。领导者刚刚当选，每次回退一个条目。
+sheet-question = { $question ->
+    [occurs] 这个状态可能出现吗？
+    [elections] 谁能在新任期中当选？靠谁的选票？
+    [entries] 每个条目是安全、未定，还是注定丢失？
+   *[repairs] 领导者向每个跟随者发送什么，直到其日志修复？
+}
+sheet-occurs = { $verdict ->
+    [yes] 可能，经过一次 { $steps } 步的运行。
+    [no] 不可能。
+   *[unknown] 未知：没有理由排除它，但搜索在限制范围内没有找到运行。
+}
+sheet-candidate = { $verdict ->
+    [yes] { $server } 能当选，选票来自 { $votes }。
+    [later] { $server } 在 { $restarts } 重启后能当选，选票来自 { $votes }。
+    [no] { $server } 不能当选：只能得到 { $votes } 的选票，即 { $servers } 票中的 { $count } 票。
+   *[unknown] { $server }：未知，因为缺少日志。
+}
+sheet-range = { $several ->
+    [yes] 条目 { $first }–{ $last }
+   *[no] 条目 { $first }
+}
+sheet-entry = 任期 { $term } 的{ $entries }，位于 { $servers }：{ $fate ->
+    [safe] 安全。
+    [open] 未定。{ $with } 当选则保留，{ $against } 当选则不保留。
+    [later] 未定，因为一次修复或一个新条目可以改变谁能当选。
+    [doomed] 注定丢失。
+   *[unknown] 未知。它取决于未给出的内容，或者搜索已达到限制。
+}
+sheet-no-entries = 没有条目。
+sheet-no-leader = 没有领导者来修复日志。请标出一个，例如 S1:L。
+sheet-repairs = { $leader } 刚刚当选，每次回退一个条目。每个请求写作 prevLogIndex/prevLogTerm。
+sheet-repair = { $follower } { $rejections ->
+    [0] {""}
+   *[other] 拒绝 { $rejected }，然后
+}接受 { $accepted }{ $has_entries ->
+    [yes] ，其中带有{ $entries }
+   *[no] {""}
+}。{ $deleted ->
+    [0] {""}
+   *[other] 它删除 { $deleted } 个条目。
+}{ $surplus ->
+    [0] {""}
+   *[other] 在领导者追加条目之前，它的日志仍多出 { $surplus } 个条目。
+}
+sheet-deposed = { $follower } 的任期更新，因此它拒绝第一个请求，{ $leader } 随即退位。
+
+## 讲义
+
+handout-at = { $time } 时
+handout-at-start = 第 1 步之前
+handout-at-end = 最后一步之后
+handout-votes = votedFor：{ $votes }。
+handout-progress = { $server } 的 nextIndex/matchIndex 为 { $known }。
+handout-granted = { $server } 已得到 { $votes } 的选票。
+handout-options = 选项：{ $options }。
+handout-rules = 已关闭的规则：{ $rules }。
+handout-refused = 没有效果：{ $action }。
+handout-arrives = { $to } 收到来自 { $from } 的 { $kind }：{ $fields }。
+handout-reply = { $to } 收到 { $from } 的回复。
+handout-lost = 从 { $from } 到 { $to } 的一条消息丢失。
+handout-no-arrival = 一条消息被投递。
+
+## 交作业
+
+hand-in = 交给老师
+hand-in-name = 你的姓名或学号
+hand-in-saved = 已保存为 { $file }。请把此文件交给老师。
+
+## 评分
+
+grade-title = 为全班评分
+grade-about = 把课程文件和 Moodle 或 Canvas 给出的文件夹或 zip 拖到这里，或者选择它们。任何内容都不会离开这台电脑。
+grade-choose = 选择课程……
+grade-files = 选择文件
+grade-folder = 选择文件夹
+grade-missing = { $lesson ->
+    [yes] 还缺少课程。
+   *[no] 课程已就绪。
+}目前的学生文件数：{ $files }。
+grade-working = 正在评分
+grade-save = 保存为 Excel 文件
+grade-refused = { $file }：{ $why }
+grade-students-copy = 这是学生版，其中没有答案。请使用你自己的课程文件。
+grade-too-many = 文件超过 { $most } 个。请分批评分。
+grade-unpacks-too-large = 压缩包解压后超过 { $megabytes } MB。请分批评分。
+grade-unreadable = 无法读取（{ $why }）
+grade-zip-damaged = zip 压缩包已损坏或不完整。请重新下载。
+grade-zip-empty = zip 压缩包是空的。
+grade-zip-encrypted = zip 压缩包有密码。请先解压，再对文件夹评分。
+grade-zip-method = zip 压缩包使用了少见的压缩方式。请先解压，再对文件夹评分。
+grade-unread = 无法读取本课的进度（{ $why }）；它可能是由更新的版本保存的
+grade-not-begun = 没有开始课程“{ $lesson }”
+grade-other-version = 完成的是课程“{ $lesson }”的另一个版本；请用那个版本的文件评分
+grade-other-lesson = 完成的不是课程“{ $lesson }”，或者是它的另一个版本
+grade-other-title = 完成的课程步骤相同但标题不同；请用那个文件评分
+grade-other-name = 完成的是步骤相同的“{ $name }”；把课程文件改成这个名字即可评分
+grade-other-text = 使用了本课的另一份文本，已根据其运行识别
+grade-edited = 文件在保存后被编辑过
+grade-no-digest = 文件缺少摘要，因此被编辑过
+grade-outcome = 第 { $step } 步：运行{ $outcome ->
+    [elsewhere] 从另一个状态开始
+    [rules] 切换了 Raft 的规则
+    [tools] 使用了任务未提供的工具
+    [missed] 没有达成目标
+   *[broken] 无法重放（{ $why }）
+}
+grade-not-graded = 未评分：{ $why }
+grade-column = { $column ->
+    [file] 文件
+    [student] 姓名或学号
+    [points] 得分（满分 { $most }）
+    [right] 答对（共 { $most }）
+    [reached] 完成的任务（共 { $most }）
+    [notes] 备注
+    [question] 第 { $step } 步：问题（满分 { $most }）
+    [task] 第 { $step } 步：任务（满分 { $most }）
+   *[answer] 第 { $step } 步：作答（答案：{ $most }）
+}
+grade-summary = 已评分：{ $files } 个中的 { $graded } 个。{ $graded ->
+    [0] {""}
+   *[other] 平均分：{ $mean }。
+}{ $system ->
+    [0] {""}
+   *[other] 已略过的系统文件（如 .DS_Store）：{ $system } 个。
+}
+grade-item = 第 { $step } 步：{ $answered } 人中 { $right } 人答对
+grade-favourite = 答案 { $answer } 被选了 { $times } 次
+grade-correlation = 与其他问题的相关系数为 { $correlation }

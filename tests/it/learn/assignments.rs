@@ -1,0 +1,122 @@
+//! Questions as exams put them, and the students' copy of a lesson.
+
+use wavetank::learn::grade::Assignment;
+use wavetank::learn::lesson::{HIDDEN, judge_presented, parse_presented, without_solutions};
+use wavetank::learn::record::{Answer, Progress};
+
+const EXAM: &str = include_str!("../../foreign/made/typed/exam.md");
+const WEEK_5: &str = include_str!("../../foreign/made/typed/week5.md");
+
+fn flaws(text: &str) -> String {
+    let flaws =
+        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
+    flaws.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+}
+
+fn assignment(text: &str) -> Assignment {
+    let (lesson, presentation) = parse_presented(text).unwrap();
+    Assignment::presented(lesson, presentation).unwrap()
+}
+
+#[test]
+fn the_simulator_decides_several_answers_a_number_and_whether_a_state_can_occur() {
+    assert_eq!(flaws(EXAM), "");
+    let exam = assignment(EXAM);
+    assert_eq!(exam.questions, [(0, 0b101), (1, 2), (2, 0)]);
+    let answers = [(0, 0b001), (1, 2), (2, 0)].map(|(step, chosen)| (step, Answer { chosen, right: 0 }));
+    let grade = exam.grade(&Progress { answers: answers.into(), ..Progress::default() });
+    assert_eq!(exam.points(&grade), [(3, false), (2, true), (1, true), (4, false)]);
+    let impossible = EXAM.replace("S1 3 / S2 334 / S3 335", "S1:L3 3 / S2:L3 3 / S3:F3");
+    assert_eq!(assignment(&impossible).questions[2], (2, 1));
+}
+
+#[test]
+fn a_question_that_cannot_work_is_refused_with_the_cause() {
+    for (from, to, expected) in [
+        ("select: all\n", "", "More than one answer"),
+        ("select: all", "select: two", "“select: all”"),
+        ("points: 3", "points: many", "whole number from 0 to 1,000"),
+        ("format: 2\n", "", "“select:” needs the line “format: 2”"),
+        ("number: count(i in 1..7: safe(S1, i))", "number: leaders = 1", "column"),
+        ("number: count(i in 1..7: safe(S1, i))", "number: 0 - 1", "not between 0 and"),
+        ("number: count(i in 1..7: safe(S1, i))", "number: count(s: once(up(s)))", "cannot use ‘once’"),
+        ("number: count(i in 1..7: safe(S1, i))", "number: 2\n- [x] Two", "no answers to choose from"),
+        ("S5:F2 112222\n", "S5:F2 112222\nrule logUpToDate off\n", "not known here whether entries are safe"),
+        ("S1 3 / S2 334 / S3 335", "servers 3", "need a state in a “start” block"),
+    ] {
+        assert!(EXAM.contains(from), "{from}");
+        let said = flaws(&EXAM.replace(from, to));
+        assert!(said.contains(expected), "{to}: {said}");
+    }
+}
+
+#[test]
+fn the_students_copy_has_no_key_and_keeps_the_version() {
+    for text in [EXAM, WEEK_5] {
+        let copy = without_solutions(text).unwrap();
+        for secret in [
+            "[x]",
+            "because:",
+            "```solution",
+            "```wrong",
+            "canWin",
+            "safe(",
+            "reachable",
+            "  > ",
+            "<!--",
+            "leaders = 0",
+        ] {
+            assert!(!copy.contains(secret), "{secret}:\n{copy}");
+        }
+        let (lesson, presentation) = parse_presented(&copy).unwrap();
+        assert_eq!(
+            (flaws(&copy).as_str(), &presentation.version),
+            ("", &parse_presented(text).unwrap().1.students_version)
+        );
+        assert!(lesson.steps.iter().any(|step| !step.goals.is_empty()));
+        assert!(assignment(&copy).questions.iter().all(|(_, right)| *right == HIDDEN));
+        assert_eq!(without_solutions(&copy).unwrap(), copy);
+    }
+}
+
+#[test]
+fn nothing_in_the_copy_depends_on_the_key_or_on_what_explains_it() {
+    let copy = without_solutions(WEEK_5).unwrap();
+    for (from, to) in [
+        ("- [ ] One\n- [x] Two", "- [x] One\n- [ ] Two"),
+        ("are a majority.", "are\na majority, so two."),
+        ("terms are equal.", "terms\nare equal, so no.\n>No."),
+        ("manual\n", "manual\n# S1 loses\n"),
+    ] {
+        assert!(WEEK_5.contains(from), "{from}");
+        assert_eq!(without_solutions(&WEEK_5.replace(from, to)).unwrap(), copy, "{to}");
+    }
+    let stray = WEEK_5.replace("doesn't", "doesn`t").replace("One last", "<!-- secret -->One last");
+    assert!(!without_solutions(&stray).unwrap().contains("secret"));
+}
+
+#[test]
+fn a_step_that_builds_on_a_solution_cannot_be_handed_out_without_it() {
+    let text = WEEK_5.replace("- [x] Two", "- Two :: leaders = 1");
+    assert_eq!(flaws(&text), "");
+    assert!(without_solutions(&text).unwrap_err()[0].to_string().contains("Give it a “start” block"));
+}
+
+#[test]
+fn a_paragraph_that_begins_like_the_head_of_an_assignment_stays_prose() {
+    let (lesson, presentation) = parse_presented("# A\nminutes: 1\n\nAssignment: deadbeef\n").unwrap();
+    assert!(!presentation.is_assignment && lesson.steps[0].prose.len() == 1);
+}
+
+#[test]
+fn only_a_picture_below_the_lessons_folder_is_shown() {
+    let addresses = |address: &str| {
+        let (_, presentation) =
+            parse_presented(&format!("# A\nformat: 2\nminutes: 1\n\nText.\n![Logs]({address})\n")).unwrap();
+        presentation.steps[0].pictures.iter().map(|it| (it.paragraph, it.address.clone())).collect::<Vec<_>>()
+    };
+    assert_eq!(addresses("figures/logs.png"), [(1, "figures/logs.png".to_owned())]);
+    for address in ["https://example.org/a.png", "//example.org/a.png", "../a.png"] {
+        assert_eq!(addresses(address), [], "{address}");
+    }
+}
