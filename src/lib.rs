@@ -30,7 +30,7 @@
 //!
 //! | feature | adds |
 //! |---|---|
-//! | `cli` | the program `wavetank` |
+//! | `cli` (default) | the program `wavetank` |
 //! | `js`, `npm` | bindings for JavaScript, and the class of the npm package |
 //! | `page` | the page |
 //! | `external-catalog` | the page without built-in messages; it fetches them |
@@ -50,6 +50,9 @@ pub use {
     wavetank_sim::{check, kv, sim},
 };
 
+#[cfg(any(feature = "cli", feature = "page"))]
+#[doc(hidden)]
+pub mod grading;
 #[cfg(feature = "page")]
 pub mod ui;
 

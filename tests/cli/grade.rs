@@ -23,18 +23,18 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
     write("cut.json", &begun(votes).to_file()[..40]);
     // Opened from its file, a lesson is known by its text.
     write("eve.json", &begun(&name_of(&text)).to_file());
-    write("notes.txt", "not looked at");
+    write("notes.txt", "no progress");
     let path = folder.to_str().unwrap();
     let votes = file("static/lessons/en/votes.md");
     let said = wavetank(&["grade", path, "--assignment", &votes]);
     assert_eq!(said.code, 1, "{}", said.err);
     for line in [
-        "=1+2      0 of 3    0 of 2   the file was edited after it was saved",
-        "ada       0 of 3    0 of 2",
-        "bob   not graded: the lesson ‘votes’ was not begun",
-        "dan   not graded: another version of the lesson ‘votes’ was done; grade against that version's file",
-        "eve       0 of 3    0 of 2",
-        "cut   not graded: This file contains no lesson progress: it is some other JSON. Choose a file that was saved in the tab Learn.",
+        "=1+2           0 of 3    0 of 2   the file was edited after it was saved",
+        "ada            0 of 3    0 of 2",
+        "bob        not graded: the lesson ‘votes’ was not begun",
+        "dan        not graded: another version of the lesson ‘votes’ was done; grade against that version's file",
+        "eve            0 of 3    0 of 2",
+        "cut        not graded: This file of lesson progress is damaged (EOF while parsing a string at line 1 column 40). Save it again.",
     ] {
         assert!(said.out.lines().any(|told| told == line), "{line}\n{}", said.out);
     }

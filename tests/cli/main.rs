@@ -3,8 +3,10 @@
 mod as_saved;
 mod bad_input;
 mod campaign;
+mod class;
 mod files;
 mod grade;
+mod installed;
 #[cfg(target_os = "linux")]
 mod interrupts;
 mod lesson;

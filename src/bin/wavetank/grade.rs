@@ -1,31 +1,33 @@
 //! `wavetank grade`: what a class has handed in, held against a lesson.
 
-use crate::input::{text, unreadable};
-use crate::limits::count;
-use crate::output::{CameOut, End, Fail, about, json_line, report};
+use crate::builtin::lesson_text;
+use crate::input::unreadable;
+use crate::output::{CameOut, End, Fail, about, complain, json_line, not_over, report, write_bytes};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::fs;
+use std::io::Read;
 use std::path::{Path, PathBuf};
-use wavetank::learn::grade::{Assignment, Grade, Item, Outcome};
-use wavetank::learn::lesson::{TEXT_MAX, parse_presented, unversioned};
-use wavetank::learn::own::name_of;
-use wavetank::learn::record::{RECORD_MAX, Seal};
-use wavetank::learn::saved::Saved;
+use wavetank::grading::{ARCHIVE_MAX, Class, FILES_MAX, Row, workbook};
+use wavetank::i18n::say;
+use wavetank::learn::grade::{Grade, Item, Outcome};
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
 pub struct Arguments {
-    /// Files that learners have saved in the tab Learn, or folders of them
+    /// Files that learners have saved, or folders or zip archives of them, as Moodle and Canvas give them
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
-    /// The lesson that was to be done, such as static/lessons/en/votes.md
+    /// The lesson that was to be done: its file, or the name of a built-in one, such as votes
     #[arg(long, value_name = "LESSON")]
     assignment: PathBuf,
     /// How to print the result
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
+    /// Also write the grades as a workbook for Excel, such as grades.xlsx
+    #[arg(long, value_name = "FILE")]
+    xlsx: Option<PathBuf>,
 }
 
 const AFTER: &str = "\
@@ -36,182 +38,186 @@ checked in this way; a file that was edited since it was saved is reported.";
 enum Format {
     /// A table for people, with statistics for each question
     Table,
-    /// One line per file, for a spreadsheet
+    /// One line per file, for programs
     Csv,
     /// Everything as one line of JSON
     Json,
 }
 
-/// What came of a file.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Row {
-    file: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    grade: Option<Grade>,
-    right: usize,
-    reached: usize,
-    /// What its reader should know.
-    notes: Vec<String>,
-}
-
 pub fn grade(arguments: &Arguments) -> CameOut {
-    let written = text(&arguments.assignment, TEXT_MAX as u64)?;
-    let (lesson, presentation) =
-        parse_presented(&written).map_err(|flaws| about(&arguments.assignment, flaws[0].to_string()))?;
-    let assignment =
-        Assignment::new(lesson).map_err(|flaw| about(&arguments.assignment, flaw.to_string()))?;
-    let name = arguments.assignment.file_stem().unwrap_or_default().to_string_lossy();
-    // Opened from a file or a link, it is known by its text.
-    let names = [&*presentation.progress_name(&name), &name_of(&written)];
-    let files = listed(&arguments.files)?;
-    if files.is_empty() {
+    let lesson = &arguments.assignment;
+    let class = Class::new(&lesson.to_string_lossy(), &lesson_text(lesson)?);
+    let mut class = class.map_err(|why| about(lesson, why))?;
+    read_class(&mut class, &arguments.files)?;
+    let (strays, rows): (Vec<&Row>, Vec<&Row>) = class.rows.iter().partition(|row| row.is_stray);
+    // The output for programs has a line only for what was meant as progress.
+    for row in strays.iter().filter(|_| rows.is_empty() || !matches!(arguments.format, Format::Table)) {
+        complain(&format!("{}: not graded: {}", row.file, row.notes.join("; ")));
+    }
+    if rows.is_empty() {
         return Err(Fail::Sentence(
             "no .json file is there. Name the folder with the learners' files.".into(),
         ));
     }
-    let rows: Vec<Row> = files.iter().map(|file| row(&assignment, names, file)).collect();
-    let grades: Vec<Grade> = rows.iter().filter_map(|row| row.grade.clone()).collect();
-    let items = assignment.items(&grades);
+    if let Some(path) = &arguments.xlsx {
+        arguments.files.iter().chain([lesson]).try_for_each(|input| not_over(path, input))?;
+        write_bytes(path, &workbook(&class.table()))?;
+    }
     report(&match arguments.format {
-        Format::Table => table(&assignment, &rows, &items),
-        Format::Csv => csv(&assignment, &rows)?,
-        Format::Json => json(&name, &rows, &items),
+        Format::Table => table(&class),
+        Format::Csv => csv(&class, &rows),
+        Format::Json => json(&class, &lesson.file_stem().unwrap_or_default().to_string_lossy(), &rows),
     })?;
-    Ok(if grades.len() == rows.len() { End::Held } else { End::Not })
+    Ok(if rows.iter().all(|row| row.grade.is_some()) { End::Held } else { End::Not })
 }
 
-/// The files, and those in the folders, by name.
-fn listed(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Fail> {
+fn read_class(class: &mut Class, paths: &[PathBuf]) -> Result<(), Fail> {
+    if let [archive] = paths
+        && is_archive(archive)
+    {
+        if size(archive) > ARCHIVE_MAX {
+            return Err(about(archive, say!("file-too-long", most = ARCHIVE_MAX.to_string())));
+        }
+        let bytes = fs::read(archive).map_err(|why| unreadable(archive, &why))?;
+        return class.add_archive(&bytes, &|_| ()).map_err(|why| about(archive, why));
+    }
+    for (name, path) in listed(paths)? {
+        let read = || read(&path).map_err(|why| say!("grade-unreadable", why = why.to_string()));
+        class.add(&name, size(&path), &read).map_err(|why| Fail::Sentence(why.into()))?;
+    }
+    Ok(())
+}
+
+fn is_archive(path: &Path) -> bool {
+    path.is_file() && path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
+}
+
+fn size(path: &Path) -> u64 {
+    fs::metadata(path).map_or(0, |metadata| metadata.len())
+}
+
+/// A pipe has no size, so reading has its own limit.
+fn read(path: &Path) -> std::io::Result<Vec<u8>> {
+    let file: Box<dyn Read> =
+        if path == Path::new("-") { Box::new(std::io::stdin()) } else { Box::new(fs::File::open(path)?) };
+    let mut bytes = Vec::new();
+    file.take(ARCHIVE_MAX).read_to_end(&mut bytes).map(|_| bytes)
+}
+
+/// All files, each with its path below its argument, or with its whole path where that alone tells files apart.
+fn listed(paths: &[PathBuf]) -> Result<Vec<(String, PathBuf)>, Fail> {
+    let slashed = |path: &Path| path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
     let mut files = Vec::new();
     for path in paths {
-        if !path.is_dir() {
-            files.push(path.clone());
-            continue;
-        }
-        for entry in fs::read_dir(path).map_err(|why| unreadable(path, &why))? {
-            let file = entry.map_err(|why| unreadable(path, &why))?.path();
-            if file.extension().is_some_and(|extension| extension == "json") {
-                files.push(file);
+        let (folder, mut below) =
+            (if path.is_dir() { path } else { path.parent().unwrap_or(path) }, Vec::new());
+        walk(path, &mut below)?;
+        let name = |file: &Path| match file.strip_prefix(path) {
+            Ok(rest) if path.is_dir() => slashed(rest),
+            // A file that is named by itself is meant as progress, whatever its ending.
+            _ => {
+                let name = Path::new(file.file_name().unwrap_or_default());
+                slashed(&if is_archive(file) { name.into() } else { name.with_extension("json") })
             }
-        }
+        };
+        files.extend(below.into_iter().map(|file| (name(&file), file, folder)));
     }
     files.sort();
-    Ok(files)
+    if files.windows(2).any(|pair| pair[0].0 == pair[1].0) {
+        files.iter_mut().for_each(|(name, _, folder)| *name = slashed(&folder.join(&name)));
+    }
+    files.sort_by(|one, other| one.1.cmp(&other.1));
+    Ok(files.into_iter().map(|(name, path, _)| (name, path)).collect())
 }
 
-fn row(assignment: &Assignment, lesson: [&str; 2], file: &Path) -> Row {
-    let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let refused =
-        |why: String| Row { file: name.clone(), grade: None, right: 0, reached: 0, notes: vec![why] };
-    let text = match text(file, RECORD_MAX as u64) {
-        Ok(text) => text,
-        Err(Fail::Sentence(why)) => return refused(why),
-        Err(_) => return refused("it can't be read".into()),
-    };
-    let saved = match Saved::parse(&text) {
-        Ok(saved) => saved,
-        Err(why) => return refused(why.into()),
-    };
-    if let Some((_, why)) = saved.unread().find(|(name, _)| lesson.contains(name)) {
-        return refused(format!(
-            "the progress in this lesson can't be read ({why}); a later version may have saved it"
-        ));
+fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), Fail> {
+    if !path.is_dir() {
+        files.push(path.into());
+        return Ok(());
     }
-    let (record, seal) = (&saved.record, saved.seal(&text));
-    let Some(progress) = record.lessons.iter().find(|progress| lesson.contains(&progress.lesson.as_str()))
-    else {
-        let name = unversioned(lesson[0]);
-        return refused(match record.lessons.iter().any(|progress| unversioned(&progress.lesson) == name) {
-            true => {
-                format!("another version of the lesson ‘{name}’ was done; grade against that version's file")
-            }
-            false => format!("the lesson ‘{name}’ was not begun"),
-        });
-    };
-    let grade = assignment.grade(progress);
-    let changed = (seal == Seal::Changed).then(|| "the file was edited after it was saved".to_owned());
-    let about_tasks = assignment.tasks().zip(&grade.tasks).filter_map(|(step, outcome)| {
-        let why = match outcome {
-            Outcome::Reached | Outcome::Missing => return None,
-            Outcome::Elsewhere => "the run begins in another state".to_owned(),
-            Outcome::OtherRules => "the run switches rules of Raft".to_owned(),
-            Outcome::OtherTools => "the run uses a tool that the task does not offer".to_owned(),
-            Outcome::NotReached => "the run does not reach the goal".to_owned(),
-            Outcome::Broken { why } => format!("the run can't be replayed ({why})"),
-        };
-        Some(format!("step {}: {why}", step + 1))
-    });
-    Row {
-        file: name,
-        right: assignment.right(&grade),
-        reached: grade.tasks.iter().filter(|outcome| **outcome == Outcome::Reached).count(),
-        notes: changed.into_iter().chain(about_tasks).collect(),
-        grade: Some(grade),
+    for entry in fs::read_dir(path).map_err(|why| unreadable(path, &why))? {
+        let below = entry.map_err(|why| unreadable(path, &why))?.path();
+        if files.len() > FILES_MAX {
+            return Err(about(path, say!("grade-too-many", most = FILES_MAX)));
+        }
+        // A link to a folder may lead in a circle. It gets a row, as any file that can't be read.
+        if below.is_symlink() || below.ends_with(".git") { files.push(below) } else { walk(&below, files)? }
     }
+    Ok(())
 }
 
-fn table(assignment: &Assignment, rows: &[Row], items: &[Item]) -> String {
-    let wide = rows.iter().map(|row| row.file.chars().count()).max().unwrap_or(0).max(4);
-    let (questions, tasks) = (assignment.questions.len(), assignment.tasks().count());
-    let mut text = format!("{:wide$}  predictions  goals\n", "file");
-    for row in rows {
-        let notes = row.notes.join("; ");
-        // Writing to a string never fails.
-        let _ = match row.grade {
-            Some(_) => writeln!(
-                text,
-                "{:wide$}  {:>5} of {questions:<2}  {:>2} of {tasks:<2}  {notes}",
-                row.file, row.right, row.reached
-            ),
-            None => writeln!(text, "{:wide$}  not graded: {notes}", row.file),
+fn has_points(class: &Class) -> bool {
+    class
+        .assignment
+        .presentation()
+        .steps
+        .iter()
+        .any(|step| step.question_points.or(step.goal_points).is_some())
+}
+
+fn table(class: &Class) -> String {
+    let name = |row: &Row| match row.student.as_str() {
+        "" => row.file.clone(),
+        student => format!("{} ({student})", row.file),
+    };
+    let wide = class.rows.iter().map(|row| name(row).chars().count()).max().unwrap_or(0).max(4);
+    let (questions, tasks) = (class.assignment.questions.len(), class.assignment.tasks().count());
+    let mut text = format!(
+        "{:wide$}  predictions  goals{}\n",
+        "file",
+        if has_points(class) { "     points" } else { "" }
+    );
+    for row in &class.rows {
+        let (name, notes) = (name(row).replace(char::is_control, " "), row.notes.join("; "));
+        let Some(grade) = &row.grade else {
+            // Writing to a string never fails.
+            let _ = writeln!(text, "{name:wide$}  not graded: {notes}");
+            continue;
         };
+        let (right, reached, (points, most)) =
+            (class.assignment.right(grade), Class::reached(grade), class.points(grade));
+        let points = if has_points(class) { format!("{points:>3} of {most:<3}  ") } else { String::new() };
+        let line = format!(
+            "{name:wide$}  {right:>5} of {questions:<2}  {reached:>2} of {tasks:<2}  {points}{notes}"
+        );
+        let _ = writeln!(text, "{}", line.trim_end());
     }
-    text = text.lines().map(|line| line.trim_end().to_owned() + "\n").collect();
-    let answered = || items.iter().filter(|item| item.answered > 0);
-    if answered().next().is_some() {
-        text.push_str("\nQuestions:\n");
-    }
-    for item in answered() {
-        let _ = write!(text, "step {}: {} of {} right", item.step, item.right, item.answered);
-        if let Some((choice, times)) = item.favourite {
-            let _ = write!(text, "; answer {choice} was chosen {}", count(times as u64, "time"));
-        }
-        if let Some(tells) = item.tells {
-            let _ = write!(text, "; correlation with the other questions {tells:.2}");
-        }
-        text.push('\n');
+    let _ = writeln!(text, "\n{}", class.summary());
+    let statistics = class.statistics();
+    if !statistics.is_empty() {
+        let _ = writeln!(text, "\nQuestions:\n{}", statistics.join("\n"));
     }
     text
 }
 
-fn csv(assignment: &Assignment, rows: &[Row]) -> Result<String, Fail> {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    let steps = |what: &str, steps: Vec<usize>| {
-        steps.into_iter().map(|step| format!("{what} {}", step + 1)).collect::<Vec<_>>()
-    };
-    let questions = steps("answer", assignment.questions.iter().map(|(step, _)| *step).collect());
-    let tasks = steps("goal", assignment.tasks().collect());
-    let head = ["file", "predictions right", "goals reached"].map(str::to_owned);
-    let mut lines =
-        vec![[head.to_vec(), questions.clone(), tasks.clone(), vec!["notes".to_owned()]].concat()];
-    for row in rows {
-        let mut line = vec![plain(&row.file), row.right.to_string(), row.reached.to_string()];
-        match &row.grade {
-            Some(grade) => {
-                line.extend(
-                    grade.answers.iter().map(|it| it.map(|it| (it + 1).to_string()).unwrap_or_default()),
-                );
-                line.extend(grade.tasks.iter().map(|it| u8::from(*it == Outcome::Reached).to_string()));
-            }
-            None => line.extend(vec![String::new(); questions.len() + tasks.len()]),
+fn sums(class: &Class, row: &Row) -> (usize, usize) {
+    row.grade.as_ref().map_or((0, 0), |grade| (class.assignment.right(grade), Class::reached(grade)))
+}
+
+fn csv(class: &Class, rows: &[&Row]) -> String {
+    let questions: Vec<usize> = class.assignment.questions.iter().map(|(step, _)| *step).collect();
+    let mut head = ["file", "predictions right", "goals reached"].map(str::to_owned).to_vec();
+    head.extend(questions.iter().map(|step| format!("answer {}", step + 1)));
+    head.extend(class.assignment.tasks().map(|step| format!("goal {}", step + 1)));
+    let columns = head.len();
+    let line = |row: &&Row| {
+        let (right, reached) = sums(class, row);
+        let mut line = vec![plain(&row.file), right.to_string(), reached.to_string()];
+        if let Some(grade) = &row.grade {
+            let answers = questions.iter().zip(&grade.answers);
+            line.extend(
+                answers.map(|(step, it)| it.map(|it| class.answer_text(*step, it)).unwrap_or_default()),
+            );
+            line.extend(grade.tasks.iter().map(|it| u8::from(*it == Outcome::Reached).to_string()));
         }
-        line.push(plain(&row.notes.join("; ")));
-        lines.push(line);
-    }
-    let written = lines.iter().try_for_each(|line| writer.write_record(line));
+        line.resize(columns, String::new());
+        [line, vec![plain(&row.notes.join("; "))]].concat()
+    };
+    let mut lines = [[head, vec!["notes".to_owned()]].concat()].into_iter().chain(rows.iter().map(line));
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    let written = lines.try_for_each(|line| writer.write_record(line));
     let bytes = written.ok().and_then(|()| writer.into_inner().ok()).unwrap_or_default();
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// A text that no spreadsheet takes for a formula.
@@ -220,16 +226,33 @@ fn plain(text: &str) -> String {
     if formula { format!("'{text}") } else { text.to_owned() }
 }
 
-fn json(lesson: &str, rows: &[Row], items: &[Item]) -> String {
+fn json(class: &Class, lesson: &str, rows: &[&Row]) -> String {
+    #[derive(Serialize)]
+    struct File<'a> {
+        file: &'a str,
+        #[serde(skip_serializing_if = "str::is_empty")]
+        student: &'a str,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        grade: Option<&'a Grade>,
+        right: usize,
+        reached: usize,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        points: Option<u32>,
+        notes: &'a [String],
+    }
     #[derive(Serialize)]
     struct Line<'a> {
         format: &'static str,
         version: u32,
         assignment: &'a str,
-        files: &'a [Row],
-        questions: &'a [Item],
+        files: Vec<File<'a>>,
+        questions: Vec<Item>,
     }
-    let line =
-        Line { format: "wavetank-grades", version: 1, assignment: lesson, files: rows, questions: items };
-    json_line(&line)
+    let files = rows.iter().map(|row| {
+        let ((right, reached), grade) = (sums(class, row), row.grade.as_ref());
+        let points = grade.filter(|_| has_points(class)).map(|grade| class.points(grade).0);
+        File { file: &row.file, student: &row.student, grade, right, reached, points, notes: &row.notes }
+    });
+    let (files, questions) = (files.collect(), class.items());
+    json_line(&Line { format: "wavetank-grades", version: 1, assignment: lesson, files, questions })
 }

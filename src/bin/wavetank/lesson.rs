@@ -1,6 +1,6 @@
 //! `wavetank lesson check`: whether lessons do what they say.
 
-use crate::input::text;
+use crate::builtin::{lesson_text, lessons};
 use crate::limits::{Limits, end, look};
 use crate::output::{CameOut, End, about, report};
 use crate::search::tell;
@@ -8,7 +8,7 @@ use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use wavetank::learn::lesson::{
-    Flaw, Lesson, Script, TEXT_MAX, judge_presented, parse, parse_presented, shorten,
+    Flaw, Lesson, Script, judge_presented, parse, parse_presented, shorten, without_solutions,
 };
 use wavetank::timeline::Run;
 
@@ -22,7 +22,7 @@ pub struct Arguments {
 enum What {
     /// Play lessons in the simulator: do solutions reach the goals, and do predictions come true?
     Check {
-        /// Lesson files (docs/lessons.md describes them)
+        /// Lesson files (`wavetank help lessons` describes them), or names of built-in lessons
         #[arg(value_name = "FILE", required = true)]
         files: Vec<PathBuf>,
         /// Print the cluster's state in each step: as it opens, after the predicted event, and after each solution
@@ -31,11 +31,22 @@ enum What {
     },
     /// Find the par of a challenge: the shortest run that reaches its goals
     Par {
-        /// Lesson file
+        /// Lesson file, or the name of a built-in lesson
         #[arg(value_name = "FILE")]
         file: PathBuf,
         #[command(flatten)]
         limits: Limits,
+    },
+    /// List the built-in lessons
+    List,
+    /// Print a lesson, to adapt it or to hand it out
+    Export {
+        /// Lesson file, or the name of a built-in lesson
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        /// Print the students' copy, without right answers, reasons and solutions
+        #[arg(long)]
+        no_solutions: bool,
     },
 }
 
@@ -43,11 +54,24 @@ pub fn lesson(arguments: &Arguments) -> CameOut {
     match &arguments.what {
         What::Check { files, states } => check(files, *states),
         What::Par { file, limits } => par(file, limits),
+        What::List => {
+            let lines = lessons().into_iter().map(|(name, title)| format!("{name:18} {title}\n"));
+            report(&lines.collect::<String>()).map(|()| End::Held)
+        }
+        What::Export { file, no_solutions } => export(file, *no_solutions),
     }
 }
 
+fn export(file: &Path, no_solutions: bool) -> CameOut {
+    let mut text = lesson_text(file)?;
+    if no_solutions {
+        text = without_solutions(&text).map_err(|flaws| about(file, &flaws[0]))?;
+    }
+    report(&text).map(|()| End::Held)
+}
+
 fn par(file: &Path, limits: &Limits) -> CameOut {
-    let text = text(file, TEXT_MAX as u64)?;
+    let text = lesson_text(file)?;
     let lesson = parse(&text).map_err(|flaws| about(file, flaws[0].to_string()))?;
     if lesson.par.is_some_and(|par| !par.proven) {
         return shortest_known(file, &text, &lesson);
@@ -82,7 +106,7 @@ fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CameOut {
 fn check(files: &[PathBuf], states: bool) -> CameOut {
     let (mut said, mut good) = (String::new(), true);
     for path in files {
-        let text = text(path, TEXT_MAX as u64)?;
+        let text = lesson_text(path)?;
         let flaws = flaws(&text);
         good &= flaws.is_empty();
         let name = path.display();

@@ -3,6 +3,7 @@
 //! Every command ends with 0 if everything held, 1 if not, 2 if it could not do what was asked, 3 if a bound ended
 //! it, and 130 after Ctrl-C. It says what was wrong and what to do, or how far it came.
 
+mod builtin;
 mod campaign;
 mod check_history;
 mod export;
@@ -21,6 +22,7 @@ mod rules;
 mod run;
 mod search;
 mod shard;
+mod sheet;
 mod shrink;
 mod states;
 mod together;
@@ -46,7 +48,9 @@ Exit codes:
   3    a limit such as --memory or --max was reached
   130  stopped by Ctrl-C
 
-FILE can be `-` for standard input or output. docs/formats.md describes the formats.";
+FILE can be `-` for standard input or output.
+
+`wavetank help TOPIC` prints a part of the manual: goals, states, lessons, teaching, formats, foreign-files or campaigns.";
 
 #[derive(Subcommand)]
 enum Command {
@@ -60,6 +64,8 @@ enum Command {
     Search(search::Arguments),
     /// Find a run that leads to a state, or explain why none does
     Reach(reach::Arguments),
+    /// Answer what exams ask about a state: who can win, which entries are safe, how logs are repaired
+    Sheet(sheet::Arguments),
     /// Reduce a recording to a small one with the same violation
     Shrink(shrink::Arguments),
     /// Export a recorded run for other programs
@@ -68,7 +74,7 @@ enum Command {
     CheckHistory(check_history::Arguments),
     /// Read what real Raft systems wrote (OVSDB, etcd, NATS and others), tell what happened, and check it
     Open(open::Arguments),
-    /// Check lessons for the page
+    /// Check, list and export lessons for the page
     Lesson(lesson::Arguments),
     /// Grade what learners have saved of a lesson
     Grade(grade::Arguments),
@@ -80,8 +86,18 @@ enum Command {
     Together(together::Arguments),
 }
 
+/// The part of the manual that `wavetank help TOPIC` asks for. The help of commands is clap's.
+fn asked_topic() -> Option<&'static str> {
+    let words: Vec<_> = std::env::args_os().skip(1).collect();
+    let [help, topic] = &words[..] else { return None };
+    builtin::topic(topic.to_str()?).filter(|_| help == "help")
+}
+
 fn main() -> ExitCode {
     interrupt::listen();
+    if let Some(topic) = asked_topic() {
+        return ExitCode::from(if output::report(topic).is_ok() { 0 } else { 2 });
+    }
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(why) => {
@@ -96,6 +112,7 @@ fn main() -> ExitCode {
         Command::Merge(arguments) => merge::merge(&arguments),
         Command::Search(arguments) => search::search_for(&arguments),
         Command::Reach(arguments) => reach::reach(&arguments),
+        Command::Sheet(arguments) => sheet::sheet(&arguments),
         Command::Shrink(arguments) => shrink::shrink_file(&arguments),
         Command::Export(arguments) => export::export(&arguments),
         Command::CheckHistory(arguments) => check_history::check_history(&arguments),

@@ -20,7 +20,7 @@ use wavetank::import::{
 
 #[derive(Args)]
 pub struct Arguments {
-    /// Files or folders of one or several servers, packed with gzip or not; `-` is standard input. docs/foreign-files.md lists the kinds
+    /// Files or folders of one or several servers, packed with gzip or not; `-` is standard input. `wavetank help foreign-files` lists the kinds
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
     /// Print everything that was read, and the verdicts, as one line of JSON
@@ -29,7 +29,7 @@ pub struct Arguments {
     /// Tell the whole story, however long it is
     #[arg(long)]
     all: bool,
-    /// Find the first moment at which this condition holds (docs/goals.md); exit with 1 if there is none, and 3 if the files cannot tell
+    /// Find the first moment at which this condition holds (`wavetank help goals`); exit with 1 if there is none, and 3 if the files cannot tell
     #[arg(long, value_name = "GOAL")]
     goal: Option<Goal>,
 }

@@ -142,8 +142,13 @@ impl Saving {
 
 /// Writes a text there.
 pub fn write(path: &Path, text: &str) -> Result<(), Fail> {
+    write_bytes(path, text.as_bytes())
+}
+
+/// Writes bytes there.
+pub fn write_bytes(path: &Path, bytes: &[u8]) -> Result<(), Fail> {
     let mut sink = Sink::open(path)?;
-    let written = sink.out.write_all(text.as_bytes());
+    let written = sink.out.write_all(bytes);
     written.map_err(|why| sink.trouble(&why)).and_then(|()| sink.finish())
 }
 

@@ -18,7 +18,7 @@ use wavetank::timeline::{Recording, Run, Start};
 
 #[derive(Args)]
 pub struct Arguments {
-    /// The goal, such as 'leaders >= 2' or 'violated(ElectionSafety)'; see docs/goals.md
+    /// The goal, such as 'leaders >= 2' or 'violated(ElectionSafety)'; see `wavetank help goals`
     #[arg(long, value_name = "EXPR")]
     goal: Goal,
     /// Number of servers, 1 to 9, in a fresh cluster

@@ -22,7 +22,7 @@ pub struct Arguments {
     /// The property that must still be violated, such as ElectionSafety [default: the first one violated]
     #[arg(long, value_name = "PROPERTY", value_parser = property)]
     property: Option<Property>,
-    /// A goal that must still be reached, instead of a violation; see docs/goals.md
+    /// A goal that must still be reached, instead of a violation; see `wavetank help goals`
     #[arg(long, value_name = "EXPR", conflicts_with = "property")]
     goal: Option<Goal>,
     /// Maximum number of recordings to try

@@ -1,0 +1,103 @@
+//! The files in a zip archive. Nothing is written to a disk, and nothing is unpacked beyond the size that it declares.
+
+use crate::collections::sort_by;
+use crate::i18n::{Said, say};
+use crate::import;
+use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use rawzip::{CompressionMethod, ZipArchive};
+
+/// The largest archive, and the most that all archives of a class may unpack to, in bytes.
+pub const ARCHIVE_MAX: u64 = 200_000_000;
+pub(super) const UNPACKED_MAX: u64 = 500_000_000;
+
+/// The upper half of code page 437, in which archives without Unicode have their names, as far as it has letters.
+const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ";
+
+/// A file in an archive.
+pub(super) struct Entry<'a> {
+    pub(super) path: String,
+    pub(super) size: u64,
+    method: CompressionMethod,
+    is_encrypted: bool,
+    crc: u32,
+    data: &'a [u8],
+}
+
+/// Whether a file begins as an archive does.
+#[must_use]
+pub fn is_zip(head: &[u8]) -> bool {
+    head.starts_with(b"PK\x03\x04") || head.starts_with(b"PK\x05\x06")
+}
+
+/// Whether an operating system or git has made a file.
+pub(super) fn is_system_file(path: &str) -> bool {
+    let is_system = |name: &str| {
+        name.starts_with("._")
+            || ["__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini", ".git"].contains(&name)
+    };
+    path.split('/').any(is_system)
+}
+
+/// At most so many files, by their paths, and the number of system files, which are left out.
+pub(super) fn entries(bytes: &[u8], most: usize) -> Result<(Vec<Entry<'_>>, usize), Said> {
+    let damaged = |_| say!("grade-zip-damaged");
+    let archive = ZipArchive::from_slice(bytes).map_err(damaged)?;
+    let (mut records, mut entries, mut count, mut system_files) = (archive.entries(), Vec::new(), 0, 0);
+    while let Some(record) = records.next_entry().map_err(damaged)? {
+        count += 1;
+        let path = path(record.file_path().as_bytes());
+        if record.is_dir() || is_system_file(&path) {
+            system_files += usize::from(!record.is_dir());
+            continue;
+        }
+        if entries.len() == most {
+            return Err(say!("grade-too-many", most));
+        }
+        let range = archive.get_entry(record.wayfinder()).map(|entry| entry.compressed_data_range());
+        let data = range
+            .ok()
+            .and_then(|(from, to)| bytes.get(usize::try_from(from).ok()?..usize::try_from(to).ok()?));
+        entries.push(Entry {
+            path,
+            size: record.uncompressed_size_hint(),
+            method: record.compression_method(),
+            is_encrypted: record.flags().is_encrypted(),
+            crc: record.crc32(),
+            data: data.unwrap_or_default(),
+        });
+    }
+    if count < archive.entries_hint() {
+        return Err(say!("grade-zip-damaged"));
+    }
+    sort_by(&mut entries, |one, other| one.path.cmp(&other.path));
+    if entries.is_empty() { Err(say!("grade-zip-empty")) } else { Ok((entries, system_files)) }
+}
+
+fn path(bytes: &[u8]) -> String {
+    let letter = |byte: &u8| {
+        byte.checked_sub(128).map_or(Some(char::from(*byte)), |upper| CP437.chars().nth(upper.into()))
+    };
+    // In another code page, a name can't be read, but it stays different from all others.
+    let legacy = || {
+        bytes.iter().map(letter).collect::<Option<String>>().unwrap_or_else(|| {
+            bytes
+                .iter()
+                .map(|byte| if byte.is_ascii() { char::from(*byte).into() } else { format!("%{byte:02X}") })
+                .collect()
+        })
+    };
+    str::from_utf8(bytes).map_or_else(|_| legacy(), String::from).replace('\\', "/")
+}
+
+impl Entry<'_> {
+    pub(super) fn read(&self) -> Result<Vec<u8>, Said> {
+        let bytes = match self.method {
+            _ if self.is_encrypted => return Err(say!("grade-zip-encrypted")),
+            CompressionMethod::STORE => Some(self.data.to_vec()),
+            CompressionMethod::DEFLATE => decompress_to_vec_with_limit(self.data, self.size as usize).ok(),
+            _ => return Err(say!("grade-zip-method")),
+        };
+        let is_whole = |bytes: &Vec<u8>| bytes.len() as u64 == self.size && import::crc32(bytes) == self.crc;
+        bytes.filter(is_whole).ok_or_else(|| say!("grade-zip-damaged"))
+    }
+}

@@ -1,0 +1,192 @@
+//! Grades a whole class: files, folders and archives in, a row for each file out. The page and the command line share it.
+
+mod archive;
+mod identity;
+mod table;
+mod workbook;
+
+pub use archive::{ARCHIVE_MAX, is_zip};
+pub use table::SUMMARY_COLUMNS;
+pub use workbook::workbook;
+
+use crate::i18n::{Said, say};
+use crate::import;
+use crate::learn::grade::{Assignment, Grade, Item, Outcome};
+use crate::learn::lesson::parse_presented;
+use crate::learn::record::{RECORD_MAX, Seal};
+use crate::learn::saved::Saved;
+use identity::Identity;
+
+/// The most files of a class, those in archives included.
+pub const FILES_MAX: usize = 5000;
+/// The most files in an archive within an archive, so that one student can't use up the limit of the class.
+const INNER_FILES_MAX: usize = 100;
+
+/// What came of a file.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Row {
+    /// Its path, without the ending `.json`.
+    pub file: String,
+    /// The name or ID that the student has typed.
+    pub student: String,
+    /// Its grade, if it has work on this lesson.
+    pub grade: Option<Grade>,
+    /// Why it has none, or what else the teacher should know.
+    pub notes: Vec<String>,
+    /// Whether it is neither progress nor named like it, as a PDF.
+    pub is_stray: bool,
+}
+
+/// A lesson, and the files that have been graded against it.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Class {
+    /// The lesson.
+    pub assignment: Assignment,
+    /// A row for each file, in the order in which they were added.
+    pub rows: Vec<Row>,
+    /// How many files were left out because an operating system has made them.
+    pub system_files: usize,
+    identity: Identity,
+    unpacked_bytes: u64,
+}
+
+impl Class {
+    /// A class without files, for the lesson in the file of that name.
+    ///
+    /// # Errors
+    /// Why nothing can be graded against this lesson.
+    pub fn new(file: &str, text: &str) -> Result<Class, String> {
+        let (lesson, presentation) = parse_presented(text).map_err(|flaws| flaws[0].to_string())?;
+        if presentation.is_assignment {
+            return Err(say!("grade-students-copy").into());
+        }
+        let identity = Identity::of(file, text, &lesson, &presentation);
+        let assignment = Assignment::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
+        Ok(Class { assignment, rows: Vec::new(), system_files: 0, identity, unpacked_bytes: 0 })
+    }
+
+    /// Grades a file of `size` bytes, or all files in it if its name ends in `.zip`. It is read only if it is within the limits.
+    ///
+    /// # Errors
+    /// When the class has too many files, or its archives hold too much.
+    pub fn add(
+        &mut self,
+        path: &str,
+        size: u64,
+        read: &dyn Fn() -> Result<Vec<u8>, Said>,
+    ) -> Result<(), Said> {
+        self.add_within(path, size, read, 0)
+    }
+
+    /// Grades the archive of the whole class. `progress` hears how many of its files are done, in percent.
+    ///
+    /// # Errors
+    /// When it can't be read, or is beyond the limits.
+    pub fn add_archive(&mut self, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
+        let entries = archive::entries(bytes, FILES_MAX)?;
+        self.add_entries("", &entries, 0, progress)
+    }
+
+    fn add_entries(
+        &mut self,
+        folder: &str,
+        (entries, system_files): &(Vec<archive::Entry>, usize),
+        depth: usize,
+        progress: &dyn Fn(usize),
+    ) -> Result<(), Said> {
+        self.system_files += system_files;
+        let sizes = entries.iter().map(|entry| entry.size).filter(|size| *size <= ARCHIVE_MAX);
+        self.unpacked_bytes += sizes.sum::<u64>();
+        if self.unpacked_bytes > archive::UNPACKED_MAX {
+            return Err(say!("grade-unpacks-too-large", megabytes = archive::UNPACKED_MAX / 1_000_000));
+        }
+        for (done, entry) in entries.iter().enumerate() {
+            progress(100 * done / entries.len());
+            self.add_within(&format!("{folder}{}", entry.path), entry.size, &|| entry.read(), depth + 1)?;
+        }
+        Ok(())
+    }
+
+    fn add_within(
+        &mut self,
+        path: &str,
+        size: u64,
+        read: &dyn Fn() -> Result<Vec<u8>, Said>,
+        depth: usize,
+    ) -> Result<(), Said> {
+        if self.rows.len() >= FILES_MAX {
+            return Err(say!("grade-too-many", most = FILES_MAX));
+        }
+        if archive::is_system_file(path) {
+            self.system_files += 1;
+            return Ok(());
+        }
+        let lower = path.to_lowercase();
+        // A student may have zipped the file, but nobody zips that again.
+        let is_archive = lower.ends_with(".zip") && depth < 2;
+        let most = if is_archive { ARCHIVE_MAX } else { RECORD_MAX as u64 };
+        let bytes = if size > most { Err(say!("file-too-long", most = most.to_string())) } else { read() };
+        let mut row = Row { file: path.strip_suffix(".json").unwrap_or(path).into(), ..Row::default() };
+        let graded = match bytes {
+            Ok(bytes) if is_archive => {
+                match archive::entries(&bytes, if depth == 0 { FILES_MAX } else { INNER_FILES_MAX }) {
+                    Ok(entries) => return self.add_entries(&format!("{path}/"), &entries, depth, &|_| ()),
+                    Err(why) => Err(why),
+                }
+            }
+            bytes => {
+                row.is_stray = !lower.ends_with(".json") && !is_archive;
+                bytes.and_then(|bytes| self.grade(&bytes, &mut row))
+            }
+        };
+        row.notes.extend(graded.err().map(String::from));
+        self.rows.push(row);
+        Ok(())
+    }
+
+    fn grade(&self, bytes: &[u8], row: &mut Row) -> Result<(), Said> {
+        let text = import::text(bytes, RECORD_MAX)?;
+        row.is_stray &= !is_progress(&text);
+        let saved = Saved::parse(&text)?;
+        (row.student, row.is_stray) = (saved.student(), false);
+        let (progress, doubt) = self.identity.find(&saved, &self.assignment)?;
+        let grade = self.assignment.grade(&progress);
+        let edited = match saved.seal(&text) {
+            Seal::Whole => None,
+            Seal::Changed => Some(say!("grade-edited")),
+            Seal::None => Some(say!("grade-no-digest")),
+        };
+        let tasks =
+            self.assignment.tasks().zip(&grade.tasks).filter_map(|(step, outcome)| note(step, outcome));
+        row.notes = doubt.into_iter().chain(edited).chain(tasks).map(String::from).collect();
+        row.grade = Some(grade);
+        Ok(())
+    }
+
+    /// How each question went.
+    #[must_use]
+    pub fn items(&self) -> Vec<Item> {
+        self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
+    }
+}
+
+/// Whether a text, or its beginning, looks like a learner's progress.
+#[must_use]
+pub fn is_progress(text: &str) -> bool {
+    text.trim_start().starts_with('{') && (text.contains("\"lessons\":") || text.starts_with("{\"seal\""))
+}
+
+/// Why the run of a step earns nothing, if there is one.
+fn note(step: usize, outcome: &Outcome) -> Option<Said> {
+    let (outcome, why) = match outcome {
+        Outcome::Reached | Outcome::Missing => return None,
+        Outcome::Elsewhere => ("elsewhere", ""),
+        Outcome::OtherRules => ("rules", ""),
+        Outcome::OtherTools => ("tools", ""),
+        Outcome::NotReached => ("missed", ""),
+        Outcome::Broken { why } => ("broken", why.as_str()),
+    };
+    Some(say!("grade-outcome", step = step + 1, outcome, why))
+}

@@ -1,0 +1,92 @@
+//! A table as an Office Open XML workbook (ECMA-376). Unlike CSV, it opens alike in every locale, and its texts stay texts: neither
+//! formulas nor numbers without their leading zeros.
+//!
+//! It is five small files in an uncompressed zip. They are written here, since rawzip's writer brings a table of 16 kB into the page.
+
+use crate::import::crc32;
+
+const SCHEMAS: &str = "http://schemas.openxmlformats.org";
+/// The columns before this one are names.
+const FIRST_NUMBER: usize = 2;
+
+/// The bytes of an `.xlsx` file with one sheet.
+#[must_use]
+pub fn workbook(table: &[Vec<String>]) -> Vec<u8> {
+    let office = format!("{SCHEMAS}/officeDocument/2006/relationships");
+    let relation = |kind: &str, target: &str| {
+        format!(
+            r#"<Relationships xmlns="{SCHEMAS}/package/2006/relationships"><Relationship Id="rId1" Type="{office}/{kind}" Target="{target}"/></Relationships>"#
+        )
+    };
+    let kind = "application/vnd.openxmlformats";
+    let types = format!(
+        r#"<Types xmlns="{SCHEMAS}/package/2006/content-types"><Default Extension="rels" ContentType="{kind}-package.relationships+xml"/><Override PartName="/xl/workbook.xml" ContentType="{kind}-officedocument.spreadsheetml.sheet.main+xml"/><Override PartName="/xl/worksheets/sheet1.xml" ContentType="{kind}-officedocument.spreadsheetml.worksheet+xml"/></Types>"#
+    );
+    let book = format!(
+        r#"<workbook xmlns="{SCHEMAS}/spreadsheetml/2006/main" xmlns:r="{office}"><sheets><sheet name="Wavetank" sheetId="1" r:id="rId1"/></sheets></workbook>"#
+    );
+    zip(&[
+        ("[Content_Types].xml", types),
+        ("_rels/.rels", relation("officeDocument", "xl/workbook.xml")),
+        ("xl/workbook.xml", book),
+        ("xl/_rels/workbook.xml.rels", relation("worksheet", "worksheets/sheet1.xml")),
+        ("xl/worksheets/sheet1.xml", sheet(table)),
+    ])
+}
+
+fn sheet(table: &[Vec<String>]) -> String {
+    let columns = table.first().map_or(1, Vec::len);
+    let mut xml = format!(
+        r#"<worksheet xmlns="{SCHEMAS}/spreadsheetml/2006/main"><cols><col min="1" max="1" width="48" customWidth="1"/><col min="2" max="{columns}" width="22" customWidth="1"/></cols><sheetData>"#
+    );
+    for line in table {
+        xml += "<row>";
+        for (column, text) in line.iter().enumerate() {
+            xml += &match text.parse::<u32>() {
+                _ if text.is_empty() => "<c/>".into(),
+                Ok(number) if column >= FIRST_NUMBER => format!("<c><v>{number}</v></c>"),
+                _ => {
+                    format!(r#"<c t="inlineStr"><is><t xml:space="preserve">{}</t></is></c>"#, escaped(text))
+                }
+            };
+        }
+        xml += "</row>";
+    }
+    xml + "</sheetData></worksheet>"
+}
+
+/// XML has no way to write most control characters, and `_x` begins an escape of the format's own.
+fn escaped(text: &str) -> String {
+    let is_illegal = |letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}');
+    let text: String = text.chars().map(|letter| if is_illegal(letter) { ' ' } else { letter }).collect();
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace("_x", "_x005F_x")
+}
+
+fn zip(files: &[(&str, String)]) -> Vec<u8> {
+    let (mut body, mut directory) = (Vec::new(), Vec::new());
+    let word = |number: usize| (number as u32).to_le_bytes();
+    for (name, xml) in files {
+        let data = format!(r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#).into_bytes();
+        // Version 2.0, no flags, stored, on 1 January 1980; then the checksum, both sizes, and the name's length without extra fields.
+        let start: &[u8] = &[20, 0, 0, 0, 0, 0, 0, 0, 0x21, 0];
+        let header =
+            [start, &crc32(&data).to_le_bytes(), &word(data.len()), &word(data.len()), &word(name.len())]
+                .concat();
+        directory.extend(
+            [b"PK\x01\x02\x14\0", &header[..], &[0; 10], &word(body.len()), name.as_bytes()].concat(),
+        );
+        body.extend([b"PK\x03\x04", &header[..], name.as_bytes(), &data].concat());
+    }
+    let count = &word(files.len())[..2];
+    [
+        &body[..],
+        &directory,
+        b"PK\x05\x06\0\0\0\0",
+        count,
+        count,
+        &word(directory.len()),
+        &word(body.len()),
+        &[0; 2],
+    ]
+    .concat()
+}
