@@ -129,6 +129,8 @@ export default async ({ module_or_path: url }) => {
 /** How many of PARTS the page needs before it starts. */
 const needed = () => {
   const names = [...new URLSearchParams(location.search).keys()];
+  // A teacher's lesson may need anything.
+  if (document.querySelector("[name=course-title]") || location.search.includes(".md")) return 2;
   if (location.hash.length > 1 || names.some((name) => !/^(seed|servers|lesson|step)$/.test(name))) return 2;
   try {
     // The run that a tab goes on with may have anything in it.

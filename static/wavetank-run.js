@@ -3,8 +3,9 @@
 //   <script src="https://…/wavetank-run.js" defer></script>
 //   <wavetank-run show="figure-8" step="20"></wavetank-run>
 //   <wavetank-run src="my-run.wavetank.json"></wavetank-run>
+//   <wavetank-run src="week5.md"></wavetank-run>
 //
-// `show` names an example, `lesson` a lesson, `src` a saved run, `query` anything else that the page's address takes.
+// `show` names an example, `lesson` a built-in lesson, `src` a saved run or a lesson, `query` anything else that the page's address takes.
 // At the last step the arrow keys go on outside: the element fires `wavetank-next` or `wavetank-previous`, and turns
 // the slide where there is Reveal.
 "use strict";
@@ -13,13 +14,13 @@
   /** Where the page is: beside this script. */
   const PAGE = new URL(".", document.currentScript.src);
 
-  /** A saved run as a link: docs/formats.md. */
-  async function linkOf(response) {
+  /** A saved run (`w1`) or a lesson (`l1`) as a link: docs/formats.md. */
+  async function linkOf(kind, response) {
     if (!response.ok) throw new Error(`${response.url} cannot be read: ${response.status} ${response.statusText}.`);
     const packed = response.body.pipeThrough(new CompressionStream("deflate"));
     const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
     const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-    return `#w1.${btoa(text).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "")}`;
+    return `#${kind}.${btoa(text).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "")}`;
   }
 
   class WavetankRun extends HTMLElement {
@@ -66,7 +67,13 @@
       const address = new URL(`?embed&${query}`, PAGE);
       const source = this.getAttribute("src");
       try {
-        if (source) address.hash = await linkOf(await fetch(new URL(source, document.baseURI)));
+        const file = source && new URL(source, document.baseURI);
+        const isLesson = file && file.pathname.endsWith(".md");
+        // The page may fetch only from its own site. There it also finds the lesson's pictures.
+        const isBeside = isLesson && file.origin === PAGE.origin;
+        const path = () => decodeURIComponent(file.pathname.slice(file.href.startsWith(PAGE.href) ? PAGE.pathname.length : 0));
+        if (isLesson) address.search += `&${new URLSearchParams({ lesson: isBeside ? path() : "shared" })}`;
+        if (file && !isBeside) address.hash = await linkOf(isLesson ? "l1" : "w1", await fetch(file));
         // Another one may have been asked for meanwhile.
         if (asked === this.#asked) this.#frame.src = address;
       } catch ({ message }) {

@@ -97,7 +97,7 @@ test("a lesson is shared as a link, which opens at a step and is kept", async (t
   await sheet(page).waitFor();
   await learn(page);
   await page.locator("[data-do=own-share]").click();
-  const link = await page.locator(".own-share input").inputValue();
+  const link = await page.locator(".own-share").getByRole("textbox").inputValue();
   assert.match(link, /\?lesson=shared#l1\.[\w-]+$/);
   const address = new URL(link);
   const other = await open(t, { query: `${address.search}&step=2${address.hash}` });

@@ -52,6 +52,13 @@ test("a lesson inside another page has its text, its question and its goals", as
   await run.getByRole("button", { name: "Deliver" }).waitFor();
 });
 
+test("a teacher's lesson on another host is shown with its question", async (t) => {
+  const html = '<script src="https://…/wavetank-run.js"></script><wavetank-run src="week5.md" step="2"></wavetank-run>';
+  const { run } = await foreign(t, html, { "week5.md": read("../foreign/made/typed/week5.md") });
+  await run.locator("[data-choice]").last().click();
+  await run.locator("[data-right=true]").waitFor();
+});
+
 /** A run with two actions, as the page saves it. */
 async function saved(t) {
   const page = await open(t, { query: "?seed=7" });

@@ -114,12 +114,7 @@ const LESSON_STEP = (page) =>
       await frames();
     }
   });
-/** How many lessons are played. The later ones are only opened: a learner who has come that far has the tools. */
-const PLAYED = 5;
-const lesson = (name) => {
-  const steps = LESSONS.indexOf(name) < PLAYED ? [LESSON_STEP, LESSON_STEP, LESSON_STEP] : [];
-  return [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), steps, press("explore")];
-};
+const lesson = (name) => [LIST, click(`[data-lesson="${name}"]`), until(".lesson"), LESSON_STEP, LESSON_STEP, LESSON_STEP, press("explore")];
 
 /** Takes the tour as it plays by itself, with time skipped in small steps. */
 const TOUR_STEP = [click("[data-control]", true), click("[data-choice]", true), watch(250), run(60, 6), pressIfThere("lesson-next")];
@@ -140,9 +135,10 @@ export const VISITS = [
   {
     query: "?lesson=votes&step=2",
     // A second visit finds the progress and the preferences of the first.
-    again: [until(".lesson"), press("explore"), LIST],
+    again: [LIST, click("[data-lesson=votes]"), until(".lesson")],
     steps: [until(".lesson"), click(server("S1")), click("[data-control]"), press("lesson-next"), click("[data-choice]"), until("[data-right]"), LIST],
   },
+  { query: "?lesson=votes&step=99", steps: [until(".lesson"), click(".hand-in summary"), click("[name=student]"), key("A"), key("Enter")] },
   { query: "?lesson=order&lang=zh", steps: [until(".lesson"), LESSON_STEP, press("explore"), press("ask"), run(600), WHY] },
 ];
 

@@ -44,14 +44,14 @@ test("a state that is typed is opened, paused, and can be copied again", async (
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), POSSIBLE);
   // The address names it as well.
   await page.reload();
-  assert.match(await page.locator(".start-state p").first().innerText(), /starts from a given state/);
+  await note(page).getByText(/^Yes, in a run of/).waitFor();
 });
 
 test("what no run leads to is opened all the same, and the page says why", async (t) => {
   for (const size of [SIZES.wide, SIZES.phone]) {
     const page = await open(t, { size });
     await paste(page, IMPOSSIBLE);
-    await page.locator(".start-state.impossible").waitFor();
+    await page.locator(".start-state.impossible .answer-sheet").waitFor();
     const reasons = await note(page).innerText();
     assert.match(reasons, /S1 leads term 4\. That takes the votes of 3 of 4 servers, but only S1 has reached term 4 \(§5\.2\)/);
     assert.match(reasons, /entries of term 3/);

@@ -19,6 +19,12 @@ pub async fn text(path: &str) -> Result<String, String> {
     })
 }
 
+/// The address of a file whose path may have any letters.
+#[must_use]
+pub fn path(path: &str) -> String {
+    path.replace('%', "%25").replace('#', "%23").replace('?', "%3F")
+}
+
 async fn fetched(path: &str) -> Result<String, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let response: Response = JsFuture::from(window.fetch_with_str(path)).await?.dyn_into()?;

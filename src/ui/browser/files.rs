@@ -10,12 +10,19 @@ use web_sys::{
 };
 
 /// The ends of the names of files that the page reads: runs, and histories of clients' operations.
-pub const KINDS: &str = ".json,.ndjson,.edn,.log,.html,.txt,.jsonl,.gz,application/json";
+pub const KINDS: &str = ".json,.ndjson,.edn,.log,.html,.txt,.jsonl,.gz,.zip,application/json";
 
 /// The files of a browser's list.
 #[must_use]
 pub fn list(files: &FileList) -> Vec<File> {
     (0..files.length()).filter_map(|n| files.item(n)).collect()
+}
+
+/// A file from a chosen folder, named by its path.
+#[must_use]
+pub fn with_path(file: File) -> File {
+    let path = get(&file, "webkitRelativePath").as_string().filter(|path| !path.is_empty());
+    path.and_then(|path| File::new_with_blob_sequence(&Array::of1(&file), &path).ok()).unwrap_or(file)
 }
 
 /// A property of an object. Looking it up by name keeps rare APIs out of the imports, which every visitor loads first.

@@ -1,25 +1,32 @@
 //! A handout for a class, to be printed: what happened as the space-time diagram, the logs before it, blank logs to fill in, and the key
 //! on a page of its own.
 
+mod givens;
+
 use crate::i18n::{Arg, Said, say};
 use crate::layout::diagram::{Diagram, Sheet, svg, svg_size};
-use crate::sim::Server;
-use crate::timeline::{Run, Stamp};
+use crate::sim::{Event, Server};
+use crate::timeline::{Recording, Run, Stamp};
 use crate::ui::browser::files;
 use crate::ui::picture::role_key;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::use_still;
 use crate::ui::pieces::fields::value_of;
+use crate::ui::pieces::markup::{around, list, on_paper};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
-use crate::ui::words::payload_text;
+use crate::ui::words::command_text;
 use std::rc::Rc;
+use std::sync::Arc;
 use web_sys::Url;
 use yew::prelude::*;
 
 /// The number of last events in the diagram unless the user asks for another, and the most that can be read on paper.
 const EVENTS: u64 = 40;
 const EVENTS_MAX: usize = 400;
+/// The same in manual mode, in actions.
+const ACTIONS: usize = 16;
+const ACTIONS_MAX: usize = 60;
 /// The diagram on the page, in pixels: its width, and the height of a row.
 const WIDTH: f64 = 1080.0;
 const ROW: f64 = 42.0;
@@ -42,8 +49,14 @@ struct Row {
 /// What is printed.
 #[derive(Clone, Debug, PartialEq)]
 struct Paper {
-    from_us: u64,
-    to_us: u64,
+    /// Where it begins and ends: in milliseconds, or in manual mode after so many actions.
+    from: u64,
+    to: u64,
+    /// The times of both ends, unless it is in manual mode.
+    times_us: Option<(u64, u64)>,
+    /// What else is true at its beginning, and what happens, in words.
+    givens: Vec<String>,
+    steps: Vec<String>,
     diagram: String,
     size: (f64, f64),
     before: Vec<Row>,
@@ -61,7 +74,7 @@ impl Row {
             term: server.node.term().0,
             commit: server.node.commit().0,
             first: log.first_index().0,
-            entries: log.iter().map(|entry| (entry.term.0, payload_text(&entry.payload))).collect(),
+            entries: log.iter().map(|entry| (entry.term.0, command_text(&entry.payload))).collect(),
         }
     }
 
@@ -74,42 +87,77 @@ impl Row {
     }
 }
 
-impl Paper {
-    /// From that time, or else with the last events, up to the moment.
-    fn of(tank: &Tank, from_us: Option<u64>) -> Paper {
-        let now = tank.with(|run| run.world().events());
-        let most = EVENTS_MAX as u64;
-        let known = tank.look(|timeline| timeline.trace(now.saturating_sub(most), now, EVENTS_MAX));
-        let usual = known.len().saturating_sub(EVENTS as usize);
-        let begin = match from_us {
-            Some(from_us) => known.partition_point(|event| event.at_us < from_us),
-            None => usual,
-        };
-        let events = known[begin..].to_vec();
-        let to_us = tank.with(|run| run.world().now_us());
-        let earliest_us = known.first().filter(|event| event.id.0 > 0).map_or(0, |event| event.at_us);
-        let usual_us = events.first().map_or(to_us, |event| event.at_us);
-        let from_us = from_us.map_or(usual_us, |from_us| from_us.max(earliest_us).min(to_us));
-        let (servers, before, after) = tank.with(|run| {
-            let first = Stamp { at_us: from_us, k: 0 };
-            let before = run.branch_at(first).map(|run| Row::all(&run)).unwrap_or_default();
-            (run.world().servers().len() as u8, before, Row::all(run))
+/// A stretch of the run that ends at the moment.
+struct Stretch {
+    before: Option<Run>,
+    events: Vec<Arc<Event>>,
+    from: u64,
+    to: u64,
+    times_us: Option<(u64, u64)>,
+}
+
+impl Stretch {
+    /// From that millisecond, or else with the last events.
+    fn timed(tank: &Tank, from_ms: Option<u64>) -> Stretch {
+        let (now, to_us) = tank.with(|run| (run.world().events(), run.world().now_us()));
+        let known =
+            tank.look(|timeline| timeline.trace(now.saturating_sub(EVENTS_MAX as u64), now, EVENTS_MAX));
+        let earliest_us = known.first().filter(|event| event.id.0 > 0).map_or(0, |event| event.at_us + 1);
+        let usual_us =
+            known.get(known.len().saturating_sub(EVENTS as usize)).map_or(to_us, |event| event.at_us);
+        let from_us = from_ms.map_or(usual_us, |ms| ms.saturating_mul(1000)).max(earliest_us).min(to_us);
+        // The state is that before everything at `from_us`, actions included.
+        let before = tank.with(|run| {
+            let actions = run.actions().partition_point(|done| done.when.at_us < from_us);
+            after_actions(run, actions, Stamp { at_us: from_us, k: 0 })
         });
-        let diagram = Diagram::new(events, servers);
+        let events = known[known.partition_point(|event| event.at_us < from_us)..].to_vec();
+        Stretch { before, events, from: from_us / 1000, to: to_us / 1000, times_us: Some((from_us, to_us)) }
+    }
+
+    /// After that many actions, or else with the current step of a walkthrough, or with the last actions.
+    fn manual(tank: &Tank, from: Option<u64>) -> Stretch {
+        let (now, all) = tank.with(|run| (run.world().events(), run.actions().len()));
+        let since = |event: u64| tank.look(|timeline| timeline.trace(event, now, EVENTS_MAX));
+        let step = tank.playback().and_then(|shown| Some(shown.marks.get(shown.done.checked_sub(2)?)?.until));
+        let last = step
+            .map_or(ACTIONS, |event| since(event).iter().filter(|event| givens::is_action(event)).count());
+        let from = from.map_or(all.saturating_sub(last), |from| from.min(all as u64) as usize);
+        let from = from.max(all.saturating_sub(ACTIONS_MAX));
+        let before = tank.with(|run| {
+            after_actions(run, from, run.actions().get(from).map_or(run.stamp(), |next| next.when))
+        });
+        let events = since(before.as_ref().map_or(now, |run| run.world().events()));
+        Stretch { before, events, from: from as u64, to: all as u64, times_us: None }
+    }
+}
+
+/// A run with only its first actions, up to a moment.
+fn after_actions(run: &Run, count: usize, end: Stamp) -> Option<Run> {
+    let mut recording = Recording { end, ..run.recording() };
+    recording.actions.truncate(count);
+    Run::replay(&recording).ok()
+}
+
+impl Paper {
+    fn of(tank: &Tank, from: Option<u64>) -> Paper {
+        let is_manual = tank.with(|run| run.world().is_manual());
+        let Stretch { before, events, from, to, times_us } =
+            if is_manual { Stretch::manual(tank, from) } else { Stretch::timed(tank, from) };
+        let (servers, after) = tank.with(|run| (run.world().servers().len() as u8, Row::all(run)));
+        let steps = givens::steps(&events, is_manual);
+        let diagram =
+            if is_manual { Diagram::by_steps(&events, servers) } else { Diagram::new(events, servers) };
         let height = ROW * (diagram.rows().len() as f64 + 1.0);
-        let sheet = Sheet::new(Rc::new(diagram), WIDTH, height, true);
+        let sheet = Sheet::new(Rc::new(diagram), WIDTH, height, !is_manual);
+        let givens = before.as_ref().map(givens::state).unwrap_or_default();
+        let before = before.as_ref().map(Row::all).unwrap_or_default();
         let last = before.iter().chain(&after).map(Row::last).max().unwrap_or_default();
         let last = (last + 2).max(COLUMNS_LEAST);
-        let columns = ((last + 1).saturating_sub(COLUMNS_MAX).max(1), last);
-        Paper {
-            from_us,
-            to_us,
-            size: svg_size(&sheet),
-            diagram: svg(&sheet, None, None),
-            before,
-            after,
-            columns,
-        }
+        // In manual mode logs are short, and any entry may matter.
+        let first = if is_manual { 1 } else { (last + 1).saturating_sub(COLUMNS_MAX).max(1) };
+        let (size, diagram) = (svg_size(&sheet), svg(&sheet, None, None));
+        Paper { from, to, times_us, givens, steps, size, diagram, before, after, columns: (first, last) }
     }
 }
 
@@ -125,11 +173,11 @@ pub fn Handout() -> Html {
     let picture = use_address(&paper);
     let on_from = {
         let from = from.clone();
-        move |event: Event| from.set(value_of(&event).trim().parse().ok().map(|ms: u64| ms * 1000))
+        move |event: web_sys::Event| from.set(value_of(&event).trim().parse().ok())
     };
     let on_title = {
         let title = title.clone();
-        move |event: Event| title.set(value_of(&event))
+        move |event: web_sys::Event| title.set(value_of(&event))
     };
     let print = |_: MouseEvent| {
         if let Some(window) = web_sys::window() {
@@ -138,13 +186,12 @@ pub fn Handout() -> Html {
         }
     };
     let pages = pages(&paper, &title, &picture);
-    let body = web_sys::window().and_then(|window| window.document()?.body());
     html! {
         <div class="handout">
             <p class="export-about">{ say!("handout-about").into_html() }</p>
             <div class="setup-grid">
-                <label>{ say!("handout-from") }
-                    <input class="field" type="number" name="handout-from" min="0" max={(paper.to_us / 1000).to_string()} value={(paper.from_us / 1000).to_string()} onchange={on_from} />
+                <label>{ say!("handout-from", timed = paper.times_us.is_some()) }
+                    <input class="field" type="number" name="handout-from" min="0" max={paper.to.to_string()} value={paper.from.to_string()} onchange={on_from} />
                 </label>
                 <label class="wide">{ say!("handout-title-field") }
                     <input class="field" type="text" name="handout-title" maxlength="200" value={(*title).clone()} onchange={on_title} autocomplete="off" />
@@ -152,8 +199,7 @@ pub fn Handout() -> Html {
             </div>
             <div class="handout-preview" tabindex="0" role="group" aria-label={say!("handout-preview").to_string()}>{ pages.clone() }</div>
             <div class="export-end"><button type="button" class="button primary" data-do="handout-print" onclick={print}>{ say!("handout-print").into_html() }</button></div>
-            // Only paper shows it. In the dialog it would be cut off after its first page.
-            if let Some(body) = body { { create_portal(html! { <div class="paper" aria-hidden="true">{ pages }</div> }, body.into()) } }
+            { on_paper(pages) }
         </div>
     }
 }
@@ -178,7 +224,11 @@ fn use_address(paper: &Rc<Paper>) -> AttrValue {
 /// The sheet and its key.
 fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
     let title = if title.trim().is_empty() { say!("handout-title").into() } else { title.to_owned() };
-    let (from, to) = (Arg::Moment(paper.from_us), Arg::Moment(paper.to_us));
+    let at = |us: u64| say!("handout-at", time = Arg::Moment(us));
+    let (from, to) = match paper.times_us {
+        Some((from_us, to_us)) => (at(from_us), at(to_us)),
+        None => (say!("handout-at-start"), say!("handout-at-end")),
+    };
     let (width, height) = paper.size;
     html! {
         <>
@@ -187,8 +237,10 @@ fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
                 <p class="paper-name">{ say!("handout-name").into_html() }</p>
                 <h2>{ say!("handout-before", time = from).into_html() }</h2>
                 { table(&paper.before, paper.columns, true) }
+                { around("p", "", format!("{} {}", say!("handout-committed"), paper.givens.join(" ")).into()) }
                 <h2>{ say!("handout-happens").into_html() }</h2>
                 <img src={picture.clone()} alt={say!("handout-happens").to_string()} width={width.to_string()} height={height.to_string()} />
+                { list(if paper.times_us.is_some() { "ul" } else { "ol" }, &paper.steps) }
                 <h2>{ say!("handout-after", time = to.clone()).into_html() }</h2>
                 { table(&paper.after, paper.columns, false) }
             </section>

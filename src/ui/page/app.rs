@@ -25,7 +25,7 @@ use crate::ui::panels::foreign::ForeignDialog;
 use crate::ui::panels::glossary::GlossaryDialog;
 use crate::ui::panels::history::HistoryDialog;
 use crate::ui::panels::lamps::PromiseDialog;
-use crate::ui::panels::learn::{Lessons, Paper, Player, Sheet};
+use crate::ui::panels::learn::{GradesDialog, Lessons, Paper, Player, Sheet};
 use crate::ui::panels::options_panel::OptionsPanel;
 use crate::ui::panels::palette::Palette;
 use crate::ui::panels::rules_panel::RulesPanel;
@@ -112,6 +112,7 @@ fn dialog(open: Open) -> Html {
         Open::Share => html! { <ShareDialog /> },
         Open::Glossary => html! { <GlossaryDialog /> },
         Open::Foreign => html! { <ForeignDialog /> },
+        Open::Grades => html! { <GradesDialog /> },
         Open::Palette => html! { <Palette /> },
         Open::Property(_) => html! { <PromiseDialog /> },
     }

@@ -76,11 +76,12 @@ pub fn Explains() -> Html {
     let (tank, page) = (use_tank(), use_page());
     let tools = page.tools;
     let has_details = *use_view_of(tank, page, topics::shows_details);
+    let in_lesson = *use_view(|_| learn::open_step().is_some());
     html! {
         <>
             <Handle />
             <Back />
-            <StartState />
+            <StartState {in_lesson} />
             // It comes first, so that its buttons do not move when a property is violated.
             <PlaybackPanel />
             <Broken />
@@ -104,6 +105,7 @@ pub struct ListProps {
 pub fn List(props: &ListProps) -> Html {
     let page = use_page();
     let (name, title) = (TABS[page.tab], say!("page-tab", name = TABS[page.tab]).to_string());
+    let title = learn::course_title().filter(|_| name == "lessons").unwrap_or(title);
     let close = move |_: MouseEvent| page.dispatch(Change::Explore);
     html! {
         <section key={name} class="tab-panel list" aria-label={title.clone()} tabindex="0">

@@ -11,14 +11,16 @@ mod tests;
 
 use crate::i18n::{Arg, say};
 use crate::raft::ServerId;
-use crate::sim::EventId;
-use crate::sim::options::numbers::{percent_text, range_text};
+use crate::sim::options::numbers::{percent_text, range, range_text};
+use crate::sim::{Action, EventId, Link};
+use crate::ui::acts;
 use crate::ui::panels::members::Members;
 use crate::ui::panels::questions::{AnswerDetails, Questions};
 use crate::ui::pieces::context::{use_tank, use_view, use_view_of};
+use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::explained;
-use crate::ui::tank::Selected;
+use crate::ui::tank::{Selected, Tank, Tone};
 use crate::ui::words::{Line, line};
 use client::ClientDetails;
 use entry::EntryDetails;
@@ -152,7 +154,7 @@ struct LinkProps {
 fn LinkDetails(props: &LinkProps) -> Html {
     let &LinkProps { a, b } = props;
     let tank = use_tank();
-    let ways = use_view_of(tank, (a, b), |tank, &(a, b)| source::ways(tank, a, b));
+    let ways = use_view_of(tank.clone(), (a, b), |tank, &(a, b)| source::ways(tank, a, b));
     html! {
         <>
             { for ways.iter().map(|Way { from, to, cut, link, in_flight }| html! {
@@ -160,13 +162,32 @@ fn LinkDetails(props: &LinkProps) -> Html {
                     <h3>{ format!("{from} → {to}") }</h3>
                     { lines_html(&[
                         line(say!("panel-line-state"), say!("panel-link-state", cut = *cut)),
-                        line(say!("panel-line-latency"), say!("panel-ms", ms = range_text(link.latency))),
                         line(say!("panel-line-loss"), say!("panel-percent", percent = percent_text(link.loss_ppm))),
                         line(say!("panel-line-in-flight"), *in_flight),
                     ]) }
+                    { latency_field(&tank, *from, *to, *link) }
                     { way_buttons(*from, *to) }
                 </div>
             }) }
         </>
+    }
+}
+
+/// The latency of one direction, to be read and changed.
+fn latency_field(tank: &Tank, from: ServerId, to: ServerId, link: Link) -> Html {
+    let tank = tank.clone();
+    let onchange = move |event: Event| match range(value_of(&event).trim().trim_end_matches("ms")) {
+        Ok(latency) => acts::act(
+            &tank,
+            Action::SetLink { from: Some(from), to: Some(to), link: Link { latency, ..link } },
+        ),
+        Err(why) => {
+            tank.notify(Tone::Trouble, say!("panel-unchanged", field = say!("panel-link-latency"), why))
+        }
+    };
+    html! {
+        <label class="link-latency">{ say!("panel-link-latency").into_html() }
+            <input class="field" type="text" name="link-latency" value={range_text(link.latency)} {onchange} autocomplete="off" />
+        </label>
     }
 }

@@ -1,11 +1,14 @@
 //! A whole state in shorthand: to copy, to type, to paste; and whether a run leads to it.
 
+mod sheet;
 mod source;
 
 use crate::i18n::say;
 use crate::sim::notation::{self, Objection, Pattern};
 use crate::timeline::Start;
 use crate::timeline::link::is_link;
+use crate::ui::browser::files;
+use crate::ui::browser::late::{Late, Turn};
 use crate::ui::panels::search_panel;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
@@ -17,9 +20,10 @@ use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::sentence;
 use crate::ui::work::desk;
 use crate::ui::work::jobs::{Job, Wanted};
+use sheet::AnswerSheet;
 use std::cell::RefCell;
-use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ClipboardEvent, Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -95,25 +99,37 @@ pub fn state_note(tank: &Tank) -> Option<String> {
     source::starting_state(tank).filter(|text| CLOSED.with_borrow(|closed| closed.as_ref() != Some(text)))
 }
 
+/// What the note on the starting state needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct StartStateProps {
+    /// A lesson is open, whose questions the answer sheet would give away.
+    pub in_lesson: bool,
+}
+
 /// What there is to say of the state that the run begins with, until it is closed.
 #[component]
-pub fn StartState() -> Html {
+pub fn StartState(props: &StartStateProps) -> Html {
     let tank = use_tank();
     let note = use_view(state_note);
+    let has_sheet = *use_view(source::is_untouched) && !props.in_lesson;
     let Some(text) = (*note).clone() else { return html! {} };
     let objections = objections(&text);
     let close = move |_: MouseEvent| {
         CLOSED.set(source::starting_state(&tank));
         tank.touch();
     };
+    let way = match objections.is_empty() {
+        true => html! { <Way state={text.clone()} /> },
+        false => html! { <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p> },
+    };
     html! {
         <section class={classes!("panel", "start-state", (!objections.is_empty()).then_some("impossible"))} aria-label={say!("panel-start-state").to_string()} data-possible={objections.is_empty().to_string()}>
-            if objections.is_empty() {
-                <p>{ say!("panel-start-state-possible").into_html() }</p>
-                <Way state={text} />
+            if has_sheet {
+                <h2>{ say!("sheet-heading").into_html() }</h2>
+                <Late turn={Turn::Tools}><AnswerSheet state={text}>{ way }</AnswerSheet></Late>
             } else {
-                { reasons(&text) }
-                <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p>
+                if objections.is_empty() { <p>{ say!("panel-start-state-possible").into_html() }</p> }
+                { reasons(&text) }{ way }
             }
             <button type="button" class="button small" onclick={close}>{ say!("panel-close-note").into_html() }</button>
         </section>
@@ -205,6 +221,20 @@ pub fn Shorthand() -> Html {
             }
         }
     };
+    // Pasted logs keep their lines, and Enter opens them.
+    let onkeydown = |event: KeyboardEvent| {
+        let field =
+            event.target().filter(|_| event.key() == "Enter" && !event.shift_key() && !event.is_composing());
+        if let Some(field) = field {
+            event.prevent_default();
+            files::call(
+                &files::get(&field, "form"),
+                "requestSubmit",
+                &JsValue::UNDEFINED,
+                &JsValue::UNDEFINED,
+            );
+        }
+    };
     let wrong = (!typed.trim().is_empty()).then(|| read(&typed).err()).flatten();
     html! {
         <div class="shorthand">
@@ -214,7 +244,7 @@ pub fn Shorthand() -> Html {
                 <button type="button" class="button" data-do="copy-state" onclick={copy} title={say!("panel-state-copy-hint").to_string()}>{ say!("panel-copy").into_html() }</button>
             </div>
             <form class="group" {onsubmit}>
-                <input class="field mono" type="text" name="open-state" value={(*typed).clone()} {oninput} maxlength={STATE_MAX.to_string()} aria-label={say!("panel-state-field").to_string()}
+                <textarea class="field mono" rows="3" name="open-state" value={(*typed).clone()} {oninput} {onkeydown} maxlength={STATE_MAX.to_string()} aria-label={say!("panel-state-field").to_string()}
                     placeholder="S1:L4 1122224 c2 / S2:F4 1122 / S3:x1 1" autocomplete="off" autocapitalize="off" spellcheck="false" aria-invalid={wrong.is_some().to_string()} />
                 <button type="submit" class="button" title={say!("panel-state-open-hint").to_string()}>{ say!("panel-state-open").into_html() }</button>
             </form>

@@ -3,7 +3,7 @@
 use crate::i18n::Said;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
-use yew::prelude::{Html, InputEvent, html};
+use yew::prelude::{Html, InputEvent, SubmitEvent, TargetCast, html};
 
 /// What now stands in a field.
 pub fn value_of(event: &impl AsRef<Event>) -> String {
@@ -29,4 +29,12 @@ pub fn number(
     html! {
         <label key={name}>{ label }<input class="field" type="number" {name} min={least.to_string()} max={most.to_string()} {value} {oninput} /></label>
     }
+}
+
+/// Takes a form that is submitted, and returns what stands in its first field.
+#[must_use]
+pub fn submitted(event: &SubmitEvent) -> Option<String> {
+    event.prevent_default();
+    let field = event.target_dyn_into::<web_sys::Element>()?.query_selector("input").ok()??;
+    Some(field.dyn_into::<HtmlInputElement>().ok()?.value())
 }

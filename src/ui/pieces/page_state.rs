@@ -25,6 +25,8 @@ pub enum Open {
     Glossary,
     /// What other systems wrote.
     Foreign,
+    /// The grades of a class.
+    Grades,
     /// What the lamp of that number is about.
     Property(usize),
 }
@@ -64,6 +66,8 @@ pub const EXAMPLES: usize = 2;
 pub const RULES: usize = 4;
 /// Where the search is among them.
 pub const SEARCH: usize = 5;
+/// Where the state is among them.
+pub const STATE: usize = 7;
 /// Where the console is among them.
 const CONSOLE: usize = 9;
 

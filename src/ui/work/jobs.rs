@@ -4,6 +4,7 @@ use super::hunting::{self, Storms};
 use super::judge::judge;
 use super::news::{Found, News, Shrunk};
 use super::open::open;
+use super::teaching;
 use super::write::{self, Order};
 use crate::check::Property;
 use crate::check::goal::Goal;
@@ -36,6 +37,10 @@ pub enum Job {
     Open(Option<String>),
     /// Does this lesson do what it says?
     Lesson(String),
+    /// What do exams ask about this state, and what are the answers?
+    Sheet(String),
+    /// The grades of the files that come along, for the lesson with that name and text.
+    Grade(String, String),
 }
 
 impl Job {
@@ -135,6 +140,8 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Export(order) => write::write(&order, tell),
         Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
         Job::Open(goal) => open(files, goal.as_deref(), tell),
+        Job::Sheet(state) => teaching::sheet(&state),
+        Job::Grade(name, lesson) => teaching::grade(&name, &lesson, files, tell),
         Job::Lesson(text) => {
             let flaws = parse_presented(&text)
                 .map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));

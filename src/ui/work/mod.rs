@@ -6,5 +6,6 @@ pub mod jobs;
 mod judge;
 pub mod news;
 pub mod open;
+mod teaching;
 pub mod worker;
 pub mod write;

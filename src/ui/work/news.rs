@@ -46,6 +46,8 @@ pub enum News {
     Opened(Vec<View>),
     /// What is wrong with the lesson, and in which lines.
     Lesson(Vec<(usize, String)>),
+    /// Rows of texts, and remarks on them: an answer sheet, or grades.
+    Table(Vec<Vec<String>>, Vec<String>),
     /// Nothing came of it.
     Failed(String),
 }

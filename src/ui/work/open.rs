@@ -34,7 +34,8 @@ fn read(file: &File, progress: &dyn Fn(f64)) -> Result<Reading, String> {
     let mut intake = Intake::new(&file.name());
     let mut at = 0.0;
     while at < file.size() {
-        let piece = piece(file, at).map_err(|_| String::from(say!("run-file-unreadable")))?;
+        let piece =
+            bytes_from(file, at, at + PIECE).map_err(|_| String::from(say!("run-file-unreadable")))?;
         intake.take(&piece).map_err(String::from)?;
         at += PIECE;
         progress(at.min(file.size()));
@@ -42,8 +43,9 @@ fn read(file: &File, progress: &dyn Fn(f64)) -> Result<Reading, String> {
     intake.finish().map_err(String::from)
 }
 
-fn piece(file: &File, at: f64) -> Result<Vec<u8>, JsValue> {
-    let piece = file.slice_with_f64_and_f64(at, at + PIECE)?;
+/// The bytes of a file between two places.
+pub(super) fn bytes_from(file: &File, from: f64, to: f64) -> Result<Vec<u8>, JsValue> {
+    let piece = file.slice_with_f64_and_f64(from, to)?;
     let bytes = FileReaderSync::new()?.read_as_array_buffer(&piece)?;
     Ok(Uint8Array::new(&bytes).to_vec())
 }

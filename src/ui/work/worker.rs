@@ -114,7 +114,10 @@ fn address(file: &str) -> Result<String, JsValue> {
 }
 
 /// What the build wrote into the page under this name.
-fn meta(name: &str) -> Result<String, JsValue> {
+///
+/// # Errors
+/// When it wrote nothing.
+pub fn meta(name: &str) -> Result<String, JsValue> {
     let element = document()?.query_selector(&format!("meta[name=\"{name}\"]"))?;
     element.and_then(|element| element.get_attribute("content")).ok_or(JsValue::NULL)
 }

@@ -100,8 +100,10 @@ fn of_network(action: &Action, by: By) -> Option<Said> {
         }
         Action::Heal => say!("deed-heal", by),
         Action::LinkPreset { preset } => say!("deed-link-preset", by, preset = preset.title()),
-        Action::SetLink { from: Some(from), to: Some(to), .. } => {
-            say!("deed-set-link", by, from = *from, to = *to)
+        Action::SetLink { from: Some(from), to: Some(to), link } => {
+            let (latency, loss) =
+                (span(link.latency), crate::sim::options::numbers::percent_text(link.loss_ppm));
+            say!("deed-set-link", by, from = *from, to = *to, latency, loss, loses = link.loss_ppm > 0)
         }
         Action::SetLink { .. } => say!("deed-set-links", by),
         _ => return None,

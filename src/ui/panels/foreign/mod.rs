@@ -12,6 +12,7 @@ mod scene;
 mod story;
 mod tape;
 
+use crate::grading::{is_progress, is_zip};
 use crate::i18n::say;
 use crate::import::{self, View};
 use crate::learn::own::is_lesson;
@@ -58,23 +59,32 @@ thread_local! {
     static DESK: RefCell<Desk> = RefCell::default();
 }
 
-/// Opens the files that the user chose or dropped on the page: lessons, runs, and logs of other systems, which belong together.
+/// Opens the files that the user chose or dropped on the page: lessons, runs, logs of other systems, which belong together, or the
+/// work of a class.
 pub fn take_files(tank: &Tank, page: &UseReducerDispatcher<PageState>, files: Vec<File>) {
     let (tank, page) = (tank.clone(), page.clone());
     spawn_local(async move {
-        let (mut lessons, mut logs, mut runs) = (Vec::new(), Vec::new(), Vec::new());
-        for file in files {
+        let (mut lessons, mut logs, mut runs, mut refused) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        for file in files.iter().cloned() {
             let head = head(&file).await.unwrap_or_default();
+            // A folder of logs may have an archive in it.
+            let is_archive =
+                is_zip(&head) && file.name().to_lowercase().ends_with(".zip") && !file.name().contains('/');
+            if is_archive || is_progress(&import::preview(&head)) || learn::is_grading() {
+                learn::take_class(&tank, files);
+                return page.dispatch(Change::Open(Open::Grades));
+            }
             if is_lesson(&file.name(), &import::preview(&head)) {
                 lessons.push(file);
             } else if import::is_read(&head) {
                 logs.push(file);
             } else if let Some(why) = import::other_log(&head) {
-                tank.notify(Tone::Trouble, say!("run-file-not-added", file = file.name(), why));
+                refused.push(say!("run-file-not-added", file = file.name(), why));
             } else {
                 runs.push(file);
             }
         }
+        refused.into_iter().for_each(|why| tank.notify(Tone::Trouble, why));
         if !runs.is_empty() {
             // Beside a lesson they are only kept.
             kept::add_files(&tank, runs, lessons.is_empty());

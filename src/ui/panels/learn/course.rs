@@ -4,10 +4,14 @@ use crate::i18n::say;
 use crate::learn::lesson::unversioned;
 use crate::learn::record::{Progress, Record};
 use crate::ui::browser::fetch;
-use crate::ui::browser::language::Language;
+use crate::ui::browser::language::{LANGUAGES, Language};
+use crate::ui::tank::{Tank, Tone};
+use crate::ui::work::worker::meta;
 use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
 
 /// The chapter of the two tests, which have no numbers.
 pub const STUDY: &str = "study";
@@ -15,7 +19,7 @@ pub const STUDY: &str = "study";
 /// A row of the index, which a test holds against the lessons.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Row {
-    /// The file, without its ending.
+    /// The name of a built-in lesson, or the address of a teacher's.
     pub lesson: String,
     /// Its chapter.
     pub group: String,
@@ -23,6 +27,12 @@ pub struct Row {
     pub minutes: u32,
     /// Of a challenge: the fewest gestures.
     pub par: Option<u32>,
+    /// In a teacher's course: the title of its chapter.
+    pub chapter: Option<String>,
+    /// The file in this language, if that is not `lesson`.
+    pub file: Option<String>,
+    /// Of a run among the lessons: its address, from the `?` on.
+    pub href: Option<String>,
 }
 
 /// Where a lesson stands in the course.
@@ -36,7 +46,7 @@ pub struct Place {
 
 impl Row {
     pub fn is_numbered(&self) -> bool {
-        self.par.is_none() && self.group != STUDY
+        self.par.is_none() && self.href.is_none() && self.group != STUDY
     }
 }
 
@@ -54,6 +64,33 @@ pub async fn rows() -> Result<Rc<Vec<Row>>, String> {
         KNOWN.set((language, Rc::new(rows)));
     }
     Ok(KNOWN.with_borrow(|(_, rows)| Rc::clone(rows)))
+}
+
+/// The same for a component: empty until it has come.
+#[hook]
+pub fn use_rows(tank: &Tank) -> Rc<Vec<Row>> {
+    let known = use_state(Rc::<Vec<Row>>::default);
+    let (tank, setter) = (tank.clone(), known.setter());
+    use_effect_with((), move |()| {
+        spawn_local(async move {
+            match rows().await {
+                Ok(rows) => setter.set(rows),
+                Err(sentence) => tank.notify(Tone::Trouble, sentence),
+            }
+        });
+    });
+    Rc::clone(&known)
+}
+
+/// The title of a teacher's course, if this site is one.
+#[must_use]
+pub fn course_title() -> Option<String> {
+    meta("course-title").ok()
+}
+
+/// What the map says above its chapters.
+pub fn about() -> String {
+    meta("course-about").unwrap_or_else(|_| say!("learn-course-about").into())
 }
 
 /// Where a lesson stands among these rows.
@@ -76,7 +113,13 @@ pub fn upcoming<'a>(rows: &'a [Row], record: &Record) -> Option<&'a Row> {
     rows.iter().find(|row| row.is_numbered() && !versions(record, &row.lesson).any(|one| one.done))
 }
 
-/// A file of the lessons, in the language of the page.
+/// A file of the lessons, in the language of the page, or else in one that has it.
 pub async fn file(name: &str) -> Result<String, String> {
-    fetch::text(&format!("lessons/{}/{name}", Language::spoken().code)).await
+    let spoken = Language::spoken().code;
+    let mut text = fetch::text(&format!("lessons/{spoken}/{name}")).await;
+    // Every lesson of the page itself is there in the first language.
+    if text.is_err() && spoken != LANGUAGES[0].code {
+        text = fetch::text(&format!("lessons/{}/{name}", LANGUAGES[0].code)).await.or(text);
+    }
+    text
 }

@@ -70,9 +70,7 @@ fn fetch_lesson(tank: &Tank, name: &str, then: impl FnOnce(&Tank) + 'static) {
                 if open().is_none() {
                     BEFORE.set(Some(tank.here()));
                 }
-                // Only the lessons of the course keep their name when their text changes.
-                let stored =
-                    if found.place.is_some() { found.presentation.progress_name(&name) } else { name };
+                let stored = found.versioned.clone().unwrap_or(name);
                 let progress =
                     if load::is_endless(&stored) { progress::new(&stored) } else { progress::of(&stored) };
                 tracking::end();

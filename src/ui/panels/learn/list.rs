@@ -10,7 +10,6 @@ use crate::ui::browser::files;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::{Tank, Tone};
-use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,24 +18,14 @@ use yew::prelude::*;
 #[component]
 pub fn Lessons() -> Html {
     let tank = use_tank();
-    let rows = use_state(Rc::<Vec<Row>>::default);
+    let rows = course::use_rows(&tank);
     let record = use_view(|_| progress::look(Clone::clone));
-    {
-        let (tank, rows) = (tank.clone(), rows.setter());
-        use_effect_with((), move |()| {
-            spawn_local(async move {
-                match course::rows().await {
-                    Ok(known) => rows.set(known),
-                    Err(sentence) => tank.notify(Tone::Trouble, sentence),
-                }
-            });
-        });
-    }
     let chapter = |own: &[Row]| {
         let group = own[0].group.as_str();
+        let title = own[0].chapter.clone().unwrap_or_else(|| say!("learn-group", group).into());
         html! {
             <section key={group} class="chapter">
-                <h3>{ say!("learn-group", group).into_html() }</h3>
+                if !title.is_empty() { <h3>{ title }</h3> }
                 <ul class="plain">
                     { own.iter().map(|row| lesson(&tank, &rows, row, &record)).collect::<Html>() }
                     // Each kind of practice follows the chapter whose rules it needs.
@@ -49,7 +38,7 @@ pub fn Lessons() -> Html {
     };
     html! {
         <div class="course-map">
-            <p class="course-about">{ say!("learn-course-about").into_html() }</p>
+            <p class="course-about">{ course::about() }</p>
             <div class="chapters">{ for rows.chunk_by(|one, other| one.group == other.group).map(chapter) }</div>
             <div class="chapters"><Laboratory /><OwnLessons /></div>
             { storage(&tank) }
@@ -76,6 +65,13 @@ fn entry(
 }
 
 fn lesson(tank: &Tank, rows: &[Row], row: &Row, record: &Record) -> Html {
+    if let Some(href) = row.href.clone().filter(|href| href.starts_with('?')) {
+        return html! {
+            <li key={row.lesson.clone()}>
+                <a class="course-entry optional" {href}><span class="course-mark" /><b>{ &row.title }</b><span class="course-facts">{ say!("learn-run").into_html() }</span></a>
+            </li>
+        };
+    }
     let versions = || course::versions(record, &row.lesson);
     let state = match versions().next() {
         _ if versions().any(|one| one.done) => "done",
@@ -107,7 +103,7 @@ fn practice(tank: &Tank, name: &str, title: Said) -> Html {
 fn storage(tank: &Tank) -> Html {
     let (saver, taker) = (tank.clone(), tank.clone());
     let save = move |_: MouseEvent| {
-        if let Err(sentence) = progress::save() {
+        if let Err(sentence) = progress::save(None) {
             saver.notify(Tone::Trouble, sentence);
         }
     };

@@ -1,4 +1,4 @@
-//! Loads a lesson by its name: a file beside the page, the user's own lesson, an experiment, or a generated question.
+//! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
 use super::course::{self, Place};
 use super::{pairs, progress, texts};
@@ -6,7 +6,7 @@ use crate::i18n::say;
 use crate::learn::lesson::{
     Evidence, Flaw, Lesson, Par, Presentation, Quiz, Sorting, experiment, parse_presented, question, sorting,
 };
-use crate::learn::own::OWN;
+use crate::learn::own::{OWN, version_of};
 use crate::raft::Rule;
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
@@ -43,6 +43,8 @@ pub fn is_endless(name: &str) -> bool {
 pub struct Found {
     pub lesson: Lesson,
     pub presentation: Presentation,
+    /// The name of its progress, if that has a version.
+    pub versioned: Option<String>,
     /// Where it stands, if it comes with the page.
     pub place: Option<Place>,
     pub experiment: Option<Experiment>,
@@ -53,7 +55,15 @@ pub struct Found {
 impl From<Lesson> for Found {
     fn from(lesson: Lesson) -> Found {
         let presentation = Presentation::plain(&lesson);
-        Found { lesson, presentation, place: None, experiment: None, sorting: None, evidence: Vec::new() }
+        Found {
+            lesson,
+            presentation,
+            versioned: None,
+            place: None,
+            experiment: None,
+            sorting: None,
+            evidence: Vec::new(),
+        }
     }
 }
 
@@ -87,24 +97,7 @@ pub async fn find(name: &str) -> Result<Found, String> {
         let experiment = Some(Experiment { rules: pair.rules, recording });
         return Ok(Found { experiment, ..lesson.into() });
     }
-    let Some(recorded) = name.strip_prefix(LAB) else {
-        let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
-        let read = |text: String| {
-            let read = parse_presented(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)));
-            read.map(|(lesson, presentation)| Found { presentation, ..lesson.into() }).map_err(String::from)
-        };
-        if name.starts_with(OWN) {
-            let text = texts::text_of(name).ok_or_else(|| say!("own-gone").to_string())?;
-            return read(text);
-        }
-        if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
-            return Err(say!("learn-no-lesson").into());
-        }
-        let found = read(course::file(&format!("{name}.md")).await?)?;
-        // Without the index, the lesson only lacks its number.
-        let rows = course::rows().await.unwrap_or_default();
-        return Ok(Found { place: Some(course::place(&rows, name)), ..found });
-    };
+    let Some(recorded) = name.strip_prefix(LAB) else { return read(name).await };
     let rows = rules_panel::rows().await?;
     let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
     let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
@@ -113,6 +106,46 @@ pub async fn find(name: &str) -> Result<Found, String> {
     let recording = rules_panel::recording(recorded).await?;
     let lesson = experiment(&recording, &[row.rule], property, Some(row.story()), par(recorded).await);
     Ok(Found { experiment: Some(Experiment { rules: vec![row.rule], recording }), ..lesson.into() })
+}
+
+/// Whether a lesson's name is the address of its file.
+pub fn is_address(name: &str) -> bool {
+    name.ends_with(".md")
+}
+
+/// The text of a lesson: one that is kept here, one at an address on this site, or a built-in one.
+pub async fn text(name: &str) -> Result<String, String> {
+    if name.starts_with(OWN) {
+        return texts::text_of(name).ok_or_else(|| say!("own-gone").into());
+    }
+    if is_address(name) {
+        if name.contains([':', '\\']) || name.starts_with("//") {
+            return Err(say!("learn-other-site").into());
+        }
+        let rows = course::rows().await.unwrap_or_default();
+        let translated = rows.iter().find(|row| row.lesson == name).and_then(|row| row.file.as_deref());
+        return fetch::text(&fetch::path(translated.unwrap_or(name))).await;
+    }
+    if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+        return Err(say!("learn-no-lesson").into());
+    }
+    course::file(&format!("{name}.md")).await
+}
+
+async fn read(name: &str) -> Result<Found, String> {
+    let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
+    let read = parse_presented(&text(name).await?);
+    let (lesson, presentation) = read.map_err(|flaws| say!("learn-unreadable", why = first(flaws)))?;
+    if name.starts_with(OWN) {
+        // Release 53864b0 stored no version. The name is a digest of the whole text, so that progress is of this one.
+        let is_old = progress::look(|record| record.lessons.iter().any(|one| one.lesson == name));
+        let versioned = (!is_old).then(|| format!("{name}@{}", version_of(&lesson, &presentation)));
+        return Ok(Found { presentation, versioned, ..lesson.into() });
+    }
+    // Without the index, the lesson only lacks its number.
+    let rows = course::rows().await.unwrap_or_default();
+    let (versioned, place) = (Some(presentation.progress_name(name)), Some(course::place(&rows, name)));
+    Ok(Found { presentation, versioned, place, ..lesson.into() })
 }
 
 /// The par of an experiment (`tests/it/learn/pars.rs`).

@@ -1,11 +1,12 @@
 //! The state of an open lesson: its step, and what the learner has done there.
 
 use super::course::Place;
-use super::load::{Experiment, Found, is_endless};
+use super::load::{Experiment, Found, is_address, is_endless};
 use super::progress::Progress;
 use crate::learn::lesson::{
     Evidence, Lesson, Presentation, Question, Sorting, Step, StepPresentation, Stuck, Task, unversioned,
 };
+use crate::learn::own::OWN;
 use crate::ui::browser::language::Language;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -36,6 +37,8 @@ pub struct Open {
 #[derive(Clone, Default, PartialEq)]
 pub struct Visit {
     pub answer: Option<Prediction>,
+    /// Of a question with several right answers: those that are selected so far, a bit for each.
+    pub selected: usize,
     /// Of a generated question: the wrong answers that were tried, in order.
     pub missed: Vec<usize>,
     /// How many hints are shown.
@@ -84,7 +87,7 @@ impl Open {
     /// A lesson that has just been loaded.
     #[must_use]
     pub fn new(found: Found, mut progress: Progress) -> Open {
-        let Found { lesson, presentation, place, experiment, sorting, evidence } = found;
+        let Found { lesson, presentation, place, experiment, sorting, evidence, .. } = found;
         progress.step = progress.step.min(lesson.steps.len() - 1);
         Open {
             lesson: Rc::new(lesson),
@@ -172,7 +175,7 @@ impl Open {
     pub fn is_learners_turn(&self) -> bool {
         // Kept goals may have been reached long ago.
         let is_over = self.is_solved() && (self.visit.status.is_met || self.step().goals.is_empty());
-        self.presentation.version.is_none() || self.asks().is_none() && !is_over && !self.visit.shown
+        !self.presentation.is_format_2 || self.asks().is_none() && !is_over && !self.visit.shown
     }
 
     /// Whether the lesson is complete. Skipping its goals does not complete it.
@@ -209,6 +212,18 @@ impl Open {
     #[must_use]
     pub fn is_quiz(&self) -> bool {
         is_endless(&self.progress.lesson)
+    }
+
+    /// Whether it is a teacher's file, and no built-in lesson.
+    #[must_use]
+    pub fn is_teachers(&self) -> bool {
+        self.name().starts_with(OWN) || is_address(self.name())
+    }
+
+    /// Whether a teacher may want to grade it.
+    #[must_use]
+    pub fn is_graded(&self) -> bool {
+        self.is_teachers() || self.place.is_some() && !self.presentation.is_tour
     }
 
     /// Whether a solution can be shown. It comes after the written hints.

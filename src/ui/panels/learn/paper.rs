@@ -1,10 +1,11 @@
 //! The open lesson on paper: all its steps with their clusters, and the answers on a page of their own.
 
 use super::current;
-use super::prose::plain;
+use super::open::Open;
+use super::prose::{paragraphs, plain};
 use super::source::{self, Printed};
 use crate::i18n::say;
-use crate::learn::lesson::{Lesson, Step, Text};
+use crate::learn::lesson::{AnswerKind, Step, Text};
 use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
@@ -14,41 +15,48 @@ use yew::prelude::*;
 #[component]
 pub fn Paper() -> Html {
     let address = use_view(|_| current::open().map(|open| Rc::as_ptr(&open.lesson)));
-    let sheets = use_memo(*address, |_| current::open().map(|open| sheets(&open.lesson)));
+    let sheets = use_memo(*address, |_| current::open().map(|open| sheets(&open)));
     sheets.as_ref().clone().unwrap_or_default()
 }
 
-fn sheets(lesson: &Lesson) -> Html {
-    let steps: Vec<_> = lesson.steps.iter().zip(source::printed(lesson)).collect();
+fn sheets(open: &Open) -> Html {
+    let (lesson, presentation) = (&*open.lesson, &*open.presentation);
+    let steps: Vec<_> = lesson.steps.iter().zip(source::printed(lesson, presentation)).collect();
     let answer = |(at, (step, printed)): (usize, &(&Step, Printed))| {
         let question = step.question.as_ref()?;
-        let right = question.choices.get(printed.right?)?;
+        let (right, kind) =
+            (printed.right.filter(|_| !presentation.is_assignment)?, &presentation.steps[at].answer_kind);
+        let chosen = question.choices.iter().enumerate().filter(|(choice, _)| kind.has(right, *choice));
+        let chosen: Vec<String> = chosen.map(|(_, choice)| plain(&choice.text)).collect();
+        let right = if chosen.is_empty() { kind.text(right) } else { chosen.join(" · ") };
         Some(
-            html! { <li value={(at + 1).to_string()}><b>{ plain(&right.text) }</b>{ " " }{ plain(&question.because) }</li> },
+            html! { <li value={(at + 1).to_string()}><b>{ right }</b>{ " " }{ plain(&question.because) }</li> },
         )
     };
     let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
     html! {
         <article class="printout">
             <h2>{ &lesson.title }</h2>
-            <ol>{ for steps.iter().map(|(step, printed)| one(step, printed)) }</ol>
+            <ol>{ for steps.iter().enumerate().map(|(at, (_, printed))| one(open, at, printed)) }</ol>
             if !answers.is_empty() { <section class="printout-answers"><h2>{ say!("learn-answers").into_html() }</h2><ol>{ for answers }</ol></section> }
         </article>
     }
 }
 
-fn one(step: &Step, printed: &Printed) -> Html {
+fn one(open: &Open, at: usize, printed: &Printed) -> Html {
+    let step = &open.lesson.steps[at];
+    let is_several = open.presentation.steps[at].answer_kind == AnswerKind::Several;
     let items = |texts: Vec<&Text>| {
         texts.into_iter().map(|text| html! { <li>{ plain(text) }</li> }).collect::<Html>()
     };
     html! {
         <li>
-            { for step.prose.iter().map(|text| html! { <p>{ plain(text) }</p> }) }
+            { paragraphs(open, at, |text| plain(text).into()) }
             <table>{ for printed.servers.iter().map(|(server, terms)| html! {
                 <tr><th>{ server }</th>{ for terms.iter().map(|term| html! { <td>{ term }</td> }) }</tr>
             }) }</table>
             if let Some(question) = &step.question {
-                <p><b>{ plain(&question.text) }</b></p>
+                <p><b>{ plain(&question.text) }</b>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
                 <ul>{ items(question.choices.iter().map(|choice| &choice.text).collect()) }</ul>
             }
             if !step.goals.is_empty() {

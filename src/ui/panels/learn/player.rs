@@ -1,11 +1,12 @@
 //! Keeps the open lesson going, in every layout of the page, and tells the page what to show around it.
 
 use super::history::{SHARED, asked, is_packed};
-use super::{current, desk, own, replay, tracking};
+use super::{course, current, desk, own, replay, tracking};
 use crate::ui::browser::language::Language;
 use crate::ui::picture::cluster::Layers;
 use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::pieces::page_state::{Arrangement, Change, use_page};
+use crate::ui::pieces::page_state::{Arrangement, Change, LESSONS, PageState, use_page};
+use crate::ui::runs::address;
 use crate::ui::tank::Tank;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -70,6 +71,13 @@ fn open_asked(tank: &Tank, goes_on: bool) {
     }
 }
 
+/// The bare address of a teacher's course shows its map.
+fn show_course(page: &UseReducerDispatcher<PageState>) {
+    if course::course_title().is_some() && address::query().is_empty() && address::hash().is_empty() {
+        page.dispatch(Change::Tab(LESSONS));
+    }
+}
+
 /// The browser has gone back or forward.
 fn moved(tank: &Tank) {
     match (current::open(), asked()) {
@@ -90,8 +98,10 @@ pub struct PlayerProps {
 #[component]
 pub fn Player(props: &PlayerProps) -> Html {
     let (tank, page, goes_on) = (use_tank(), use_page(), props.goes_on);
+    let dispatcher = page.dispatcher();
     use_effect_with(tank, move |tank| {
         if !HAS_STARTED.replace(true) {
+            show_course(&dispatcher);
             open_asked(tank, goes_on);
         }
         if let Some(open) = current::open().filter(|open| open.language != Language::spoken().code) {
@@ -99,7 +109,10 @@ pub fn Player(props: &PlayerProps) -> Html {
         }
         let (followed, moved) = (tank.clone(), tank.clone());
         let subscription = tank.subscribe(move || tracking::follow(&followed));
-        let listener = Closure::<dyn Fn()>::new(move || self::moved(&moved));
+        let listener = Closure::<dyn Fn()>::new(move || {
+            self::moved(&moved);
+            show_course(&dispatcher);
+        });
         let window = web_sys::window();
         // Without the listener, Back changes only the address.
         let _ = window

@@ -4,10 +4,11 @@ use super::button::button;
 use super::open::{Open, Prediction};
 use super::prose::{plain, words};
 use super::reason::RuleQuestion;
-use super::replay;
+use super::{current, replay};
 use crate::i18n::say;
-use crate::learn::lesson::{Choice, Question};
+use crate::learn::lesson::{AnswerKind, Choice, NUMBER_MAX, Question};
 use crate::ui::browser::sight::Revealed;
+use crate::ui::pieces::fields::submitted;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
 use yew::prelude::*;
@@ -15,13 +16,19 @@ use yew::prelude::*;
 /// The question, its answers, and afterwards the explanation. `watching` is whether the predicted event is still being shown.
 pub fn prediction(tank: &Tank, open: &Open, question: &Question, watching: bool) -> Html {
     let (answer, missed) = (open.visit.answer, &open.visit.missed);
-    let judged = answer.filter(|_| !watching);
+    let (kind, is_hidden) = (&open.shown().answer_kind, open.presentation.is_assignment);
+    let (judged, is_several) = (answer.filter(|_| !watching && !is_hidden), *kind == AnswerKind::Several);
+    let chosen = answer.map_or(Some(open.visit.selected).filter(|_| is_several), |answer| answer.chosen);
     let choice = |(n, choice): (usize, &Choice)| {
-        let is_chosen = answer.is_some_and(|answer| answer.chosen == Some(n));
-        let is_right = judged.is_some_and(|answer| answer.right == n);
+        let is_chosen = chosen.is_some_and(|chosen| kind.has(chosen, n));
+        let is_right = judged.is_some_and(|answer| kind.has(answer.right, n));
         let is_wrong = !is_right && (missed.contains(&n) || is_chosen && judged.is_some());
         let (idle, tank) = (answer.is_some() || is_wrong, tank.clone());
-        let onclick = move |_: MouseEvent| _ = (!idle).then(|| replay::answer(&tank, Some(n)));
+        let onclick = move |_: MouseEvent| match (idle, is_several) {
+            (true, _) => {}
+            (_, true) => current::change(&tank, |open| open.visit.selected ^= 1 << n),
+            _ => replay::answer(&tank, Some(n)),
+        };
         let class = classes!(
             "choice",
             is_chosen.then_some("chosen"),
@@ -30,7 +37,7 @@ pub fn prediction(tank: &Tank, open: &Open, question: &Question, watching: bool)
         );
         html! {
             <li key={n}>
-                <button type="button" {class} data-choice={(n + 1).to_string()} aria-disabled={idle.to_string()} {onclick}>
+                <button type="button" {class} data-choice={(n + 1).to_string()} aria-disabled={idle.to_string()} aria-pressed={is_several.then(|| is_chosen.to_string())} {onclick}>
                     if is_right || is_wrong { <span class="unseen">{ say!("learn-choice-state", right = is_right) }{ " " }</span> }
                     { plain(&choice.text) }
                 </button>
@@ -39,10 +46,13 @@ pub fn prediction(tank: &Tank, open: &Open, question: &Question, watching: bool)
     };
     html! {
         <div class="prediction" role="group" aria-label={say!("learn-question").to_string()}>
-            <p id="lesson-question"><strong>{ words(&question.text) }</strong></p>
+            <p id="lesson-question"><strong>{ words(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
             <ul class="plain">{ for question.choices.iter().enumerate().map(choice) }</ul>
+            if *kind != AnswerKind::One { { form(tank, open) } }
             <div role="status">
-                if let Some(answer) = judged {
+                if is_hidden && answer.is_some() {
+                    <p class="par">{ recorded(open) }</p>
+                } else if let Some(answer) = judged {
                     <Revealed>{ explanation(tank, open, question, answer) }</Revealed>
                 } else if answer.is_some() {
                     <p class="par">{ say!("learn-watch").into_html() }</p>
@@ -58,22 +68,55 @@ pub fn prediction(tank: &Tank, open: &Open, question: &Question, watching: bool)
     }
 }
 
+/// Where a number is typed, and the button that gives it or the selected choices as the answer.
+fn form(tank: &Tank, open: &Open) -> Html {
+    let (tank, selected, is_over) = (tank.clone(), open.visit.selected, open.visit.answer.is_some());
+    let is_number = matches!(open.shown().answer_kind, AnswerKind::Number(_));
+    let onsubmit = move |event: SubmitEvent| {
+        // The browser has checked that a typed number is whole and in range.
+        let typed = submitted(&event).map(|text| text.parse::<f64>().unwrap_or_default() as usize);
+        replay::answer(&tank, Some(typed.unwrap_or(selected)));
+    };
+    html! {
+        <form class="answer-form" {onsubmit}>
+            if is_number {
+                <input class="field" type="number" name="answer" min="0" max={NUMBER_MAX.to_string()} required=true readonly={is_over} aria-labelledby="lesson-question" />
+            }
+            if !is_over {
+                <button type="submit" class="button primary" data-do="lesson-answer" disabled={!is_number && selected == 0}>{ say!("learn-answer").into_html() }</button>
+            }
+        </form>
+    }
+}
+
+/// What an assignment says instead of a verdict. Only the first answer is stored.
+fn recorded(open: &Open) -> String {
+    let stored = open.progress.answers.iter().find(|(step, _)| *step == open.progress.step);
+    let is_stored =
+        stored.map(|(_, answer)| answer.chosen) == open.visit.answer.and_then(|answer| answer.chosen);
+    stored.map(|_| say!("learn-recorded", first = is_stored).into()).unwrap_or_default()
+}
+
 fn explanation(
     tank: &Tank,
     open: &Open,
     question: &Question,
     Prediction { chosen, right }: Prediction,
 ) -> Html {
-    let reply = chosen.and_then(|chosen| question.choices.get(chosen)?.reply.as_ref());
+    let kind = &open.shown().answer_kind;
+    let picked =
+        question.choices.iter().enumerate().filter(|(at, _)| chosen.is_some_and(|it| kind.has(it, *at)));
+    let replies = picked.filter_map(|(_, choice)| choice.reply.as_ref());
     let is_right = chosen == Some(right);
     html! {
         <div data-right={is_right.to_string()}>
             if chosen.is_some() {
                 <p>
                     <b class={if is_right { "is-right" } else { "is-wrong" }}>{ say!("learn-verdict", right = is_right).into_html() }</b>
-                    { " " }{ for reply.map(words) }
+                    { for replies.flat_map(|reply| [" ".into(), words(reply)]) }
                 </p>
             }
+            if matches!(kind, AnswerKind::Number(_)) && !is_right { <p>{ say!("learn-right-number", number = right.to_string()).into_html() }</p> }
             <p class="because">{ words(&question.because) }</p>
             if let Some(button) = evidence(tank, open) { <p>{ button }</p> }
         </div>

@@ -72,13 +72,19 @@ pub fn keep(before: &Progress, after: &Progress) {
     });
 }
 
-/// Hands the record to the person as a file.
+/// Hands the record to the person as a file, and returns its name. The learner's name or ID stays in the record for later files.
 ///
 /// # Errors
 /// A sentence, when the browser does not take it.
-pub fn save() -> Result<(), String> {
-    files::offer(&with(|saved| saved.value.to_file()), "wavetank-lessons.json")
-        .map_err(|_| say!("run-not-saved").into())
+pub fn save(student: Option<&str>) -> Result<String, String> {
+    if let Some(student) = student {
+        with(|saved| saved.value.set_student(student));
+        change(|_| ());
+    }
+    let (text, student) = with(|saved| (saved.value.to_file(), saved.value.student()));
+    let student: String = student.chars().map(|it| if it.is_alphanumeric() { it } else { '-' }).collect();
+    let name = format!("wavetank-{}.json", if student.is_empty() { "lessons" } else { &student });
+    files::offer(&text, &name).map(|()| name).map_err(|_| say!("run-not-saved").into())
 }
 
 /// Takes a record from a file, in the place of the one that was there.

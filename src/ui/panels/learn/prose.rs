@@ -1,8 +1,10 @@
 //! The text of a lesson, with the words that point at something. Nothing in it becomes markup.
 
-use super::source;
+use super::open::Open;
+use super::{load, source};
 use crate::i18n::say;
 use crate::learn::lesson::{Span, Text, Thing};
+use crate::ui::browser::fetch;
 use crate::ui::panels::figure2;
 use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::page_state::{Layout, use_page};
@@ -19,6 +21,21 @@ pub fn words(text: &Text) -> Html {
         Span::Thing(words, thing) => html! { <Pointer words={words.clone()} thing={*thing} /> },
     };
     html! { <>{ for text.iter().map(span) }</> }
+}
+
+/// The paragraphs and pictures of a step. A lesson without an address has only the words of its pictures.
+pub fn paragraphs(open: &Open, step: usize, words: fn(&Text) -> Html) -> Html {
+    let paragraph = |(at, text): (usize, &Text)| {
+        let picture = open.presentation.steps[step].pictures.iter().find(|picture| picture.paragraph == at);
+        match picture.filter(|_| load::is_address(open.name())) {
+            Some(picture) => {
+                let folder = open.name().trim_end_matches(|letter| letter != '/');
+                html! { <img class="lesson-picture" src={fetch::path(folder) + &picture.address} alt={plain(text)} /> }
+            }
+            None => html! { <p>{ words(text) }</p> },
+        }
+    };
+    open.lesson.steps[step].prose.iter().enumerate().map(paragraph).collect()
 }
 
 /// A paragraph without its marks.

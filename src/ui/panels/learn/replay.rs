@@ -23,7 +23,7 @@ pub fn shows_prediction(tank: &Tank) -> bool {
 pub fn answer(tank: &Tank, chosen: Option<usize>) {
     let Some(open) = current::open() else { return };
     let Some(question) = open.asks() else { return };
-    let Outcome { right, clip, handover } = match source::outcome(tank, &open, question) {
+    let Outcome { right, clip, handover } = match source::outcome(tank, &open) {
         Ok(outcome) => outcome,
         Err(flaw) => return current::broken(tank, &flaw),
     };

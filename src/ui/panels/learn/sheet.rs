@@ -1,9 +1,10 @@
 //! The card of the open step: what it says, asks and offers, and the way on.
 
 use super::button::button;
+use super::hand_in::hand_in;
 use super::open::Open;
 use super::prediction::prediction;
-use super::prose::words;
+use super::prose::{paragraphs, words};
 use super::sorter::Sorter;
 use super::source::is_happening;
 use super::toolbox::Toolbox;
@@ -32,10 +33,12 @@ pub fn Sheet() -> Html {
     let is_end = open.is_last() && open.progress.step > 0 && step.question.is_none() && step.goals.is_empty();
     // A lesson in format 1 offers tools without a goal too.
     let has_tools = is_task
-        || open.presentation.version.is_none()
+        || !open.presentation.is_format_2
             && open.asks().is_none()
             && !open.is_quiz()
             && open.experiment.is_none();
+    let can_hand_in =
+        open.is_last() && open.asks().is_none() && open.is_graded() && page.layout != Layout::Present;
     let key = format!("{:p} {}", open.lesson, open.progress.step);
     let class = classes!("panel", "lesson", open.presentation.is_tour.then_some("tour"));
     html! {
@@ -44,12 +47,13 @@ pub fn Sheet() -> Html {
             { header(&tank, &page, open) }
             <div {key} class="lesson-body" tabindex="0" role="group" aria-labelledby="lesson-place" aria-describedby="lesson-text lesson-question">
                 if is_end { { ending(open) } }
-                <div id="lesson-text">{ for step.prose.iter().map(|text| html! { <p>{ words(text) }</p> }) }</div>
+                <div id="lesson-text">{ paragraphs(open, open.progress.step, words) }</div>
                 if let Some(question) = &step.question { { prediction(&tank, open, question, watching) } }
                 if let Some(sorting) = &open.sorting { <Sorter sorting={Rc::clone(sorting)} /> }
                 if has_tools && open.is_learners_turn() { <Toolbox open={open.clone()} /> }
                 if is_task { { goals::advice(open) } }
                 if open.is_quiz() { { tally() } }
+                if can_hand_in { { hand_in(&tank, open.is_teachers()) } }
                 if let Some(experiment) = open.experiment.as_ref().filter(|_| is_end) {
                     <p title={say!("lab-repair-hint", count = experiment.rules.len()).to_string()}>
                         { button(&tank, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), "", replay::repair) }
@@ -108,7 +112,7 @@ fn ending(open: &Open) -> Html {
     html! {
         if open.lesson.par.is_some() {
             { goals::result(open) }
-        } else if open.presentation.version.is_some() && !open.presentation.is_tour {
+        } else if open.presentation.is_format_2 && !open.presentation.is_tour {
             <h3 class={classes!("lesson-learned", open.progress.done.then_some("is-right"))}>{ say!("learn-learned").into_html() }</h3>
         }
     }

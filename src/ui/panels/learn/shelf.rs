@@ -5,9 +5,11 @@ use super::own::{save, take_file};
 use super::texts::{Own, all, change, forget};
 use super::{desk, progress, studio};
 use crate::i18n::{Said, say};
+use crate::learn::lesson::{unversioned, without_solutions};
 use crate::ui::browser::{files, pack};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::link_field::{LinkField, Made};
+use crate::ui::pieces::page_state::{Change, Open, STATE, use_page};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use wasm_bindgen_futures::spawn_local;
@@ -18,6 +20,11 @@ use yew::prelude::*;
 #[component]
 pub fn OwnLessons() -> Html {
     let tank = use_tank();
+    let page = use_page();
+    let opens = |change: Change| {
+        let page = page.dispatcher();
+        Callback::from(move |_: MouseEvent| page.dispatch(change))
+    };
     let lessons = use_view(|_| (all(), progress::look(|record| record.lessons.clone())));
     let shared = use_state(|| None::<String>);
     let removed = use_state(|| None::<Own>);
@@ -36,7 +43,8 @@ pub fn OwnLessons() -> Html {
         }
     };
     let row = |one: &Own| {
-        let done = lessons.1.iter().any(|progress| progress.lesson == one.name && progress.done);
+        let done =
+            lessons.1.iter().any(|progress| unversioned(&progress.lesson) == one.name && progress.done);
         let open = {
             let (tank, name) = (tank.clone(), one.name.clone());
             move |_: MouseEvent| desk::begin(&tank, &name)
@@ -89,6 +97,8 @@ pub fn OwnLessons() -> Html {
             <p class="group">
                 <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" {onchange} /></label>
                 <button type="button" class="button small" data-do="studio" onclick={record}>{ say!("own-record").into_html() }</button>
+                <button type="button" class="button small" data-do="grades" onclick={opens(Change::Open(Open::Grades))}>{ say!("grade-title").into_html() }</button>
+                <button type="button" class="button small" data-do="paste-logs" onclick={opens(Change::Tab(STATE))}>{ say!("sheet-begin").into_html() }</button>
             </p>
             { for undo }
             <ul class="plain">{ for lessons.0.iter().map(row) }</ul>
@@ -107,10 +117,20 @@ struct ShareProps {
 fn Share(props: &ShareProps) -> Html {
     let tank = use_tank();
     let made = use_state(|| Made::Packing);
+    let is_for_students = use_state(|| false);
+    let text =
+        use_memo((props.text.clone(), *is_for_students), |(text, is_for_students)| match is_for_students {
+            true => without_solutions(text).map_err(|flaws| flaws[0].to_string()),
+            false => Ok(text.clone()),
+        });
+    let onchange = move |_: Event| is_for_students.set(!*is_for_students);
     {
         let made = made.setter();
-        use_effect_with(props.text.clone(), move |text| {
-            let text = text.clone();
+        use_effect_with(text.clone(), move |text| {
+            let text = match &**text {
+                Ok(text) => text.clone(),
+                Err(why) => return made.set(Made::Trouble(why.clone().into())),
+            };
             spawn_local(async move {
                 made.set(match pack::lesson(&text).await {
                     Ok(link) => Made::Link(address::with_query(&format!("?lesson={SHARED}#{link}")).into()),
@@ -120,13 +140,14 @@ fn Share(props: &ShareProps) -> Html {
         });
     }
     let save = {
-        let props = props.clone();
-        move |_: MouseEvent| save(&tank, &props.title, &props.text)
+        let (title, text) = (props.title.clone(), text.clone());
+        move |_: MouseEvent| text.iter().for_each(|text| save(&tank, &title, text))
     };
     html! {
         <div class="own-share">
+            <label><input type="checkbox" name="no-solutions" {onchange} />{ " " }{ say!("own-no-solutions").into_html() }</label>
             <LinkField made={(*made).clone()} />
-            <button type="button" class="button small" data-do="own-save" onclick={save}>{ say!("learn-save").into_html() }</button>
+            <button type="button" class="button small" data-do="own-save" disabled={text.is_err()} onclick={save}>{ say!("learn-save").into_html() }</button>
         </div>
     }
 }

@@ -4,7 +4,7 @@ use super::open::Open;
 use crate::collections::by_key;
 use crate::i18n::{Said, say};
 use crate::learn::lesson::{
-    Attempt, Control, Flaw, Lesson, Question, Script, Sorting, Step, Stuck, Task, Thing, Verdict,
+    Attempt, Control, Flaw, Lesson, Presentation, Script, Sorting, Step, Stuck, Task, Thing, Verdict,
 };
 use crate::raft::{AppendOutcome, Body, Index, Term};
 use crate::sim::{Action, Content, Packet, Server, World};
@@ -125,7 +125,7 @@ pub fn is_manual(tank: &Tank) -> bool {
 pub fn is_as_shown(tank: &Tank, open: &Open) -> bool {
     let actions =
         |run: &Run| run.actions().iter().map(|done: &Stamped| done.action.clone()).collect::<Vec<_>>();
-    let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.version.is_some());
+    let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.is_format_2);
     shown.is_some_and(|shown| tank.with(actions) == actions(&shown))
 }
 
@@ -244,17 +244,21 @@ fn run_at_beginning(open: &Open) -> Result<Run, Flaw> {
 }
 
 /// Lets the event happen that the open step's question asks about.
-pub fn outcome(tank: &Tank, open: &Open, question: &Question) -> Result<Outcome, Flaw> {
+pub fn outcome(tank: &Tank, open: &Open) -> Result<Outcome, Flaw> {
     // From the run as the learner has left it, if it still can happen there.
     let own = if open.is_quiz() { run_at_beginning(open) } else { Ok(tank.with(Run::clone)) };
     let (run, before) = own
         .and_then(|own| happen(own, open))
         .or_else(|_| happen(open.lesson.opening(open.progress.step)?, open))?;
     Ok(Outcome {
-        right: question.right(&run),
+        right: right(open, &run),
         clip: Played::of(&run).since(before),
         handover: Handover::of(&run, open),
     })
+}
+
+fn right(open: &Open, run: &Run) -> Option<usize> {
+    open.presentation.right(&open.lesson, open.progress.step, run)
 }
 
 /// Lets the predicted event happen in a run. Returns the run, and the moment before the event.
@@ -262,7 +266,7 @@ fn happen(mut run: Run, open: &Open) -> Result<(Run, Began), Flaw> {
     let before = moment(&run);
     open.step().happen(&mut run)?;
     let question = open.step().question.as_ref();
-    let decided = question.is_none_or(|question| question.right(&run).is_some());
+    let decided = question.is_none() || right(open, &run).is_some();
     let nothing = || Flaw { line: open.step().line, what: say!("learn-undecided") };
     decided.then_some((run, before)).ok_or_else(nothing)
 }
@@ -277,18 +281,20 @@ pub fn solution(open: &Open, solution: &Script) -> Result<Clip, Flaw> {
 }
 
 /// Each step as it opens, or for a step that is watched as it ends. One run is carried through them, as far as they can be played.
-pub fn printed(lesson: &Lesson) -> Vec<Printed> {
+pub fn printed(lesson: &Lesson, presentation: &Presentation) -> Vec<Printed> {
     let mut run = None;
     let step = |(at, step): (usize, &Step)| {
         if at == 0 || step.opening.is_some() {
             run = lesson.opening(at).ok();
         }
-        run.as_mut().map(|run| print_and_play(step, run)).unwrap_or_default()
+        run.as_mut()
+            .map(|run| print_and_play(step, run, &|run| presentation.right(lesson, at, run)))
+            .unwrap_or_default()
     };
     lesson.steps.iter().enumerate().map(step).collect()
 }
 
-fn print_and_play(step: &Step, run: &mut Run) -> Printed {
+fn print_and_play(step: &Step, run: &mut Run, right: &dyn Fn(&Run) -> Option<usize>) -> Printed {
     // The checker reports a solution that fails.
     let solve = |run: &mut Run| _ = step.solutions.first().map(|solution| solution.perform(run));
     if step.goals.is_empty() {
@@ -303,7 +309,7 @@ fn print_and_play(step: &Step, run: &mut Run) -> Printed {
         (words, terms.map(Option::unwrap_or_default).collect())
     };
     let servers = run.world().servers().iter().map(server).collect();
-    let right = step.happen(run).ok().and_then(|()| step.question.as_ref()?.right(run));
+    let right = step.happen(run).ok().and_then(|()| right(run));
     if !step.goals.is_empty() {
         solve(run);
     }

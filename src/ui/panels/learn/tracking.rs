@@ -132,7 +132,7 @@ fn update(tank: &Tank, open: &Open, Tracked { attempt, moves }: &Tracked) {
         }
         offer_tools(open);
     });
-    if let Some(run) = run.filter(|_| !foul && open.presentation.version.is_some()) {
+    if let Some(run) = run.filter(|_| !foul && open.presentation.is_format_2) {
         tank.pause();
         // One frame may have gone past the moment of success.
         if watch.holds().iter().zip(kept).any(|(holds, kept)| !holds && !kept) && solution.is_some() {

@@ -15,3 +15,8 @@ pub fn starting_state(tank: &Tank) -> Option<String> {
 pub fn current_state(tank: &Tank) -> String {
     tank.with(Run::shorthand)
 }
+
+/// Whether nobody has acted in the run, and it is no walkthrough.
+pub fn is_untouched(tank: &Tank) -> bool {
+    tank.playback().is_none() && tank.with(|run| run.actions().is_empty())
+}

@@ -35,6 +35,9 @@ use std::sync::Arc;
 /// The most events of one diagram. A longer stretch is cut off at its end.
 pub const EVENTS_MAX: usize = 10_000;
 
+/// The time that stands for one step in [`Diagram::by_steps`].
+const STEP_US: u64 = 1000;
+
 /// One row of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Row {
@@ -115,13 +118,32 @@ pub struct Diagram {
     ends_us: Vec<u64>,
     spans: Vec<Span>,
     before: Vec<cone::Before>,
+    /// Whether its times stand for steps: see [`Diagram::by_steps`].
+    is_by_steps: bool,
 }
 
 impl Diagram {
     /// The diagram of a stretch: events with ascending numbers, at most [`EVENTS_MAX`] of them, in a cluster
     /// of `servers` servers. Servers and clients that the events name besides get rows as well.
     #[must_use]
-    pub fn new(mut events: Vec<Arc<Event>>, servers: u8) -> Diagram {
+    pub fn new(events: Vec<Arc<Event>>, servers: u8) -> Diagram {
+        Diagram::build(events, servers, false)
+    }
+
+    /// The same for a stretch in which no time passes. Each action begins a step, numbered from 1, and all steps are equally wide.
+    #[must_use]
+    pub fn by_steps(events: &[Arc<Event>], servers: u8) -> Diagram {
+        let steps = events.chunk_by(|_, next| !matches!(next.what, What::Acted { .. }));
+        let retimed = (1..).zip(steps).flat_map(|(number, step)| {
+            let at_us = move |place: u64| number * STEP_US + place * STEP_US / (step.len() as u64 + 1);
+            (0..)
+                .zip(step)
+                .map(move |(place, event)| Arc::new(Event { at_us: at_us(place), ..Event::clone(event) }))
+        });
+        Diagram::build(retimed.collect(), servers, true)
+    }
+
+    fn build(mut events: Vec<Arc<Event>>, servers: u8, is_by_steps: bool) -> Diagram {
         events.truncate(EVENTS_MAX);
         let rows = rows(&events, servers);
         let points: Vec<Point> = events.iter().map(|event| point(event, &rows)).collect();
@@ -129,7 +151,13 @@ impl Diagram {
         for (place, point) in points.iter().enumerate() {
             on_row[point.row].push(place as u32);
         }
-        let lines = lines::lines(&events, &rows);
+        let mut lines = lines::lines(&events, &rows);
+        if is_by_steps {
+            for line in &mut lines {
+                line.start_us = line.sent_by.map_or(STEP_US / 2, |place| events[place].at_us);
+            }
+            crate::collections::sort_by_key(&mut lines, |line| (line.start_us, line.message));
+        }
         let ends_us = lines.iter().scan(0, |most: &mut u64, line| {
             *most = line.end_us.max(*most);
             Some(*most)
@@ -137,7 +165,7 @@ impl Diagram {
         let ends_us = ends_us.collect();
         let spans = spans::spans(&events, &rows);
         let before = cone::before(&events, &points, &lines);
-        Diagram { events, rows, points, on_row, lines, ends_us, spans, before }
+        Diagram { events, rows, points, on_row, lines, ends_us, spans, before, is_by_steps }
     }
 
     /// The events, oldest first. A place is a place in this list.
@@ -173,6 +201,9 @@ impl Diagram {
     /// The line of a message, if it is part of the stretch.
     #[must_use]
     pub fn line(&self, name: PacketName) -> Option<&Line> {
+        if self.is_by_steps {
+            return self.lines.iter().find(|line| line.message == name);
+        }
         let place =
             self.lines.binary_search_by_key(&(name.sent_us, name), |line| (line.start_us, line.message));
         self.lines.get(place.ok()?)

@@ -246,9 +246,23 @@ impl Draft<'_> {
         self.picture.words.push(Words { x, y, starts: false, bold: false, size, colour, text });
     }
 
+    /// A line before each step, and its number.
+    fn step_numbers(&mut self) {
+        let (_, height) = self.sheet.size();
+        for step in 1..=self.sheet.diagram.stretch_us().end / super::STEP_US {
+            let at = self.sheet.x(step * super::STEP_US);
+            let grid = StrokeLook { layer: 0, faded: false, colour: Colour::Faint, tenths: 6, dash: &[] };
+            self.stroke(grid, (at, TOP_PX - 8.0), (at, height));
+            self.words(at, TOP_PX - 12.0, 12, Colour::Soft, step.to_string());
+        }
+    }
+
     /// Times at the top. They are looked for place by place, so that folded hours cost nothing.
     fn ticks(&mut self) {
         let (width, height) = self.sheet.size();
+        if self.sheet.diagram.is_by_steps {
+            return self.step_numbers();
+        }
         let step_us = nice(TICK_PX / self.sheet.scale());
         let mut last_us = None;
         let mut last_x = f64::MIN;

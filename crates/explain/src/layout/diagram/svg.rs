@@ -72,6 +72,9 @@ fn title(sheet: &Sheet) -> String {
     let (Some(first), Some(last)) = (events.get(places.start), events.get(places.end.wrapping_sub(1))) else {
         return say!("diagram-title-empty").into();
     };
+    if sheet.diagram.is_by_steps {
+        return say!("diagram-title-steps", last = last.at_us / super::STEP_US).into();
+    }
     let servers = sheet.diagram.rows().iter().filter(|row| matches!(row, Row::Server(_))).count();
     let (from, to) = (Arg::Moment(first.at_us), Arg::Moment(last.at_us));
     say!("diagram-title", first = first.id.0, last = last.id.0, from, to, servers).into()

@@ -1,0 +1,91 @@
+//! What a handout has to say in words, so that it can be solved from the sheet alone.
+
+use crate::console::changed_options;
+use crate::explain::{phrase, rules_off};
+use crate::i18n::{Arg, say};
+use crate::raft::{Role, Rules};
+use crate::sim::{Action, Content, Event, Server, What};
+use crate::timeline::Run;
+use crate::ui::words::{content_lines, content_name, kind_words, sentence};
+use std::sync::Arc;
+
+pub fn is_action(event: &Event) -> bool {
+    matches!(event.what, What::Acted { .. })
+}
+
+/// What the table of logs does not show: votes, what leaders know of their followers, options and rules.
+pub fn state(run: &Run) -> Vec<String> {
+    let world = run.world();
+    let vote = |server: &Server| {
+        format!("{} → {}", server.node.id(), server.node.voted_for().map_or("–".into(), |id| id.to_string()))
+    };
+    let votes: Vec<String> = world.servers().iter().map(vote).collect();
+    let mut said = vec![say!("handout-votes", votes = votes.join(", "))];
+    for node in world.servers().iter().filter(|server| server.up).map(|server| &server.node) {
+        let peers = world.ids().filter(|peer| *peer != node.id());
+        let known = peers
+            .filter_map(|peer| node.progress(peer).map(|it| format!("{peer} {}/{}", it.next, it.matched)));
+        said.extend(match node.role() {
+            Role::Leader(_) => Some(say!(
+                "handout-progress",
+                server = node.id(),
+                known = known.collect::<Vec<_>>().join(", ")
+            )),
+            Role::Candidate { granted, .. } => {
+                Some(say!("handout-granted", server = node.id(), votes = *granted))
+            }
+            _ => None,
+        });
+    }
+    let options = changed_options(world.options()).join(", ").replace("option ", "");
+    said.extend((!options.is_empty()).then(|| say!("handout-options", options)));
+    said.extend(
+        (world.rules() != Rules::ALL_ON).then(|| say!("handout-rules", rules = rules_off(world.rules()))),
+    );
+    said.into_iter().map(String::from).collect()
+}
+
+/// In manual mode, a sentence for each action. Otherwise only what the diagram does not say: actions, and what clients ask.
+pub fn steps(events: &[Arc<Event>], is_manual: bool) -> Vec<String> {
+    let step = |(at, event): (usize, &Arc<Event>)| {
+        let words = match &event.what {
+            What::Acted { action: Action::Deliver { .. }, refused: None } => arrival(events, at + 1)?,
+            What::Acted { action, refused: None } => sentence(phrase(action)),
+            What::Acted { action, .. } => say!("handout-refused", action = phrase(action)).into(),
+            What::Delivered { content: Content::Request { .. }, .. } if !is_manual => arrival(events, at)?,
+            _ => return None,
+        };
+        Some(if is_manual { words } else { format!("{}: {words}", Arg::Moment(event.at_us)) })
+    };
+    events.iter().enumerate().filter_map(step).collect()
+}
+
+/// The message that arrives in an event. What a reply says is the student's to work out, unless it was sent before the stretch.
+fn arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
+    let (What::Delivered { message, content }
+    | What::Queued { message, content }
+    | What::Dropped { message, content, .. }) = &events.get(at)?.what
+    else {
+        return Some(say!("handout-no-arrival").into());
+    };
+    let (from, to) = (message.from.to_string(), message.to.to_string());
+    if matches!(events[at].what, What::Dropped { .. }) {
+        return Some(say!("handout-lost", from, to).into());
+    }
+    let is_reply = matches!(content, Content::Raft(raft) if !raft.is_request());
+    if is_reply && events[..at].iter().any(|event| event.sent.contains(message)) {
+        return Some(say!("handout-reply", from, to).into());
+    }
+    let fields: Vec<String> =
+        content_lines(content).iter().map(|(name, value)| format!("{name} {value}")).collect();
+    Some(
+        say!(
+            "handout-arrives",
+            from,
+            to,
+            kind = kind_words(content_name(content)),
+            fields = fields.join(", ")
+        )
+        .into(),
+    )
+}

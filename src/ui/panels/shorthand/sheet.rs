@@ -1,0 +1,107 @@
+//! The answer sheet of a typed state: on the screen, and on paper as an exercise with its key.
+
+use crate::i18n::say;
+use crate::sim::notation::{Pattern, ServerPattern};
+use crate::ui::picture::role_key;
+use crate::ui::pieces::job::use_job;
+use crate::ui::pieces::link_field::{LinkField, Made};
+use crate::ui::pieces::markup::{around, element, join, list, on_paper, table};
+use crate::ui::runs::address;
+use crate::ui::setup::url;
+use crate::ui::work::jobs::Job;
+use crate::ui::work::news::News;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use yew::prelude::*;
+
+/// What a sheet needs.
+#[derive(Clone, PartialEq, Properties)]
+pub struct SheetProps {
+    /// The state, as it was typed.
+    pub state: String,
+    /// What follows the answer to whether the state can occur.
+    pub children: Html,
+}
+
+/// The questions and their answers.
+#[component]
+pub fn AnswerSheet(props: &SheetProps) -> Html {
+    let news = use_job(Job::Sheet(props.state.clone()), Vec::new());
+    let is_printing = use_printing();
+    let (rows, remarks) = match &*news {
+        News::Table(rows, remarks) => (rows, remarks),
+        News::Failed(why) => return join(vec![element("p", why), props.children.clone()]),
+        _ => return element("p", &say!("sheet-working").to_string()),
+    };
+    let link = address::with_query(&format!("?state={}", url::encode(&props.state)));
+    let print = is_printing.setter();
+    html! {
+        <div class="answer-sheet">
+            { answers(&rows[..1]) }{ props.children.clone() }{ answers(&rows[1..]) }
+            { around("p", "faint", remarks[0].clone().into()) }
+            <button type="button" class="button" data-do="sheet-print" onclick={move |_: MouseEvent| print.set(true)}>{ say!("sheet-print").to_string() }</button>
+            <LinkField made={Made::Link(link.into())} />
+            if *is_printing { { on_paper(pages(&props.state, rows, remarks)) } }
+        </div>
+    }
+}
+
+/// True from a click until the browser has printed.
+#[hook]
+fn use_printing() -> UseStateHandle<bool> {
+    let is_printing = use_state(|| false);
+    let setter = is_printing.setter();
+    use_effect_with(*is_printing, move |is_printing| {
+        if let Some(window) = web_sys::window().filter(|_| *is_printing) {
+            let done = Closure::<dyn Fn()>::new(move || setter.set(false)).into_js_value();
+            window.set_onafterprint(Some(done.unchecked_ref()));
+            // The browser says itself that it can't.
+            let _ = window.print();
+        }
+    });
+    is_printing
+}
+
+fn answers(rows: &[Vec<String>]) -> Html {
+    join(rows.iter().map(|row| join(vec![element("h3", &row[0]), list("ul", &row[1..])])).collect())
+}
+
+fn pages(state: &str, rows: &[Vec<String>], remarks: &[String]) -> Html {
+    let (title, logs) = (say!("sheet-title").to_string(), table(&logs(state), usize::MAX));
+    let blank = |row: &Vec<String>| around("h3", "blank", row[0].clone().into());
+    let exercise = vec![
+        element("h1", &title),
+        around("p", "paper-name", say!("handout-name").to_string().into()),
+        logs.clone(),
+        element("p", &remarks[0]),
+        element("p", &say!("sheet-definitions").to_string()),
+        join(rows.iter().map(blank).collect()),
+    ];
+    let mut key = vec![element("h1", &say!("handout-key", title).to_string()), logs, answers(rows)];
+    if remarks.len() > 1 {
+        key.extend([element("h3", &say!("sheet-run").to_string()), list("ol", &remarks[1..])]);
+    }
+    join([exercise, key].map(|page| around("section", "paper-page", join(page))).into())
+}
+
+/// The logs as a table, with only what was typed.
+fn logs(state: &str) -> Vec<Vec<String>> {
+    let servers = Pattern::parse(state).map(|pattern| pattern.servers).unwrap_or_default();
+    let longest = servers.iter().flat_map(|server| &server.entries).map(Vec::len).max().unwrap_or(0);
+    let row = |server: &ServerPattern| {
+        let role = say!("stage-role", role = server.role.map_or("crashed", role_key));
+        let term = server.term.map_or("?".into(), |term| term.to_string());
+        let commit = server.commit.map_or("?".into(), |commit| commit.to_string());
+        let cell = |at: usize| match &server.entries {
+            Some(log) => log.get(at).map(ToString::to_string).unwrap_or_default(),
+            None => "?".into(),
+        };
+        [server.server.to_string(), role.into(), term, commit]
+            .into_iter()
+            .chain((0..longest).map(cell))
+            .collect()
+    };
+    let head = ["server", "role", "term", "commit"].map(|column| say!("handout-column", column).to_string());
+    let head = head.into_iter().chain((1..=longest).map(|index| index.to_string())).collect();
+    [head].into_iter().chain(servers.iter().map(row)).collect()
+}

@@ -1,0 +1,49 @@
+//! A teacher's jobs in the worker: an answer sheet, and the grades of a class.
+
+use super::news::News;
+use super::open::bytes_from;
+use crate::explore::sheet::AnswerSheet;
+use crate::grading::{ARCHIVE_MAX, Class};
+use crate::i18n::{Said, say};
+use crate::sim::notation::Pattern;
+use std::cell::Cell;
+use web_sys::File;
+
+/// A row for each question, with its answers after it. The remarks are the assumptions, and then the steps of a run.
+pub fn sheet(state: &str) -> Result<News, String> {
+    let sheet = AnswerSheet::of(&Pattern::parse(state)?);
+    let rows = sheet.sections().map(|section| [vec![section.question.into()], section.answers].concat());
+    Ok(News::Table(rows.into(), [vec![sheet.assumptions().into()], sheet.steps].concat()))
+}
+
+/// [`Class::table`]. The remarks are the summary, and then the statistics.
+pub fn grade(name: &str, lesson: &str, files: &[File], tell: &dyn Fn(News)) -> Result<News, String> {
+    let about = |file: &str, why: String| String::from(say!("grade-refused", file, why));
+    let mut class = Class::new(name, lesson).map_err(|why| about(name, why))?;
+    let told = Cell::new(0);
+    let progress = |percent: usize| {
+        if told.replace(percent) != percent {
+            tell(News::Reading { percent: percent as u32 });
+        }
+    };
+    match files {
+        [archive] if archive.name().to_lowercase().ends_with(".zip") => {
+            let added = read(archive).and_then(|bytes| class.add_archive(&bytes, &progress));
+            added.map_err(|why| about(&archive.name(), why.into()))?;
+        }
+        _ => {
+            for (done, file) in files.iter().enumerate() {
+                progress(100 * done / files.len());
+                class.add(&file.name(), file.size() as u64, &|| read(file))?;
+            }
+        }
+    }
+    Ok(News::Table(class.table(), [vec![class.summary().into()], class.statistics()].concat()))
+}
+
+fn read(file: &File) -> Result<Vec<u8>, Said> {
+    if file.size() > ARCHIVE_MAX as f64 {
+        return Err(say!("file-too-long", most = ARCHIVE_MAX.to_string()));
+    }
+    bytes_from(file, 0.0, file.size()).map_err(|_| say!("run-file-unreadable"))
+}
