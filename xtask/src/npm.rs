@@ -1,7 +1,10 @@
-//! `cargo xtask npm`: the library as a package for JavaScript programs, in target/npm/wavetank.
+//! `cargo xtask npm`: the npm package with the library, the page and the program that serves it, in target/npm/wavetank.
 
+use crate::dist::{self, Way};
+use crate::options::Options;
 use crate::run::{Outcome, cargo, command, run, step};
 use crate::setup::{self, Tools, WASM};
+use crate::site::copy;
 use crate::{project, versions};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,16 +13,28 @@ use std::path::{Path, PathBuf};
 const SOURCE: &str = "crates/js/npm";
 /// The files there.
 const WRITTEN: [&str; 5] = ["simulation.js", "simulation.d.ts", "node.js", "browser.js", "package.json"];
-/// What comes from elsewhere in the repository, and its name in the package.
-const TAKEN: [(&str, &str); 3] =
-    [("docs/npm.md", "README.md"), ("LICENSE-MIT", "LICENSE-MIT"), ("LICENSE-APACHE", "LICENSE-APACHE")];
+/// What is copied as it is, and its name in the package.
+const TAKEN: [(&str, &str); 5] = [
+    ("crates/js/npm/program", "program"),
+    ("docs", "docs"),
+    ("CHANGELOG.md", "CHANGELOG.md"),
+    ("LICENSE-MIT", "LICENSE-MIT"),
+    ("LICENSE-APACHE", "LICENSE-APACHE"),
+];
 
-/// Builds the package and prints what is in it, with the bytes that go over the wire.
-pub fn npm() -> Outcome {
-    build(Profile::Release)?;
-    setup::node()?;
-    println!("xtask: the package is in {}; `npm install` takes that folder.", folder().display());
-    run(command("node").arg("tests/page/sizes.mjs").arg(folder()))
+/// Builds the page and the package. `--out` names a folder that gets a copy.
+pub fn npm(options: &Options) -> Outcome {
+    dist::build(&setup::site()?, Way::default())?;
+    let mut package = build(Profile::Release, &project::root().join("dist"))?;
+    if let Some(out) = options.value("--out").map(|out| project::root().join(out)) {
+        copy(&package, &out)?;
+        package = out;
+    }
+    println!(
+        "xtask: the package is in {}; `npm install` and `npm pack` take that folder.",
+        package.display()
+    );
+    Ok(())
 }
 
 /// Where the package is built.
@@ -36,8 +51,8 @@ pub enum Profile {
     Release,
 }
 
-/// Builds the package, and returns its folder.
-pub fn build(profile: Profile) -> Outcome<PathBuf> {
+/// Builds the package around a built page, and returns its folder.
+pub fn build(profile: Profile, page: &Path) -> Outcome<PathBuf> {
     let (tools, folder, about) = match profile {
         Profile::Dev => (setup::wasm_bindgen()?, folder().with_file_name("dev"), "20 seconds"),
         Profile::Release => (setup::package()?, folder(), "2 minutes"),
@@ -51,7 +66,9 @@ pub fn build(profile: Profile) -> Outcome<PathBuf> {
             let text = project::read(Path::new(SOURCE).join(name))?;
             project::write(&folder.join(name), &filled(&text, &manifest)?)?;
         }
-        TAKEN.iter().try_for_each(|(from, to)| project::write(&folder.join(to), &project::read(from)?))
+        project::write(&folder.join("README.md"), &from_the_root(&project::read("docs/npm.md")?))?;
+        copy(page, &folder.join("page"))?;
+        TAKEN.iter().try_for_each(|(from, to)| copy(&project::root().join(from), &folder.join(to)))
     })?;
     Ok(folder)
 }
@@ -62,7 +79,7 @@ fn module(tools: &Tools, profile: Profile, folder: &Path) -> Outcome {
     // every other build would make one too.
     let mut build = cargo();
     build.args(["rustc", "--quiet", "--lib", "--crate-type", "cdylib", "--features", "npm"]);
-    build.args(["--target", WASM]);
+    build.args(setup::FOR_WASM);
     let built = match profile {
         Profile::Dev => run(&mut build).map(|()| "debug")?,
         Profile::Release => run(setup::nameless(build.arg("--release"), "")).map(|()| "release")?,
@@ -76,6 +93,19 @@ fn module(tools: &Tools, profile: Profile, folder: &Path) -> Outcome {
     }
     let wasm = folder.join("core_bg.wasm");
     run(command(tools.find("wasm-opt")?).arg("-O3").arg(&wasm).arg("-o").arg(&wasm).env("PATH", tools.path()))
+}
+
+/// A document of docs/ with its links as they are from the package's root.
+fn from_the_root(text: &str) -> String {
+    let mut parts = text.split("](");
+    let first = parts.next().unwrap_or_default().to_string();
+    parts.fold(first, |text, rest| {
+        let is_in_docs = rest
+            .split([')', '#'])
+            .next()
+            .is_some_and(|target| target.ends_with(".md") && !target.contains('/'));
+        format!("{text}]({}{rest}", if is_in_docs { "docs/" } else { "" })
+    })
 }
 
 /// A text with what Cargo.toml says in the place of VERSION, DESCRIPTION and LICENSE.

@@ -20,6 +20,8 @@ pub mod bridge;
 pub mod class;
 #[cfg(feature = "npm")]
 mod failure;
+#[cfg(feature = "npm")]
+mod lessons;
 pub mod reach;
 
 // Its name in version 0.1.

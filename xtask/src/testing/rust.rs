@@ -4,8 +4,7 @@ use super::tally::{Tally, run_rust};
 use super::{Selection, Tier};
 use crate::browser::{self, Browser};
 use crate::run::{Outcome, cargo, line, output, watch};
-use crate::setup::{self, WASM};
-use crate::{engines, project};
+use crate::{engines, project, setup};
 use std::path::PathBuf;
 
 /// The same for every native build of the tests, so that no crate is built again with other features.
@@ -39,7 +38,7 @@ pub fn wasm(selection: Selection) -> Outcome<Tally> {
     let browser = browser::set_up()?;
     let tools = setup::wasm_bindgen()?;
     let mut test = cargo();
-    test.args(["test", "--no-fail-fast", "--target", WASM, "--features", "page", "--test", "browser"]);
+    test.args(["test", "--no-fail-fast", "--features", "page", "--test", "browser"]).args(setup::FOR_WASM);
     test.args(selection.filter)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tools.find("wasm-bindgen-test-runner")?)
         .env("CHROMEDRIVER", &browser.driver)

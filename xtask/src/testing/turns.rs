@@ -65,7 +65,7 @@ pub fn rest(deadline: Instant) -> Outcome<Tally> {
     tally += node::in_parallel(in_time, |job| match job {
         Job::PageFile(file) => node::run_file(FULL, file, &environment),
         Job::AllSeeds(name) => rust::native_targets(Selection { filter: Some(name), ..FULL }, &["--tests"]),
-        Job::PublishedPackage => node::package(FULL),
+        Job::PublishedPackage => node::package_with(FULL, || Ok(crate::project::root().join("dist"))),
     });
     // How many tests a job has is known only once it has run, so each counts as one.
     for job in waiting {

@@ -1,0 +1,184 @@
+// Reads a teacher's folder, checks all that its course names, and says what is to be published.
+
+import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
+import { basename, join, posix, resolve } from "node:path";
+import { deflateSync } from "node:zlib";
+import { checkLesson, readText } from "../core.js";
+import { Simulation } from "../node.js";
+import { Mistake } from "./mistake.js";
+import { readOutline } from "./outline.js";
+
+/**
+ * @typedef {import("./outline.js").Item} Item
+ * @typedef {{ lesson: string, title: string, minutes: number, par?: number | null, file?: string, href?: string }} Row
+ * @typedef {(language: string) => Row} Rows An item's row in the map of each language.
+ */
+
+/** Where the teacher's files are in the site. */
+export const FOLDER = "course";
+const OUTLINE = "course.md";
+const PICTURE = /\.(png|jpe?g|gif|webp|svg)$/i;
+const LESSON = /\.md$/;
+const RUN = /\.json$/;
+const TEXT_MAX = 16_000_000;
+
+export class Course {
+  /** @type {string[]} What has to be mended, as `file:line: sentence`. */
+  flaws = [];
+  /** @type {string[]} */
+  notes = [];
+  /** @type {Map<string, string | Buffer>} The files to publish, by their paths in the teacher's folder. */
+  files = new Map();
+  #folder;
+  #builtIn;
+
+  /**
+   * @param {string} folder
+   * @param {Map<string, Row[]>} builtIn The page's own lessons, by language.
+   */
+  constructor(folder, builtIn) {
+    if (!existsSync(folder) || !statSync(folder).isDirectory()) throw new Mistake(`${folder} is no folder.`);
+    this.#folder = folder;
+    this.#builtIn = builtIn;
+    // Without its outline, a course would publish every file with its solutions.
+    const misnamed = readdirSync(folder).find((name) => name !== OUTLINE && /^course\.(md|markdown|txt)\b(?!~)/i.test(name));
+    if (misnamed && !this.#has(OUTLINE)) throw new Mistake(`rename ${join(folder, misnamed)} to ${OUTLINE}.`);
+    const outline = this.#has(OUTLINE) ? readOutline(this.#text(OUTLINE)) : { title: undefined, about: "", items: this.#everything() };
+    this.title = outline.title || basename(resolve(folder));
+    this.about = outline.about;
+    this.entries = outline.items.flatMap((item) => {
+      const isRepeated = outline.items.find((other) => this.#plain(other.target) === this.#plain(item.target)) !== item;
+      const rows = isRepeated ? this.#refuse(item, `${item.target} is listed twice.`) : this.#take(item);
+      return rows ? [{ item, rows }] : [];
+    });
+    if (outline.items.length === 0) this.#flaw(OUTLINE, 1, "The course has no lessons. List them in lines such as “- week1.md”.");
+    const unlisted = this.#everything().filter(({ target }) => !outline.items.some((item) => this.#plain(item.target) === target));
+    this.notes.push(...unlisted.map(({ target }) => `${join(folder, target)}: left out, since ${OUTLINE} does not list it.`));
+  }
+
+  /** The folder's lessons and runs, in the order of their names. */
+  #everything() {
+    const names = readdirSync(this.#folder).filter((name) => /^[^.].*\.(md|wavetank\.json)$/.test(name) && !/^(course|readme|license)\.md$/i.test(name));
+    const targets = [...new Set(names.map((name) => this.#plain(name)))].toSorted((one, other) => one.localeCompare(other, "en", { numeric: true }));
+    return targets.map((target) => ({ line: 1, target, title: undefined, chapter: "", isAssignment: false }));
+  }
+
+  /**
+   * `week5.md` for `week5.zh.md`.
+   * @param {string} path
+   */
+  #plain(path) {
+    return path.replace(/\.(\w+)\.md$/, (ending, language) => (this.#builtIn.has(language) ? ".md" : ending));
+  }
+
+  /**
+   * Whether the folder has that file, in exactly this letter case, as a web server needs it.
+   * @param {string} path
+   */
+  #has(path) {
+    const file = join(this.#folder, path);
+    return existsSync(file) && statSync(file).isFile() && readdirSync(join(file, "..")).some((name) => name.normalize() === basename(path).normalize());
+  }
+
+  /** @param {string} path */
+  #text(path) {
+    const text = readText(readFileSync(join(this.#folder, path)), TEXT_MAX);
+    if (text === undefined) throw new Mistake(`${join(this.#folder, path)} is no text of at most ${TEXT_MAX / 1e6} MB.`);
+    return text;
+  }
+
+  /**
+   * @param {string} path
+   * @param {number} line
+   * @param {string} sentence
+   */
+  #flaw(path, line, sentence) {
+    this.flaws.push(`${join(this.#folder, path)}:${line}: ${sentence}`);
+  }
+
+  /**
+   * @param {Item} item
+   * @param {string} sentence
+   * @returns {Rows | undefined}
+   */
+  #refuse(item, sentence) {
+    this.#flaw(OUTLINE, item.line, sentence);
+    return undefined;
+  }
+
+  /**
+   * @param {Item} item
+   * @returns {Rows | undefined}
+   */
+  #take(item) {
+    if (/^\/|:|(^|\/)\./.test(item.target)) return this.#refuse(item, `${item.target} is not a file within the course's folder.`);
+    if (LESSON.test(item.target)) return this.#lesson(item);
+    if (item.isAssignment) return this.#refuse(item, "Only a lesson of your own can be an assignment.");
+    if (RUN.test(item.target)) return this.#run(item);
+    /** @param {string} language */
+    const find = (language) => this.#builtIn.get(language)?.find((row) => row.lesson === item.target);
+    const english = find("en");
+    if (english) return (language) => find(language) ?? english;
+    const names = this.#builtIn.get("en")?.map((row) => row.lesson);
+    return this.#refuse(item, `“${item.target}” is no lesson (.md), run (.json) or built-in lesson. Built in are: ${names?.join(", ")}.`);
+  }
+
+  /**
+   * @param {Item} item
+   * @returns {Rows | undefined}
+   */
+  #run(item) {
+    if (!this.#has(item.target)) return this.#refuse(item, `There is no file ${item.target}.`);
+    const text = this.#text(item.target);
+    const link = `w1.${deflateSync(text).toString("base64url")}`;
+    try {
+      Simulation.from(link).free();
+    } catch (error) {
+      return this.#refuse(item, `${item.target}: ${/** @type {Error} */ (error).message}`);
+    }
+    this.files.set(item.target, text);
+    return () => ({ lesson: item.target, title: basename(item.target).replace(/(\.wavetank)?\.json$/, ""), minutes: 0, href: `?step=0#${link}` });
+  }
+
+  /**
+   * A lesson with its translations. In a language without one, it is shown as it is there.
+   * @param {Item} item
+   * @returns {Rows | undefined}
+   */
+  #lesson(item) {
+    const plain = this.#plain(item.target);
+    /** @param {string} language */
+    const translation = (language) => plain.replace(LESSON, `.${language}.md`);
+    const paths = [plain, ...[...this.#builtIn.keys()].map((language) => translation(language))].filter((path) => this.#has(path));
+    if (paths.length === 0) return this.#refuse(item, `There is no file ${item.target}.`);
+    const texts = paths.map((path) => ({ path, checked: this.#check(path, item.isAssignment) }));
+    if (texts.some(({ checked }) => checked.flaws.length > 0)) return undefined;
+    for (const { path } of texts.filter(({ checked }) => checked.version !== texts[0].checked.version)) {
+      this.#flaw(path, 1, `Its steps, commands, conditions or right answers differ from those of ${paths[0]}. Translate only the words.`);
+    }
+    return (language) => {
+      const { path, checked } = texts.find((text) => text.path === translation(language)) ?? texts[0];
+      return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, title: checked.title, minutes: checked.minutes, par: checked.par };
+    };
+  }
+
+  /**
+   * @param {string} path
+   * @param {boolean} isAssignment
+   */
+  #check(path, isAssignment) {
+    const checked = checkLesson(readFileSync(join(this.#folder, path)), isAssignment);
+    for (const [line, sentence] of checked.flaws) this.#flaw(path, line, sentence);
+    this.files.set(path, checked.text);
+    for (const address of checked.pictures) {
+      const picture = posix.join(posix.dirname(path), address.replaceAll("%20", " "));
+      if (PICTURE.test(picture) && this.#has(picture)) {
+        this.files.set(picture, readFileSync(join(this.#folder, picture)));
+      } else {
+        const line = this.#text(path).split("\n").findIndex((each) => each.includes(`](${address})`)) + 1;
+        this.#flaw(path, line, `There is no picture ${address}. It has to be a PNG, JPEG, GIF, WebP or SVG file.`);
+      }
+    }
+    return checked;
+  }
+}

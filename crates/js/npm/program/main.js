@@ -1,0 +1,75 @@
+#!/usr/bin/env node
+// The program `wavetank` of the npm package: it serves the page, and makes a teacher's course into a site.
+
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { Mistake } from "./mistake.js";
+import { serve } from "./serve.js";
+
+const USAGE = `Usage:
+  wavetank [--port N]                serve the page on 127.0.0.1
+  wavetank course DIR [--out SITE]   check the lessons in DIR, and make a site of them in SITE (default: site)
+  wavetank serve SITE [--port N]     serve such a site on 127.0.0.1
+  wavetank --version
+
+The default port is 8080, or a free one if that is taken. docs/teaching.md in this package explains courses.
+Exit codes: 0 success, 1 a course has flaws, 2 wrong usage or a file that can't be read or written.`;
+
+const PAGE = fileURLToPath(new URL("../page", import.meta.url));
+
+/** @param {string[]} args */
+function parse(args) {
+  try {
+    return parseArgs({
+      args,
+      allowPositionals: true,
+      options: { port: { type: "string" }, out: { type: "string" }, help: { type: "boolean", short: "h" }, version: { type: "boolean" } },
+    });
+  } catch (error) {
+    throw new Mistake(`${/** @type {Error} */ (error).message.split(". ")[0]}.\n\n${USAGE}`);
+  }
+}
+
+/**
+ * @param {string} folder
+ * @param {string} out
+ */
+async function course(folder, out) {
+  // Serving needs no simulator, so that is loaded only here.
+  const { makeSite } = await import("./site.js");
+  const { flaws, notes, summary } = makeSite(folder, PAGE, out);
+  for (const line of [...notes, ...flaws]) console.error(line);
+  if (flaws.length > 0) {
+    console.error(`wavetank: nothing was written to ${out}.`);
+    process.exitCode = 1;
+    return;
+  }
+  console.log(`${summary} The site is in ${out}. Look at it with: npx wavetank serve ${out}`);
+}
+
+/** @param {string[]} args */
+async function main(args) {
+  const { values, positionals } = parse(args);
+  const [command = "serve", folder, ...rest] = positionals;
+  if (values.help || command === "help") {
+    console.log(USAGE);
+  } else if (values.version) {
+    console.log(`wavetank ${JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version}`);
+  } else if (command === "serve" && rest.length === 0 && values.out === undefined) {
+    console.log(`Wavetank is at ${await serve(folder ?? PAGE, values.port)} until Ctrl-C.`);
+  } else if (command === "course" && folder !== undefined && rest.length === 0 && values.port === undefined) {
+    await course(folder, values.out ?? "site");
+  } else {
+    throw new Mistake(`\`${args.join(" ")}\` is no command of this program.\n\n${USAGE}`);
+  }
+}
+
+try {
+  await main(process.argv.slice(2));
+} catch (error) {
+  // An error of the system names its file and its cause. Any other is a bug, and keeps its stack.
+  if (!(error instanceof Mistake || (error instanceof Error && "syscall" in error))) throw error;
+  console.error(`wavetank: ${error.message}`);
+  process.exitCode = 2;
+}

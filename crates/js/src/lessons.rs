@@ -1,0 +1,54 @@
+//! What the package's program needs to make a course: it checks lessons, and makes the students' copies.
+
+use super::bridge::{Answer, plain};
+use serde::Serialize;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wavetank_formats::import;
+use wavetank_learn::learn::lesson::{Flaw, TEXT_MAX, judge_presented, parse_presented, without_solutions};
+
+/// A lesson that was checked. Unless it has flaws, `text` is what is published.
+#[derive(Default, Serialize)]
+struct Checked {
+    flaws: Vec<(usize, String)>,
+    text: String,
+    title: String,
+    minutes: u32,
+    par: Option<u32>,
+    version: String,
+    pictures: Vec<String>,
+}
+
+/// Checks the lesson in a file's bytes.
+#[wasm_bindgen(js_name = checkLesson)]
+pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> Answer {
+    let refused = |flaws: Vec<Flaw>| Checked {
+        flaws: flaws.iter().map(|flaw| (flaw.line, flaw.sentence())).collect(),
+        ..Checked::default()
+    };
+    plain(&checked(bytes, is_assignment).unwrap_or_else(refused))
+}
+
+/// The text in a file's bytes, however it was saved; nothing if it is no text of at most that length.
+#[wasm_bindgen(js_name = readText)]
+pub fn read_text(bytes: &[u8], bytes_max: usize) -> Option<String> {
+    import::text(bytes, bytes_max).ok()
+}
+
+fn checked(bytes: &[u8], is_assignment: bool) -> Result<Checked, Vec<Flaw>> {
+    let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![Flaw { line: 1, what }])?;
+    let (lesson, presentation) = parse_presented(&text)?;
+    let flaws = judge_presented(&lesson, &presentation);
+    if !flaws.is_empty() {
+        return Err(flaws);
+    }
+    let pictures = presentation.steps.iter().flat_map(|step| &step.pictures);
+    Ok(Checked {
+        flaws: Vec::new(),
+        text: if is_assignment { without_solutions(&text)? } else { text },
+        title: lesson.title,
+        minutes: lesson.minutes,
+        par: lesson.par.map(|par| par.gestures),
+        pictures: pictures.map(|picture| picture.address.clone()).collect(),
+        version: presentation.version,
+    })
+}

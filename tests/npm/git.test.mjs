@@ -1,0 +1,37 @@
+// The package and the command line install from a git URL, into empty folders. Both build the last commit, not the working files.
+
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { UNLESS_LONG, launch } from "../page/lib.mjs";
+import { ROOT, read } from "./lib.mjs";
+import { electsAndCommits, workplace } from "./outside.mjs";
+
+const URL = pathToFileURL(ROOT).href.replace(/\/$/, "");
+
+test("the manifest for git installs offers what the package does", () => {
+  const root = JSON.parse(read("package.json").replaceAll("package/", ""));
+  const own = JSON.parse(read("crates/js/npm/package.json"));
+  for (const field of ["name", "bin", "types", "exports", "engines"]) assert.deepEqual(root[field], own[field], field);
+  assert.ok(read("Cargo.toml").includes(`[workspace.package]\nversion = "${root.version}"`));
+});
+
+test("from a git URL, cargo installs the command line and nothing else", { skip: UNLESS_LONG }, (t) => {
+  const place = workplace({ withRust: true });
+  t.after(place.remove);
+  place.must(`cargo install --quiet --git ${URL} wavetank --root .`);
+  assert.deepEqual(readdirSync(join(place.folder, "bin")), ["wavetank"]);
+  assert.equal(place.must("bin/wavetank lesson check votes"), "votes: good\n");
+});
+
+test("from a git URL, the package builds itself and serves the page", { skip: UNLESS_LONG }, async (t) => {
+  const [place, browser] = [workplace({ withRust: true }), await launch()];
+  t.after(() => browser.close());
+  place.must(`npm install --prefix . git+${URL}`);
+  place.write("run.mjs", 'import { Simulation } from "wavetank"; console.log(new Simulation().runUntil("leaders = 1"));');
+  assert.equal(place.must("node run.mjs"), "true\n");
+  await electsAndCommits(browser, await place.start(t, "npx --no wavetank serve --port 0"));
+  t.after(place.remove);
+});

@@ -1,0 +1,59 @@
+// Runs programs as somebody does who has only Node: in an empty folder, with no Rust on the PATH and no registry.
+
+import assert from "node:assert/strict";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { started } from "../page/lib.mjs";
+import { PACKAGE } from "./lib.mjs";
+
+/** An empty folder, and what runs commands in it. `remove` deletes it. */
+export function workplace({ withRust = false } = {}) {
+  const root = mkdtempSync(join(tmpdir(), "wavetank-outside-"));
+  const [folder, bin] = ["work", "bin"].map((name) => join(root, name));
+  for (const each of [folder, bin]) mkdirSync(each);
+  for (const name of ["node", "npm", "npx", "sh"]) symlinkSync(execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim(), join(bin, name));
+  const env = withRust ? process.env : { PATH: bin, HOME: root, npm_config_offline: "true", npm_config_audit: "false" };
+  const run = (line) => spawnSync("/bin/sh", ["-ec", line], { cwd: folder, env, encoding: "utf8" });
+  return {
+    folder,
+    run,
+    must(line) {
+      const { status, stdout, stderr } = run(line);
+      assert.equal(status, 0, `${line}\n${stdout}${stderr}`);
+      return stdout;
+    },
+    write(path, content) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), content);
+    },
+    /** Starts a server that ends with the test, and returns the address that it prints. */
+    async start(t, line) {
+      const child = spawn("/bin/sh", ["-c", line], { cwd: folder, env, detached: true, stdio: ["ignore", "pipe", "inherit"] });
+      t.after(() => process.kill(-child.pid));
+      const [printed] = await Promise.race([once(child.stdout, "data"), once(child, "exit")]);
+      const [address] = /http:\/\/127\.0\.0\.1:\d+\//.exec(String(printed)) ?? assert.fail(`${line}: ${printed}`);
+      return address;
+    },
+    remove: () => rmSync(root, { recursive: true, force: true }),
+  };
+}
+
+/** Puts the package there as a release has it. */
+export function pack(place) {
+  renameSync(join(place.folder, place.must(`npm pack --silent "${PACKAGE}"`).trim()), join(place.folder, "wavetank.tgz"));
+}
+
+/** The page at this address elects a leader, and commits what is typed. */
+export async function electsAndCommits(browser, address) {
+  const page = await browser.newPage();
+  await page.goto(`${address}?seed=7`);
+  await started(page);
+  await page.waitForFunction(() => window.wavetank.state().leaders.length === 1);
+  await page.locator(".ask .field").fill("x=42");
+  await page.keyboard.press("Enter");
+  await page.waitForFunction(() => window.wavetank.state().servers.every((server) => server.store.x === "42"));
+  await page.close();
+}
