@@ -38,7 +38,7 @@ fn all() -> Outcome {
 }
 
 fn native() -> Outcome {
-    run(cargo().args(["run", "--quiet", "--release", "--bin", "bench"]))
+    run(cargo().args(["run", "--quiet", "--release", "--features", "bench", "--bin", "bench"]))
 }
 
 fn page() -> Outcome {

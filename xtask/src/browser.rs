@@ -15,8 +15,13 @@ const MAC_CHROMES: [&str; 2] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
 ];
 
-const ASK: &str = "install Chrome or Chromium with the chromedriver of the same version \
-    (on Debian: `apt-get install chromium chromium-driver`), or name them in CHROME and CHROMEDRIVER.";
+/// Where Windows keeps it, below the folders that these variables name.
+const WINDOWS_FOLDERS: [&str; 3] = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"];
+const WINDOWS_CHROMES: [&str; 2] =
+    ["Google/Chrome/Application/chrome.exe", "Chromium/Application/chrome.exe"];
+
+/// The flag that allows installing system packages.
+pub const YES: &str = "--yes";
 
 /// A browser and its driver, of the same major version.
 #[derive(Clone, Debug)]
@@ -36,7 +41,7 @@ pub fn set_up() -> Outcome<Browser> {
         let what = "installing Chromium and its driver from the distribution";
         step(what, "2 minutes", || install(&packages))?;
     }
-    pair(&chromes(), &drivers()).ok_or_else(|| missing(&chromes(), &drivers()))
+    pair(&chromes(), &drivers()).ok_or_else(|| missing(&chromes(), &drivers(), env::consts::OS))
 }
 
 /// A browser alone, for what needs no driver.
@@ -81,22 +86,46 @@ fn pair(chromes: &[Versioned], drivers: &[Versioned]) -> Option<Browser> {
     })
 }
 
-/// What to do when there is no pair, in one sentence.
-fn missing(chromes: &[Versioned], drivers: &[Versioned]) -> String {
-    match (chromes.first(), drivers.first()) {
-        (None, _) => format!("no browser was found: {ASK}"),
-        (_, None) => format!("no chromedriver was found: {ASK}"),
-        (Some((_, chrome)), Some((_, driver))) => {
-            format!("the browser is of version {chrome} and chromedriver of {driver}: {ASK}")
-        }
-    }
+/// What to do when there is no pair, on the system that Rust calls `system`.
+fn missing(chromes: &[Versioned], drivers: &[Versioned], system: &str) -> String {
+    let Some((_, chrome)) = chromes.first() else {
+        let install = match system {
+            "macos" => "brew install --cask google-chrome",
+            "windows" => "winget install Google.Chrome",
+            _ => "sudo apt-get install chromium chromium-driver",
+        };
+        return format!("no Chrome or Chromium was found: run `{install}`, or name its program in CHROME.");
+    };
+    let found = match drivers.first() {
+        Some((_, driver)) => format!("the browser is of version {chrome} and chromedriver of {driver}"),
+        None => "no chromedriver was found".into(),
+    };
+    format!(
+        "{found}: run `npx @puppeteer/browsers install chromedriver@{chrome}`, and name the file that it prints in CHROMEDRIVER."
+    )
 }
 
 /// All browsers that run here, the one that was asked for first.
 fn chromes() -> Vec<Versioned> {
     let asked = env::var_os("CHROME").map(PathBuf::from);
-    let mac = MAC_CHROMES.iter().map(PathBuf::from).filter(|path| path.exists());
-    asked.into_iter().chain(CHROMES.map(PathBuf::from)).chain(mac).filter_map(versioned).collect()
+    let at_home = env::home_dir().into_iter().flat_map(|home| MAC_CHROMES.map(|path| home.join(&path[1..])));
+    let windows = WINDOWS_FOLDERS.into_iter().filter_map(env::var_os);
+    let windows = windows.flat_map(|folder| WINDOWS_CHROMES.map(|path| Path::new(&folder).join(path)));
+    let usual = CHROMES.into_iter().chain(MAC_CHROMES).map(PathBuf::from).chain(at_home).chain(windows);
+    asked
+        .into_iter()
+        .chain(usual)
+        .filter_map(|chrome| by_its_folder(&chrome).or_else(|| versioned(chrome)))
+        .collect()
+}
+
+/// On Windows, `--version` opens a window and prints nothing. A folder or a manifest beside the program is named after its version.
+fn by_its_folder(chrome: &Path) -> Option<Versioned> {
+    let folder =
+        chrome.parent().filter(|_| chrome.is_file() && chrome.extension().is_some_and(|it| it == "exe"))?;
+    let names =
+        std::fs::read_dir(folder).ok()?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
+    Some((chrome.into(), names.filter_map(|name| major(&name)).max()?))
 }
 
 /// All drivers that run here; GitHub's runners keep theirs in a folder of its own.
@@ -138,13 +167,13 @@ fn ask(packages: &[&str], mut answers: impl BufRead) -> Outcome {
     answers.read_line(&mut answer).map_err(|error| format!("the answer cannot be read: {error}."))?;
     match answer.trim().to_lowercase().as_str() {
         "y" | "yes" => Ok(()),
-        _ => Err(format!("nothing was installed: run `{command}`, and try again.")),
+        _ => Err(format!("nothing was installed: run `{command}`, or try again with `{YES}`.")),
     }
 }
 
-/// Installs packages of the distribution. Outside CI it asks first.
+/// Installs packages of the distribution. Outside CI, and without `--yes`, it asks first.
 pub fn install(packages: &[&str]) -> Outcome {
-    if !is_ci() {
+    if !is_ci() && !env::args().any(|word| word == YES) {
         // Input that is no terminal may never end, and nobody is there to answer.
         if stdin().is_terminal() { ask(packages, stdin().lock())? } else { ask(packages, empty())? }
     }
@@ -182,7 +211,27 @@ mod tests {
         let browser = pair(&chromes, &drivers).unwrap();
         assert_eq!(browser.chrome, Path::new("google-chrome"));
         assert!(pair(&chromes[..1], &drivers).is_none());
-        assert!(missing(&chromes[..1], &drivers).contains("version 155 and chromedriver of 156"));
+        let advice = missing(&chromes[..1], &drivers, "linux");
+        assert!(
+            advice.contains("version 155 and chromedriver of 156") && advice.contains("chromedriver@155`")
+        );
+        assert!(
+            missing(&[], &[], "windows").contains("`winget install")
+                && missing(&[], &[], "macos").contains("`brew")
+        );
+    }
+
+    #[test]
+    fn on_windows_the_version_is_the_name_of_a_folder_beside_the_browser() {
+        let folder = env::temp_dir().join(format!("wavetank-chrome-{}", std::process::id()));
+        for name in ["139.0.1.2", "140.0.7339.81", "SetupMetrics"] {
+            std::fs::create_dir_all(folder.join(name)).unwrap();
+        }
+        let chrome = folder.join("chrome.exe");
+        assert_eq!(by_its_folder(&chrome), None);
+        std::fs::write(&chrome, "").unwrap();
+        assert_eq!(by_its_folder(&chrome), Some((chrome, 140)));
+        std::fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]

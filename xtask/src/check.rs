@@ -2,8 +2,7 @@
 
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, lasted, npm, output, run};
-use crate::setup::{self, WASM};
-use crate::{cycles, hygiene, layers, links, versions, views, words};
+use crate::{cycles, hygiene, layers, links, setup, versions, views, words};
 use std::path::Path;
 use std::time::Instant;
 
@@ -103,20 +102,20 @@ fn javascript(script: &str) -> Outcome {
 
 fn clippy_native() -> Outcome {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet", "--workspace", "--all-targets", "--features", "cli,page,npm"]);
+    clippy.args(["clippy", "--quiet", "--workspace", "--all-targets", "--features", "bench,cli,page,npm"]);
     run(clippy.args(["--", "-D", "warnings"]))
 }
 
 /// The page, the package and the tests in the browser; the other tests are native only.
 fn clippy_wasm() -> Outcome {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet", "--target", WASM, "--features", "page,npm"]);
+    clippy.args(["clippy", "--quiet", "--features", "page,npm"]).args(setup::FOR_WASM);
     run(clippy.args(["--lib", "--bin", "page", "--test", "browser", "--", "-D", "warnings"]))
 }
 
 /// With the page and the package, so that every module is documented.
 fn docs() -> Outcome {
     let mut doc = cargo();
-    doc.args(["doc", "--quiet", "--no-deps", "--lib", "--features", "page,npm", "--target", WASM]);
+    doc.args(["doc", "--quiet", "--no-deps", "--lib", "--features", "page,npm"]).args(setup::FOR_WASM);
     run(doc.args(["--package", "wavetank*"]).env("RUSTDOCFLAGS", "-D warnings"))
 }

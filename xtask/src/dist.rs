@@ -98,9 +98,8 @@ impl<'a> Work<'a> {
             "external-catalog",
             "--bin",
             "page",
-            "--target",
-            WASM,
         ]);
+        build.args(setup::FOR_WASM);
         run(setup::nameless(&mut build, RECORDS))?;
         let linked = project::target().join(WASM).join("page").join("page.wasm");
         copy(&linked, &self.path("linked.wasm"))?;
@@ -111,8 +110,10 @@ impl<'a> Work<'a> {
         self.cut(&["plain", "bound/glue_bg.wasm", "plain.wasm"], None)?;
         // The far end of the stack lies at the lowest addresses (`--stack-first`), and nothing else does.
         let mut optimise = command(self.tools.find("wasm-opt")?);
+        // In a function of many kilobytes, locals have longer numbers and its parts look less like other code, which gzip needs.
         optimise
-            .args(["-g", "-Oz", "--low-memory-unused", "--reorder-functions-by-name"])
+            .args(["-g", "-Oz", "--low-memory-unused", "--one-caller-inline-max-function-size=200"])
+            .arg("--reorder-functions-by-name")
             .env("PATH", self.tools.path());
         run(optimise.arg(self.path("plain.wasm")).arg("-o").arg(self.path("whole.named.wasm")))?;
         self.cut(&["bare", "whole.named.wasm", "whole.wasm"], None)
@@ -141,19 +142,14 @@ impl<'a> Work<'a> {
         Ok(Pieces { first: "first", later: &LATER, glue: "glue.js" })
     }
 
-    /// Puts the module of a part into the site, and the words that it can name; the `last` part gets all that are left. The
-    /// names of both files.
-    fn put_part(
-        &self,
-        site: &Site,
-        part: &str,
-        last: bool,
-        messages: &mut Vec<String>,
-    ) -> Outcome<[String; 2]> {
-        let words = match last {
+    /// Puts the module of a part into the site, and the words that it can name. The names of both files.
+    fn put_part(&self, site: &Site, part: &str, messages: &mut Vec<String>) -> Outcome<[String; 2]> {
+        let words = match part == WHOLE.first {
             true => std::mem::take(messages).concat(),
             false => catalogue::take_named(messages, &read(&self.path(&format!("{part}.memory")))?),
         };
+        // One space indents as well as four.
+        let words = words.replace("\n    ", "\n ").replace("\n   *", "\n *");
         let (module_stem, words_stem) = if LATER.contains(&part) { (part, part) } else { ("page", "words") };
         Ok([
             site.put(&format!("{module_stem}.wasm"), &read(&self.path(&format!("{part}.wasm")))?)?,
@@ -167,8 +163,8 @@ impl<'a> Work<'a> {
         let site = Site::new(self.path(name))?;
         let root = project::root();
         let mut messages = catalogue::language(ENGLISH)?;
-        let [first, words] = self.put_part(&site, pieces.first, pieces.later.is_empty(), &mut messages)?;
-        let put_later = |part| self.put_part(&site, part, pieces.later.last() == Some(&part), &mut messages);
+        let [first, words] = self.put_part(&site, pieces.first, &mut messages)?;
+        let put_later = |part| self.put_part(&site, part, &mut messages);
         let later = pieces.later.iter().copied().map(put_later).collect::<Outcome<Vec<_>>>()?;
         let all = |styles: &[String]| -> Outcome<Vec<u8>> {
             let texts = styles.iter().map(project::read).collect::<Outcome<Vec<String>>>()?;

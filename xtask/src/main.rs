@@ -50,17 +50,17 @@ Usage: cargo xtask <command>
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL] [--rubbish]     the optimised page in dist/, with its sizes
   weigh                                   what the page in dist/ consists of: by file, layer, family, function
-  npm                                     the package for JavaScript programs, with its sizes
+  npm [--out DIR]                         the npm package, with the optimised page in it
   bench                                   measurements: native, in the browser, against peers
   bench --against DIR [--rounds N]        the page in dist/ beside another build of it, in turn
   bench --builds DIR [--rounds N]         the simulator beside that of another checkout, in turn
   bench --lighthouse [DIR]                Lighthouse on a page; with --against on two, in turn
   shots                                   screenshots of the page in shots/
 
-Each command sets up what it needs and is missing.";
+Each command sets up what it needs and is missing. It asks before it installs a system package, unless you add --yes.";
 
 fn main() -> ExitCode {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let arguments: Vec<String> = std::env::args().skip(1).filter(|word| word != browser::YES).collect();
     match dispatch(&arguments) {
         Ok(()) => ExitCode::SUCCESS,
         Err(sentence) => {
@@ -89,7 +89,7 @@ fn dispatch(arguments: &[String]) -> Outcome {
             _ => Err("name a language, such as `zh`.".into()),
         },
         "dist" => dist::dist(&Options::parse(rest, &["--rubbish"], &["--public-url"])?),
-        "npm" => Options::parse(rest, &[], &[]).and_then(|_| npm::npm()),
+        "npm" => npm::npm(&Options::parse(rest, &[], &["--out"])?),
         "bench" => {
             let values = ["--against", "--builds", "--rounds", "--lighthouse"];
             bench::bench(&Options::parse(rest, &["--lighthouse"], &values)?)

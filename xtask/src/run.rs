@@ -24,9 +24,13 @@ pub fn cargo() -> Command {
     command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
-/// npm, whose program has another name on Windows.
+/// npm, whose program has another name on Windows. An npm that installs us from git hands down its own settings, which are not for this.
 pub fn npm() -> Command {
-    command(if cfg!(windows) { "npm.cmd" } else { "npm" })
+    let mut npm = command(if cfg!(windows) { "npm.cmd" } else { "npm" });
+    for setting in ["global", "location", "prefix", "local_prefix", "omit"] {
+        npm.env_remove(format!("npm_config_{setting}"));
+    }
+    npm
 }
 
 /// The command line as one would type it, for messages.

@@ -62,7 +62,7 @@ fn listen(text: &str) -> Outcome<TcpListener> {
 
 /// Builds the page for one who works on it: quickly, with all names, nothing made small. The folder that it is in.
 pub fn plain(tools: &Tools) -> Outcome<PathBuf> {
-    run(cargo().args(["build", "--features", "page", "--bin", "page", "--target", WASM]))?;
+    run(cargo().args(["build", "--features", "page", "--bin", "page"]).args(setup::FOR_WASM))?;
     let folder = project::target().join("serve");
     let bound = folder.join("bound");
     let mut bind = command(tools.find("wasm-bindgen")?);

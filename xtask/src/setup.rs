@@ -14,6 +14,9 @@ use std::process::Command;
 /// The target of the page.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
+/// What every build for the browser gets: the target, and not the command line, which is a default feature.
+pub const FOR_WASM: [&str; 3] = ["--target", WASM, "--no-default-features"];
+
 /// Lighthouse, the newest that runs on Node 20.
 const LIGHTHOUSE: &str = "12.8.2";
 
@@ -248,7 +251,7 @@ fn version_in(text: &str) -> Option<String> {
 pub fn on_path(program: &Path) -> Option<PathBuf> {
     let usual = env::var_os("PATH").unwrap_or_default();
     if program.components().count() > 1 {
-        return program.exists().then(|| program.to_path_buf());
+        return with_endings(program).find(|path| path.is_file());
     }
     find(&program.to_string_lossy(), &env::split_paths(&usual).collect::<Vec<_>>())
 }
@@ -274,9 +277,17 @@ pub fn conda(name: &str, packages: &[&str]) -> Outcome<PathBuf> {
 /// The first file `name` in `folders`, then on PATH.
 fn find(name: &str, folders: &[PathBuf]) -> Option<PathBuf> {
     let usual = env::var_os("PATH").unwrap_or_default();
+    let mut all = folders.iter().cloned().chain(env::split_paths(&usual));
+    all.find_map(|folder| with_endings(&folder.join(name)).find(|path| path.is_file()))
+}
+
+/// The files that a program may be. On Windows, npm puts a shell script beside the `.cmd`, which can't be run.
+fn with_endings(program: &Path) -> impl Iterator<Item = PathBuf> {
     let endings: &[&str] = if cfg!(windows) { &[".exe", ".cmd", ""] } else { &[""] };
-    folders.iter().cloned().chain(env::split_paths(&usual)).find_map(|folder| {
-        endings.iter().map(|ending| folder.join(format!("{name}{ending}"))).find(|path| path.is_file())
+    endings.iter().map(move |ending| {
+        let mut path = program.as_os_str().to_owned();
+        path.push(ending);
+        PathBuf::from(path)
     })
 }
 
