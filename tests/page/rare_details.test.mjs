@@ -128,7 +128,8 @@ test("the page describes a link, a copy, a partition, and more messages than it 
   const page = await elected(t, "&servers=5&latency=10-15");
   await runFor(page, 5);
   await page.locator("[data-link=S1-S2]").dispatchEvent("click");
-  await shows(page, { Latency: /^10.15 ms$/, Loss: "0%", "Messages in flight": /^\d$/ });
+  await shows(page, { Loss: "0%", "Messages in flight": /^\d$/ });
+  assert.match(await page.locator("[name=link-latency]").first().inputValue(), /^10.15/);
 
   await act(page, { send: { from: "S1", to: "S2" } });
   const { name } = (await call(page, "state")).messages.find(({ name }) => name === "S1>S2@155000");

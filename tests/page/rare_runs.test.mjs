@@ -172,6 +172,8 @@ test("forms refuse wrong input, and schedules and workloads can be stopped", asy
   await shows(page, /^This search is not possible: the search does not cover PreVote/);
   await page.locator(".rail-back").click();
   await loadState(page, "S1:L2 12 c2 / S2:L2 22 c2 / S3:L2 11 c2 / S4:L2 2 c1 / S5:L2 1 c1");
+  // The first action ends the answer sheet, and leaves the short note.
+  await act(page, { crash: { server: "S5" } });
   await shows(page, /^And \d+ more reasons\.$/);
 });
 
@@ -289,13 +291,13 @@ test("missing or damaged words, lists, lessons and stored runs are explained", a
   await notice(page, /^The page could not switch to /);
 
   const damaged = (route) => route.fulfill({ body: "damaged" });
-  for (const [path, text] of [
-    [/lessons\/en\/index\.json/, /^The list cannot be read \(expected value at line 1 column 1\)$/],
-    [/broken\/index\.json/, /The list of demonstrations cannot be read \(.+\)\. Reload the page\./],
+  for (const [panel, path, text] of [
+    ["Lessons", /lessons\/en\/index\.json/, /^The list cannot be read \(expected value at line 1 column 1\)$/],
+    ["Rules", /broken\/index\.json/, /The list of demonstrations cannot be read \(.+\)\. Reload the page\./],
   ]) {
     await page.route(path, damaged);
     await showPanel(page, "Legend");
-    await showPanel(page, "Lessons");
+    await showPanel(page, panel);
     await shows(page, text);
     await page.unroute(path);
   }
