@@ -74,6 +74,8 @@ pub use replay::{ReplayError, at_rest, fresh, replay};
 pub use route::{arrive, crashed, extent, goal_of, search_for};
 pub use search::{Ended, Found, Progress, Search, first_violations, search, states, threads};
 pub use seeds::for_seeds;
+#[doc(hidden)]
+pub use shrink::shrink_with;
 pub use shrink::{NotShrunk, Shrunk, shrink};
 pub use tally::Counts;
 pub use target::Target;

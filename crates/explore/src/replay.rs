@@ -40,6 +40,7 @@ pub fn fresh(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
 /// # Errors
 /// When the run has options that it can't leave.
 pub fn at_rest(run: &Run) -> Result<Run, String> {
+    run.world().check_own_code()?;
     if run.world().options().paper {
         return Err(say!("goal-not-from-paper").into());
     }

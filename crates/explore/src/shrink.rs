@@ -81,6 +81,10 @@ pub fn shrink(
     replays_max: u32,
     mut go_on: impl FnMut(&Recording, u32) -> bool,
 ) -> Result<Shrunk, NotShrunk> {
+    if recording.start.has_guests() {
+        let why = say!("cannot-with-guests").into();
+        return Err(NotShrunk::Recording(RecordingError::Start(why)));
+    }
     let first = cut(recording, target, &mut || go_on(recording, 0)).map_err(NotShrunk::Recording)?;
     let Cut { found, fell, called_off } = first;
     let best = match found {
@@ -92,9 +96,27 @@ pub fn shrink(
         (Target::Any, Some(property)) => Target::Property(property),
         _ => target.clone(),
     };
-    let mut shrinker = Shrinker { target, best, replays: 1, replays_max, go_on: &mut go_on, stopped: false };
+    let mut attempt = |simpler: &Recording, best: &Recording, replays| {
+        // A recording that makes no run is none in which anything happens.
+        let cut = cut(simpler, &target, &mut || go_on(best, replays)).ok();
+        let called_off = cut.as_ref().is_some_and(|cut| cut.called_off);
+        let found = cut.and_then(|cut| cut.found);
+        let goes_on = !called_off && go_on(found.as_ref().unwrap_or(best), replays);
+        (found, goes_on)
+    };
+    Ok(shrink_with(best, replays_max, &mut attempt))
+}
+
+/// Tries a simpler recording, given the best one so far and the number of replays. It gives back as much of the
+/// simpler one as shows what is looked for, if any does, and whether to go on.
+type Attempt<'a> = &'a mut dyn FnMut(&Recording, &Recording, u32) -> (Option<Recording>, bool);
+
+/// Shrinks a recording for somebody who replays and judges it by other means.
+#[doc(hidden)]
+pub fn shrink_with(best: Recording, replays_max: u32, attempt: Attempt) -> Shrunk {
+    let mut shrinker = Shrinker { best, replays: 1, replays_max, attempt, stopped: false };
     shrinker.shrink();
-    Ok(Shrunk { recording: shrinker.best, replays: shrinker.replays, complete: !shrinker.stopped })
+    Shrunk { recording: shrinker.best, replays: shrinker.replays, complete: !shrinker.stopped }
 }
 
 /// What a replay has come to.
@@ -169,12 +191,11 @@ impl Viewer for Looking<'_> {
 }
 
 struct Shrinker<'a> {
-    target: Target,
     /// The smallest recording so far in which it happens.
     best: Recording,
     replays: u32,
     replays_max: u32,
-    go_on: &'a mut dyn FnMut(&Recording, u32) -> bool,
+    attempt: Attempt<'a>,
     stopped: bool,
 }
 
@@ -206,16 +227,12 @@ impl Shrinker<'_> {
             return false;
         }
         self.replays += 1;
-        // A recording that makes no run is none in which anything happens.
-        let (best, replays) = (&self.best, self.replays);
-        let cut = cut(&simpler, &self.target, &mut || (self.go_on)(best, replays)).ok();
-        let called_off = cut.as_ref().is_some_and(|cut| cut.called_off);
-        let found = cut.and_then(|cut| cut.found);
+        let (found, goes_on) = (self.attempt)(&simpler, &self.best, self.replays);
         let is_found = found.is_some();
         if let Some(found) = found {
             self.best = found;
         }
-        self.stopped = called_off || !(self.go_on)(&self.best, self.replays);
+        self.stopped = !goes_on;
         is_found
     }
 

@@ -47,7 +47,7 @@ pub struct Reached {
 /// What speaks against the state that a run starts in, in sentences; nothing where nothing is known to.
 #[must_use]
 pub fn objections(start: &Start) -> Vec<String> {
-    let Start::State(text) = start else { return Vec::new() };
+    let Some(text) = start.shorthand() else { return Vec::new() };
     Pattern::parse(text).map_or_else(|_| Vec::new(), |pattern| sentences(&pattern.objections_at_any_size()))
 }
 

@@ -25,6 +25,7 @@
 //! | [`snapshots`] | §7, D5: compaction, and InstallSnapshot on both sides |
 //! | `reads.rs` | §8, D6.4: reads that do not go through the log |
 //! | `transfer.rs` | D3.10: leadership handed over |
+//! | `mirror.rs` | none: a node that shows a server whose code is not ours |
 //! | `canonical.rs` | none: which states are the same for whoever looks for a state |
 //!
 //! In comments, § is a section of the paper and D one of Ongaro's dissertation.
@@ -53,6 +54,7 @@ pub mod interface;
 pub mod log;
 mod membership;
 pub mod message;
+mod mirror;
 pub mod node;
 pub mod options;
 pub mod persistence;

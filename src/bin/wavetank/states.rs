@@ -23,7 +23,7 @@ pub fn unreachable(objections: &[Objection]) -> String {
 
 /// What speaks against the state that a run starts in, as text; nothing where nothing is known to.
 pub fn against_start(start: &Start) -> Option<String> {
-    let Start::State(text) = start else { return None };
+    let text = start.shorthand()?;
     let objections = Pattern::parse(text).ok()?.objections_at_any_size();
     (!objections.is_empty()).then(|| unreachable(&objections))
 }

@@ -12,6 +12,9 @@ use crate::ui::tank::{Tank, Tone};
 pub fn refusal(tank: &Tank, action: &Action) -> Option<Refusal> {
     tank.with(|run| {
         let world = run.world();
+        if let Err(why) = world.check_own_code() {
+            return Some(Refusal::Nonsense { why });
+        }
         if let Action::SetClock { server, .. }
         | Action::SetDisk { server, .. }
         | Action::StallDisk { server, .. } = *action

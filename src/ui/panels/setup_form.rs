@@ -24,7 +24,7 @@ impl Fields {
         let mut fields = vec![
             ("servers", setup.servers.to_string()),
             ("seed", setup.seed.to_string()),
-            ("state", if let Start::State(text) = start { text.clone() } else { String::new() }),
+            ("state", start.shorthand().unwrap_or_default().into()),
             ("off", setup.rules_off.off().map(crate::raft::Rule::name).collect::<Vec<_>>().join(",")),
         ];
         fields.extend(options::rows().map(|row| (row.name, row.get(&setup.options))));

@@ -154,8 +154,8 @@ pub fn print(setup: &Setup, start: &Start) -> String {
     }
     let off: Vec<&str> = rules_off.off().map(Rule::name).collect();
     add("off", !off.is_empty(), off.join(","));
-    if let Start::State(text) = start {
-        add("state", true, text.clone());
+    if let Some(text) = start.shorthand() {
+        add("state", true, text.into());
     }
     query
 }

@@ -23,6 +23,7 @@ pub struct Storms {
 
 pub(super) fn go(storms: &Storms, tell: &dyn Fn(News)) -> Result<News, String> {
     let run = Run::replay(&storms.from).map_err(|why| why.to_string())?;
+    run.world().check_own_code()?;
     if let Some(violation) = run.violations().first() {
         return Err(say!("run-hunt-violated", property = violation.property.name()).into());
     }

@@ -347,6 +347,7 @@ deed-message = { $kind ->
     [installSnapshotReply] reply to InstallSnapshot
     [timeoutNow] TimeoutNow
     [readIndex] ReadIndex request
+    [unknown] message
    *[readIndexReply] reply to a ReadIndex request
 }
 deed-message-append = AppendEntries with { $entries }

@@ -415,3 +415,24 @@ situation-never-committed = { $count ->
    *[other] They were never committed, so Raft allows this
 }
 situation-violated = { $property } is violated. { $what }
+
+## Servers whose code is somebody else's
+
+event-guest-input = { $input ->
+    [election] { $server } times out
+    [timer] A timer of { $server } runs out
+    [command] { $server } receives a command
+   *[start] { $server } starts, with your code
+}
+event-guest-receives = { $server } receives { $from }'s { $what }
+event-guest-role = is now { $role ->
+    [leader] leader
+    [follower] a follower
+   *[candidate] a candidate
+} in term { $term }
+event-guest-entries = { $deed ->
+    [deletes] deletes
+    [appends] appends
+   *[commits] commits
+} { $entries }
+event-guest-silent = gives no answer

@@ -338,6 +338,7 @@ deed-message = { $kind ->
     [installSnapshotReply] 对 InstallSnapshot 的回复
     [timeoutNow] 接任请求（TimeoutNow）
     [readIndex] 读索引请求（ReadIndex）
+    [unknown] 消息
    *[readIndexReply] 对 ReadIndex 请求的回复
 }
 deed-message-append = 带有{ $entries } 的 AppendEntries

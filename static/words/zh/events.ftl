@@ -373,3 +373,24 @@ situation-client-misses = 现在的领导者是 { $leader }，但 { $client } �
 situation-split = 选票被瓜分：没有候选人能赢得任期 { $term }。下一次超时会发起新的选举
 situation-never-committed = 被丢弃的内容从未提交，所以 Raft 允许这样做
 situation-violated = { $property }被违反。{ $what }
+
+## 运行他人代码的服务器
+
+event-guest-input = { $input ->
+    [election] { $server } 超时
+    [timer] { $server } 的一个计时器到期
+    [command] { $server } 收到一条命令
+   *[start] { $server } 以你的代码启动
+}
+event-guest-receives = { $server } 收到 { $from } 的{ $what }
+event-guest-role = 现在是任期 { $term } 的{ $role ->
+    [leader] 领导者
+    [follower] 跟随者
+   *[candidate] 候选人
+}
+event-guest-entries = { $deed ->
+    [deletes] 删除
+    [appends] 追加
+   *[commits] 提交
+}{ $entries }
+event-guest-silent = 没有给出应答

@@ -17,6 +17,7 @@ mod disk;
 mod draft;
 mod filter;
 mod guards;
+mod guests;
 mod kind;
 mod matters;
 mod phrases;

@@ -225,7 +225,7 @@ pub(super) fn queued(name: PacketName, content: &Content) -> Draft {
 }
 
 /// What a message is, in a few words.
-fn noun(content: &Content) -> Said {
+pub(super) fn noun(content: &Content) -> Said {
     match content {
         Content::Request { op, mode, .. } => request(op, *mode),
         Content::Response { .. } => say!("deed-message", kind = "response", term = 0_u64),
@@ -252,6 +252,7 @@ fn noun_of(message: &Message) -> Said {
         Body::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
         Body::TimeoutNow => ("timeoutNow", message.term),
         Body::ReadIndex { .. } => ("readIndex", message.term),
+        _ if message.is_unknown() => ("unknown", message.term),
         Body::ReadIndexReply { .. } => ("readIndexReply", message.term),
     };
     say!("deed-message", kind, term)

@@ -5,7 +5,7 @@ use super::draft::{Draft, draft};
 use super::guards::deciding;
 use super::kind::Kind;
 use super::scene::Scene;
-use super::{actions, append, client, commit, disk, phrases, side_effects, snapshots, timers, votes};
+use super::{actions, append, client, commit, disk, guests, phrases, side_effects, snapshots, timers, votes};
 use crate::i18n::{Said, say};
 use crate::raft::{Body, Index, Message, ServerId, ServerSet};
 use crate::sim::{Content, Event, EventId, PacketName, What};
@@ -74,25 +74,7 @@ impl fmt::Display for Sentence {
 /// An event in one sentence.
 #[must_use]
 pub fn sentence(event: &Event, scene: Scene) -> Sentence {
-    let mut draft = match &event.what {
-        What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
-        What::Fired { timer } => timers::fired(event, *timer, scene),
-        What::Delivered { message, content } => match content {
-            Content::Raft(said) => delivered(event, said, scene),
-            Content::Request { op, mode, .. } => client::asked(event, *message, op, *mode),
-            Content::Response { answer, .. } => client::answered(event, *message, answer, scene),
-        },
-        What::Dropped { message, content, reason } => phrases::dropped(*message, content, *reason),
-        What::Queued { message, content } => phrases::queued(*message, content),
-        What::Synced { .. } => disk::synced(event, scene),
-        What::Woke { client, timed_out, .. } => client::woke(event, *client, *timed_out),
-        What::Ticked { client } => client::ticked(event, *client),
-    };
-    side_effects::add(&mut draft, event, scene);
-    if let Some(guard) = deciding(event).filter(|guard| guard.broken()) {
-        draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
-        draft.sections.push(guard.rule.section());
-    }
+    let draft = guests::step(event).unwrap_or_else(|| own_step(event, scene));
     let mut sections: Vec<&'static str> = Vec::new();
     for section in draft.sections.iter().flat_map(|sections| sections.split(", ")) {
         if !sections.contains(&section) {
@@ -115,6 +97,30 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
             index: draft.index,
         },
     }
+}
+
+/// An event in which our own code has decided, with its reasons.
+fn own_step(event: &Event, scene: Scene) -> Draft {
+    let mut draft = match &event.what {
+        What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
+        What::Fired { timer } => timers::fired(event, *timer, scene),
+        What::Delivered { message, content } => match content {
+            Content::Raft(said) => delivered(event, said, scene),
+            Content::Request { op, mode, .. } => client::asked(event, *message, op, *mode),
+            Content::Response { answer, .. } => client::answered(event, *message, answer, scene),
+        },
+        What::Dropped { message, content, reason } => phrases::dropped(*message, content, *reason),
+        What::Queued { message, content } => phrases::queued(*message, content),
+        What::Synced { .. } => disk::synced(event, scene),
+        What::Woke { client, timed_out, .. } => client::woke(event, *client, *timed_out),
+        What::Ticked { client } => client::ticked(event, *client),
+    };
+    side_effects::add(&mut draft, event, scene);
+    if let Some(guard) = deciding(event).filter(|guard| guard.broken()) {
+        draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
+        draft.sections.push(guard.rule.section());
+    }
+    draft
 }
 
 /// A message of one server has reached another.

@@ -113,6 +113,7 @@ pub fn ballot(world: &World, candidate: ServerId) -> Result<Ballot, String> {
 }
 
 fn node(world: &World, id: ServerId) -> Result<&Node, String> {
+    world.check_own_code()?;
     let Some(server) = world.server(id) else {
         let last = world.servers().last().map_or(id, |server| server.node.id());
         return Err(say!("why-no-such-server", server = id, last).into());

@@ -161,6 +161,10 @@ impl Asked {
     /// The answer, for the moment at which the run is.
     #[must_use]
     pub fn answer(self, run: &Run) -> Answer {
+        // Answers quote our servers' decisions, or try our code on a copy.
+        if run.start().has_guests() && !matches!(self.question, Question::Meaning(_)) {
+            return Answer::new(say!("why-unknown-of-guests"));
+        }
         let view = View { run, upto: self.upto };
         match self.question {
             Question::Progress => progress::progress(view),

@@ -93,7 +93,10 @@ impl Checker {
     /// Looks at what a step has changed.
     pub fn look(&mut self, world: &World, step: &Stepped) {
         self.look_at_client(world, step);
-        if let Some(finding) = self.liveness.look(world, step.acted) {
+        // How soon a guest has to recover depends on timers that the options don't describe.
+        if let Some(finding) = self.liveness.look(world, step.acted)
+            && world.guest_seats().is_empty()
+        {
             self.report(Property::Liveness, finding, step.event, world.now_us());
         }
         let Some((id, server)) = step.server.and_then(|id| Some((id, world.server(id)?))) else { return };

@@ -51,6 +51,13 @@ pub struct Event {
 }
 
 impl Event {
+    /// Whether a guest takes this step. Such an event names the write 0, which no node of ours asks for.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_guest_step(&self) -> bool {
+        self.wrote == Some(Token(0))
+    }
+
     /// An event that has just begun.
     #[inline]
     pub(super) fn new(

@@ -13,6 +13,8 @@ mod content;
 mod disk;
 mod event;
 mod fault;
+#[doc(hidden)]
+pub mod guest;
 mod names;
 mod net;
 pub mod notation;

@@ -4,6 +4,7 @@ use super::client::Client;
 use super::content::{Answer, Content, DropReason};
 use super::disk::Disk;
 use super::event::{Change, Event, EventId, Stepped, TookEffect, What};
+use super::guest::Guests;
 use super::names::{ClientId, Endpoint, PacketName};
 use super::net::{Network, Packet};
 use super::options::Options;
@@ -23,6 +24,7 @@ use std::sync::Arc;
 mod act;
 mod clients;
 mod event_queue;
+mod guests;
 mod machine;
 mod schedules;
 
@@ -104,6 +106,9 @@ pub struct World {
     events: u64,
     manual: bool,
     servers: Vec<Server>,
+    /// The servers whose code is not ours, and who answers for them.
+    seats: ServerSet,
+    guests: Option<Arc<dyn Guests>>,
     agenda: Agenda,
     network: Network,
     clients: Vec<Client>,
@@ -280,6 +285,8 @@ impl World {
             events: 0,
             manual: false,
             servers: Vec::new(),
+            seats: ServerSet::EMPTY,
+            guests: None,
             agenda: Agenda::new(),
             clients: vec![Client::new(ClientId(1), first), Client::new(ClientId(2), first)],
             schedules: Schedules::default(),
@@ -531,6 +538,9 @@ impl World {
     }
 
     fn step_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
+        if self.seats.contains(id) {
+            return self.step_guest(id, &input, draft, watch);
+        }
         self.servers[id.slot()].node.step(input, self.rules, watch, &mut self.effects);
         if self.effects.is_empty() {
             return;

@@ -3,6 +3,8 @@
 //! **A run is a replay of its recording, and of nothing else.** The trace is a cache of what the replay
 //! would show.
 
+#[doc(hidden)]
+pub mod answers;
 mod branch;
 mod branches;
 mod checkpoints;

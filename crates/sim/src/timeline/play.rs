@@ -97,6 +97,9 @@ impl Start {
         setup.check().map_err(RecordingError::Setup)?;
         match self {
             Start::Empty => Ok(World::new(setup)),
+            Start::State(text) if self.has_guests() => {
+                super::answers::world(setup, text).map_err(RecordingError::Start)
+            }
             Start::State(text) => notation::parse(text)
                 .and_then(|states| World::in_state(setup, &states))
                 .map_err(RecordingError::Start),

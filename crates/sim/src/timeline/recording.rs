@@ -11,6 +11,8 @@ use std::fmt;
 
 /// The format of recordings that this version writes. It reads this one and all before it.
 pub const FORMAT: u32 = 1;
+/// The format of a recording that holds the answers of guests. Earlier releases refuse it.
+const FORMAT_WITH_GUESTS: u32 = 2;
 /// What a recording means: it grows when the same recording would run differently. A recording of an earlier
 /// meaning runs by this one (there is one core), and [`super::Standing`] says whether it runs as it did.
 pub const SEMANTICS: u32 = 2;
@@ -110,7 +112,11 @@ impl RecordingError {
             }
             RecordingError::Unreadable(why) => why.told("recording"),
             RecordingError::Newer(format) => {
-                say!("error-recording-newer", format = *format, known = FORMAT)
+                say!(
+                    "error-recording-newer",
+                    format = *format,
+                    known = FORMAT_WITH_GUESTS.min(format.saturating_sub(1))
+                )
             }
             RecordingError::NewerMeaning(semantics) => {
                 say!("error-recording-newer-meaning", semantics = *semantics, known = SEMANTICS)
@@ -149,7 +155,8 @@ impl Recording {
     #[must_use]
     pub fn new(setup: Setup, start: Start) -> Recording {
         let end = Stamp::default();
-        Recording { format: FORMAT, semantics: SEMANTICS, start, setup, actions: Vec::new(), end }
+        let format = if start.has_guests() { FORMAT_WITH_GUESTS } else { FORMAT };
+        Recording { format, semantics: SEMANTICS, start, setup, actions: Vec::new(), end }
     }
 
     /// Reads a recording.
@@ -194,6 +201,9 @@ impl Recording {
     /// See [`RecordingError`].
     pub fn check(&self) -> Result<(), RecordingError> {
         Version { format: self.format, semantics: Some(self.semantics) }.check()?;
+        if self.format > FORMAT && !self.start.has_guests() {
+            return Err(RecordingError::Newer(self.format));
+        }
         self.setup.check().map_err(RecordingError::Setup)?;
         let mut last = Stamp::default();
         for (number, stamped) in (1..).zip(&self.actions) {
@@ -224,7 +234,7 @@ impl Version {
     pub(super) fn check(&self) -> Result<(), RecordingError> {
         match (self.format, self.semantics) {
             (0, _) => Err(RecordingError::NoFormat),
-            (format, _) if format > FORMAT => Err(RecordingError::Newer(format)),
+            (format, _) if format > FORMAT_WITH_GUESTS => Err(RecordingError::Newer(format)),
             (_, Some(0)) => Err(RecordingError::NoMeaning),
             (_, Some(semantics)) if semantics > SEMANTICS => Err(RecordingError::NewerMeaning(semantics)),
             _ => Ok(()),

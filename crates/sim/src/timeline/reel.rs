@@ -406,6 +406,7 @@ impl Actor for Timeline {
     }
 
     fn act(&mut self, action: Action) -> Result<EventId, Refusal> {
+        self.run.world.check_own_code().map_err(|why| Refusal::Nonsense { why })?;
         if let Action::SetOptions { options } = &action {
             options.check_new().map_err(|why| Refusal::Nonsense { why })?;
         }

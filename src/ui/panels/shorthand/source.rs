@@ -1,14 +1,11 @@
 //! Reads the run's states in shorthand.
 
-use crate::timeline::{Run, Start};
+use crate::timeline::Run;
 use crate::ui::tank::Tank;
 
 /// The state in which the run began, unless its servers began empty.
 pub fn starting_state(tank: &Tank) -> Option<String> {
-    tank.with(|run| match run.start() {
-        Start::State(text) => Some(text.clone()),
-        Start::Empty => None,
-    })
+    tank.with(|run| run.start().shorthand().map(String::from))
 }
 
 /// The state at the moment.

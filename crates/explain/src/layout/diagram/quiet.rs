@@ -76,5 +76,6 @@ fn changes_nothing(event: &Event) -> bool {
         What::Ticked { .. } => event.sent.is_empty(),
         _ => false,
     };
-    kind && unchanged && event.finished.is_none() && event.wrote.is_none() && event.waiting == 0
+    let writes = event.wrote.is_some() && !event.is_guest_step();
+    kind && unchanged && event.finished.is_none() && !writes && event.waiting == 0
 }

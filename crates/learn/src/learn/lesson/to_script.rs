@@ -13,9 +13,9 @@ const WAIT_US_MAX: u64 = 60_000_000;
 /// What a run begins with, as the lines of a block `start`.
 #[must_use]
 pub fn opening(setup: &Setup, start: &Start) -> Vec<String> {
-    let cluster = match start {
-        Start::Empty => format!("servers {}", setup.servers),
-        Start::State(text) => text.split_whitespace().collect::<Vec<_>>().join(" "),
+    let cluster = match start.shorthand() {
+        None => format!("servers {}", setup.servers),
+        Some(text) => text.split_whitespace().collect::<Vec<_>>().join(" "),
     };
     let rules = setup.rules_off.off().map(|rule| format!("rule {} off", rule.name()));
     let lines = [cluster, format!("seed {}", setup.seed)].into_iter();

@@ -126,7 +126,9 @@ impl World {
             }
             Action::SetRules { off } => ensure(*off != self.rules, Refusal::Already),
             Action::Propose { server: id, op } => {
-                ensure(active(*id)?.node.is_leader(), Refusal::NotLeader { server: *id })?;
+                // A guest has to refuse by itself.
+                let may_append = active(*id)?.node.is_leader() || self.seats.contains(*id);
+                ensure(may_append, Refusal::NotLeader { server: *id })?;
                 check_texts(op)
             }
             Action::Manual { on } => ensure(*on != self.manual, Refusal::Already),

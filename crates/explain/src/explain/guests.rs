@@ -1,0 +1,64 @@
+//! A step of a server whose code is not ours. Its reasons are unknown, so the sentence says only what changed.
+
+use super::draft::{Draft, draft};
+use super::kind::Kind;
+use super::phrases::noun;
+use super::words::entries;
+use crate::i18n::say;
+use crate::raft::{Index, RoleName, Timer};
+use crate::sim::{Action, Brief, Content, Event, What};
+
+/// Nothing, unless a guest takes the step or has sent a message of its own kind.
+pub(super) fn step(event: &Event) -> Option<Draft> {
+    let is_unknown =
+        matches!(&event.what, What::Delivered { content: Content::Raft(it), .. } if it.is_unknown());
+    (event.is_guest_step() || is_unknown).then(|| told(event)).flatten()
+}
+
+#[cold]
+#[inline(never)]
+fn told(event: &Event) -> Option<Draft> {
+    let (server, change) = (event.server?, event.change.as_ref()?);
+    let input = |input: &str| say!("event-guest-input", server, input);
+    let (mut kind, mut text) = match &event.what {
+        What::Delivered { message, content } => {
+            let what = noun(content);
+            (Kind::Replication, say!("event-guest-receives", server, from = message.from, what))
+        }
+        What::Fired { timer: Timer::Election } => (Kind::Election, input("election")),
+        What::Fired { .. } => (Kind::Replication, input("timer")),
+        What::Acted { action: Action::Propose { .. }, .. } => (Kind::Client, input("command")),
+        _ => (Kind::Action, input("start")),
+    };
+    let (Brief { role, term, voted_for, last_index, commit, paused, .. }, before) =
+        (*change.after, *change.before);
+    let mut add = |news: Kind, does| {
+        text = say!("event-more", first = text.clone(), next = say!("event-does-too", does));
+        kind = news;
+    };
+    if (role, term) != (before.role, before.term) {
+        let role = match role {
+            RoleName::Leader => "leader",
+            RoleName::Follower => "follower",
+            _ => "candidate",
+        };
+        add(Kind::Election, say!("event-guest-role", role, term));
+    }
+    if let Some(candidate) = voted_for.filter(|_| (voted_for, term) != (before.voted_for, before.term)) {
+        add(Kind::Election, say!("event-votes", again = false, candidate, term));
+    }
+    let from = change.log_from.unwrap_or(Index(u64::MAX));
+    for (deed, news, from, to) in [
+        ("deletes", Kind::Replication, from, before.last_index),
+        ("appends", Kind::Replication, from, last_index),
+        ("commits", Kind::Commit, before.commit.next(), commit),
+    ] {
+        if from <= to {
+            add(news, say!("event-guest-entries", deed, entries = entries(from, to)));
+        }
+    }
+    if paused {
+        add(Kind::Fault, say!("event-guest-silent"));
+    }
+    Some(draft(kind, &[], text))
+}

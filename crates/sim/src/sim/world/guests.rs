@@ -1,0 +1,135 @@
+//! A step of a guest. Its report may come from a file, so nothing in it is trusted.
+
+use super::{Draft, Watch, World};
+use crate::i18n::{Said, say};
+use crate::raft::{
+    Effect, Index, Input, Leadership, Log, Mode, Payload, Progress, Role, RoleName, ServerId, ServerSet,
+    Suffix, Token,
+};
+use crate::sim::guest::{Call, Guests, Report};
+use std::sync::Arc;
+
+impl World {
+    /// Hands these servers to guests. They have to be down: a guest begins with a restart.
+    #[doc(hidden)]
+    pub fn seat(&mut self, seats: ServerSet, guests: Arc<dyn Guests>) {
+        (self.seats, self.guests) = (seats, Some(guests));
+    }
+
+    /// The servers whose code is not ours.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn guest_seats(&self) -> ServerSet {
+        self.seats
+    }
+
+    /// Whether our code can say what all servers would do next.
+    ///
+    /// # Errors
+    /// That some are guests.
+    #[doc(hidden)]
+    pub fn check_own_code(&self) -> Result<(), Said> {
+        if self.seats.is_empty() { Ok(()) } else { Err(say!("cannot-with-guests")) }
+    }
+
+    #[cold]
+    #[inline(never)]
+    pub(super) fn step_guest<W: Watch>(
+        &mut self,
+        id: ServerId,
+        input: &Input,
+        draft: &mut Draft,
+        watch: &mut W,
+    ) {
+        let call = Call { world: self, server: id, input, id: draft.id, event: self.told.as_ref() };
+        let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
+        if let Some(told) = &mut self.told {
+            told.wrote = Some(Token(0));
+        }
+        let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
+            self.servers[id.slot()].paused = true;
+            return self.plan(id.slot());
+        };
+        draft.log_from = report.log.as_ref().map(|suffix| suffix.from);
+        self.mirror(id, &report);
+        if let Input::Proposed(payloads) = input {
+            self.carry_out(id, fate_of_command(id, payloads, &report), draft, watch);
+        }
+        for effect in report.effects {
+            if !matches!(effect, Effect::Persist(_)) {
+                self.carry_out(id, effect, draft, watch);
+            }
+        }
+    }
+
+    /// Whether the report names only servers and entries that exist.
+    fn can_carry_out(&self, id: ServerId, report: &Report) -> bool {
+        let server = &self.servers[id.slot()];
+        let exists = |id: ServerId| self.server(id).is_some();
+        let end_after = |last: Index, suffix: &Option<Suffix>| match suffix {
+            None => Some(last),
+            Some(Suffix { from, entries }) => {
+                (Index(1)..=last.next()).contains(from).then(|| Index(from.0 - 1 + entries.len() as u64))
+            }
+        };
+        let Some(last) = end_after(server.node.log().last_index(), &report.log) else { return false };
+        let mut saved = server.disk.durable.log.last_index();
+        let is_possible = |effect: &Effect| match effect {
+            Effect::Persist(write) => end_after(saved, &write.log).map(|end| saved = end).is_some(),
+            Effect::Send(message, _) => message.from == id && message.to != id && exists(message.to),
+            Effect::SetTimer(_, range) => 0 < range.min_us && range.min_us <= range.max_us,
+            Effect::Apply(index) => *index <= last,
+            _ => true,
+        };
+        server.node.snapshot().is_none()
+            && [report.leader, report.hard.voted_for].into_iter().flatten().all(exists)
+            && report.effects.iter().all(is_possible)
+    }
+
+    fn mirror(&mut self, id: ServerId, report: &Report) {
+        let server = &mut self.servers[id.slot()];
+        let mut applied = Index(0);
+        for effect in &report.effects {
+            match effect {
+                Effect::Persist(write) => drop(server.disk.durable.write(write)),
+                Effect::Apply(index) => applied = applied.max(*index),
+                _ => {}
+            }
+        }
+        let mut log = server.node.log().clone();
+        if let Some(suffix) = &report.log {
+            log.truncate_after(suffix.from.prev());
+            log.extend(&suffix.entries);
+        }
+        let role = role(report, &log);
+        server.node.mirror(report.hard, role, log, report.commit, applied, &server.disk.durable.log);
+    }
+}
+
+fn role(report: &Report, log: &Log) -> Role {
+    let (granted, refused) = (report.granted, ServerSet::EMPTY);
+    match report.role {
+        RoleName::Follower => Role::Follower { leader: report.leader },
+        RoleName::PreCandidate => Role::PreCandidate { granted, refused },
+        RoleName::Candidate => Role::Candidate { granted, refused, again: 0, transfer: false },
+        RoleName::Leader => {
+            let mut leading = Box::<Leadership>::default();
+            for (slot, progress) in leading.progress.iter_mut().enumerate() {
+                let (next, matched) = report.progress.get(slot).copied().unwrap_or_default();
+                let matched = matched.min(log.last_index());
+                let next = next.min(log.last_index().next()).max(matched.next());
+                *progress = Progress { next, matched, mode: Mode::Replicate, ..*progress };
+            }
+            Role::Leader(leading)
+        }
+    }
+}
+
+/// A command that is not appended counts as refused.
+fn fate_of_command(id: ServerId, payloads: &[Payload], report: &Report) -> Effect {
+    let appended = report.log.as_ref().and_then(|Suffix { from, entries }| {
+        let at = entries.iter().rposition(|entry| payloads.contains(&entry.payload))?;
+        Some(Effect::Accepted(Index(from.0 + at as u64), entries[at].term))
+    });
+    appended.unwrap_or(Effect::NotLeader(report.leader.filter(|leader| *leader != id)))
+}

@@ -1,0 +1,343 @@
+//! What guests answered in a run, so that the run can be replayed without their code.
+//!
+//! It is kept in the text of [`Start::State`]: a line `guests` with their numbers, a line with the cluster in
+//! shorthand, and a line of numbers for each step. Numbers keep the page's reader small.
+
+use super::recording::Start;
+use crate::i18n::say;
+use crate::raft::{
+    AppendOutcome, Body, Effect, Entries, Entry, HardState, Index, Message, Payload, RoleName, Round,
+    ServerId, ServerSet, Suffix, Term, Timer, TimerRange, Token, Write,
+};
+use crate::sim::guest::{Call, Guests, Report};
+use crate::sim::{EventId, Setup, World, notation};
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+const HEADER: &str = "guests ";
+/// No sum of such numbers overflows.
+const NUMBER_MAX: u64 = 1 << 40;
+const ROLES: [RoleName; 4] =
+    [RoleName::Follower, RoleName::Candidate, RoleName::Leader, RoleName::PreCandidate];
+const OUTCOMES: [AppendOutcome; 3] =
+    [AppendOutcome::Success, AppendOutcome::Stale, AppendOutcome::Mismatch { hint: None }];
+
+/// The steps of the guests, in the order of their events.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Answers(pub Vec<Answer>);
+
+/// One step of a guest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    /// In which event.
+    pub event: EventId,
+    /// When.
+    pub at_us: u64,
+    /// Of whom.
+    pub server: ServerId,
+    /// What it did.
+    pub report: Report,
+}
+
+impl Guests for Answers {
+    fn step(&self, call: &Call) -> Option<Report> {
+        let answer = self.0.get(self.0.partition_point(|answer| answer.event < call.id))?;
+        let fits = (answer.event, answer.at_us, answer.server) == (call.id, call.world.now_us(), call.server);
+        fits.then(|| answer.report.clone())
+    }
+}
+
+impl Start {
+    /// Whether the run has guests, whose answers this holds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_guests(&self) -> bool {
+        matches!(self, Start::State(text) if text.starts_with(HEADER))
+    }
+
+    /// The shorthand of a state in which our own servers can begin.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shorthand(&self) -> Option<&str> {
+        match self {
+            Start::State(text) if self.has_guests() => text.lines().nth(1),
+            Start::State(text) => Some(text),
+            Start::Empty => None,
+        }
+    }
+}
+
+/// The world of a start with guests.
+#[inline(never)]
+pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
+    let damaged = |line: usize| String::from(say!("error-recording-answers", line));
+    let mut lines = text.lines();
+    let mut reader = Reader { numbers: Vec::new(), commands: Vec::new() };
+    let header = lines.next().and_then(|line| line.strip_prefix(HEADER));
+    let seats = header.and_then(|line| reader.line(line, Reader::servers)).ok_or_else(|| damaged(1))?;
+    let mut world = World::in_state(setup, &notation::parse(lines.next().unwrap_or_default())?)?;
+    if !seats.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
+        return Err(damaged(2));
+    }
+    let mut answers = Vec::new();
+    for (number, line) in (3..).zip(lines) {
+        answers.push(reader.line(line, Reader::answer).ok_or_else(|| damaged(number))?);
+    }
+    world.seat(seats, Arc::new(Answers(answers)));
+    Ok(world)
+}
+
+struct Reader {
+    /// The rest of the line, last number first.
+    numbers: Vec<u64>,
+    commands: Vec<Payload>,
+}
+
+impl Reader {
+    fn line<T>(&mut self, line: &str, read: fn(&mut Reader) -> Option<T>) -> Option<T> {
+        for word in line.rsplit(' ') {
+            self.numbers.push(word.parse().ok().filter(|number| *number < NUMBER_MAX)?);
+        }
+        read(self).filter(|_| self.numbers.is_empty())
+    }
+
+    fn number(&mut self) -> Option<u64> {
+        self.numbers.pop()
+    }
+
+    fn one_of<T: Copy>(&mut self, all: &[T]) -> Option<T> {
+        all.get(usize::try_from(self.number()?).ok()?).copied()
+    }
+
+    fn server(&mut self) -> Option<Option<ServerId>> {
+        Some(ServerId::new(u8::try_from(self.number()?).ok()?))
+    }
+
+    fn servers(&mut self) -> Option<ServerSet> {
+        let mut servers = ServerSet::EMPTY;
+        for _ in 0..self.number()? {
+            servers.insert(self.server()??);
+        }
+        Some(servers)
+    }
+
+    fn hard(&mut self) -> Option<HardState> {
+        Some(HardState { term: Term(self.number()?), voted_for: self.server()? })
+    }
+
+    /// 0 is a no-op. A command is its number, and the first time also its bytes.
+    fn payload(&mut self) -> Option<Payload> {
+        let Some(known) = usize::try_from(self.number()?).ok()?.checked_sub(1) else {
+            return Some(Payload::Noop);
+        };
+        if known == self.commands.len() {
+            let mut bytes = Vec::new();
+            for _ in 0..self.number()? {
+                bytes.push(u8::try_from(self.number()?).ok()?);
+            }
+            self.commands.push(Payload::Command(bytes.into()));
+        }
+        self.commands.get(known).cloned()
+    }
+
+    fn entries(&mut self) -> Option<Entries> {
+        let mut entries = Vec::new();
+        for _ in 0..self.number()? {
+            entries.push(Entry { term: Term(self.number()?), payload: self.payload()? });
+        }
+        Some(entries.into_iter().collect())
+    }
+
+    fn suffix(&mut self) -> Option<Option<Suffix>> {
+        Some(match self.number()? {
+            0 => None,
+            from => Some(Suffix { from: Index(from), entries: self.entries()? }),
+        })
+    }
+
+    fn body(&mut self) -> Option<Body> {
+        let [kind, a, b, c] = [self.number()?, self.number()?, self.number()?, self.number()?];
+        let round = Round(0);
+        Some(match kind {
+            0 => Body::RequestVote { last_index: Index(a), last_term: Term(b), transfer: false },
+            1 => Body::RequestVoteReply { asked: Term(a), granted: b == 1 },
+            2 => Body::PreVote { asked: Term(a), last_index: Index(b), last_term: Term(c) },
+            3 => Body::PreVoteReply { asked: Term(a), granted: b == 1 },
+            4 => {
+                let (prev_index, prev_term, leader_commit) = (Index(a), Term(b), Index(c));
+                Body::AppendEntries { prev_index, prev_term, leader_commit, entries: self.entries()?, round }
+            }
+            5 => {
+                let outcome = self.one_of(&OUTCOMES)?;
+                Body::AppendEntriesReply { asked: Term(a), prev_index: Index(b), count: c, outcome, round }
+            }
+            _ => Body::UNKNOWN,
+        })
+    }
+
+    fn effect(&mut self, from: ServerId) -> Option<Effect> {
+        Some(match self.number()? {
+            0 => {
+                let (to, term) = (self.server()??, Term(self.number()?));
+                Effect::Send(Message { from, to, term, body: self.body()? }, None)
+            }
+            1 => {
+                let (hard, log) = (Some(self.hard()?), self.suffix()?);
+                Effect::Persist(Write { token: Token(0), hard, snapshot: None, log })
+            }
+            2 => Effect::Apply(Index(self.number()?)),
+            3 => {
+                let timer = self.one_of(&Timer::ALL)?;
+                Effect::SetTimer(timer, TimerRange { min_us: self.number()?, max_us: self.number()? })
+            }
+            4 => Effect::CancelTimer(self.one_of(&Timer::ALL)?),
+            _ => return None,
+        })
+    }
+
+    fn answer(&mut self) -> Option<Answer> {
+        let (event, at_us, server) = (EventId(self.number()?), self.number()?, self.server()??);
+        let mut report = Report {
+            role: self.one_of(&ROLES)?,
+            hard: self.hard()?,
+            leader: self.server()?,
+            granted: self.servers()?,
+            commit: Index(self.number()?),
+            log: self.suffix()?,
+            progress: Vec::new(),
+            effects: Vec::new(),
+        };
+        for _ in 0..self.number()? {
+            report.progress.push((Index(self.number()?), Index(self.number()?)));
+        }
+        while !self.numbers.is_empty() {
+            report.effects.push(self.effect(server)?);
+        }
+        Some(Answer { event, at_us, server, report })
+    }
+}
+
+impl Answers {
+    /// The start of a run in which the guests on `seats` give these answers.
+    #[must_use]
+    pub fn start(&self, seats: ServerSet, shorthand: &str) -> Start {
+        let mut writer = Writer { text: HEADER.into(), commands: Vec::new() };
+        writer.servers(seats);
+        writer.end_line();
+        writer.text += shorthand;
+        writer.text.push('\n');
+        for answer in &self.0 {
+            writer.answer(answer);
+            writer.end_line();
+        }
+        Start::State(writer.text)
+    }
+}
+
+struct Writer {
+    text: String,
+    commands: Vec<Arc<[u8]>>,
+}
+
+fn code(server: Option<ServerId>) -> u64 {
+    server.map_or(0, |id| id.number().into())
+}
+
+fn place<T: PartialEq>(all: &[T], one: &T) -> u64 {
+    all.iter().position(|other| other == one).unwrap_or(all.len()) as u64
+}
+
+impl Writer {
+    fn numbers(&mut self, numbers: impl IntoIterator<Item = u64>) {
+        for number in numbers {
+            // Writing to a string never fails.
+            let _ = write!(self.text, "{number} ");
+        }
+    }
+
+    fn end_line(&mut self) {
+        self.text.pop();
+        self.text.push('\n');
+    }
+
+    fn servers(&mut self, servers: ServerSet) {
+        self.numbers([servers.len().into()]);
+        self.numbers(servers.iter().map(Some).map(code));
+    }
+
+    fn entries(&mut self, entries: &[Entry]) {
+        self.numbers([entries.len() as u64]);
+        for Entry { term, payload } in entries {
+            let Payload::Command(bytes) = payload else {
+                self.numbers([term.0, 0]);
+                continue;
+            };
+            let known = place(&self.commands, bytes);
+            self.numbers([term.0, known + 1]);
+            if known == self.commands.len() as u64 {
+                self.commands.push(Arc::clone(bytes));
+                self.numbers([bytes.len() as u64]);
+                self.numbers(bytes.iter().map(|byte| u64::from(*byte)));
+            }
+        }
+    }
+
+    fn suffix(&mut self, suffix: Option<&Suffix>) {
+        self.numbers([suffix.map_or(0, |suffix| suffix.from.0)]);
+        if let Some(suffix) = suffix {
+            self.entries(&suffix.entries);
+        }
+    }
+
+    fn body(&mut self, body: &Body) {
+        match body {
+            Body::RequestVote { last_index, last_term, .. } => {
+                self.numbers([0, last_index.0, last_term.0, 0])
+            }
+            Body::RequestVoteReply { asked, granted } => self.numbers([1, asked.0, u64::from(*granted), 0]),
+            Body::PreVote { asked, last_index, last_term } => {
+                self.numbers([2, asked.0, last_index.0, last_term.0])
+            }
+            Body::PreVoteReply { asked, granted } => self.numbers([3, asked.0, u64::from(*granted), 0]),
+            Body::AppendEntries { prev_index, prev_term, entries, leader_commit, .. } => {
+                self.numbers([4, prev_index.0, prev_term.0, leader_commit.0]);
+                self.entries(entries);
+            }
+            Body::AppendEntriesReply { asked, prev_index, count, outcome, .. } => {
+                self.numbers([5, asked.0, prev_index.0, *count, place(&OUTCOMES, outcome)]);
+            }
+            _ => self.numbers([6, 0, 0, 0]),
+        }
+    }
+
+    fn effect(&mut self, effect: &Effect) {
+        match effect {
+            Effect::Send(message, _) => {
+                self.numbers([0, code(Some(message.to)), message.term.0]);
+                self.body(&message.body);
+            }
+            Effect::Persist(write) => {
+                let hard = write.hard.unwrap_or_default();
+                self.numbers([1, hard.term.0, code(hard.voted_for)]);
+                self.suffix(write.log.as_ref());
+            }
+            Effect::Apply(index) => self.numbers([2, index.0]),
+            Effect::SetTimer(timer, range) => {
+                self.numbers([3, timer.place() as u64, range.min_us, range.max_us])
+            }
+            Effect::CancelTimer(timer) => self.numbers([4, timer.place() as u64]),
+            _ => {}
+        }
+    }
+
+    fn answer(&mut self, Answer { event, at_us, server, report }: &Answer) {
+        self.numbers([event.0, *at_us, code(Some(*server)), place(&ROLES, &report.role)]);
+        self.numbers([report.hard.term.0, code(report.hard.voted_for), code(report.leader)]);
+        self.servers(report.granted);
+        self.numbers([report.commit.0]);
+        self.suffix(report.log.as_ref());
+        self.numbers([report.progress.len() as u64]);
+        self.numbers(report.progress.iter().flat_map(|(next, matched)| [next.0, matched.0]));
+        report.effects.iter().for_each(|effect| self.effect(effect));
+    }
+}
