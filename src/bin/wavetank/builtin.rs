@@ -10,7 +10,7 @@ use wavetank::learn::lesson::TEXT_MAX;
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
 
 /// What `wavetank help TOPIC` prints.
-const TOPICS: [(&str, &str); 7] = [
+const TOPICS: [(&str, &str); 9] = [
     ("goals", include_str!("../../../docs/goals.md")),
     ("states", include_str!("../../../docs/states.md")),
     ("lessons", include_str!("../../../docs/lessons.md")),
@@ -18,6 +18,8 @@ const TOPICS: [(&str, &str); 7] = [
     ("formats", include_str!("../../../docs/formats.md")),
     ("foreign-files", include_str!("../../../docs/foreign-files.md")),
     ("campaigns", include_str!("../../../docs/campaigns.md")),
+    ("write-your-own", include_str!("../../../docs/write-your-own.md")),
+    ("protocol", include_str!("../../../docs/protocol.md")),
 ];
 
 /// The part of the manual with that name.

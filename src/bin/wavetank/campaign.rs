@@ -28,14 +28,9 @@ const CANARY_RUNS: u64 = 1000;
 
 /// Does a shard, or what is left of it.
 pub fn work(arguments: &Arguments, folder: &Path, seeds: Range<u64>) -> CameOut {
-    let (which, of) = arguments.shard.unwrap_or((1, 1));
-    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
-    let path = folder.join(format!("shard-{which}-of-{of}.json"));
-    let wanted = Shard::new(recipe(arguments)?, arguments.seeds.clone(), (which, of), &seeds);
-    let mut shard = match Shard::read(&path)? {
-        Some(there) => continued(there, &wanted, &path)?,
-        None => wanted,
-    };
+    let wanted =
+        Shard::new(recipe(arguments)?, arguments.seeds.clone(), arguments.shard.unwrap_or((1, 1)), &seeds);
+    let (path, mut shard) = open(folder, wanted)?;
     if shard.canary.is_none() && !shard.is_done() {
         shard.canary = canary(arguments, shard.next())?;
     }
@@ -63,6 +58,18 @@ pub fn work(arguments: &Arguments, folder: &Path, seeds: Range<u64>) -> CameOut 
         () if !desk.shard.is_done() => End::Bound,
         () => End::Held,
     })
+}
+
+/// The file of a shard, and the shard as far as it has come.
+pub fn open(folder: &Path, wanted: Shard) -> Result<(PathBuf, Shard), Fail> {
+    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
+    let [which, of] = wanted.shard;
+    let path = folder.join(format!("shard-{which}-of-{of}.json"));
+    let shard = match Shard::read(&path)? {
+        Some(there) => continued(there, &wanted, &path)?,
+        None => wanted,
+    };
+    Ok((path, shard))
 }
 
 fn go_on(arguments: &Arguments) -> bool {
@@ -108,6 +115,7 @@ fn recipe(arguments: &Arguments) -> Result<Recipe, Fail> {
         servers: arguments.servers,
         off: hunted.off,
         paper: arguments.paper,
+        guest: false,
     })
 }
 
@@ -133,13 +141,13 @@ pub fn canary(arguments: &Arguments, from: u64) -> Result<Option<Rule>, Fail> {
 }
 
 /// Where the results come together.
-struct Desk {
-    path: PathBuf,
-    shard: Shard,
+pub struct Desk {
+    pub path: PathBuf,
+    pub shard: Shard,
     /// When it was last written.
     kept: Instant,
     /// Why it could not be.
-    trouble: Option<Fail>,
+    pub trouble: Option<Fail>,
     /// How many runs there were before, and since when there have been more.
     begun: (u64, Instant),
     until: Option<Instant>,
@@ -151,7 +159,7 @@ fn lock(desk: &Mutex<Desk>) -> MutexGuard<'_, Desk> {
 }
 
 impl Desk {
-    fn new(path: PathBuf, shard: Shard, until: Option<Instant>) -> Desk {
+    pub fn new(path: PathBuf, shard: Shard, until: Option<Instant>) -> Desk {
         let now = Instant::now();
         let begun = (shard.sums.runs, now);
         Desk { path, shard, kept: now, trouble: None, begun, until, progress: Progress::new() }
@@ -159,7 +167,7 @@ impl Desk {
 
     /// Writes the file, unless another worker of the same shard has come further: then what that one has done counts, and
     /// ours goes on behind it. Whether it was written.
-    fn keep(&mut self) -> Result<bool, Fail> {
+    pub fn keep(&mut self) -> Result<bool, Fail> {
         self.shard.worked_ms += self.kept.elapsed().as_millis() as u64;
         self.kept = Instant::now();
         if let Some(there) = Shard::read(&self.path)? {
@@ -176,7 +184,7 @@ impl Desk {
     }
 
     /// Takes in the next run. Whether to go on.
-    fn take(&mut self, sums: Sums, every: Duration) -> bool {
+    pub fn take(&mut self, sums: Sums, every: Duration) -> bool {
         self.shard.sums.add(sums);
         let Desk { shard, begun: (before, since), until, progress, .. } = self;
         progress.show(|| {
@@ -294,7 +302,7 @@ pub fn lasting(time: Duration) -> String {
 }
 
 /// What came of a shard, for people.
-fn told(path: &Path, shard: &Shard) -> String {
+pub fn told(path: &Path, shard: &Shard) -> String {
     let Shard { sums, from, .. } = shard;
     let (runs, minutes) =
         (count(sums.runs, "run"), count(sums.simulated_us / 60_000_000, "simulated minute"));

@@ -215,7 +215,7 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
 }
 
 /// The seeds of a shard: parts of the same length, but for the remainder.
-fn part(seeds: &Range<u64>, shard: Option<(u64, u64)>) -> Range<u64> {
+pub fn part(seeds: &Range<u64>, shard: Option<(u64, u64)>) -> Range<u64> {
     let Some((which, of)) = shard else { return seeds.clone() };
     let length = u128::from(seeds.end - seeds.start);
     let end = |part: u64| seeds.start + (length * u128::from(part) / u128::from(of)) as u64;

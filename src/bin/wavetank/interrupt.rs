@@ -51,3 +51,12 @@ impl std::error::Error for Stopped {}
 pub fn go_on() -> io::Result<()> {
     if asked() { Err(io::Error::other(Stopped)) } else { Ok(()) }
 }
+
+/// Like [`heeded`], for a command with child processes. The signals with which a system ends a program count as Ctrl-C,
+/// so that the command can end its children first.
+pub fn heeded_with_children() -> Arc<AtomicBool> {
+    let _ = register(signal_hook::consts::SIGTERM, Arc::clone(&ASKED));
+    #[cfg(unix)]
+    let _ = register(signal_hook::consts::SIGHUP, Arc::clone(&ASKED));
+    heeded()
+}

@@ -14,6 +14,7 @@ mod interrupt;
 mod lesson;
 mod limits;
 mod merge;
+mod new;
 mod open;
 mod output;
 mod power;
@@ -25,6 +26,7 @@ mod shard;
 mod sheet;
 mod shrink;
 mod states;
+mod test;
 mod together;
 mod watchman;
 
@@ -50,7 +52,8 @@ Exit codes:
 
 FILE can be `-` for standard input or output.
 
-`wavetank help TOPIC` prints a part of the manual: goals, states, lessons, teaching, formats, foreign-files or campaigns.";
+`wavetank help TOPIC` prints a part of the manual: goals, states, lessons, teaching, formats, foreign-files, campaigns,
+write-your-own or protocol.";
 
 #[derive(Subcommand)]
 enum Command {
@@ -66,6 +69,10 @@ enum Command {
     Reach(reach::Arguments),
     /// Answer what exams ask about a state: who can win, which entries are safe, how logs are repaired
     Sheet(sheet::Arguments),
+    /// Write a starter for a Raft server of your own, in Python or JavaScript
+    New(new::Arguments),
+    /// Test your own Raft server, in any language, against Figure 2
+    Test(test::Arguments),
     /// Reduce a recording to a small one with the same violation
     Shrink(shrink::Arguments),
     /// Export a recorded run for other programs
@@ -113,6 +120,8 @@ fn main() -> ExitCode {
         Command::Search(arguments) => search::search_for(&arguments),
         Command::Reach(arguments) => reach::reach(&arguments),
         Command::Sheet(arguments) => sheet::sheet(&arguments),
+        Command::New(arguments) => new::new(&arguments),
+        Command::Test(arguments) => test::test(&arguments),
         Command::Shrink(arguments) => shrink::shrink_file(&arguments),
         Command::Export(arguments) => export::export(&arguments),
         Command::CheckHistory(arguments) => check_history::check_history(&arguments),

@@ -20,6 +20,7 @@ use wavetank::explain::Kind;
 use wavetank::explore::{Fingerprint, NotShrunk, Shrunk, Target, for_seeds, shrink};
 use wavetank::sim::Seed;
 use wavetank::timeline::{Document, Recording};
+use wavetank_guest::Failure;
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
@@ -84,6 +85,9 @@ struct Shown {
     servers: Option<u8>,
     length_us: Option<u64>,
     file: Option<String>,
+    /// A guest's verdict.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    failure: Option<Failure>,
 }
 
 pub fn merge(arguments: &Arguments) -> CameOut {
@@ -258,12 +262,15 @@ fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
 
 /// Writes the run of a find, if it has one.
 fn show(find: Find, folder: &Path) -> Result<Shown, Fail> {
-    let Find { what, runs, seed, recording } = find;
+    let Find { what, runs, seed, recording, failure, run } = find;
     let written = match (&what, &recording) {
         (What::Violation(like), Some(recording)) => Some(save(like, recording, folder)?),
+        (What::Guest(check), _) => run.as_ref().map(|run| save_guest(check, run, folder)).transpose()?,
         _ => None,
     };
+    let recording = recording.or_else(|| Some(run?.branch()?.recording.clone()));
     Ok(Shown {
+        failure,
         what,
         runs,
         seed,
@@ -283,6 +290,15 @@ fn save(like: &Fingerprint, recording: &Recording, folder: &Path) -> Result<Path
     let document = Document::with_digests(recording).map_err(|why| about(&path, why))?;
     let document = Document { name: format!("{property} ({rule})"), ..document };
     write(&path, &document.to_json())?;
+    Ok(path)
+}
+
+fn save_guest(check: &str, run: &Document, folder: &Path) -> Result<PathBuf, Fail> {
+    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
+    // The name comes from a file, and must not lead out of the folder.
+    let name: String = check.chars().filter(char::is_ascii_alphanumeric).collect();
+    let path = folder.join(format!("{name}.wavetank.json"));
+    write(&path, &run.to_json())?;
     Ok(path)
 }
 
@@ -339,6 +355,9 @@ impl Merged {
                 widths[0], widths[1], widths[2], widths[3]
             );
         }
+        text.extend(
+            self.finds.iter().filter_map(|find| Some(format!("\n{}", find.failure.as_ref()?.told()))),
+        );
         text
     }
 }
@@ -347,6 +366,7 @@ impl Shown {
     fn row(&self) -> [String; 5] {
         let [violated, rule, kinds] = match &self.what {
             What::Violation(like) => words(like),
+            What::Guest(check) => ["your server".into(), check.clone(), String::new()],
             What::Unfinished(Unfinished::Panic(place)) => {
                 [format!("panic at {place}"), String::new(), String::new()]
             }

@@ -14,10 +14,13 @@ use std::path::Path;
 use wavetank::explore::{Ending, Fingerprint, Hit, Plan, Report};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Seed;
-use wavetank::timeline::Recording;
+use wavetank::timeline::{Document, Recording};
+use wavetank_guest::Failure;
 
 const FORMAT: &str = "wavetank-shard";
 const VERSION: u32 = 1;
+/// The version of a guest's shard, which earlier releases refuse.
+const GUEST_VERSION: u32 = 2;
 /// The longest file that is read, in bytes.
 const BYTES_MAX: u64 = 1 << 30;
 
@@ -62,6 +65,9 @@ pub struct Recipe {
     pub servers: Option<u8>,
     pub off: Rules,
     pub paper: bool,
+    /// Whether the servers are somebody else's. Then `digest` is that of their answers in some storms.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub guest: bool,
 }
 
 /// What runs have come to.
@@ -87,6 +93,11 @@ pub struct Find {
     pub seed: Seed,
     /// Its recording, up to the violation; none where the run did not come back.
     pub recording: Option<Recording>,
+    /// Of a guest: the verdict with its script, and the run with its answers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failure: Option<Failure>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub run: Option<Document>,
 }
 
 /// What was found. Finds of one cause are equal in it.
@@ -97,6 +108,8 @@ pub enum What {
     Violation(Fingerprint),
     /// A run that did not come back.
     Unfinished(Unfinished),
+    /// A check that a guest fails.
+    Guest(String),
 }
 
 impl Shard {
@@ -105,7 +118,7 @@ impl Shard {
         let end = campaign.is_some().then_some(Seed(seeds.end));
         Shard {
             format: FORMAT.into(),
-            version: VERSION,
+            version: if recipe.guest { GUEST_VERSION } else { VERSION },
             recipe,
             campaign: campaign.map(|Range { start, end }| [Seed(start), Seed(end)]),
             shard: [shard.0, shard.1],
@@ -133,8 +146,9 @@ impl Shard {
             )
         };
         let header: Value = serde_json::from_str(&text).map_err(|why| broken(why.to_string()))?;
+        let known = if header["recipe"]["guest"] == true { GUEST_VERSION } else { VERSION };
         match (header["format"].as_str(), header["version"].as_u64()) {
-            (Some(FORMAT), Some(version)) if version > VERSION.into() => {
+            (Some(FORMAT), Some(version)) if version > known.into() => {
                 return Err(about(
                     path,
                     format!("written by a later wavetank (version {version}). Use that one."),
@@ -175,6 +189,9 @@ impl Recipe {
     pub fn difference(&self, other: &Recipe) -> Option<String> {
         let fields = |recipe| serde_json::to_value(recipe).unwrap_or_default();
         let (own, others) = (fields(self), fields(other));
+        if self.guest != other.guest {
+            return Some("only one of them tests a server of your own".into());
+        }
         let (name, value) = own.as_object()?.iter().find(|(name, value)| others[name.as_str()] != **value)?;
         Some(format!("{name} is {value} there and {} here", others[name.as_str()]))
     }
@@ -185,7 +202,14 @@ impl Sums {
     pub fn of(report: Report) -> Sums {
         let find = report.first.and_then(|Hit { seed, violation, recording }| {
             let what = What::Violation(Fingerprint::of(&recording, &violation?));
-            Some(Find { what, runs: 1, seed: Seed(seed), recording: Some(recording) })
+            Some(Find {
+                what,
+                runs: 1,
+                seed: Seed(seed),
+                recording: Some(recording),
+                failure: None,
+                run: None,
+            })
         });
         Sums {
             runs: report.runs,
@@ -197,7 +221,14 @@ impl Sums {
 
     /// A run that did not come back.
     pub fn lost(seed: u64, why: Unfinished) -> Sums {
-        let find = Find { what: What::Unfinished(why), runs: 1, seed: Seed(seed), recording: None };
+        let find = Find {
+            what: What::Unfinished(why),
+            runs: 1,
+            seed: Seed(seed),
+            recording: None,
+            failure: None,
+            run: None,
+        };
         Sums { runs: 1, finds: vec![find], ..Sums::default() }
     }
 
@@ -233,6 +264,9 @@ impl Find {
 
     /// The fewer actions, the smaller; then the earlier its end.
     fn size(&self) -> (usize, u64, Seed) {
+        if let Some(failure) = &self.failure {
+            return (failure.inputs, 0, self.seed);
+        }
         let recording = self.recording.as_ref();
         let size = recording.map_or((0, 0), |recording| (recording.actions.len(), recording.end.at_us));
         (size.0, size.1, self.seed)

@@ -1,0 +1,360 @@
+//! The protocol's JSON, read into our terms and written from them.
+
+use crate::kv::{Command, Op};
+use crate::raft::{
+    AppendOutcome, Body, Durable, Entry, HardState, Index, Log, Message, Payload, RoleName, Round, ServerId,
+    Term, TimerRange,
+};
+use crate::step::{Effect, Input, Mail, State, Uses};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+
+const VERSION: u64 = 1;
+const NUMBER_MAX: u64 = 1_000_000_000;
+const EFFECTS_MAX: usize = 1000;
+const ENTRIES_MAX: u64 = 10_000;
+const TIMER_MS: std::ops::RangeInclusive<f64> = 1.0..=3_600_000.0;
+
+/// What is wrong with a line, as the end of a sentence.
+pub type Read<T> = Result<T, String>;
+
+/// A guest's text, short enough for a sentence.
+pub fn excerpt(text: &str) -> String {
+    match text.char_indices().nth(120) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.into(),
+    }
+}
+
+fn wrong<T>(name: &str, expected: &str, value: &Value) -> Read<T> {
+    let found = match value {
+        Value::Null => {
+            "missing or null. Names are case-sensitive, and 0 and false must be written out".into()
+        }
+        _ => excerpt(&value.to_string()),
+    };
+    Err(format!("`{name}` must be {expected}, but is {found}"))
+}
+
+fn number(object: &Value, name: &str) -> Read<u64> {
+    match object[name].as_f64() {
+        Some(number) if number.fract() == 0.0 && (0.0..=NUMBER_MAX as f64).contains(&number) => {
+            Ok(number as u64)
+        }
+        _ => wrong(name, "a whole number from 0 to 1,000,000,000", &object[name]),
+    }
+}
+
+fn flag(object: &Value, name: &str) -> Read<bool> {
+    object[name].as_bool().map_or_else(|| wrong(name, "true or false", &object[name]), Ok)
+}
+
+fn text<'a>(object: &'a Value, name: &str) -> Read<&'a str> {
+    object[name].as_str().map_or_else(|| wrong(name, "a string", &object[name]), Ok)
+}
+
+/// A missing list is an empty one, as many JSON libraries write it.
+fn list<'a>(object: &'a Value, name: &str) -> Read<&'a [Value]> {
+    match &object[name] {
+        Value::Array(list) => Ok(list),
+        Value::Null => Ok(&[]),
+        other => wrong(name, "a list", other),
+    }
+}
+
+pub fn hello(limit_ms: u128) -> String {
+    format!(r#"{{"in":"hello","protocol":{VERSION},"limitMs":{limit_ms}}}"#)
+}
+
+pub fn read_hello(line: &str) -> Read<Uses> {
+    let answer: Value = serde_json::from_str(line).map_err(|why| format!("it is not JSON ({why})"))?;
+    if let Some(text) = answer["error"]["text"].as_str() {
+        return Err(excerpt(text));
+    }
+    if answer["protocol"] != VERSION {
+        return wrong("protocol", "1, the only version that this wavetank speaks", &answer["protocol"]);
+    }
+    let mut uses = Uses::default();
+    for name in list(&answer, "uses")? {
+        *match name.as_str() {
+            Some("preVote") => &mut uses.pre_vote,
+            Some("stickiness") => &mut uses.stickiness,
+            Some("checkQuorum") => &mut uses.check_quorum,
+            Some("ticks") => &mut uses.ticks,
+            _ => return wrong("uses", "a list of preVote, stickiness, checkQuorum or ticks", name),
+        } = true;
+    }
+    Ok(uses)
+}
+
+/// Translates for the guests of one run.
+#[derive(Debug, Default)]
+pub struct Codec {
+    servers: u8,
+    texts: HashMap<Arc<[u8]>, String>,
+    commands: HashMap<String, Arc<[u8]>>,
+}
+
+// Writing.
+impl Codec {
+    pub fn new(servers: u8) -> Codec {
+        Codec { servers, ..Codec::default() }
+    }
+
+    /// A command as a guest sees it: readable, and different from every other.
+    pub fn command(&mut self, payload: &Payload) -> Option<&str> {
+        let Payload::Command(bytes) = payload else { return None };
+        Some(self.texts.entry(Arc::clone(bytes)).or_insert_with(|| {
+            let mut text = Command::decode(bytes).map_or(String::new(), |command| command.op.as_typed());
+            while self.commands.contains_key(&text) {
+                text.push('\'');
+            }
+            self.commands.insert(text.clone(), Arc::clone(bytes));
+            text
+        }))
+    }
+
+    fn write_entries<'a>(&mut self, entries: impl Iterator<Item = &'a Entry>) -> Value {
+        entries.map(|entry| json!({"term": entry.term, "command": self.command(&entry.payload)})).collect()
+    }
+
+    pub fn write_disk(&mut self, Durable { hard, log, .. }: &Durable) -> Value {
+        json!({"currentTerm": hard.term, "votedFor": hard.voted_for, "log": self.write_entries(log.iter())})
+    }
+
+    /// A message of one of our servers, with the fields of Figure 2 only.
+    pub fn write_message(&mut self, Message { from, term, body, .. }: &Message) -> Value {
+        let vote_request = |kind, term, index, last_term| json!({"type": kind, "term": term, "candidateId": from, "lastLogIndex": index, "lastLogTerm": last_term});
+        match body {
+            Body::RequestVote { last_index, last_term, .. } => {
+                vote_request("RequestVote", term, last_index, last_term)
+            }
+            Body::PreVote { asked, last_index, last_term } => {
+                vote_request("PreVote", asked, last_index, last_term)
+            }
+            Body::RequestVoteReply { granted, .. } => {
+                json!({"type": "RequestVoteReply", "term": term, "voteGranted": granted})
+            }
+            Body::PreVoteReply { asked, granted } => {
+                json!({"type": "PreVoteReply", "term": if *granted { asked } else { term }, "voteGranted": granted})
+            }
+            Body::AppendEntries { prev_index, prev_term, entries, leader_commit, .. } => json!({
+                "type": "AppendEntries", "term": term, "leaderId": from, "prevLogIndex": prev_index,
+                "prevLogTerm": prev_term, "entries": self.write_entries(entries.iter()), "leaderCommit": leader_commit,
+            }),
+            Body::AppendEntriesReply { outcome, .. } => {
+                json!({"type": "AppendEntriesReply", "term": term, "success": *outcome == AppendOutcome::Success})
+            }
+            _ => Value::Null,
+        }
+    }
+}
+
+// Reading.
+impl Codec {
+    fn server(&self, value: &Value, name: &str) -> Read<ServerId> {
+        let id = ServerId::first(self.servers).find(|id| value.as_str() == Some(&id.to_string()));
+        id.map_or_else(|| wrong(name, &format!("one of \"S1\" to \"S{}\"", self.servers), value), Ok)
+    }
+
+    fn optional_server(&self, object: &Value, name: &str) -> Read<Option<ServerId>> {
+        let server = || self.server(&object[name], name).map_err(|why| format!("{why}. Nobody is null"));
+        (!object[name].is_null()).then(server).transpose()
+    }
+
+    fn entry(&mut self, entry: &Value) -> Read<Entry> {
+        let term = Term(number(entry, "term").map_err(|why| format!("in an entry, {why}"))?);
+        if entry["command"].is_null() {
+            return Ok(Entry { term, payload: Payload::Noop });
+        }
+        let text = text(entry, "command")?;
+        if !self.commands.contains_key(text) {
+            // Nobody asked for this command. The judge says so, and the picture shows it.
+            let op = Op::Submit { text: excerpt(text) };
+            let bytes =
+                Command { client: 0, serial: self.commands.len() as u32, session: false, op }.encode();
+            self.texts.insert(Arc::clone(&bytes), text.into());
+            self.commands.insert(text.into(), bytes);
+        }
+        Ok(Entry { term, payload: Payload::Command(Arc::clone(&self.commands[text])) })
+    }
+
+    fn entries(&mut self, object: &Value) -> Read<Vec<Entry>> {
+        list(object, "entries")?.iter().map(|entry| self.entry(entry)).collect()
+    }
+
+    fn log(&mut self, change: &Value, before: &Log) -> Read<Log> {
+        let mut log = before.clone();
+        if change.is_null() {
+            return Ok(log);
+        }
+        if !change.is_object() {
+            return wrong("log", r#"like {"from":1,"entries":[…]}"#, change);
+        }
+        let (from, next) = (Index(number(change, "from")?), before.last_index().next());
+        if !(Index(1)..=next).contains(&from) {
+            return wrong("from", &format!("from 1 to {next}, so that the log has no gap"), &change["from"]);
+        }
+        log.truncate_after(from.prev());
+        log.extend(&self.entries(change)?);
+        match log.last_index().0 {
+            0..=ENTRIES_MAX => Ok(log),
+            length => Err(format!("the log has {length} entries, and the limit is {ENTRIES_MAX}")),
+        }
+    }
+
+    /// Negative numbers are read, so that the judge can name the mistake.
+    fn indexes(&self, state: &Value, name: &str) -> Read<BTreeMap<ServerId, i64>> {
+        let expected = r#"like {"S2":4,"S3":1}, with whole numbers up to 1,000,000,000"#;
+        let one = |(peer, index): (&String, &Value)| match index.as_i64() {
+            Some(index) if index.unsigned_abs() <= NUMBER_MAX => {
+                Ok((self.server(&peer.as_str().into(), &format!("a key of {name}"))?, index))
+            }
+            _ => wrong(name, expected, &state[name]),
+        };
+        match &state[name] {
+            Value::Null => Ok(BTreeMap::new()),
+            Value::Object(indexes) => indexes.iter().map(one).collect(),
+            other => wrong(name, expected, other),
+        }
+    }
+
+    pub fn read_state(&mut self, answer: &Value, before: &State) -> Read<State> {
+        let state = &answer["state"];
+        if !state.is_object() {
+            return wrong("state", "an object", state);
+        }
+        let role = serde_json::from_value::<RoleName>(state["role"].clone())
+            .or_else(|_| wrong("role", r#""follower", "candidate" or "leader""#, &state["role"]))?;
+        Ok(State {
+            role,
+            term: Term(number(state, "currentTerm")?),
+            vote: self.optional_server(state, "votedFor")?,
+            log: self.log(&state["log"], &before.log)?,
+            commit: Index(number(state, "commitIndex")?),
+            leader: self.optional_server(state, "leader")?,
+            next: self.indexes(state, "nextIndex")?,
+            matched: self.indexes(state, "matchIndex")?,
+        })
+    }
+
+    pub fn read_effects(&mut self, answer: &Value, sender: &Sender, disk: &Durable) -> Read<Vec<Effect>> {
+        let listed = list(answer, "do")?;
+        if listed.len() > EFFECTS_MAX {
+            return Err(format!("it has {} effects, and the limit is {EFFECTS_MAX}", listed.len()));
+        }
+        let mut disk = disk.clone();
+        listed.iter().map(|effect| self.effect(effect, sender, &mut disk)).collect()
+    }
+
+    fn effect(&mut self, effect: &Value, sender: &Sender, disk: &mut Durable) -> Read<Effect> {
+        let has = |name| effect.get(name).is_some();
+        Ok(if has("send") {
+            Effect::Send(self.mail(&effect["send"], sender, self.server(&effect["to"], "to")?)?)
+        } else if has("reply") {
+            let Input::Message(request) = sender.input else {
+                return Err("it replies, but no message came".into());
+            };
+            Effect::Send(self.mail(&effect["reply"], sender, request.message.from)?)
+        } else if let Some(save) = effect.get("save") {
+            let (term, voted_for) =
+                (Term(number(save, "currentTerm")?), self.optional_server(save, "votedFor")?);
+            (disk.hard, disk.log) = (HardState { term, voted_for }, self.log(&save["log"], &disk.log)?);
+            Effect::Save(disk.clone())
+        } else if has("apply") {
+            Effect::Apply(Index(number(effect, "apply")?))
+        } else if has("timer") {
+            Effect::SetTimer(excerpt(text(effect, "timer")?), timer_range(effect)?)
+        } else if has("cancel") {
+            Effect::CancelTimer(excerpt(text(effect, "cancel")?))
+        } else {
+            return wrong("do", "a list of send, reply, save, apply, timer or cancel", effect);
+        })
+    }
+
+    fn mail(&mut self, json: &Value, sender: &Sender, to: ServerId) -> Read<Mail> {
+        let kind = text(json, "type").map_err(|why| format!("in a message, {why}"))?;
+        if to == sender.id {
+            return Err(format!("it sends {} to itself", excerpt(kind)));
+        }
+        let (term, body) = self.body(json, sender, to).map_err(|why| format!("in its {kind}, {why}"))?;
+        Ok(Mail { message: Message { from: sender.id, to, term, body }, json: Arc::new(json.clone()) })
+    }
+
+    fn body(&mut self, json: &Value, sender: &Sender, to: ServerId) -> Read<(Term, Body)> {
+        let (term, index) = (|name| number(json, name).map(Term), |name| number(json, name).map(Index));
+        let request = match sender.input {
+            Input::Message(Mail { message, .. }) if message.from == to => Some((message.term, &message.body)),
+            _ => None,
+        };
+        let body = match (text(json, "type")?, request) {
+            ("RequestVote", _) => {
+                let (last_index, last_term) = (index("lastLogIndex")?, term("lastLogTerm")?);
+                Body::RequestVote { last_index, last_term, transfer: false }
+            }
+            ("PreVote", _) => {
+                let (last_index, last_term) = (index("lastLogIndex")?, term("lastLogTerm")?);
+                return Ok((sender.term, Body::PreVote { asked: term("term")?, last_index, last_term }));
+            }
+            ("AppendEntries", _) => Body::AppendEntries {
+                prev_index: index("prevLogIndex")?,
+                prev_term: term("prevLogTerm")?,
+                entries: self.entries(json)?.into_iter().collect(),
+                leader_commit: index("leaderCommit")?,
+                round: Round(0),
+            },
+            ("RequestVoteReply", Some((asked, Body::RequestVote { .. }))) => {
+                Body::RequestVoteReply { asked, granted: flag(json, "voteGranted")? }
+            }
+            ("PreVoteReply", Some((_, Body::PreVote { asked, .. }))) => {
+                return Ok((
+                    sender.term,
+                    Body::PreVoteReply { asked: *asked, granted: flag(json, "voteGranted")? },
+                ));
+            }
+            ("AppendEntriesReply", Some((asked, Body::AppendEntries { prev_index, entries, .. }))) => {
+                append_reply(json, asked, *prev_index, entries.len() as u64)?
+            }
+            ("RequestVoteReply" | "PreVoteReply" | "AppendEntriesReply", _) => {
+                return Err(format!("{to} gets a reply to a request that it did not send in this step"));
+            }
+            // In term 0, it means nothing to our servers.
+            _ => return Ok((Term(0), Body::UNKNOWN)),
+        };
+        Ok((term("term")?, body))
+    }
+}
+
+/// Who sends, in which term, and in answer to what.
+pub struct Sender<'a> {
+    pub id: ServerId,
+    pub term: Term,
+    pub input: &'a Input,
+}
+
+/// Our leader reads from a reply which entries it confirms, so `matchIndex` can only make them fewer.
+fn append_reply(json: &Value, asked: Term, prev: Index, count: u64) -> Read<Body> {
+    let outcome = match flag(json, "success")? {
+        true => AppendOutcome::Success,
+        false if Term(number(json, "term")?) > asked => AppendOutcome::Stale,
+        false => AppendOutcome::Mismatch { hint: None },
+    };
+    let is_claimed = outcome == AppendOutcome::Success && !json["matchIndex"].is_null();
+    let end = if is_claimed { number(json, "matchIndex")?.min(prev.0 + count) } else { prev.0 + count };
+    let prev_index = prev.min(Index(end));
+    Ok(Body::AppendEntriesReply { asked, prev_index, count: end - prev_index.0, outcome, round: Round(0) })
+}
+
+fn timer_range(effect: &Value) -> Read<TimerRange> {
+    let us = |name| match effect[name].as_f64() {
+        Some(ms) if TIMER_MS.contains(&ms) => Ok((ms * 1000.0).round() as u64),
+        _ => wrong(name, "from 1 to 3,600,000 milliseconds", &effect[name]),
+    };
+    let (min_us, max_us) = (us("minMs")?, us("maxMs")?);
+    if min_us > max_us {
+        wrong("maxMs", "at least minMs", &effect["maxMs"])
+    } else {
+        Ok(TimerRange { min_us, max_us })
+    }
+}

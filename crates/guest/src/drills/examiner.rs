@@ -1,0 +1,255 @@
+//! Draws the moves of a drill, each from what the cluster looks like by then.
+
+use super::{Drill, Move, Origin, Table};
+use crate::checks::Stage;
+use crate::raft::{Index, RoleName, ServerId, Timer};
+use crate::sim::{Options, Setup, within};
+use crate::trial::{Examinee, Trial, empty};
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::{Rng, SeedableRng};
+
+/// A guest that counts ticks needs this many at most to time out.
+const TICKS_MAX: usize = 40;
+
+/// Chooses moves, and plays them at once.
+struct Examiner {
+    table: Table,
+    dice: Xoshiro256PlusPlus,
+    moves: Vec<(usize, Move)>,
+}
+
+type Play = fn(&mut Examiner);
+
+/// What happens in a stage's drills, and how often.
+fn plays(stage: Stage) -> &'static [(u64, Play)] {
+    use Examiner as E;
+    match stage {
+        Stage::Vote => &[(3, E::peer_stands), (2, E::deliver_any)],
+        Stage::Win => &[(2, E::peer_stands), (3, E::guest_stands), (2, E::round), (6, E::deliver_any)],
+        Stage::Lead => &[
+            (1, E::peer_stands),
+            (2, E::peer_wins),
+            (3, E::append),
+            (2, E::guest_stands),
+            (2, E::guest_wins),
+            (2, E::guest_timer),
+            (2, E::round),
+            (4, E::deliver_any),
+        ],
+        Stage::Follow => &[
+            (2, E::peer_wins),
+            (3, E::peer_replicates),
+            (8, E::append),
+            (3, E::deliver_any),
+            (1, E::peer_stands),
+        ],
+        Stage::Commit => &[
+            (3, E::guest_wins),
+            (3, E::command),
+            (3, E::guest_timer),
+            (9, E::round),
+            (5, E::deliver_any),
+            (1, E::peer_wins),
+            (1, E::peer_replicates),
+            (2, E::append),
+        ],
+        Stage::Survive | Stage::Storm => &[
+            (2, E::restart),
+            (2, E::peer_stands),
+            (2, E::peer_wins),
+            (2, E::peer_replicates),
+            (4, E::append),
+            (2, E::guest_wins),
+            (2, E::command),
+            (1, E::guest_timer),
+            (5, E::round),
+            (3, E::deliver_any),
+        ],
+    }
+}
+
+impl Examiner {
+    fn between(&mut self, min: u64, max: u64) -> u64 {
+        within(self.dice.next_u64(), min, max)
+    }
+
+    fn one_in(&mut self, n: u64) -> bool {
+        self.between(1, n) == 1
+    }
+
+    fn pick<T: Copy>(&mut self, all: &[T]) -> Option<T> {
+        let last = all.len().checked_sub(1)?;
+        Some(all[self.between(0, last as u64) as usize])
+    }
+
+    fn play(&mut self, step: Move) {
+        let number = self.moves.len() + 1;
+        self.moves.push((number, step));
+        self.table.play(number, step);
+    }
+
+    fn play_one_of(&mut self, plays: &[(u64, Play)]) {
+        let all: Vec<Play> = plays.iter().flat_map(|(weight, play)| (0..*weight).map(|_| *play)).collect();
+        self.pick(&all).inspect(|play| play(self));
+    }
+
+    /// Our own servers.
+    fn peers(&self) -> Vec<ServerId> {
+        let world = &self.table.trial.world;
+        world.ids().filter(|id| !world.guest_seats().contains(*id)).collect()
+    }
+
+    fn role(&self, id: ServerId) -> RoleName {
+        self.table.trial.server(id).node.role().name()
+    }
+
+    fn peer(&mut self, leads: bool) -> Option<ServerId> {
+        let peers: Vec<ServerId> =
+            self.peers().into_iter().filter(|id| (self.role(*id) == RoleName::Leader) == leads).collect();
+        self.pick(&peers)
+    }
+
+    /// Mostly delivers the newest message on a link. The others stay on their way, to arrive late.
+    fn deliver_newest(&mut self, from: ServerId, to: ServerId) {
+        let newest = self.table.flying.keys().rfind(|it| (it.from, it.to) == (from, to)).copied();
+        if let Some(message) = newest.filter(|_| !self.one_in(6)) {
+            let again = self.one_in(4);
+            self.play(Move::Deliver { message, again });
+        }
+    }
+
+    fn there_and_back(&mut self, from: ServerId, to: ServerId) {
+        self.deliver_newest(from, to);
+        self.deliver_newest(to, from);
+    }
+
+    fn deliver_any(&mut self) {
+        let guest = self.table.guest;
+        let to_guest = !self.one_in(3);
+        let flying: Vec<Origin> =
+            self.table.flying.keys().filter(|it| (it.to == guest) == to_guest).copied().collect();
+        if let Some(message) = self.pick(&flying) {
+            let again = self.one_in(3);
+            self.play(Move::Deliver { message, again });
+        }
+    }
+
+    fn peer_stands(&mut self) {
+        let Some(peer) = self.peer(false) else { return };
+        self.play(Move::Fire(peer, Timer::Election));
+        self.there_and_back(peer, self.table.guest);
+    }
+
+    fn peer_wins(&mut self) {
+        let Some(peer) = self.peer(false) else { return };
+        self.play(Move::Fire(peer, Timer::Election));
+        for voter in self.peers() {
+            if voter != peer && self.role(peer) == RoleName::Candidate {
+                self.play(Move::Exchange(peer, voter));
+            }
+        }
+        if self.role(peer) == RoleName::Candidate || self.one_in(2) {
+            self.there_and_back(peer, self.table.guest);
+        }
+    }
+
+    fn peer_replicates(&mut self) {
+        let Some(leader) = self.peer(true) else { return self.peer_wins() };
+        (0..self.between(1, 2)).for_each(|_| self.play(Move::Propose(leader)));
+        for follower in self.peers() {
+            let rounds = if follower == leader { 0 } else { self.between(0, 5).saturating_sub(2) };
+            (0..rounds).for_each(|_| self.play(Move::Exchange(leader, follower)));
+        }
+    }
+
+    fn append(&mut self) {
+        let Some(from) = self.peer(true) else { return self.peer_wins() };
+        let last = self.table.trial.server(from).node.log().last_index();
+        let (next, empty) = (Index(self.between(1, last.0 + 1)), self.one_in(4));
+        self.play(Move::Send { from, next, empty });
+        self.deliver_newest(from, self.table.guest);
+    }
+
+    fn guest_timer(&mut self) {
+        let guest = self.table.guest;
+        let running =
+            Timer::ALL.into_iter().filter(|timer| self.table.trial.server(guest).timer(*timer).is_some());
+        if let Some(timer) = self.pick(&running.collect::<Vec<_>>()) {
+            self.play(Move::Fire(guest, timer));
+        }
+    }
+
+    fn guest_stands(&mut self) {
+        let guest = self.table.guest;
+        if self.table.trial.server(guest).timer(Timer::Election).is_some() {
+            self.play(Move::Fire(guest, Timer::Election));
+        } else {
+            for _ in 0..TICKS_MAX {
+                self.guest_timer();
+                if self.table.flying.keys().any(|it| it.number == self.moves.len()) {
+                    break;
+                }
+            }
+        }
+        self.round();
+    }
+
+    fn guest_wins(&mut self) {
+        let guest = self.table.guest;
+        if self.role(guest) == RoleName::Leader {
+            return self.round();
+        }
+        self.guest_stands();
+        // Twice, for a PreVote.
+        for peer in self.peers().repeat(2) {
+            if self.role(guest) != RoleName::Leader {
+                self.there_and_back(guest, peer);
+            }
+        }
+    }
+
+    fn round(&mut self) {
+        if let Some(peer) = self.pick(&self.peers()) {
+            self.there_and_back(self.table.guest, peer);
+        }
+    }
+
+    fn command(&mut self) {
+        self.play(Move::Propose(self.table.guest));
+    }
+
+    fn restart(&mut self) {
+        self.play(Move::Restart);
+    }
+}
+
+impl Drill {
+    /// Draws a drill while it runs.
+    pub fn draw(examinee: Examinee, seed: u64) -> (Drill, Trial) {
+        let dice = Xoshiro256PlusPlus::seed_from_u64(seed);
+        let servers = [3, 5, 3, 4][(seed % 4) as usize];
+        let options = Options { max_entries: [64, 1, 2][(seed % 3) as usize], ..Options::default() };
+        let mut drill = Drill {
+            setup: Setup { options, ..Setup::new(servers, seed) },
+            start: empty(servers),
+            moves: Vec::new(),
+        };
+
+        // The disks come from a past without the guest. Stage 3 has no code for logs yet.
+        let mut past = Examiner { table: Table::new(examinee, &drill, false), dice, moves: Vec::new() };
+        let writes = if examinee.stage == Stage::Lead { 0 } else { 3 };
+        for _ in 0..past.between(0, 10) {
+            past.play_one_of(&[(2, Examiner::peer_wins), (writes, Examiner::peer_replicates)]);
+        }
+        drill.start = past.table.as_start();
+
+        let mut examiner =
+            Examiner { table: Table::new(examinee, &drill, true), dice: past.dice, moves: Vec::new() };
+        for _ in 0..if examinee.stage < Stage::Commit { 14 } else { 30 } {
+            if !examiner.table.trial.is_over() {
+                examiner.play_one_of(plays(examinee.stage));
+            }
+        }
+        (Drill { moves: examiner.moves, ..drill }, examiner.table.trial)
+    }
+}

@@ -1,0 +1,179 @@
+//! A failed run as a learner reads it: the verdict, the script that shows it, and a run for the page.
+
+use crate::checks::Kind;
+use crate::explain::phrase;
+use crate::host::Turn;
+use crate::judge::Finding;
+use crate::script;
+use crate::sim::Action;
+use crate::step::Input;
+use crate::timeline::{CAPTION_MAX, Caption, Document, Stamped};
+use crate::trial::Trial;
+use serde::{Deserialize, Serialize};
+
+/// Of a run in simulated time, only the last steps and faults are listed.
+const STEPS_SHOWN: usize = 4;
+const FAULTS_SHOWN: usize = 12;
+
+/// What is wrong, in words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Verdict {
+    /// Error, stall or note.
+    pub kind: Kind,
+    /// The name of the check.
+    pub check: String,
+    /// What happened, with the values that were compared.
+    pub sentence: String,
+    /// Where the rule is written.
+    pub source: String,
+    /// What the mistake can cost.
+    pub cost: String,
+}
+
+/// A verdict with the run that shows it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Failure {
+    /// What is wrong.
+    #[serde(flatten)]
+    pub verdict: Verdict,
+    /// The drill, scene or storm.
+    pub test: String,
+    /// How many inputs the guest got, not counting starts.
+    pub inputs: usize,
+    /// The faults that came before the script.
+    pub faults: Vec<String>,
+    /// The guest's last steps.
+    pub script: Vec<Line>,
+    /// The run with the guest's answers, which opens without its code.
+    #[serde(skip)]
+    pub run: Option<Document>,
+}
+
+/// One step of a script.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Line {
+    pub input: String,
+    pub printed: String,
+    pub outcome: Vec<String>,
+}
+
+impl Verdict {
+    pub(crate) fn of(finding: &Finding) -> Verdict {
+        let (kind, (_, source, cost)) = (finding.kind, finding.check.facts());
+        let sentence = finding.sentence.trim_end_matches('.');
+        let sentence =
+            if sentence.ends_with('\n') { sentence.trim_end().into() } else { format!("{sentence}.") };
+        Verdict { kind, check: finding.check.name(), sentence, source: source.into(), cost: cost.into() }
+    }
+}
+
+/// How many inputs the guest got, not counting starts.
+pub fn inputs(trial: &Trial) -> usize {
+    trial.host().turns.iter().filter(|turn| !matches!(turn.input, Input::Start)).count()
+}
+
+fn time(at_us: u64) -> String {
+    format!("At {} ms, ", at_us / 1000)
+}
+
+impl Failure {
+    pub(crate) fn without_run(finding: &Finding) -> Failure {
+        Failure {
+            verdict: Verdict::of(finding),
+            test: String::new(),
+            inputs: 0,
+            faults: Vec::new(),
+            script: Vec::new(),
+            run: None,
+        }
+    }
+
+    pub(crate) fn of(trial: &Trial, finding: &Finding, test: String) -> Failure {
+        let (verdict, is_timed) = (Verdict::of(finding), !trial.world.is_manual());
+        let mut turns = trial.host().turns.clone();
+        if is_timed {
+            turns.retain(|turn| finding.server.is_none_or(|server| turn.server == server));
+            turns.drain(..turns.len().saturating_sub(STEPS_SHOWN));
+        }
+        let line = |(nth, turn): (usize, &Turn)| Line {
+            input: format!(
+                "{}{} {}",
+                if is_timed { time(turn.at_us) } else { String::new() },
+                turn.server,
+                script::input(&turn.input)
+            ),
+            printed: turn.printed.clone(),
+            outcome: turn.step.as_ref().map(|step| script::outcome(step, nth == 0)).unwrap_or_default(),
+        };
+        let script: Vec<Line> = turns.iter().enumerate().map(line).collect();
+        let run = document(trial, &verdict, turns.iter().zip(&script));
+        let faults = if is_timed { faults(trial) } else { Vec::new() };
+        Failure { verdict, test, inputs: inputs(trial), faults, script, run }
+    }
+
+    /// The verdict and its script, for a terminal.
+    #[must_use]
+    pub fn told(&self) -> String {
+        let Verdict { sentence, source, check, cost, .. } = &self.verdict;
+        let mut text = format!("{sentence}\n\n  Rule: {source} ({check})\n  Cost: {cost}\n");
+        if self.script.is_empty() {
+            return text;
+        }
+        text += &format!("\nFound in {}.", self.test);
+        if !self.faults.is_empty() {
+            text += &format!(" What happened to the cluster:\n  {}\n", self.faults.join("\n  "));
+        } else {
+            text.push(' ');
+        }
+        text += &match self.inputs {
+            0 => "The start shows it:\n".into(),
+            1 => "One input shows it:\n".into(),
+            inputs if inputs < self.script.len() => format!("{inputs} inputs show it:\n"),
+            inputs => format!("The last steps, of {inputs} in the run:\n"),
+        };
+        for Line { input, printed, outcome } in &self.script {
+            text += &format!("  {input}\n");
+            text.extend(printed.lines().map(|line| format!("      | {line}\n")));
+            text.extend(outcome.iter().map(|line| format!("      {line}\n")));
+        }
+        text + "A log is shown by the terms of its entries.\n"
+    }
+}
+
+fn faults(trial: &Trial) -> Vec<String> {
+    let starts = trial.world.guest_seats().len() as usize;
+    let is_fault = |it: &&Stamped| !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_));
+    let line = |it: &Stamped| match &it.action {
+        Action::Propose { server, .. } => format!("{}give {server} a command", time(it.when.at_us)),
+        action => format!("{}{}", time(it.when.at_us), phrase(action)),
+    };
+    let mut lines: Vec<String> = trial.actions.iter().skip(starts).filter(is_fault).map(line).collect();
+    let hidden = lines.len().saturating_sub(FAULTS_SHOWN);
+    if hidden > 0 {
+        lines.splice(..hidden, [format!("({hidden} earlier events)")]);
+    }
+    lines
+}
+
+/// The script's steps and the verdict are the captions of the run.
+fn document<'a>(
+    trial: &Trial,
+    verdict: &Verdict,
+    steps: impl Iterator<Item = (&'a Turn, &'a Line)>,
+) -> Option<Document> {
+    let caption = |until, text: String| Caption { until, text: text.chars().take(CAPTION_MAX).collect() };
+    let step = |(turn, Line { input, printed, outcome }): (&Turn, &Line)| {
+        let printed = printed.lines().map(|line| format!(" It prints: {line}"));
+        let text: String = outcome.iter().map(|line| format!(" It {line}.")).chain(printed).collect();
+        caption(turn.event.0 + 1, format!("{input}.{text}"))
+    };
+    let Verdict { sentence, source, cost, check, .. } = verdict;
+    let last = caption(trial.world.events(), format!("{sentence} ({source}.) {cost}"));
+    let mut document = Document::with_digests(&trial.recording()).ok()?;
+    document.name = format!("Your server: {check}");
+    document.branches.first_mut()?.captions = steps.map(step).chain([last]).collect();
+    Some(document)
+}

@@ -1,0 +1,57 @@
+//! A program that has said hello, and the ways in which it can fail to answer.
+
+use crate::checks::Check;
+use crate::codec::excerpt;
+use crate::process::Program;
+use crate::step::Uses;
+use serde_json::Value;
+use std::time::{Duration, Instant};
+
+/// How many characters are kept of what a step prints, and of an error.
+pub const PRINTED_MAX: usize = 2000;
+
+pub struct Guest {
+    pub program: Box<dyn Program>,
+    pub uses: Uses,
+    /// The real time that an answer may take.
+    pub limit: Duration,
+    /// Whether it is dead, out of step or too slow to be asked again.
+    pub is_broken: bool,
+}
+
+impl Guest {
+    pub fn ask(&mut self, line: &str) -> Result<Value, (Check, String)> {
+        let begun = Instant::now();
+        self.is_broken = true;
+        let text =
+            self.program.ask(line).map_err(|what| (Check::HandlerFails, format!("the program {what}")))?;
+        let answer = serde_json::from_str(&text).ok().filter(Value::is_object);
+        let answer: Value = answer.ok_or_else(|| (Check::Protocol, not_json(&text)))?;
+        // A kit reports an endless loop as an error, and each replay of it would take as long.
+        let is_quick_error = !answer["error"].is_null() && begun.elapsed() < self.limit / 2;
+        self.is_broken = answer["state"].is_null() && !is_quick_error;
+        Ok(answer)
+    }
+}
+
+/// An answer's `error`, as a clause.
+pub fn failure(error: &Value) -> String {
+    let text = error["text"].as_str().map_or_else(|| error.to_string(), String::from);
+    let text: String = text.chars().take(PRINTED_MAX).collect();
+    match (error["file"].as_str(), error["line"].as_u64()) {
+        (Some(file), Some(line)) => format!("it failed at {}:{line}: {text}", excerpt(file)),
+        _ => format!("it failed: {text}"),
+    }
+}
+
+fn not_json(line: &str) -> String {
+    match serde_json::from_str::<Value>(line) {
+        Err(why) if line.starts_with('{') => {
+            format!("the answer `{}` is not valid JSON ({why})", excerpt(line))
+        }
+        _ => format!(
+            "the program wrote `{}` to standard output, which is only for answers. Put such text into `printed`",
+            excerpt(line)
+        ),
+    }
+}

@@ -1,0 +1,157 @@
+//! The judge of single steps. It asks what Figure 2 allows, and never what our server would have done.
+//!
+//! It keeps its own count of the votes and acknowledgements that really arrived. Where implementations differ
+//! without harm, it allows all of them: a false alarm costs a learner more than a missed mistake.
+
+mod candidate;
+mod disk;
+mod follower;
+mod leader;
+mod terms;
+mod timers;
+mod voter;
+
+use crate::checks::{Check, Kind};
+use crate::raft::{Index, ServerId, Term};
+use crate::step::{Input, Step, Uses};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Something that is wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    pub check: Check,
+    pub kind: Kind,
+    /// What happened, with the values that were compared.
+    pub sentence: String,
+    /// How many other mistakes would explain the step as well. The finding with the least doubt is reported.
+    pub doubt: usize,
+    pub server: Option<ServerId>,
+}
+
+impl Finding {
+    pub fn new(check: Check, server: impl Into<Option<ServerId>>, sentence: String) -> Finding {
+        Finding { check, kind: Kind::Error, sentence, doubt: 0, server: server.into() }
+    }
+}
+
+/// What has reached one server since it started.
+#[derive(Debug, Default)]
+pub struct Ledger {
+    pub timers: BTreeSet<String>,
+    /// The last entry that it applied.
+    pub applied: Index,
+    /// Its highest commitIndex.
+    commit: Index,
+    /// The servers that have granted it a vote in an earlier term.
+    old_votes: Vec<ServerId>,
+    pub term: TermLedger,
+}
+
+impl Ledger {
+    /// How far a follower has confirmed this leader's log.
+    pub fn acknowledged(&self, peer: ServerId) -> Index {
+        self.term.acknowledged.get(&peer).copied().unwrap_or_default()
+    }
+}
+
+/// What has reached it in its current term.
+#[derive(Debug, Default)]
+pub struct TermLedger {
+    /// Granted votes, with duplicates.
+    pub votes: Vec<ServerId>,
+    refusals: Vec<ServerId>,
+    /// The leader that it has heard from.
+    leader: Option<ServerId>,
+    /// Up to here its log is known to match that leader's.
+    verified: Index,
+    /// Up to here each follower has confirmed its log.
+    acknowledged: BTreeMap<ServerId, Index>,
+    /// The followers whose last reply was a refusal.
+    pub refusing: BTreeSet<ServerId>,
+    /// The highest leaderCommit that it has been sent.
+    pub leader_commit: Index,
+}
+
+/// The cluster around a step.
+#[derive(Clone, Copy, Debug)]
+pub struct Context {
+    pub servers: u8,
+    pub uses: Uses,
+    /// Whether the guest has to save by itself.
+    pub saves: bool,
+    /// The highest index that any server has committed.
+    pub committed: Index,
+}
+
+struct Judge<'a> {
+    step: &'a Step,
+    me: ServerId,
+    context: Context,
+    ledger: &'a mut Ledger,
+    findings: Vec<Finding>,
+}
+
+/// All that is wrong with a step, causes before their consequences.
+pub fn judge(step: &Step, context: Context, ledger: &mut Ledger) -> Vec<Finding> {
+    if matches!(step.input, Input::Start) {
+        *ledger = Ledger::default();
+    } else if step.after.term != step.before.term {
+        let ended = std::mem::take(&mut ledger.term);
+        ledger.old_votes.extend(ended.votes);
+    }
+    let mut judge = Judge { step, me: step.server, context, ledger, findings: Vec::new() };
+    judge.start();
+    judge.term();
+    judge.vote_request();
+    judge.candidacy();
+    judge.vote();
+    judge.vote_count();
+    judge.append_request();
+    judge.leadership();
+    judge.commit_index();
+    judge.requests();
+    judge.timers();
+    judge.applying();
+    judge.saving();
+    judge.findings
+}
+
+impl Judge<'_> {
+    /// Notes an error. `deed` follows the server's name.
+    fn flag(&mut self, check: Check, deed: String) {
+        self.flag_doubtful(check, 0, deed);
+    }
+
+    fn remark(&mut self, check: Check, deed: String) {
+        self.findings.push(Finding {
+            kind: Kind::Note,
+            ..Finding::new(check, self.me, format!("{} {deed}", self.me))
+        });
+    }
+
+    fn flag_doubtful(&mut self, check: Check, doubt: usize, deed: String) {
+        self.findings.push(Finding { doubt, ..Finding::new(check, self.me, format!("{} {deed}", self.me)) });
+    }
+
+    fn majority(&self) -> usize {
+        usize::from(self.context.servers) / 2 + 1
+    }
+
+    fn peers(&self) -> impl Iterator<Item = ServerId> + use<> {
+        let me = self.me;
+        ServerId::first(self.context.servers).filter(move |id| *id != me)
+    }
+
+    /// Whether the input is a message of the guest's own kind, which may mean anything.
+    fn is_unknown_input(&self) -> bool {
+        self.step.received().is_some_and(crate::raft::Message::is_unknown)
+    }
+}
+
+fn name(server: Option<ServerId>) -> String {
+    server.map_or("nobody".into(), |id| id.to_string())
+}
+
+fn last_entry((term, index): (Term, Index)) -> String {
+    if index == Index(0) { "is empty".into() } else { format!("ends with entry {index} of term {term}") }
+}

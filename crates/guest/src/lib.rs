@@ -1,0 +1,43 @@
+//! Tests a Raft server that somebody else wrote, in any language, and names the line of Figure 2 that it breaks.
+//!
+//! The server is a *guest*: a program that speaks `docs/protocol.md`. A host seats it in a simulated world, and a
+//! judge asks of each step what Figure 2 allows, never what our own server would have done. Runs come from drills,
+//! scenes and storms. This crate serves the command line, and its items are no stable interface.
+
+mod checks;
+mod codec;
+mod drills;
+mod failure;
+mod guest;
+mod host;
+mod judge;
+mod process;
+mod recovery;
+mod scenes;
+mod script;
+mod seat;
+mod step;
+mod storms;
+mod suite;
+mod trial;
+
+pub use checks::{Kind, Stage};
+pub use failure::{Failure, Verdict};
+pub use process::{Launch, Process, Program};
+pub use storms::STORM_US;
+pub use suite::{Outcome, Progress, Suite};
+
+use wavetank_explain::explain;
+use wavetank_explore as explore;
+use wavetank_raft as raft;
+use wavetank_sim::{check, kv, sim, timeline};
+
+/// The files that `wavetank new python` writes, the learner's first.
+pub const PYTHON: [(&str, &str); 2] =
+    [("server.py", include_str!("../kits/server.py")), ("wavetank.py", include_str!("../kits/wavetank.py"))];
+
+/// The same for `wavetank new javascript`.
+pub const JAVASCRIPT: [(&str, &str); 2] = [
+    ("server.mjs", include_str!("../kits/server.mjs")),
+    ("wavetank.mjs", include_str!("../kits/wavetank.mjs")),
+];

@@ -1,0 +1,226 @@
+//! A guest as a child process, which is ended when it takes too long or is no longer needed.
+
+use crate::codec::excerpt;
+use std::ffi::OsString;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::process::{Child, ChildStderr, ChildStdin, ChildStdout, Command, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+const LINE_MAX: u64 = 1 << 20;
+/// An interpreter or a compiler has to start before the first answer.
+const START: Duration = Duration::from_secs(10);
+/// Build tools print to standard output before the program runs.
+const BANNER_LINES_MAX: usize = 100;
+/// How much of the end of standard error is kept, in bytes.
+const STDERR_MAX: usize = 2000;
+const POLL: Duration = Duration::from_millis(20);
+
+/// Something that answers the lines of the protocol.
+pub trait Program: Send {
+    /// The answer to a line.
+    ///
+    /// # Errors
+    /// What the program did instead, as a clause such as "exited with code 1". It is not asked again.
+    fn ask(&mut self, line: &str) -> Result<String, String>;
+}
+
+/// How to start a guest.
+#[derive(Clone, Debug)]
+pub struct Launch {
+    /// The program and its arguments.
+    pub words: Vec<OsString>,
+    /// The real time that one answer may take.
+    pub limit: Duration,
+    /// Set from outside to end all guests.
+    pub stop: Arc<AtomicBool>,
+}
+
+/// A running guest. Dropping it ends it, and what it has started.
+#[derive(Debug)]
+pub struct Process {
+    stdin: ChildStdin,
+    stdout: BufReader<ChildStdout>,
+    stderr: Arc<Mutex<Vec<u8>>>,
+    stderr_reader: JoinHandle<()>,
+    watched: Arc<Mutex<Watched>>,
+    limit: Duration,
+    has_answered: bool,
+}
+
+#[derive(Debug)]
+struct Watched {
+    child: Child,
+    deadline: Option<Instant>,
+    is_killed: bool,
+}
+
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl Launch {
+    /// Starts the program.
+    ///
+    /// # Errors
+    /// A sentence that says why it can't be started.
+    pub fn start(&self) -> Result<Process, String> {
+        let (program, arguments) = self.words.split_first().ok_or("no program is named.")?;
+        let mut command = Command::new(program);
+        command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        // Otherwise a Python set of names has another order in each process.
+        command.env("PYTHONHASHSEED", "0");
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        let failed =
+            |why: &dyn std::fmt::Display| format!("`{}` can't be started ({why}).", program.display());
+        let mut child = command.spawn().map_err(|why| failed(&why))?;
+        let (Some(stdin), Some(stdout), Some(pipe)) =
+            (child.stdin.take(), child.stdout.take(), child.stderr.take())
+        else {
+            return Err(failed(&"it has no pipes"));
+        };
+        let stderr = Arc::default();
+        let tail = Arc::clone(&stderr);
+        let stderr_reader = thread::spawn(move || keep_tail(pipe, &tail));
+        let watched = Arc::new(Mutex::new(Watched { child, deadline: None, is_killed: false }));
+        let (weak, stop) = (Arc::downgrade(&watched), Arc::clone(&self.stop));
+        thread::spawn(move || watch(&weak, &stop));
+        let stdout = BufReader::new(stdout);
+        Ok(Process { stdin, stdout, stderr, stderr_reader, watched, limit: self.limit, has_answered: false })
+    }
+}
+
+fn keep_tail(mut pipe: ChildStderr, tail: &Mutex<Vec<u8>>) {
+    let mut piece = [0; 8192];
+    while let Ok(length @ 1..) = pipe.read(&mut piece) {
+        let mut tail = lock(tail);
+        tail.extend(&piece[..length]);
+        let extra = tail.len().saturating_sub(STDERR_MAX);
+        tail.drain(..extra);
+    }
+}
+
+/// Reading and writing block, so another thread ends a guest that is overdue. That closes its pipes.
+fn watch(watched: &Weak<Mutex<Watched>>, stop: &AtomicBool) {
+    while let Some(watched) = watched.upgrade() {
+        let mut watched = lock(&watched);
+        if stop.load(Ordering::Relaxed) || watched.deadline.is_some_and(|deadline| deadline < Instant::now())
+        {
+            return watched.kill();
+        }
+        drop(watched);
+        thread::sleep(POLL);
+    }
+}
+
+impl Watched {
+    fn kill(&mut self) {
+        if std::mem::replace(&mut self.is_killed, true) {
+            return;
+        }
+        // Each of these fails only if the guest is gone already.
+        #[cfg(unix)]
+        let _ = rustix::process::kill_process_group(
+            rustix::process::Pid::from_child(&self.child),
+            rustix::process::Signal::KILL,
+        );
+        #[cfg(windows)]
+        let _ = Command::new("taskkill").args(["/F", "/T", "/PID", &self.child.id().to_string()]).output();
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        lock(&self.watched).kill();
+    }
+}
+
+impl Process {
+    /// The next line, or nothing if the output has ended.
+    fn read(&mut self) -> Result<Option<String>, String> {
+        let mut line = Vec::new();
+        let length = (&mut self.stdout).take(LINE_MAX).read_until(b'\n', &mut line).unwrap_or(0);
+        match line.last() {
+            Some(b'\n') => {
+                Ok(Some(String::from_utf8_lossy(&line).trim_start_matches('\u{feff}').trim().into()))
+            }
+            _ if length as u64 == LINE_MAX => Err("wrote a line of more than 1 MiB".into()),
+            _ => Ok(None),
+        }
+    }
+
+    fn read_answer(&mut self) -> Result<Option<String>, String> {
+        let mut line = self.read()?;
+        for _ in 0..BANNER_LINES_MAX {
+            if self.has_answered || line.as_ref().is_none_or(|line| line.starts_with('{')) {
+                return Ok(line);
+            }
+            line = self.read()?;
+        }
+        Err(format!(
+            "wrote {BANNER_LINES_MAX} lines that are no answer, up to `{}`",
+            excerpt(&line.unwrap_or_default())
+        ))
+    }
+
+    /// Why the output has ended.
+    fn silence(&mut self, limit: Duration) -> String {
+        let mut watched = lock(&self.watched);
+        if watched.is_killed {
+            let seconds = limit.as_secs_f64();
+            let cause = if self.has_answered { "an endless loop" } else { "a build that is still running" };
+            return format!(
+                "gave no answer within {seconds} s. Look for {cause}, or an answer that was not flushed"
+            );
+        }
+        wait_briefly(|| !matches!(watched.child.try_wait(), Ok(None)));
+        match watched.child.try_wait() {
+            Ok(Some(status)) => match status.code() {
+                Some(code) => format!("exited with code {code}"),
+                None => format!("was ended ({status})"),
+            },
+            _ => "closed its output".into(),
+        }
+    }
+
+    fn with_stderr(&mut self, clause: String) -> String {
+        lock(&self.watched).kill();
+        wait_briefly(|| self.stderr_reader.is_finished());
+        match String::from_utf8_lossy(&lock(&self.stderr)).trim_end() {
+            "" => clause,
+            tail => format!("{clause}. Its standard error ends with:\n{tail}\n"),
+        }
+    }
+}
+
+fn wait_briefly(mut is_done: impl FnMut() -> bool) {
+    let begun = Instant::now();
+    while !is_done() && begun.elapsed() < Duration::from_secs(1) {
+        thread::sleep(Duration::from_millis(2));
+    }
+}
+
+impl Program for Process {
+    fn ask(&mut self, line: &str) -> Result<String, String> {
+        let limit = if self.has_answered { self.limit } else { self.limit + START };
+        lock(&self.watched).deadline = Some(Instant::now() + limit);
+        // If the guest is gone, the end of its output says why.
+        let _ = self.stdin.write_all(format!("{line}\n").as_bytes());
+        let answer = self.read_answer();
+        lock(&self.watched).deadline = None;
+        let clause = match answer {
+            Ok(Some(answer)) => {
+                self.has_answered = true;
+                return Ok(answer);
+            }
+            Ok(None) => self.silence(limit),
+            Err(clause) => clause,
+        };
+        Err(self.with_stderr(clause))
+    }
+}

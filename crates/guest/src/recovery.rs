@@ -1,0 +1,182 @@
+//! What a healthy cluster has to achieve, and the name of the stall if it does not. Nothing here names a message:
+//! it only waits for conditions.
+
+use crate::checks::{Check, Kind};
+use crate::kv::Op;
+use crate::raft::{Index, Payload, ServerId, Term};
+use crate::script::{names, terms};
+use crate::sim::{Action, Server};
+use crate::step::common_prefix;
+use crate::trial::Trial;
+
+pub const SECOND_US: u64 = 1_000_000;
+/// About 20 election timeouts.
+const ELECTION_US: u64 = 5 * SECOND_US;
+/// A leader may spend a heartbeat to find each entry that a follower lacks, and another to send it.
+const ENTRY_US: u64 = 200_000;
+/// A leader can lose office to a late message of the trouble before.
+const LEADERS_MAX: usize = 6;
+
+/// Waits for a leader of a term after this one.
+pub fn elect(trial: &mut Trial, after: Term) -> Option<ServerId> {
+    let leader =
+        |trial: &Trial| trial.world.leader().filter(|it| it.node.term() > after).map(|it| it.node.id());
+    if !trial.wait(ELECTION_US, |trial| leader(trial).is_some()) {
+        let latest = trial.world.servers().iter().map(|server| server.node.term()).max().unwrap_or_default();
+        let sentence = format!(
+            "Nobody became leader within {} s, although a majority could talk. The latest term is {latest}",
+            ELECTION_US / SECOND_US
+        );
+        trial.fail(Kind::Stall, Check::ElectLeader, None, sentence);
+    }
+    leader(trial).filter(|_| !trial.is_over())
+}
+
+/// Waits until some leader reaches a goal in its term. `goal` says whether it did, and otherwise fails the run or
+/// lets the next leader try.
+fn with_a_leader(trial: &mut Trial, mut goal: impl FnMut(&mut Trial, ServerId) -> bool) -> Option<ServerId> {
+    let mut last = None;
+    for _ in 0..LEADERS_MAX {
+        last = Some(elect(trial, Term(0))?);
+        if last.is_some_and(|leader| goal(trial, leader)) {
+            return last;
+        }
+    }
+    let sentence = format!(
+        "{LEADERS_MAX} leaders in a row lost office on a healthy network. A leader has to send every server an \
+         AppendEntries well within the election timeout, again and again"
+    );
+    trial.fail(Kind::Stall, Check::SendHeartbeats, last, sentence);
+    None
+}
+
+/// Waits while the leader is in office. Whether it still is afterwards.
+fn in_office(trial: &mut Trial, leader: ServerId, for_us: u64, mut done: impl FnMut(&Trial) -> bool) -> bool {
+    let term = trial.server(leader).node.term();
+    let leads =
+        |trial: &Trial| trial.server(leader).node.is_leader() && trial.server(leader).node.term() == term;
+    trial.wait(for_us, |trial| !leads(trial) || done(trial));
+    leads(trial) && !trial.is_over()
+}
+
+/// A leader has to keep office for two seconds.
+pub fn keep_leader(trial: &mut Trial) -> Option<ServerId> {
+    with_a_leader(trial, |trial, leader| in_office(trial, leader, 2 * SECOND_US, |_| false))
+}
+
+/// A new command has to be committed on all servers that run, and with `applies` also applied.
+pub fn replicate(trial: &mut Trial, applies: bool) {
+    with_a_leader(trial, |trial, leader| {
+        let before = trial.server(leader).node.log().last_index();
+        trial.act(Action::Propose { server: leader, op: Op::put("last", trial.actions.len().to_string()) });
+        let log = trial.server(leader).node.log();
+        let is_command = |index: &Index| log.get(*index).is_some_and(|entry| entry.payload != Payload::Noop);
+        let Some(index) = (before.0 + 1..=log.last_index().0).map(Index).find(is_command) else {
+            let sentence = format!("{leader} did not append a client's command, although it is leader");
+            trial.fail(Kind::Stall, Check::AppendCommand, leader, sentence);
+            return false;
+        };
+        let longest = trial.world.servers().iter().map(|server| server.node.log().last_index().0).max();
+        let patience_us = 2 * SECOND_US + ENTRY_US * longest.unwrap_or(0);
+        let is_done = |trial: &Trial| {
+            running(trial).all(|server| if applies { server.applied } else { server.node.commit() } >= index)
+        };
+        let stayed = in_office(trial, leader, patience_us, is_done);
+        if stayed && !is_done(trial) {
+            let (check, server, what) = stall(trial, leader, index);
+            trial.fail(
+                Kind::Stall,
+                check,
+                server,
+                format!("After {} s on a healthy network, {what}", patience_us / SECOND_US),
+            );
+        }
+        stayed
+    });
+}
+
+fn running(trial: &Trial) -> impl Iterator<Item = &Server> {
+    trial.world.servers().iter().filter(|server| server.up)
+}
+
+/// The first thing that did not happen on the way of an entry, and whose job it was.
+fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, String) {
+    let (host, own) = (trial.host(), &trial.server(leader).node);
+    let nodes = || running(trial).map(|server| &server.node);
+    if let Some(behind) = nodes().find(|node| common_prefix(node.log(), own.log()) < index) {
+        let id = behind.id();
+        let logs = format!(
+            "{id}'s log is still {}, and leader {leader}'s is {}",
+            terms(behind.log()),
+            terms(own.log())
+        );
+        return match host.seats.get(&leader) {
+            None => (
+                Check::AcceptMatchingEntries,
+                id,
+                format!("{logs}. The leader needs a reply to each AppendEntries"),
+            ),
+            Some(seat) if seat.ledger.term.refusing.contains(&id) => (
+                Check::RetryAfterMismatch,
+                leader,
+                format!("{logs}. {id} keeps refusing, so {leader} has to go further back"),
+            ),
+            Some(_) => {
+                (Check::SendNewEntries, leader, format!("{logs}. {leader} does not send what {id} lacks"))
+            }
+        };
+    }
+    let uncounted = host.seats.get(&leader).and_then(|seat| {
+        let is_low =
+            |(peer, matched): &(&ServerId, &i64)| **matched < seat.ledger.acknowledged(**peer).0 as i64;
+        seat.state.matched.iter().find(is_low).filter(|_| own.commit() < index)
+    });
+    if let Some((peer, matched)) = uncounted {
+        let what = format!(
+            "leader {leader}'s matchIndex[{peer}] is still {matched}, although {peer} has confirmed entry {index}. A \
+             success confirms what its `request` had"
+        );
+        return (Check::RaiseMatchIndex, leader, what);
+    }
+    if own.commit() < index {
+        let what = format!(
+            "leader {leader}'s commitIndex is still {}, although entry {index} of its term is on {}, which is a \
+             majority",
+            own.commit(),
+            names(nodes().map(|node| node.id()))
+        );
+        return (Check::CommitOnMajority, leader, what);
+    }
+    if let Some(behind) = nodes().find(|node| node.commit() < index) {
+        let (id, commit) = (behind.id(), behind.commit());
+        return match host
+            .seats
+            .get(&id)
+            .map(|seat| seat.ledger.term.leader_commit)
+            .filter(|told| *told >= index)
+        {
+            Some(told) => (
+                Check::FollowLeaderCommit,
+                id,
+                format!(
+                    "{id}'s commitIndex is still {commit}, although it has entry {index} and got leaderCommit {told}"
+                ),
+            ),
+            None => (
+                Check::SendCommitIndex,
+                leader,
+                format!("{leader} has not told {id} in leaderCommit that it has committed entry {index}"),
+            ),
+        };
+    }
+    let late = running(trial).min_by_key(|server| server.applied).unwrap_or(trial.server(leader));
+    let (id, applied) = (late.node.id(), late.applied);
+    (
+        Check::ApplyCommitted,
+        id,
+        format!(
+            "{id} has applied entries only up to {applied}, although its commitIndex is {}",
+            late.node.commit()
+        ),
+    )
+}

@@ -1,0 +1,159 @@
+//! One run with guests: a world, Raft's properties, and the host. It ends at the first finding.
+
+use crate::check::Checker;
+use crate::checks::{Check, Kind, Stage};
+use crate::guest::Guest;
+use crate::host::{Host, SharedHost};
+use crate::judge::Finding;
+use crate::process::lock;
+use crate::raft::{Guard, ServerId, ServerSet};
+use crate::sim::notation::Shorthand;
+use crate::sim::{Action, Anyone, Audience, Event, Server, Setup, Stepped, World};
+use crate::timeline::{Recording, Stamped, moment};
+use std::sync::{Arc, Mutex, MutexGuard};
+
+/// Whom a run tests, and by which rules.
+#[derive(Clone, Copy)]
+pub struct Examinee<'a> {
+    pub guest: &'a Arc<Mutex<Guest>>,
+    pub stage: Stage,
+}
+
+pub struct Trial {
+    pub world: World,
+    watcher: Watcher,
+    start: Vec<Shorthand>,
+    pub actions: Vec<Stamped>,
+}
+
+struct Watcher {
+    checker: Checker,
+    host: Arc<SharedHost>,
+}
+
+impl Audience for Watcher {
+    fn watches(&self) -> bool {
+        true
+    }
+
+    fn hear(&mut self, world: &World, step: &Stepped, event: Option<Event>, _: &mut Vec<Guard>) {
+        let host = &mut *lock(&self.host.0);
+        event.inspect(|event| host.note(event));
+        self.checker.look(world, step);
+        if let Some(violation) = self.checker.violations().first().filter(|_| !host.is_unfinished) {
+            let sentence = format!("{} is violated. {}", violation.property, violation.sentence);
+            host.finding.get_or_insert(Finding::new(Check::Property, step.server, sentence));
+        }
+    }
+}
+
+/// Servers with empty disks.
+pub fn empty(servers: u8) -> Vec<Shorthand> {
+    let follower = |server| Shorthand {
+        server,
+        role: Some(crate::raft::RoleName::Follower),
+        term: Default::default(),
+        covered: 0,
+        entries: Vec::new(),
+        commit: Default::default(),
+    };
+    ServerId::first(servers).map(follower).collect()
+}
+
+impl Trial {
+    /// A cluster in this state, whose servers on `seats` are guests that start from their disks.
+    pub fn new(
+        examinee: Examinee,
+        setup: &Setup,
+        start: &[Shorthand],
+        seats: ServerSet,
+        is_manual: bool,
+    ) -> Trial {
+        let mut start = start.to_vec();
+        let committed = start.iter().map(|state| state.commit).max().unwrap_or_default();
+        for state in start.iter_mut().filter(|state| seats.contains(state.server)) {
+            (state.role, state.commit) = (None, Default::default());
+        }
+        let mut world = World::in_state(setup, &start).expect("tests have 3 to 7 servers");
+        let host = Host::new(examinee.guest, examinee.stage, start.len() as u8, committed);
+        let host = Arc::new(SharedHost(Mutex::new(host)));
+        world.seat(seats, Arc::clone(&host) as _);
+        let watcher = Watcher { checker: Checker::new(&world), host };
+        let mut trial = Trial { world, watcher, start, actions: Vec::new() };
+        if is_manual {
+            trial.act(Action::Manual { on: true });
+        }
+        for server in seats.iter() {
+            trial.act(Action::Restart { server });
+        }
+        trial
+    }
+
+    pub fn host(&self) -> MutexGuard<'_, Host> {
+        lock(&self.watcher.host.0)
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.host().finding.is_some()
+    }
+
+    pub fn server(&self, id: ServerId) -> &Server {
+        &self.world.servers()[id.slot()]
+    }
+
+    /// Ends the run, unless it has ended already.
+    pub fn fail(&mut self, kind: Kind, check: Check, server: impl Into<Option<ServerId>>, sentence: String) {
+        self.host().finding.get_or_insert(Finding { kind, ..Finding::new(check, server, sentence) });
+    }
+
+    /// Whether the action did something.
+    pub fn act(&mut self, action: Action) -> bool {
+        if self.is_over() || self.world.check(&action).is_err() {
+            return false;
+        }
+        let when = moment(&self.world);
+        let _ = self.world.act(&action, &mut Anyone::of(&mut self.watcher, &mut Vec::new()));
+        self.actions.push(Stamped { when, action });
+        // In manual mode, only our servers' disks work by themselves.
+        while self.world.is_manual() && self.step(u64::MAX) {}
+        true
+    }
+
+    /// Lets the next thing happen, if it happens by then.
+    pub fn step(&mut self, until_us: u64) -> bool {
+        !self.is_over()
+            && self
+                .world
+                .step_before(until_us, u32::MAX, &mut Anyone::of(&mut self.watcher, &mut Vec::new()))
+                .is_some()
+    }
+
+    /// Lets time pass until the condition holds, but no longer than this. Whether it holds.
+    pub fn wait(&mut self, for_us: u64, mut holds: impl FnMut(&Trial) -> bool) -> bool {
+        let until_us = self.world.now_us() + for_us;
+        while !holds(self) {
+            if !self.step(until_us) {
+                if !self.is_over() {
+                    self.world.pass_to(until_us);
+                }
+                return false;
+            }
+        }
+        true
+    }
+
+    pub fn pass(&mut self, for_us: u64) {
+        self.wait(for_us, |_| false);
+    }
+
+    /// The run with the guests' answers. Time stands still at its end, since no further answer is known.
+    pub fn recording(&self) -> Recording {
+        let shorthand: Vec<String> = self.start.iter().map(Shorthand::to_string).collect();
+        let start = self.host().answers.start(self.world.guest_seats(), &shorthand.join(" / "));
+        let (mut actions, end) = (self.actions.clone(), moment(&self.world));
+        if !self.world.is_manual() {
+            actions.push(Stamped { when: end, action: Action::Manual { on: true } });
+        }
+        Recording { actions, end, ..Recording::new(self.world.setup().clone(), start) }
+    }
+}

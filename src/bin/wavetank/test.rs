@@ -1,0 +1,227 @@
+//! `wavetank test`: tests a Raft server of one's own, stage by stage.
+
+mod campaign;
+mod junit;
+
+use crate::limits::count;
+use crate::output::{CameOut, End, Fail, Progress, complain, json_line, report, threads, write};
+use crate::{input, interrupt};
+use clap::Args;
+use serde::Serialize;
+use std::ffi::OsString;
+use std::ops::Range;
+use std::path::PathBuf;
+use std::sync::Mutex;
+use std::time::Duration;
+use wavetank_guest::{Launch, Outcome, Program, Stage, Suite};
+
+#[derive(Args)]
+#[command(after_help = AFTER)]
+pub struct Arguments {
+    /// Run only this stage: 1 Vote, 2 Win, 3 Lead, 4 Follow, 5 Commit, 6 Survive, 7 Storm
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=7))]
+    stage: Option<u8>,
+    /// Each seed gives other tests; the same seed gives the same output
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    seed: u32,
+    /// Go on to the later stages after a failure, and list all checks that drills break
+    #[arg(long)]
+    keep_going: bool,
+    /// Print one line of JSON instead of text
+    #[arg(long)]
+    json: bool,
+    /// Also write a JUnit XML report, with one test case for each stage
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Where to write the first failing run, which opens on the page
+    #[arg(long, value_name = "FILE", default_value = "failure.wavetank.json")]
+    out: PathBuf,
+    /// The real time that your server may take for one step
+    #[arg(long, value_name = "TIME", default_value = "2s", value_parser = input::wait)]
+    step_limit: Duration,
+    /// How many copies of your program run at once [default: one for each core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+    /// Run the storms of these seeds as a campaign, instead of the stages
+    #[arg(long, value_name = "FROM..TO", value_parser = input::seeds, requires = "out_dir")]
+    #[arg(conflicts_with_all = ["stage", "seed", "keep_going", "json", "junit", "out"])]
+    seeds: Option<Range<u64>>,
+    /// Run only part I of N of the campaign
+    #[arg(long, value_name = "I/N", value_parser = input::shard, requires = "seeds")]
+    shard: Option<(u64, u64)>,
+    /// The campaign's folder, for `wavetank merge`
+    #[arg(long, value_name = "DIR", requires = "seeds")]
+    out_dir: Option<PathBuf>,
+    /// Your server, such as: python3 server.py
+    #[arg(value_name = "PROGRAM", required = true, trailing_var_arg = true)]
+    program: Vec<OsString>,
+}
+
+const AFTER: &str = "\
+Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started.
+`wavetank new python` writes a starter. `wavetank help write-your-own` is the guide, and `wavetank help protocol` is for
+other languages.";
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Results {
+    format: &'static str,
+    version: u32,
+    seed: u32,
+    passed: bool,
+    stages: Vec<StageResult>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct StageResult {
+    stage: u8,
+    name: String,
+    status: Status,
+    #[serde(flatten)]
+    outcome: Outcome,
+    /// The command that shows the failure again.
+    repeat: Option<String>,
+    /// Where the failing run was written.
+    file: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+enum Status {
+    Passed,
+    Failed,
+    Skipped,
+}
+
+pub fn test(arguments: &Arguments) -> CameOut {
+    let launch = Launch {
+        words: arguments.program.clone(),
+        limit: arguments.step_limit,
+        stop: interrupt::heeded_with_children(),
+    };
+    // A program that can't be started is a mistake in the command, and no verdict on a server.
+    let first = Mutex::new(Some(launch.start().map_err(Fail::Sentence)?));
+    let start = || {
+        let first = first.lock().ok().and_then(|mut first| first.take());
+        Ok(Box::new(first.map_or_else(|| launch.start(), Ok)?) as Box<dyn Program>)
+    };
+    let suite = Suite::new(&start, arguments.step_limit, threads(arguments.threads));
+    match (&arguments.seeds, &arguments.out_dir) {
+        (Some(seeds), Some(folder)) => campaign::work(arguments, &suite, seeds, folder),
+        _ => stages(arguments, &suite),
+    }
+}
+
+fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
+    let mut stages: Vec<StageResult> = Vec::new();
+    for stage in Stage::ALL.into_iter().filter(|stage| arguments.stage.is_none_or(|one| one == *stage as u8))
+    {
+        let is_first_failure = stages.iter().all(|done| done.status == Status::Passed);
+        let mut result = StageResult {
+            stage: stage as u8,
+            name: format!("{stage:?}"),
+            status: Status::Skipped,
+            outcome: Outcome::default(),
+            repeat: None,
+            file: None,
+        };
+        if is_first_failure || arguments.keep_going {
+            result.run(arguments, suite, stage, is_first_failure)?;
+            if !arguments.json {
+                report(&result.told(stage, &stages, arguments.keep_going))?;
+            }
+        }
+        stages.push(result);
+    }
+    let passed = stages.iter().all(|stage| stage.status == Status::Passed);
+    let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
+    if arguments.json {
+        report(&json_line(&results))?;
+    } else if passed && arguments.stage.is_none() {
+        report("\nAll seven stages pass. Each --seed gives other tests.\n")?;
+    }
+    if let Some(path) = &arguments.junit {
+        write(path, &junit::report(&results))?;
+    }
+    Ok(if passed { End::Held } else { End::Not })
+}
+
+impl StageResult {
+    fn run(&mut self, arguments: &Arguments, suite: &Suite, stage: Stage, saves: bool) -> Result<(), Fail> {
+        let mut progress = Progress::new();
+        self.outcome = suite.stage(stage, arguments.seed.into(), &mut |what, done, all| {
+            progress.show(|| format!("Stage {}, {stage:?}: {done} of {all} {what}", stage as u8));
+            !interrupt::asked()
+        });
+        if interrupt::asked() {
+            return Err(Fail::Interrupted(format!("stopped in stage {}.", self.stage)));
+        }
+        self.status = if self.outcome.failure.is_some() { Status::Failed } else { Status::Passed };
+        let Some(failure) = &self.outcome.failure else { return Ok(()) };
+        self.repeat = Some(arguments.repeat(stage));
+        match failure.run.as_ref().filter(|_| saves).map(|run| write(&arguments.out, &run.to_json())) {
+            Some(Ok(())) => self.file = Some(arguments.out.display().to_string()),
+            // The verdict matters more than its file.
+            Some(Err(Fail::Sentence(why))) => complain(&why),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn told(&self, stage: Stage, earlier: &[StageResult], tells_all: bool) -> String {
+        let Outcome { drills, scenes, storms, steps, notes, failure, .. } = &self.outcome;
+        let head = format!("Stage {}, {}", self.stage, self.name);
+        let mut text = match failure {
+            None => {
+                let runs = [(drills, "drill"), (scenes, "scene"), (storms, "storm"), (steps, "step")];
+                let runs: Vec<String> =
+                    runs.iter().filter(|(n, _)| **n > 0).map(|(n, what)| count(**n, what)).collect();
+                format!("{head}: passed ({})\n", runs.join(", "))
+            }
+            Some(failure) => {
+                format!("{head}: FAILED. This stage adds {}.\n\n{}\n", stage.task(), failure.told())
+            }
+        };
+        for other in self.outcome.others.iter().filter(|_| tells_all) {
+            text += &format!("Also: {} ({}; {})\n", other.sentence, other.source, other.check);
+        }
+        let is_new =
+            |check: &str| earlier.iter().flat_map(|it| &it.outcome.notes).all(|note| note.check != check);
+        for note in notes.iter().filter(|note| failure.is_none() && is_new(&note.check)) {
+            text += &format!(
+                "  Note: {}\n    Rule: {} ({})\n    Cost: {}\n",
+                note.sentence, note.source, note.check, note.cost
+            );
+        }
+        text.extend(self.repeat.iter().map(|command| format!("Repeat: {command}\n")));
+        text.extend(self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page\n")));
+        text
+    }
+}
+
+impl Arguments {
+    fn repeat(&self, stage: Stage) -> String {
+        let mut command = format!("wavetank test --stage {}", stage as u8);
+        if self.seed != 0 {
+            command += &format!(" --seed {}", self.seed);
+        }
+        if self.step_limit != Duration::from_secs(2) {
+            command += &format!(" --step-limit {}ms", self.step_limit.as_millis());
+        }
+        let words: Vec<String> = self.program.iter().map(|word| quoted(&word.to_string_lossy())).collect();
+        format!("{command} -- {}", words.join(" "))
+    }
+}
+
+/// A word as it is typed in a shell.
+pub fn quoted(word: &str) -> String {
+    let is_plain = |letter: char| {
+        letter.is_alphanumeric() || "-_./=:,+@".contains(letter) || cfg!(windows) && letter == '\\'
+    };
+    match () {
+        () if !word.is_empty() && word.chars().all(is_plain) => word.into(),
+        () if cfg!(windows) => format!("\"{word}\""),
+        () => format!("'{}'", word.replace('\'', r"'\''")),
+    }
+}

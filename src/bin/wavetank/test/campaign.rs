@@ -1,0 +1,87 @@
+//! `wavetank test --seeds`: the storms of a guest as a shard of a campaign.
+
+use super::Arguments;
+use crate::campaign::{Desk, open, told};
+use crate::fuzz::part;
+use crate::interrupt;
+use crate::output::{CameOut, End, Fail, report, threads};
+use crate::shard::{Find, Recipe, Shard, Sums, What};
+use std::ops::Range;
+use std::path::Path;
+use std::time::Duration;
+use wavetank::explore::{Ending, Plan, for_seeds};
+use wavetank::raft::Rules;
+use wavetank::sim::Seed;
+use wavetank::timeline::SEMANTICS;
+use wavetank_guest::{Outcome, STORM_US, Suite};
+
+const SAVE_EVERY: Duration = Duration::from_secs(10);
+
+pub fn work(arguments: &Arguments, suite: &Suite, seeds: &Range<u64>, folder: &Path) -> CameOut {
+    let digest = match suite.digest() {
+        _ if interrupt::asked() => return Err(Fail::Interrupted("stopped before the first storm.".into())),
+        Ok(digest) => digest.to_string(),
+        Err(failure) => return report(&failure.told()).map(|()| End::Not),
+    };
+    let recipe = Recipe {
+        wavetank: env!("CARGO_PKG_VERSION").into(),
+        semantics: SEMANTICS,
+        digest,
+        plan: Plan::Figure2,
+        length_us: STORM_US,
+        ending: Ending::Healed,
+        servers: None,
+        off: Rules::ALL_ON,
+        paper: false,
+        guest: true,
+    };
+    let wanted = Shard::new(
+        recipe,
+        Some(seeds.clone()),
+        arguments.shard.unwrap_or((1, 1)),
+        &part(seeds, arguments.shard),
+    );
+    let (path, shard) = open(folder, wanted)?;
+    let mut desk = Desk::new(path, shard, None);
+    desk.keep()?;
+    while !desk.shard.is_done() && !interrupt::asked() {
+        let left = desk.shard.next()..desk.shard.end.map_or(0, |end| end.0);
+        for_seeds(
+            left,
+            threads(arguments.threads),
+            |seed| suite.storm(seed, false),
+            |seed, mut outcome| {
+                // `merge` runs no code, so the first failure of each check is made short here.
+                let is_known = |check: &str| {
+                    desk.shard.sums.finds.iter().any(|find| find.what == What::Guest(check.into()))
+                };
+                if outcome.failure.as_ref().is_some_and(|failure| !is_known(&failure.verdict.check)) {
+                    outcome = suite.storm(seed, true);
+                }
+                // A guest that Ctrl-C has ended is not at fault.
+                !interrupt::asked() && desk.take(sums(seed, outcome), SAVE_EVERY)
+            },
+        );
+        desk.trouble.take().map_or(Ok(()), Err)?;
+        desk.keep()?;
+    }
+    report(&told(&desk.path, &desk.shard))?;
+    Ok(match () {
+        () if interrupt::asked() => End::Interrupted,
+        () if desk.shard.sums.hits() > 0 => End::Not,
+        () => End::Held,
+    })
+}
+
+fn sums(seed: u64, outcome: Outcome) -> Sums {
+    let find = outcome.failure.map(|mut failure| Find {
+        what: What::Guest(failure.verdict.check.clone()),
+        runs: 1,
+        seed: Seed(seed),
+        recording: None,
+        run: failure.run.take(),
+        failure: Some(failure),
+    });
+    let counts = [("steps judged".to_owned(), outcome.steps)].into();
+    Sums { runs: 1, simulated_us: outcome.simulated_us, counts, finds: find.into_iter().collect() }
+}

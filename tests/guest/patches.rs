@@ -1,0 +1,48 @@
+//! Python servers made from solution.py by the patches in variants.txt and mistakes.txt.
+
+use std::ffi::OsString;
+use std::fs;
+use std::path::Path;
+
+pub struct Patch {
+    pub name: String,
+    /// The checks that name the mistake rightly.
+    pub checks: Vec<String>,
+    /// Whole lines, and what replaces them.
+    hunks: Vec<(String, String)>,
+}
+
+pub fn read(text: &str) -> Vec<Patch> {
+    let patch = |block: &str| {
+        let (head, body) = block.split_once('\n').unwrap();
+        let (name, checks) = head.split_once(": ").unwrap_or((head, ""));
+        let lines = |hunk: &str, sign| {
+            hunk.lines()
+                .filter_map(|line| line.strip_prefix(sign))
+                .fold(String::new(), |all, line| all + line + "\n")
+        };
+        let hunks = body.split("\n@\n").map(|hunk| (lines(hunk, '-'), lines(hunk, '+'))).collect();
+        Patch { name: name.into(), checks: checks.split('|').map(String::from).collect(), hunks }
+    };
+    text.split("\n## ").skip(1).map(patch).collect()
+}
+
+impl Patch {
+    pub fn source(&self) -> String {
+        self.hunks.iter().fold(include_str!("solution.py").to_owned(), |source, (old, new)| {
+            let old = format!("\n{old}");
+            assert_eq!(source.matches(&old).count(), 1, "{}: {old}", self.name);
+            source.replace(&old, &format!("\n{new}"))
+        })
+    }
+
+    /// Writes the server beside the kit, and returns the command that runs it.
+    pub fn command(&self) -> Vec<OsString> {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("patched").join(&self.name);
+        fs::create_dir_all(&folder).unwrap();
+        let [(server, _), (kit, kit_source)] = wavetank_guest::PYTHON;
+        fs::write(folder.join(kit), kit_source).unwrap();
+        fs::write(folder.join(server), self.source()).unwrap();
+        vec!["python3".into(), folder.join(server).into()]
+    }
+}

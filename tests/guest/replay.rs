@@ -1,0 +1,110 @@
+//! A failing run opens without the guest's code, can only be watched, and is refused or harmless when it is damaged.
+
+use crate::own::own;
+use crate::{LIMIT, first_failure};
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::{RngExt, SeedableRng};
+use wavetank::explain::{Scene, sentence};
+use wavetank::explore::{Target, at_rest, shrink};
+use wavetank::raft::{Index, Options, Rule, ServerId};
+use wavetank::sim::Action;
+use wavetank::timeline::{Actor, Document, Recording, Run, Start, Timeline};
+use wavetank_guest::{Failure, Suite};
+
+fn drill() -> Failure {
+    first_failure(&own(Options::default(), &[Rule::OneVotePerTerm])).unwrap()
+}
+
+fn storm() -> Failure {
+    let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
+    let suite = Suite::new(&start, LIMIT, 1);
+    (0..200).find_map(|seed| suite.storm(seed, false).failure).unwrap()
+}
+
+fn recording(failure: &Failure) -> Recording {
+    let saved = failure.run.as_ref().unwrap().to_json();
+    Document::from_text(&saved).unwrap().branches.remove(0).recording
+}
+
+fn story(run: &Run) -> Vec<String> {
+    run.events().iter().map(|event| sentence(event, Scene::of(run)).to_string()).collect()
+}
+
+#[test]
+fn a_drill_replays_with_the_guests_mistake() {
+    let run = Run::replay(&recording(&drill())).unwrap();
+    let votes: Vec<String> = story(&run)
+        .into_iter()
+        .filter(|line| line.contains("S1 receives") && line.contains("It votes for"))
+        .collect();
+    assert_eq!(votes.len(), 2, "{:#?}", story(&run));
+    assert_eq!(run.violations()[0].property.word(), "OneVote");
+}
+
+#[test]
+fn a_storm_replays_to_its_last_step_and_stops_there() {
+    let failure = storm();
+    let mut run = Run::replay(&recording(&failure)).unwrap();
+    let last = run.events().iter().rfind(|event| event.change.is_some()).unwrap();
+    let change = last.change.as_ref().unwrap();
+    assert!(
+        change.after.last_index < change.before.last_index && change.after.last_index > Index(0),
+        "{}",
+        failure.told()
+    );
+    assert!(story(&run).iter().all(|line| !line.contains("gives no answer")));
+    assert_eq!(run.step(), None);
+}
+
+#[test]
+fn what_needs_the_guests_code_is_refused_with_the_reason() {
+    let recording = recording(&drill());
+    let run = Run::replay(&recording).unwrap();
+    let s1 = ServerId::new(1).unwrap();
+    let reasons = [
+        Timeline::of(&recording).unwrap().act(Action::crash(s1)).unwrap_err().to_string(),
+        at_rest(&run).err().unwrap(),
+        shrink(&recording, &Target::Any, 10, |_, _| true).unwrap_err().to_string(),
+        wavetank::explain::ballot(run.world(), s1).unwrap_err(),
+    ];
+    for reason in reasons {
+        assert!(reason.contains("code that is not in this file"), "{reason}");
+    }
+}
+
+#[test]
+fn only_a_recording_with_answers_has_the_format_that_earlier_releases_refuse() {
+    let recording = recording(&drill());
+    assert_eq!(recording.format, 2);
+    assert_eq!(Recording::new(recording.setup, Start::Empty).format, 1);
+}
+
+#[test]
+fn a_stored_run_replays_to_its_digest() {
+    let document = Document::from_text(include_str!("../golden/guest.wavetank.json")).unwrap();
+    let branch = document.branch().unwrap();
+    let run = Run::replay(&branch.recording).unwrap();
+    assert_eq!(run.digest(), branch.marks.last().unwrap().digest);
+    assert!(story(&run).iter().any(|line| line.contains("It deletes entries 5–6")), "{:#?}", story(&run));
+}
+
+#[test]
+fn damaged_answers_never_panic() {
+    let dice = &mut Xoshiro256PlusPlus::seed_from_u64(1);
+    let (mut refused, mut opened) = (0, 0);
+    for recording in [recording(&drill()), recording(&storm())] {
+        let Start::State(text) = &recording.start else { panic!("answers are in the start") };
+        for _ in 0..if crate::is_full() { 5000 } else { 500 } {
+            let mut words: Vec<&str> = text.split(' ').collect();
+            for _ in 0..dice.random_range(1..4) {
+                let at = dice.random_range(0..words.len());
+                words[at] = ["0", "1", "2", "3", "4", "7", "9", "1099511627775"][dice.random_range(0..8)];
+            }
+            match Run::replay(&Recording { start: Start::State(words.join(" ")), ..recording.clone() }) {
+                Ok(run) => opened += story(&run).len().min(1),
+                Err(_) => refused += 1,
+            }
+        }
+    }
+    assert!(refused > 100 && opened > 100, "{refused} refused, {opened} opened");
+}
