@@ -6,6 +6,7 @@ mod campaign;
 mod class;
 mod files;
 mod grade;
+mod guests;
 mod installed;
 #[cfg(target_os = "linux")]
 mod interrupts;

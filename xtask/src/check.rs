@@ -2,7 +2,7 @@
 
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, lasted, npm, output, run};
-use crate::{cycles, hygiene, layers, links, setup, versions, views, words};
+use crate::{cycles, hygiene, layers, links, project, setup, versions, views, words};
 use std::path::Path;
 use std::time::Instant;
 
@@ -13,7 +13,7 @@ pub fn check(options: &Options) -> Outcome {
         setup::components()?;
         setup::wasm_target()?;
     }
-    let checks: [Part; 14] = [
+    let checks: [Part; 16] = [
         ("versions agree", versions_agree),
         ("lock files", locks),
         ("layers", layers::check),
@@ -25,6 +25,8 @@ pub fn check(options: &Options) -> Outcome {
         ("fmt", fmt),
         ("javascript lint", || javascript("lint")),
         ("javascript types", || javascript("types")),
+        ("python lint", python_lint),
+        ("python types", python_types),
         ("clippy, native", clippy_native),
         ("clippy, wasm32", clippy_wasm),
         ("docs", docs),
@@ -88,10 +90,24 @@ fn locks() -> Outcome {
     }
 }
 
-/// Both workspaces.
+/// All workspaces.
 fn fmt() -> Outcome {
     run(cargo().args(["fmt", "--all", "--check"]))?;
-    run(cargo().args(["fmt", "--manifest-path", "peers/Cargo.toml", "--check"]))
+    run(cargo().args(["fmt", "--manifest-path", "peers/Cargo.toml", "--check"]))?;
+    run(cargo().args(["fmt", "--manifest-path", "peers/guests/Cargo.toml", "--check"]))
+}
+
+fn python_lint() -> Outcome {
+    let ruff = setup::from_pypi("ruff", "0.17.8")?;
+    let files =
+        ["--quiet", "--no-cache", "--config", "tools/lint/ruff.toml", "crates/guest/kits", "tests/guest"];
+    run(command(&ruff).arg("check").args(files))?;
+    run(command(&ruff).args(["format", "--check"]).args(files))
+}
+
+fn python_types() -> Outcome {
+    let mut mypy = command(setup::from_pypi("mypy", "2.5.0")?);
+    run(mypy.args(["--strict", "--cache-dir"]).arg(project::target().join("mypy")).arg("crates/guest/kits"))
 }
 
 /// Runs a script of tools/lint.

@@ -109,15 +109,7 @@ fn sums(line: &str) -> Option<String> {
 fn manifest(example: &str) -> Outcome {
     let file = folder("kubernetes")?.join("job.yaml");
     project::write(&file, example)?;
-    let tool = project::tools().join(format!("kubernetes-validate-{KUBERNETES_VALIDATE}"));
-    let program = tool.join("bin").join("kubernetes-validate");
-    if !program.exists() {
-        step("installing kubernetes-validate into target/tools", "20 seconds", || {
-            run(command("python3").args(["-m", "venv"]).arg(&tool))?;
-            let package = format!("kubernetes-validate=={KUBERNETES_VALIDATE}");
-            run(command(tool.join("bin").join("pip")).args(["install", "--quiet", &package]))
-        })?;
-    }
+    let program = setup::from_pypi("kubernetes-validate", KUBERNETES_VALIDATE)?;
     run(command(program).arg("--strict").arg(file))
 }
 

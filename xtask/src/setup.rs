@@ -219,6 +219,36 @@ pub fn node() -> Outcome {
     }
 }
 
+/// Python, which the tests of `wavetank test` and the checks of its kit need.
+pub fn python() -> Outcome {
+    let is_there = || {
+        output(command("python3").args(["-c", "import sys, ensurepip; assert sys.version_info >= (3, 9)"]))
+            .is_some()
+    };
+    if !is_there() && crate::browser::may_install() {
+        crate::browser::install(&["python3-venv"])?;
+    }
+    if is_there() {
+        Ok(())
+    } else {
+        Err("Python is missing: install Python 3.9 or newer as `python3`, with venv.".into())
+    }
+}
+
+/// A program from PyPI, in an environment of its own below target/tools/.
+pub fn from_pypi(name: &str, version: &str) -> Outcome<PathBuf> {
+    let folder = project::tools().join(format!("{name}-{version}"));
+    let programs = folder.join(if cfg!(windows) { "Scripts" } else { "bin" });
+    if on_path(&programs.join(name)).is_none() {
+        python()?;
+        step(&format!("installing {name} into target/tools"), "20 seconds", || {
+            run(command("python3").args(["-m", "venv"]).arg(&folder))?;
+            run(command(programs.join("pip")).args(["install", "--quiet", &format!("{name}=={version}")]))
+        })?;
+    }
+    Ok(programs.join(name))
+}
+
 /// Installs what a folder needs from npm, as its lock file says.
 pub fn node_modules(name: &str) -> Outcome {
     node()?;

@@ -3,7 +3,7 @@
 use super::tally::{Tally, run_rust};
 use super::{Selection, Tier};
 use crate::browser::{self, Browser};
-use crate::run::{Outcome, cargo, line, output, watch};
+use crate::run::{Outcome, cargo, line, output, run, watch};
 use crate::{engines, project, setup};
 use std::path::PathBuf;
 
@@ -17,6 +17,8 @@ pub fn native(selection: Selection) -> Outcome<Tally> {
 
 /// The same for some of Cargo's targets.
 pub fn native_targets(selection: Selection, targets: &[&str]) -> Outcome<Tally> {
+    setup::python()?;
+    setup::node()?;
     let mut test = cargo();
     test.args(["test", "--no-fail-fast"]).args(NATIVE).args(targets).args(selection.filter);
     if selection.tier == Tier::Long {
@@ -64,10 +66,21 @@ pub fn peers(selection: Selection) -> Outcome<Tally> {
     let wanted = |name: &&str| selection.filter.is_none_or(|filter| name.contains(filter));
     let run = |name: &str| match name {
         "engines" => engines::test().map(|(passed, failed)| Tally { passed, failed, skipped: 0 }),
+        "guests" => guests(selection),
         mode => compare(mode),
     };
-    let names = ["differential", "figure2", "histories", "engines"];
+    let names = ["differential", "figure2", "histories", "guests", "engines"];
     Ok(names.into_iter().filter(wanted).map(run).map(Tally::or_failure).sum())
+}
+
+/// Runs `wavetank test` on other people's Raft.
+pub fn guests(selection: Selection) -> Outcome<Tally> {
+    setup::node_modules("peers/guests/liferaft")?;
+    let adapters = ["--manifest-path", "peers/guests/Cargo.toml", "--target-dir", "peers/guests/target"];
+    run(cargo().args(["build", "--quiet", "--locked"]).args(adapters))?;
+    let mut test = cargo();
+    test.args(["test", "--test", "guest"]).args(NATIVE).args(["--", "--ignored"]);
+    run_rust(selection.announce(&mut test))
 }
 
 fn compare(mode: &str) -> Outcome<Tally> {

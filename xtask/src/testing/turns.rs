@@ -20,7 +20,7 @@ const ALWAYS: [&str; 6] = [
 ];
 
 /// The native tests that have more seeds in `--full`, in parts of a few minutes.
-const SEEDED: [&str; 11] = [
+const SEEDED: [&str; 13] = [
     "sim::",
     "formats::",
     "learn::",
@@ -32,6 +32,8 @@ const SEEDED: [&str; 11] = [
     "seams::",
     "random::",
     "tape::",
+    "own::",
+    "planted::",
 ];
 
 const FULL: Selection = Selection { tier: Tier::Full, filter: None, shard: (0, 1) };
@@ -42,6 +44,7 @@ enum Job {
     /// The native tests with this in their name, with all their seeds.
     AllSeeds(&'static str),
     PublishedPackage,
+    ForeignGuests,
 }
 
 pub fn rest(deadline: Instant) -> Outcome<Tally> {
@@ -55,7 +58,7 @@ pub fn rest(deadline: Instant) -> Outcome<Tally> {
 
     let mut jobs: Vec<Job> = others.into_iter().map(Job::PageFile).collect();
     jobs.extend(SEEDED.map(Job::AllSeeds));
-    jobs.push(Job::PublishedPackage);
+    jobs.extend([Job::PublishedPackage, Job::ForeignGuests]);
     let commit = output(command("git").args(["rev-parse", "HEAD"])).unwrap_or_default();
     let first = first_turn(&commit, jobs.len());
     jobs.rotate_left(first);
@@ -65,6 +68,7 @@ pub fn rest(deadline: Instant) -> Outcome<Tally> {
     tally += node::in_parallel(in_time, |job| match job {
         Job::PageFile(file) => node::run_file(FULL, file, &environment),
         Job::AllSeeds(name) => rust::native_targets(Selection { filter: Some(name), ..FULL }, &["--tests"]),
+        Job::ForeignGuests => rust::guests(FULL),
         Job::PublishedPackage => node::package_with(FULL, || Ok(crate::project::root().join("dist"))),
     });
     // How many tests a job has is known only once it has run, so each counts as one.
