@@ -57,6 +57,14 @@ fn a_storm_replays_to_its_last_step_and_stops_there() {
 }
 
 #[test]
+fn every_failing_storm_fails_again_when_it_is_replayed() {
+    let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
+    let suite = Suite::new(&start, LIMIT, 1);
+    let failures: Vec<Failure> = (0..20).filter_map(|seed| suite.storm(seed, false).failure).collect();
+    assert!(failures.len() > 5 && failures.iter().all(|failure| failure.run.is_some()), "{failures:#?}");
+}
+
+#[test]
 fn what_needs_the_guests_code_is_refused_with_the_reason() {
     let recording = recording(&drill());
     let run = Run::replay(&recording).unwrap();

@@ -13,13 +13,18 @@ const logLength = async (page) => (await call(page, "state")).servers[0].log.len
 test("a guest's run has its verdict, story and rewind, and can't be changed", async (t) => {
   const page = await open(t, { query: "?seed=1" });
   await page.locator("header input[type=file]").setInputFiles(FILE);
-  await page.getByText(/^S1 starts\./).first().waitFor();
-  await page.keyboard.press("End");
-  await page.getByText(/S1 deleted entries 5 to 6, although nothing/).first().waitFor();
+  const caption = (text) => page.getByText(text).filter({ visible: true }).first().waitFor();
+  await caption(/S1 deleted entries 5 to 6, although nothing/);
   assert.equal(await logLength(page), 4);
-  await showPanel(page, "Story");
-  await page.getByText(/It deletes entries 5–6/).first().waitFor();
+  await page.getByRole("button", { name: "Replay the last steps" }).waitFor();
+  assert.equal(await page.getByText(/Turn on all rules|Find a shorter example|Select a message to deliver/).count(), 0);
   await assert.rejects(call(page, "act", { crash: { server: "S2" } }), /code that is not in this file/);
-  await page.keyboard.press("Home");
+
+  await page.getByRole("button", { name: "Previous step" }).click({ clickCount: 2 });
+  await caption(/^S1 starts\./);
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 6);
+  await page.getByRole("button", { name: "Next step" }).click();
+  await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 4);
+  await showPanel(page, "Story");
+  await caption(/It deletes entries 5–6/);
 });

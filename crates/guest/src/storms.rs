@@ -22,15 +22,17 @@ fn begin(examinee: Examinee, setup: &Setup) -> Trial {
     Trial::new(examinee, setup, &empty(setup.servers), ServerSet::first(setup.servers), false)
 }
 
-/// Ends the trouble, and says what it was.
-fn finish(trial: &mut Trial) -> Storm {
+/// Ends the trouble at that time, and says what it was until then or until a finding.
+fn finish(trial: &mut Trial, end_us: u64) -> Storm {
+    trial.pass(end_us.saturating_sub(trial.world.now_us()));
+    let end = Stamp { at_us: trial.world.now_us(), k: 0 };
     let setup = trial.world.setup().clone();
     let actions = trial.actions.iter().skip(setup.servers.into()).cloned().collect();
     for action in calm(&trial.world) {
         trial.act(action);
     }
     replicate(trial, true);
-    Storm(Recording { actions, ..Recording::new(setup, Start::Empty) })
+    Storm(Recording { actions, end, ..Recording::new(setup, Start::Empty) })
 }
 
 /// Actions of one instant follow each other at once, so the time alone says when to replay each.
@@ -65,10 +67,7 @@ impl Storm {
             };
             meddle(&trial.world).map(|action| trial.act(action));
         }
-        pass_to(&mut trial, STORM_US);
-        // A replay is calm from its last action on, so this one marks the end.
-        trial.act(Action::Workload(Workload::none()));
-        (finish(&mut trial), trial)
+        (finish(&mut trial, STORM_US), trial)
     }
 
     fn play(&self, examinee: Examinee) -> (Storm, Trial) {
@@ -77,7 +76,7 @@ impl Storm {
             pass_to(&mut trial, *at_us);
             trial.act(action.clone());
         }
-        (finish(&mut trial), trial)
+        (finish(&mut trial, self.0.end.at_us), trial)
     }
 
     pub fn replay(&self, examinee: Examinee) -> Trial {

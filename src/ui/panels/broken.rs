@@ -55,6 +55,8 @@ type Doing = Box<dyn Fn(&Tank) -> Result<(), RecordingError>>;
 pub fn Offers(props: &OffersProps) -> Html {
     let tank = use_tank();
     let off = use_view(|tank| tank.rules().off().collect::<Vec<_>>());
+    // The other offers would run our code in a guest's name.
+    let is_own = !tank.has_guests();
     let doing = |does: Doing| {
         let (tank, on_done) = (tank.clone(), props.on_done.clone());
         move |_: MouseEvent| {
@@ -76,11 +78,13 @@ pub fn Offers(props: &OffersProps) -> Html {
         .iter()
         .filter(|_| off.len() <= 3)
         .map(|rule| (say!("panel-repair", only = off.len() == 1, rule = rule.name()), vec![*rule]));
-    let all = (off.len() != 1).then(|| (say!("panel-repair-all"), Rule::ALL.to_vec()));
+    let all = (off.len() != 1 && is_own).then(|| (say!("panel-repair-all"), Rule::ALL.to_vec()));
     html! {
         <div class="actions" role="group" aria-label={say!("panel-offers").to_string()}>
             <button type="button" class="button" onclick={replay} title={say!("panel-replay-hint").to_string()}>{ say!("panel-replay").into_html() }</button>
-            <button type="button" class="button" onclick={shrink} title={say!("panel-shrink-hint").to_string()}>{ say!("panel-shrink").into_html() }</button>
+            if is_own {
+                <button type="button" class="button" onclick={shrink} title={say!("panel-shrink-hint").to_string()}>{ say!("panel-shrink").into_html() }</button>
+            }
             <>{ for single.chain(all).map(|(label, rules)| {
                 let onclick = doing(Box::new(move |tank| repair(tank, &rules)));
                 html! { <button key={label.to_string()} type="button" class="button" {onclick} title={say!("panel-repair-hint").to_string()}>{ label.into_html() }</button> }

@@ -11,6 +11,12 @@ impl Tank {
         self.with(|run| run.world().options().clone())
     }
 
+    /// Whether some servers ran code that is not ours, so that the run can only be watched.
+    #[must_use]
+    pub(crate) fn has_guests(&self) -> bool {
+        self.with(|run| run.start().has_guests())
+    }
+
     /// The rules in force.
     #[must_use]
     pub fn rules(&self) -> Rules {

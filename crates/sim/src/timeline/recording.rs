@@ -171,6 +171,9 @@ impl Recording {
         // The version first: what else stands in a newer one, this version need not understand.
         let version: Version = serde_json::from_str(text).map_err(unreadable)?;
         version.check()?;
+        if version.format > FORMAT && !has_guests(text) {
+            return Err(RecordingError::Newer(version.format));
+        }
         let recording: Recording = serde_json::from_str(text).map_err(unreadable)?;
         recording.check()?;
         Ok(recording)
@@ -240,6 +243,13 @@ impl Version {
             _ => Ok(()),
         }
     }
+}
+
+/// Whether this JSON is a recording with guests, whatever else is wrong with it.
+#[inline(never)]
+fn has_guests(text: &str) -> bool {
+    let recording: serde_json::Value = serde_json::from_str(text).unwrap_or_default();
+    recording["start"]["state"].as_str().is_some_and(|state| Start::State(state.into()).has_guests())
 }
 
 impl Listed for Stamped {

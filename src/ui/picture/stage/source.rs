@@ -78,7 +78,7 @@ pub fn stage(
             packets,
             more,
             flow,
-            manual: world.is_manual(),
+            manual: world.is_manual() && world.guest_seats().is_empty(),
             joint: members.is_joint(),
             geometry,
             places,

@@ -222,7 +222,7 @@ pub struct StageView {
     pub more: usize,
     /// Whether messages are drawn as flow.
     pub flow: bool,
-    /// Whether time stands still.
+    /// Whether time stands still, and the run is moved by hand.
     pub manual: bool,
     /// Whether the configuration is joint.
     pub joint: bool,
