@@ -307,7 +307,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
     [() => new Simulation(null), "BAD_ARGUMENT", /not a setup/],
     [() => Simulation.from("hello"), "BAD_RECORDING", /./],
     [() => Simulation.from({}), "BAD_RECORDING", /./],
-    [() => Simulation.from({ ...run.recording(), format: 99 }), "BAD_RECORDING", /format 99, but .* only reads formats up to 1/],
+    [() => Simulation.from({ ...run.recording(), format: 99 }), "BAD_RECORDING", /format 99, but .* only reads formats up to 2/],
     [() => Simulation.from({ ...run.recording(), semantics: 3 }), "BAD_RECORDING", /\(semantics 3; .* uses 2\)/],
     [() => Simulation.from({ ...run.recording(), semantics: 0 }), "BAD_RECORDING", /semantics 0, which never existed/],
     [() => Simulation.from(run.link().slice(0, -9)), "BAD_RECORDING", /link/],

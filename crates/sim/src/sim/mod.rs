@@ -13,8 +13,6 @@ mod content;
 mod disk;
 mod event;
 mod fault;
-#[doc(hidden)]
-pub mod guest;
 mod names;
 mod net;
 pub mod notation;
@@ -47,4 +45,6 @@ pub use schedule::{Ending, Schedule, Schedules};
 pub use server::{Read, Request, Running, Server, Waiting};
 pub use setup::Setup;
 pub use workload::{BACKGROUND_MAX, Workload};
+#[doc(hidden)]
+pub use world::guest;
 pub use world::{Anyone, Audience, Watch, World};

@@ -4,7 +4,6 @@ use super::client::Client;
 use super::content::{Answer, Content, DropReason};
 use super::disk::Disk;
 use super::event::{Change, Event, EventId, Stepped, TookEffect, What};
-use super::guest::Guests;
 use super::names::{ClientId, Endpoint, PacketName};
 use super::net::{Network, Packet};
 use super::options::Options;
@@ -19,13 +18,15 @@ use crate::raft::{
     ServerSet, Timer, TimerRange, Token, Unobserved,
 };
 use event_queue::{Agenda, Due, Kind};
+use guest::Guests;
 use std::sync::Arc;
 
 mod act;
 mod clients;
 mod event_queue;
-mod guests;
+pub mod guest;
 mod machine;
+mod mirror;
 mod schedules;
 
 /// Someone who looks on. It hears each decision ([`Observer`]), and then what happened.

@@ -1,12 +1,12 @@
 //! A step of a guest. Its report may come from a file, so nothing in it is trusted.
 
+use super::guest::{Call, Guests, Report};
 use super::{Draft, Watch, World};
 use crate::i18n::{Said, say};
 use crate::raft::{
     Effect, Index, Input, Leadership, Log, Mode, Payload, Progress, Role, RoleName, ServerId, ServerSet,
     Suffix, Token,
 };
-use crate::sim::guest::{Call, Guests, Report};
 use std::sync::Arc;
 
 impl World {

@@ -1,8 +1,8 @@
 //! Guests: servers whose code is not ours. The world asks them what they do, and shows it in a node.
 
-use super::event::{Event, EventId};
-use super::world::World;
+use super::World;
 use crate::raft::{Effect, HardState, Index, Input, RoleName, ServerId, ServerSet, Suffix};
+use crate::sim::event::{Event, EventId};
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 
