@@ -20,7 +20,7 @@ test("a guest's run has its verdict, story and rewind, and can't be changed", as
   assert.equal(await page.getByText(/Turn on all rules|Find a shorter example|Select a message to deliver/).count(), 0);
   await assert.rejects(call(page, "act", { crash: { server: "S2" } }), /code that is not in this file/);
 
-  await page.getByRole("button", { name: "Previous step" }).click({ clickCount: 2 });
+  await page.getByRole("button", { name: "Previous step" }).click();
   await caption(/^S1 starts\./);
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 6);
   await page.getByRole("button", { name: "Next step" }).click();

@@ -171,9 +171,14 @@ fn document<'a>(
         caption(turn.event.0 + 1, format!("{input}.{text}"))
     };
     let Verdict { sentence, source, cost, check, .. } = verdict;
-    let last = caption(trial.world.events(), format!("{sentence} ({source}.) {cost}"));
+    let mut captions: Vec<Caption> = steps.map(step).collect();
+    // The page steps by events, so the verdict shares its caption with a step of the last event.
+    let end = trial.world.events();
+    let last_step = captions.pop_if(|last| last.until == end).map(|last| last.text).unwrap_or_default();
+    captions.push(caption(end, format!("{sentence} ({source}.) {cost} {last_step}").trim_end().into()));
     let mut document = Document::with_digests(&trial.recording()).ok()?;
     document.name = format!("Your server: {check}");
-    document.branches.first_mut()?.captions = steps.map(step).chain([last]).collect();
+    let branch = document.branches.first_mut()?;
+    (branch.name, branch.captions) = (document.name.clone(), captions);
     Some(document)
 }
