@@ -1,0 +1,185 @@
+// The code editor: prism-code-editor, with only the keys that a beginner expects.
+
+import { createEditor as createPrismEditor } from "prism-code-editor";
+import { editHistory, indentSelectedLines, insertTab } from "prism-code-editor/commands";
+import { getLineBefore, insertText, setSelection } from "prism-code-editor/utils";
+/* oxlint-disable import/no-unassigned-import -- These register grammars and add styles. */
+import "prism-code-editor/prism/languages/javascript";
+import "prism-code-editor/prism/languages/python";
+import "./editor.css";
+
+/** @import { PrismEditor } from "prism-code-editor" */
+
+/**
+ * @typedef {object} EditorOptions
+ * @property {"python" | "javascript"} language
+ * @property {string} value
+ * @property {string} label
+ * @property {string} [describedBy] the id of the element that explains the keys
+ * @property {boolean} [readOnly]
+ * @property {(value: string) => void} [onChange] called after each edit by the user
+ * @property {() => void} [onTest] called for Ctrl+Enter and Cmd+Enter
+ */
+
+/** For each language, the width of one level, and the end of a line that opens one. */
+const INDENTATION = {
+  python: { size: 4, opener: /^[^#]*[:([{]\s*(#.*)?$/ },
+  javascript: { size: 2, opener: /^(?:(?!\/\/).)*[([{]\s*(\/\/.*)?$/ },
+};
+const MODIFIER_KEYS = new Set(["Shift", "Control", "Alt", "Meta"]);
+/** How many lines stay visible above a line that is scrolled to. */
+const CONTEXT_LINES = 2;
+
+/**
+ * Adds an editor to `parent`. Lines count from 1.
+ * @param {HTMLElement} parent
+ * @param {EditorOptions} options
+ */
+export function createEditor(parent, { language, value, label, describedBy, readOnly = false, onChange, onTest }) {
+  const { size, opener } = INDENTATION[language];
+  const editor = createPrismEditor(parent, { language, value, readOnly, tabSize: size }, editHistory());
+  const { container, lines, textarea } = editor;
+  let isSettingValue = false;
+
+  textarea.setAttribute("aria-label", label);
+  textarea.setAttribute("autocorrect", "off");
+  if (describedBy) textarea.setAttribute("aria-describedby", describedBy);
+  // Firefox would make the scrolling container a tab stop of its own.
+  container.tabIndex = -1;
+  addKeys(editor, size, opener, onTest);
+
+  const clearMark = () => container.querySelector(".marked-line")?.classList.remove("marked-line");
+  editor.on("update", (text) => {
+    clearMark();
+    if (isSettingValue) return;
+    // Undo may move the caret far. The library's extension for this needs an inline style, which the page forbids.
+    revealLine(text.slice(0, textarea.selectionEnd).split("\n").length);
+    onChange?.(text);
+  });
+
+  /** @param {number} line */
+  const lineElement = (line) => (line >= 1 ? lines.item(line) : null);
+
+  /**
+   * Scrolls only the editor, where `scrollIntoView` would also move the page.
+   * @param {number} line
+   */
+  function showLine(line) {
+    const element = lineElement(line);
+    if (element) container.scrollTo(0, element.offsetTop - CONTEXT_LINES * element.offsetHeight);
+  }
+
+  /** @param {number} line */
+  function revealLine(line) {
+    const box = lineElement(line)?.getBoundingClientRect();
+    if (!box) return;
+    const { top } = container.getBoundingClientRect();
+    const [above, below] = [top - box.top, box.bottom - top - container.clientHeight];
+    // Typing at an edge scrolls by one line; a jump also shows what stands before the line.
+    if (Math.max(above, below) > 2 * box.height) showLine(line);
+    else container.scrollBy(0, Math.max(below, 0) - Math.max(above, 0));
+  }
+
+  return {
+    /** @param {string} text */
+    setValue(text) {
+      isSettingValue = true;
+      replaceValue(editor, text.replace(/\r\n?/g, "\n"));
+      isSettingValue = false;
+    },
+    /** @param {number | null} line */
+    markLine(line) {
+      clearMark();
+      const element = line && lineElement(line);
+      if (!element) return;
+      element.classList.add("marked-line");
+      revealLine(line);
+    },
+    showLine,
+    focus: () => textarea.focus({ preventScroll: true }),
+    remove: () => editor.remove(),
+  };
+}
+
+/**
+ * Replaces the text as one step of the undo history. The library's `insertText` would take the focus, and its
+ * `setOptions` would clear the history.
+ * @param {PrismEditor} editor
+ * @param {string} text
+ */
+function replaceValue(editor, text) {
+  const { textarea, value } = editor;
+  if (text === value) return;
+  /** @param {number} position */
+  const move = (position) => {
+    const isAfterChange = !text.startsWith(value.slice(0, position)) && text.endsWith(value.slice(position));
+    return isAfterChange ? position + text.length - value.length : position;
+  };
+  const [start, end, direction] = editor.getSelection();
+  // After a change of selection, the history does not merge the next edit with the last.
+  setSelection(editor, start, end, direction);
+  textarea.dispatchEvent(new InputEvent("beforeinput", { inputType: "insertReplacementText" }));
+  textarea.value = text;
+  setSelection(editor, move(start), move(end), direction);
+  textarea.dispatchEvent(new InputEvent("input"));
+}
+
+/**
+ * @param {PrismEditor} editor
+ * @param {number} size
+ * @param {RegExp} opener
+ * @param {(() => void) | undefined} onTest
+ */
+function addKeys(editor, size, opener, onTest) {
+  let tabLeaves = false;
+
+  /**
+   * Replaces one level of spaces before the caret, if nothing else stands before it on its line.
+   * @param {string} text
+   */
+  function outdent(text) {
+    const [start, end] = editor.getSelection();
+    const before = getLineBefore(editor.value, start);
+    if (start !== end || !/^ +$/.test(before)) return false;
+    insertText(editor, text, start - ((before.length - 1) % size) - 1, start);
+    return true;
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {boolean} whether the key made an edit
+   */
+  function edit({ key, shiftKey }) {
+    const [start, end] = editor.getSelection();
+    if (key === "Backspace") return outdent("");
+    if (key === "Enter") {
+      const before = getLineBefore(editor.value, start);
+      const indent = before.slice(0, before.search(/\S|$/));
+      const level = indent.startsWith("\t") ? "\t" : " ".repeat(size);
+      const next = opener.test(before) ? indent + level : indent;
+      // A bare line break is left to the browser: Chromium misplaces an inserted one at the end of the text.
+      if (next) insertText(editor, `\n${next}`);
+      return next !== "";
+    }
+    if (key !== "Tab" || tabLeaves) return false;
+    if (shiftKey || start !== end) indentSelectedLines(editor, shiftKey);
+    else insertTab(editor, start);
+    return true;
+  }
+
+  // The library's Escape drops the focus, which loses a screen reader's place.
+  editor.keyCommandMap.Escape = null;
+  editor.inputCommandMap["}"] = () => outdent("}");
+  editor.textarea.addEventListener("blur", () => (tabLeaves = false));
+  editor.textarea.addEventListener("keydown", (event) => {
+    if (event.isComposing || MODIFIER_KEYS.has(event.key)) return;
+    const isCommand = event.ctrlKey || event.metaKey;
+    if (isCommand && event.key === "Enter") {
+      event.preventDefault();
+      onTest?.();
+    } else if (!isCommand && !event.altKey && !editor.options.readOnly && edit(event)) {
+      event.preventDefault();
+    }
+    tabLeaves = event.key === "Escape";
+  });
+}

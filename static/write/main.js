@@ -1,0 +1,20 @@
+// What the page uses for Write your own.
+
+// @ts-expect-error -- The bundler imports this file as text.
+import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: "text" };
+// @ts-expect-error -- The bundler imports this file as text.
+import pythonStarter from "../../crates/guest/kits/server.py";
+import { createEditor } from "./editor.js";
+import { takenParts, takePart } from "./parts.js";
+import { createSandbox } from "./sandbox.js";
+
+/**
+ * The file that a learner begins with.
+ * @param {"python" | "javascript"} language
+ * @returns {string}
+ */
+function starter(language) {
+  return language === "python" ? pythonStarter : javascriptStarter;
+}
+
+Object.assign(window, { wavetankWrite: { createEditor, createSandbox, starter, takePart, takenParts } });
