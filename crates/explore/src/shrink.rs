@@ -82,7 +82,7 @@ pub fn shrink(
     mut go_on: impl FnMut(&Recording, u32) -> bool,
 ) -> Result<Shrunk, NotShrunk> {
     if recording.start.has_guests() {
-        let why = say!("cannot-with-guests").into();
+        let why = say!("cannot-without-own-code").into();
         return Err(NotShrunk::Recording(RecordingError::Start(why)));
     }
     let first = cut(recording, target, &mut || go_on(recording, 0)).map_err(NotShrunk::Recording)?;

@@ -1,5 +1,6 @@
 //! A step of a server whose code is not ours. Its reasons are unknown, so the sentence says only what changed.
 
+use super::claim::Claim;
 use super::draft::{Draft, draft};
 use super::kind::Kind;
 use super::phrases::noun;
@@ -36,6 +37,9 @@ fn told(event: &Event) -> Option<Draft> {
         text = say!("event-more", first = text.clone(), next = say!("event-does-too", does));
         kind = news;
     };
+    // As with our servers, a follower's new term is no news.
+    let is_news = role != before.role || (role == RoleName::Candidate && term != before.term);
+    let claim = is_news.then_some(Claim::Role { server, role, term });
     if (role, term) != (before.role, before.term) {
         let role = match role {
             RoleName::Leader => "leader",
@@ -60,5 +64,5 @@ fn told(event: &Event) -> Option<Draft> {
     if paused {
         add(Kind::Fault, say!("event-guest-silent"));
     }
-    Some(draft(kind, &[], text))
+    Some(draft(kind, &[], text).claim(claim))
 }

@@ -79,12 +79,24 @@ pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
     if !seats.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
         return Err(damaged(2));
     }
-    let mut answers = Vec::new();
-    for (number, line) in (3..).zip(lines) {
-        answers.push(reader.line(line, Reader::answer).ok_or_else(|| damaged(number))?);
-    }
-    world.seat(seats, Arc::new(Answers(answers)));
+    world.seat(seats, Arc::new(read(text).map_err(damaged)?));
     Ok(world)
+}
+
+/// The answers of a start with guests.
+pub(super) fn of(start: &Start) -> Option<Answers> {
+    match start {
+        Start::State(text) if start.has_guests() => read(text).ok(),
+        _ => None,
+    }
+}
+
+/// The answers, or the number of a damaged line.
+#[inline(never)]
+fn read(text: &str) -> Result<Answers, usize> {
+    let mut reader = Reader { numbers: Vec::new(), commands: Vec::new() };
+    let answer = |(number, line)| reader.line(line, Reader::answer).ok_or(number);
+    (1..).zip(text.lines()).skip(2).map(answer).collect::<Result<_, _>>().map(Answers)
 }
 
 struct Reader {
@@ -218,6 +230,12 @@ impl Reader {
 }
 
 impl Answers {
+    /// The first of these answers before that event which the others lack.
+    pub(super) fn first_difference(&self, others: &Answers, before: EventId) -> Option<&Answer> {
+        let mut others = others.0.iter();
+        self.0.iter().take_while(|answer| answer.event < before).find(|answer| others.next() != Some(answer))
+    }
+
     /// The start of a run in which the guests on `seats` give these answers.
     #[must_use]
     pub fn start(&self, seats: ServerSet, shorthand: &str) -> Start {

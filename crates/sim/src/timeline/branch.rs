@@ -43,6 +43,8 @@ pub struct Branch {
     pub(super) left_at: u64,
     /// Whether it was deleted, and can still be brought back.
     pub(super) deleted: bool,
+    /// For how many events its guests' answers hold. Without a number, they hold to the end of the recording.
+    pub(super) answered: Option<u64>,
 }
 
 impl Branch {
@@ -63,6 +65,7 @@ impl Branch {
             comparison: Comparison::nothing(),
             left_at: 0,
             deleted: false,
+            answered: None,
             recording,
         }
     }

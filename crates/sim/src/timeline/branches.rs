@@ -260,6 +260,7 @@ impl Timeline {
             undo: Vec::new(),
             run: Run::taken_up(first.checkpoints.before_event(0), &first.recording),
             later: VecDeque::new(),
+            is_live: false,
             branches,
         })
     }

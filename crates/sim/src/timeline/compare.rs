@@ -300,7 +300,7 @@ fn shared(all: &[Branch], branches: Pair<&Branch>) -> u64 {
 fn is_alike([one, other]: &Pair<Side>) -> bool {
     one.run.digest() == other.run.digest()
         && one.run.world.events() == other.run.world.events()
-        && one.recording.start == other.recording.start
+        && one.recording.start.shorthand() == other.recording.start.shorthand()
         && one.recording.setup.servers == other.recording.setup.servers
 }
 

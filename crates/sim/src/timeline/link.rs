@@ -17,9 +17,10 @@ pub const LINK: u32 = 1;
 /// The longest link, in characters from the `w` on. Chromium shows no address above 32,768 characters, and a
 /// chat or a mail program that takes longer ones is hard to find; many stop much earlier, at 2,000 to 8,000.
 pub const LINK_MAX: usize = 32_000;
-/// The letter by which a link to a run begins, and one to a lesson.
+/// The letter by which a link to a run begins, one to a lesson, and one to a learner's code.
 const RUN: char = 'w';
 const LESSON: char = 'l';
+const CODE: char = 'c';
 /// What stands between the run in a link and a note for the recipient, which is percent-encoded.
 pub const NOTE: &str = "&note=";
 /// The most bytes of JSON in a link. It bounds what a few packed bytes can unfold into.
@@ -120,6 +121,13 @@ pub fn lesson(text: &str) -> Option<Result<String, LinkError>> {
     find(text, LESSON).map(|(version, rest)| unfold(version, rest))
 }
 
+/// A learner's code in a link; nothing where there is no link to any.
+#[doc(hidden)]
+#[must_use]
+pub fn code(text: &str) -> Option<Result<String, LinkError>> {
+    find(text, CODE).map(|(version, rest)| unfold(version, rest))
+}
+
 fn unfold(version: &str, rest: &str) -> Result<String, LinkError> {
     match version.parse().unwrap_or(u32::MAX) {
         0 => return Err(LinkError::NoVersion),
@@ -212,6 +220,15 @@ pub fn link_of(packed: &[u8]) -> Result<String, TooLong> {
 /// When it is too long.
 pub fn link_of_lesson(packed: &[u8]) -> Result<String, TooLong> {
     written(LESSON, packed)
+}
+
+/// The link, from the `c` on, of a learner's code that was packed as a zlib stream.
+///
+/// # Errors
+/// When it is too long.
+#[doc(hidden)]
+pub fn link_of_code(packed: &[u8]) -> Result<String, TooLong> {
+    written(CODE, packed)
 }
 
 fn written(letter: char, packed: &[u8]) -> Result<String, TooLong> {

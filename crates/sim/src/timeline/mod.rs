@@ -14,6 +14,7 @@ mod document;
 mod journal;
 pub mod link;
 mod lists;
+mod live;
 mod play;
 mod recording;
 mod reel;
@@ -323,7 +324,11 @@ impl Run {
 
     /// The run at a checkpoint of this recording.
     fn taken_up(checkpoint: &Checkpoint, recording: &Recording) -> Run {
-        let Checkpoint { world, checker, digest, actions } = checkpoint.clone();
+        let Checkpoint { mut world, checker, digest, actions } = checkpoint.clone();
+        // The guests may have answered more since.
+        if let Some(answers) = answers::of(&recording.start) {
+            world.seat(world.guest_seats(), Arc::new(answers));
+        }
         let done = recording.actions.iter().take(actions).cloned().collect();
         let decided = Decided::default();
         let eyes = Eyes { checker, events: VecDeque::new(), digest, keep: TRACE_MAX, decided };

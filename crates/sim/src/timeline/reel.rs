@@ -64,6 +64,8 @@ pub struct Timeline {
     pub(super) run: Run,
     /// The events that come after the moment, as far as they are still known: they follow on the trace.
     pub(super) later: VecDeque<Arc<Event>>,
+    /// Whether somebody answers for its guests.
+    pub(super) is_live: bool,
 }
 
 // To look.
@@ -83,6 +85,7 @@ impl Timeline {
             undo: Vec::new(),
             run,
             later: VecDeque::new(),
+            is_live: false,
         })
     }
 
@@ -379,11 +382,7 @@ impl Actor for Timeline {
     }
 
     fn next_us(&mut self) -> Option<u64> {
-        let pending = self.branch().pending(&self.run).map(|stamped| stamped.when);
-        match pending {
-            Some(when) if !self.run.happens_before(when) => Some(when.at_us),
-            _ => self.run.next_us(),
-        }
+        self.due_us().filter(|_| !self.awaits_answers())
     }
 
     fn step(&mut self) -> bool {
@@ -392,6 +391,8 @@ impl Actor for Timeline {
 
     fn run_until(&mut self, until_us: u64) {
         while self.next_until(Stamp { at_us: until_us, k: u32::MAX }) {}
+        // An event that waits for answers is still due.
+        let until_us = self.due_us().map_or(until_us, |due_us| until_us.min(due_us.saturating_sub(1)));
         if !self.run.world.is_manual() {
             self.run.world.pass_to(until_us);
         }
@@ -406,19 +407,24 @@ impl Actor for Timeline {
     }
 
     fn act(&mut self, action: Action) -> Result<EventId, Refusal> {
-        self.run.world.check_own_code().map_err(|why| Refusal::Nonsense { why })?;
+        self.check_guests(&action)?;
         if let Action::SetOptions { options } = &action {
             options.check_new().map_err(|why| Refusal::Nonsense { why })?;
         }
-        if !self.is_at_end() {
+        if !self.is_at_end() && !self.has_deferred() {
             // What would do nothing is worth no branch.
             self.run.world.check(&action)?;
             self.fork();
         }
+        if self.must_defer(&action) {
+            return Ok(self.defer(action));
+        }
         let result = self.run.act(action);
         let (stamp, done) = (self.run.stamp(), self.run.recording.actions.last().cloned());
+        let events = self.run.world.events();
         let branch = self.branch_mut();
         branch.go_on();
+        branch.answered = Some(events);
         branch.recording.actions.extend(done);
         branch.recording.end = stamp;
         self.note();
@@ -427,8 +433,20 @@ impl Actor for Timeline {
 }
 
 impl Timeline {
+    /// When the next thing is due, in microseconds.
+    fn due_us(&mut self) -> Option<u64> {
+        let pending = self.branch().pending(&self.run).map(|stamped| stamped.when);
+        match pending {
+            Some(when) if !self.run.happens_before(when) => Some(when.at_us),
+            _ => self.run.next_us(),
+        }
+    }
+
     /// Lets the next thing happen up to that moment. Whether there was anything.
-    fn next_until(&mut self, until: Stamp) -> bool {
+    pub(super) fn next_until(&mut self, until: Stamp) -> bool {
+        if self.awaits_answers() {
+            return false;
+        }
         let (place, goes_on) = (self.place(), self.is_at_end());
         let branch = &mut self.branches[place];
         if !step(&mut self.run, branch, until) {
@@ -468,6 +486,7 @@ impl Timeline {
             comparison: Comparison::nothing(),
             left_at: events,
             deleted: false,
+            answered: Some(events),
         };
         self.leave();
         self.later.clear();

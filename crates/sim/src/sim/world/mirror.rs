@@ -29,7 +29,7 @@ impl World {
     /// That some are guests.
     #[doc(hidden)]
     pub fn check_own_code(&self) -> Result<(), Said> {
-        if self.seats.is_empty() { Ok(()) } else { Err(say!("cannot-with-guests")) }
+        if self.seats.is_empty() { Ok(()) } else { Err(say!("cannot-without-own-code")) }
     }
 
     #[cold]

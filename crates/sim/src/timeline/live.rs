@@ -1,0 +1,136 @@
+//! A run whose guests are still running, somewhere else.
+//!
+//! The world needs a guest's answer at once, and a browser's worker can't give it at once. So the guests play the
+//! same run ahead of this one, and their answers become part of the branch's recording. The run waits where they end.
+
+use super::answers;
+use super::{Stamped, Start, Timeline};
+use crate::i18n::{Said, say};
+use crate::raft::Unobserved;
+use crate::sim::guest::{Call, Guests, Report};
+use crate::sim::{Action, Anyone, EventId, Options, Refusal, World};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+#[doc(hidden)]
+impl Timeline {
+    /// Says whether somebody answers for the guests. Without that, their run can only be watched.
+    pub fn set_live(&mut self, is_live: bool) {
+        self.is_live = is_live;
+    }
+
+    /// Whether somebody answers for the guests.
+    #[must_use]
+    pub fn is_live(&self) -> bool {
+        self.is_live
+    }
+
+    /// Whether the next event has to wait for answers.
+    #[must_use]
+    pub fn awaits_answers(&self) -> bool {
+        let events = self.run.world.events();
+        !self.run.world.guest_seats().is_empty()
+            && self.branch().answered.map_or_else(|| self.is_at_end(), |answered| events >= answered)
+    }
+
+    /// Takes the answers for the first `events` events of this branch, and does the actions that waited for them.
+    ///
+    /// # Errors
+    /// When they can't be read, or contradict earlier ones.
+    pub fn take_answers(&mut self, start: Start, events: u64) -> Result<(), Said> {
+        let (old, new) = (answers::of(&self.recording().start), answers::of(&start));
+        let (Some(old), Some(new)) = (old, new) else {
+            return Err(say!("error-recording-answers", line = 1_u32));
+        };
+        let known = self.branch().answered.unwrap_or(self.events_known());
+        if let Some(answer) = old.first_difference(&new, EventId(known.min(events))) {
+            return Err(say!("guest-not-deterministic", server = answer.server));
+        }
+        if events >= known {
+            self.run.world.seat(self.run.world.guest_seats(), Arc::new(new));
+            self.run.recording.start = start.clone();
+            let branch = self.branch_mut();
+            (branch.recording.start, branch.answered) = (start, Some(events));
+        }
+        if self.run.world.events() == self.events_known() {
+            let now = self.run.stamp();
+            while self.branch().pending(&self.run).is_some_and(|it| it.when <= now) && self.next_until(now) {}
+        }
+        Ok(())
+    }
+
+    /// Whether the guests of this run, if it has any, allow an action.
+    ///
+    /// # Errors
+    /// Why they don't.
+    pub fn check_guests(&self, action: &Action) -> Result<(), Refusal> {
+        let world = &self.run.world;
+        match world.check_own_code() {
+            Err(_) if !self.is_live => Err(Refusal::Nonsense { why: say!("cannot-with-guests") }),
+            Err(why) if needs_own_code(world, action) => Err(Refusal::Nonsense { why }),
+            _ => Ok(()),
+        }
+    }
+}
+
+impl Timeline {
+    /// Whether an action can't be done before the guests have answered: it asks one, or comes after one that does.
+    pub(super) fn must_defer(&self, action: &Action) -> bool {
+        let seats = self.run.world.guest_seats();
+        if seats.is_empty() || self.has_deferred() {
+            return !seats.is_empty();
+        }
+        let (mut world, probe) = (self.run.world.clone(), Arc::new(Probe::default()));
+        world.seat(seats, Arc::clone(&probe) as _);
+        let _ = world.act(action, &mut Anyone::of(&mut Unobserved, &mut Vec::new()));
+        probe.0.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn has_deferred(&self) -> bool {
+        self.awaits_answers() && self.branch().pending(&self.run).is_some()
+    }
+
+    /// Records an action without doing it.
+    pub(super) fn defer(&mut self, action: Action) -> EventId {
+        let (when, events) = (self.run.stamp(), self.run.world.events());
+        let branch = self.branch_mut();
+        branch.recording.actions.push(Stamped { when, action });
+        (branch.recording.end, branch.answered) = (when, Some(events));
+        EventId(events)
+    }
+}
+
+/// Notes whether a guest is asked.
+#[derive(Debug, Default)]
+struct Probe(AtomicBool);
+
+impl Guests for Probe {
+    fn step(&self, _: &Call) -> Option<Report> {
+        self.0.store(true, Ordering::Relaxed);
+        None
+    }
+}
+
+/// Guests know only Figure 2, can't be told what to send, and have disks that never fail.
+fn needs_own_code(world: &World, action: &Action) -> bool {
+    match action {
+        Action::SetOptions { options } => {
+            let Options { link, client_timeout_us, client_attempts, .. } = **options;
+            **options != Options { link, client_timeout_us, client_attempts, ..world.options().clone() }
+        }
+        Action::Submit { mode, .. } => mode.is_some(),
+        Action::SetRules { .. }
+        | Action::StepDown { .. }
+        | Action::Send { .. }
+        | Action::Mislead { .. }
+        | Action::Boot { .. }
+        | Action::Change { .. }
+        | Action::Transfer { .. }
+        | Action::Snapshot { .. }
+        | Action::Tear { .. }
+        | Action::Wipe { .. }
+        | Action::SetDisk { .. }
+        | Action::StallDisk { .. } => true,
+        _ => false,
+    }
+}
