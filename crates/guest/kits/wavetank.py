@@ -26,6 +26,7 @@ import threading
 import time
 import traceback
 import types
+from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from io import StringIO, TextIOBase, TextIOWrapper
@@ -51,12 +52,7 @@ __all__ = [
 _Json = dict[str, Any]
 # The terms and the commands of a log. Two flat lists are quicker to make and compare than a list of pairs.
 _LogCopy = tuple[list[int], list[Any]]
-
-_ROLES = ("follower", "candidate", "leader", "preCandidate")
-_EXTENSIONS = ("preVote", "stickiness", "checkQuorum", "ticks")
-_MAX_EFFECTS = 1000
-_MAX_PRINTED = 2000
-_MAX_TIMER_MS = 3_600_000
+_Checks = dict[str, Callable[[str, Any], Any]]
 
 
 # What a server uses
@@ -73,10 +69,6 @@ class RaftServer(Protocol):
     def on_timer(self, name: str, /) -> None: ...
     def on_message(self, sender: str, message: Message, /) -> None: ...
     def on_command(self, command: str, /) -> None: ...
-
-
-class UsageError(Exception):
-    """The server used the kit wrongly."""
 
 
 @dataclass
@@ -108,7 +100,26 @@ class _MessageType(type):
             raise UsageError(_explain_fields(cls.__name__, len(args), fields)) from None
 
 
-class Message(metaclass=_MessageType):
+class _MessageBase(metaclass=_MessageType):
+    def __init__(self, type: str, /, **fields: Any) -> None:
+        vars(self).update(fields, type=type)
+
+
+# Shared with the page: from here
+# Wavetank's page runs this part in MicroPython, which has no `match`, `/`, `[*a]` or `{**a}`, and unordered dicts.
+
+_ROLES = ("follower", "candidate", "leader", "preCandidate")
+_EXTENSIONS = ("preVote", "stickiness", "checkQuorum", "ticks")
+_MAX_EFFECTS = 1000
+_MAX_PRINTED = 2000
+_MAX_TIMER_MS = 3_600_000
+
+
+class UsageError(Exception):
+    """The server used the kit wrongly."""
+
+
+class Message(_MessageBase):
     """The base of all messages. `Message("Ping", term=3)` makes one of a type of your own.
 
     Any message may have extra fields. Wavetank's own servers send none of yours,
@@ -117,9 +128,6 @@ class Message(metaclass=_MessageType):
 
     type: str
     term: int
-
-    def __init__(self, type: str, /, **fields: Any) -> None:
-        vars(self).update(fields, type=type)
 
     def __getattr__(self, name: str) -> Any:
         fields = vars(self)
@@ -268,20 +276,6 @@ class IO:
         self._effects.append(effect)
 
 
-_ServerClass = Callable[[str, list[str], Disk, IO], RaftServer]
-
-
-def run(server_class: _ServerClass) -> None:
-    """Runs the server under `wavetank test`, or with `--udp` as a member of a real cluster."""
-    if not callable(server_class):
-        sys.exit("run needs the class itself: run(Server).")
-    options = _parse_options()
-    if options.udp:
-        _serve_udp(server_class, options)
-    else:
-        _serve_protocol(server_class)
-
-
 # Checks
 
 
@@ -377,36 +371,39 @@ def _encode_extra(what: str, value: Any) -> Any:
         _reject(what, "made of numbers, strings, booleans, None, lists and dicts", value)
 
 
-_Checks = dict[str, Callable[[str, Any], Any]]
-_VOTE_FIELDS: _Checks = {"term": _check_int, "last_log_index": _check_int, "last_log_term": _check_int}
-_VOTE_REPLY_FIELDS: _Checks = {"term": _check_int, "vote_granted": _check_bool}
+_VOTE_FIELDS: _Checks = OrderedDict(
+    [("term", _check_int), ("last_log_index", _check_int), ("last_log_term", _check_int)]
+)
+_VOTE_REPLY_FIELDS: _Checks = OrderedDict([("term", _check_int), ("vote_granted", _check_bool)])
 # The required fields of each type of message, with the functions that check and encode them.
 _FIELDS: dict[str, _Checks] = {
     "RequestVote": _VOTE_FIELDS,
     "RequestVoteReply": _VOTE_REPLY_FIELDS,
     "PreVote": _VOTE_FIELDS,
     "PreVoteReply": _VOTE_REPLY_FIELDS,
-    "AppendEntries": {
-        "term": _check_int,
-        "prev_log_index": _check_int,
-        "prev_log_term": _check_int,
-        "entries": _encode_entries,
-        "leader_commit": _check_int,
-    },
-    "AppendEntriesReply": {"term": _check_int, "success": _check_bool},
+    "AppendEntries": OrderedDict(
+        [
+            ("term", _check_int),
+            ("prev_log_index", _check_int),
+            ("prev_log_term", _check_int),
+            ("entries", _encode_entries),
+            ("leader_commit", _check_int),
+        ]
+    ),
+    "AppendEntriesReply": OrderedDict([("term", _check_int), ("success", _check_bool)]),
 }
-_CLASSES = {cls.__name__: cls for cls in Message.__subclasses__()}
+_CLASSES = {name: globals()[name] for name in _FIELDS}
 _REPLY_TYPES = {name: f"{name}Reply" for name in ("RequestVote", "AppendEntries", "PreVote")}
 
 
 @functools.lru_cache(maxsize=256)
 def _camel_case(name: str) -> str:
-    return re.sub("_([a-z])", lambda match: match[1].upper(), name)
+    return re.sub("_([a-z])", lambda match: match.group(1).upper(), name)
 
 
 @functools.lru_cache(maxsize=256)
 def _snake_case(name: str) -> str:
-    return re.sub("[A-Z]", lambda match: "_" + match[0].lower(), name)
+    return re.sub("[A-Z]", lambda match: "_" + match.group(0).lower(), name)
 
 
 def _encode_message(message: object) -> _Json:
@@ -416,12 +413,15 @@ def _encode_message(message: object) -> _Json:
         _reject("The type of a message", "a string", message.type)
     fields = vars(message)
     required = _FIELDS.get(message.type, {})
-    if not required.keys() <= fields.keys():
-        raise UsageError(_explain_fields(message.type, 0, fields))
+    for name in required:
+        if name not in fields:
+            raise UsageError(_explain_fields(message.type, 0, fields))
     encoded = {"type": message.type}
-    for name, value in fields.items():
-        if name not in ("type", "request"):
-            encoded[_camel_case(name)] = required.get(name, _encode_extra)(f"{message.type}.{name}", value)
+    for name, check in required.items():
+        encoded[_camel_case(name)] = check(f"{message.type}.{name}", fields[name])
+    for name in fields:
+        if name not in required and name not in ("type", "request"):
+            encoded[_camel_case(name)] = _encode_extra(f"{message.type}.{name}", fields[name])
     return encoded
 
 
@@ -432,7 +432,8 @@ def _decode_message(encoded: _Json) -> Message:
     if "request" in fields:
         fields["request"] = _decode_message(fields["request"])
     message = object.__new__(_CLASSES.get(fields["type"], Message))
-    vars(message).update(fields)
+    for name, value in fields.items():
+        setattr(message, name, value)
     return message
 
 
@@ -515,6 +516,49 @@ class _Instance:
         _reject(f"self.{name}", 'a dict from peers to whole numbers, such as {"S2": 1}', indexes)
 
 
+def _greet(server_class: _ServerClass) -> _Json:
+    uses = getattr(server_class, "uses", [])
+    if not isinstance(uses, (list, tuple)) or any(name not in _EXTENSIONS for name in uses):
+        return {"error": {"text": f"uses must be a list of names from {list(_EXTENSIONS)}, not {uses!r:.80}."}}
+    return {"protocol": 1, "uses": list(uses)}
+
+
+class _Timeout(BaseException):
+    """Not an `Exception`, so that `except Exception` in a server lets it through."""
+
+
+def _describe_error(error: BaseException, input_kind: str) -> _Json:
+    handler = "__init__" if input_kind == "start" else f"on_{input_kind}"
+    place = _locate_error(error)
+    if isinstance(error, _Timeout):
+        text = f"{handler} did not return in time. Does this loop end?"
+    elif isinstance(error, SystemExit):
+        text = f"{handler} tried to exit the program. Use return to leave a handler."
+    elif isinstance(error, UsageError):
+        text = str(error)
+    else:
+        text = _format_error(error)
+        if input_kind == "start" and isinstance(error, TypeError) and not place:
+            text += ". Your server needs the method __init__(self, me, peers, disk, io)."
+    return {"text": _valid_unicode(text[:_MAX_PRINTED]), **place}
+
+
+# Shared with the page: to here
+
+_ServerClass = Callable[[str, list[str], Disk, IO], RaftServer]
+
+
+def run(server_class: _ServerClass) -> None:
+    """Runs the server under `wavetank test`, or with `--udp` as a member of a real cluster."""
+    if not callable(server_class):
+        sys.exit("run needs the class itself: run(Server).")
+    options = _parse_options()
+    if options.udp:
+        _serve_udp(server_class, options)
+    else:
+        _serve_protocol(server_class)
+
+
 class _Printed(TextIOBase):
     """Stands in for standard output during a step, and keeps only the beginning."""
 
@@ -523,10 +567,6 @@ class _Printed(TextIOBase):
     def write(self, text: str) -> int:
         self.text += text[: _MAX_PRINTED - len(self.text)]
         return len(text)
-
-
-class _Timeout(BaseException):
-    """Not an `Exception`, so that `except Exception` in a server lets it through."""
 
 
 class _Watchdog:
@@ -563,11 +603,10 @@ class _Host:
         self.watchdog = _Watchdog()
 
     def greet(self, limit_ms: float) -> _Json:
-        uses = getattr(self.server_class, "uses", [])
-        if not isinstance(uses, (list, tuple)) or any(name not in _EXTENSIONS for name in uses):
-            return {"error": {"text": f"uses must be a list of names from {list(_EXTENSIONS)}, not {uses!r:.80}."}}
-        self.watchdog.enable(limit_ms)
-        return {"protocol": 1, "uses": list(uses)}
+        greeting = _greet(self.server_class)
+        if "error" not in greeting:
+            self.watchdog.enable(limit_ms)
+        return greeting
 
     def step(self, line: _Json) -> _Json:
         if line["in"] == "start":
@@ -601,20 +640,8 @@ def _valid_unicode(text: str) -> str:
     return text.encode(errors="replace").decode()
 
 
-def _describe_error(error: BaseException, input_kind: str) -> _Json:
-    handler = "__init__" if input_kind == "start" else f"on_{input_kind}"
-    place = _locate_error(error)
-    if isinstance(error, _Timeout):
-        text = f"{handler} did not return in time. Does this loop end?"
-    elif isinstance(error, SystemExit):
-        text = f"{handler} tried to exit the program. Use return to leave a handler."
-    elif isinstance(error, UsageError):
-        text = str(error)
-    else:
-        text = traceback.format_exception_only(type(error), error)[-1].strip()
-        if input_kind == "start" and isinstance(error, TypeError) and not place:
-            text += ". Your server needs the method __init__(self, me, peers, disk, io)."
-    return {"text": _valid_unicode(text[:_MAX_PRINTED]), **place}
+def _format_error(error: BaseException) -> str:
+    return traceback.format_exception_only(type(error), error)[-1].strip()
 
 
 def _locate_error(error: BaseException) -> _Json:

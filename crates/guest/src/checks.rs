@@ -1,9 +1,12 @@
 //! The stages of the course, and all that a guest can be told it got wrong.
 
+use crate::i18n::Said;
+use crate::raft::Rule;
+use crate::words::say;
 use serde::Serialize;
 
 /// A stage judges only the rules that it or an earlier one introduces.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
 #[allow(missing_docs)]
 pub enum Stage {
     Vote = 1,
@@ -47,44 +50,42 @@ pub enum Kind {
     Note,
 }
 
-// Lines of Figure 2.
-const ALL_TERM: &str = "Figure 2, Rules for Servers, All Servers, rule 2";
-const ALL_APPLY: &str = "Figure 2, Rules for Servers, All Servers, rule 1";
-const STATE: &str = "Figure 2, State";
-const PERSISTENT: &str = "Figure 2, State, persistent state";
-const VOTE_1: &str = "Figure 2, RequestVote, step 1";
-const VOTE_2: &str = "Figure 2, RequestVote, step 2";
-const UP_TO_DATE: &str = "Figure 2, RequestVote, step 2; §5.4.1";
-const FOLLOWER_TIMEOUT: &str = "Figure 2, Rules for Servers, Followers, rule 2";
-const CANDIDATE_1: &str = "Figure 2, Rules for Servers, Candidates, rule 1";
-const CANDIDATE_2: &str = "Figure 2, Rules for Servers, Candidates, rule 2";
-const APPEND_2: &str = "Figure 2, AppendEntries, step 2";
-const APPEND_3: &str = "Figure 2, AppendEntries, step 3";
-const APPEND_4: &str = "Figure 2, AppendEntries, step 4";
-const APPEND_5: &str = "Figure 2, AppendEntries, step 5";
-const ARGUMENTS: &str = "Figure 2, AppendEntries, arguments";
-const LEADER_1: &str = "Figure 2, Rules for Servers, Leaders, rule 1";
-const LEADER_2: &str = "Figure 2, Rules for Servers, Leaders, rule 2";
-const LEADER_3: &str = "Figure 2, Rules for Servers, Leaders, rule 3";
-const LEADER_4: &str = "Figure 2, Rules for Servers, Leaders, rule 4";
-const PROTOCOL: &str = "`wavetank help protocol`";
-
-// What a mistake can cost.
-const TWO_LEADERS: &str = "Two servers can lead in the same term, and overwrite each other's entries.";
-const STALE_LEADER: &str = "A leader that has been replaced can go on, and overwrite newer entries.";
-const LOST_WRITE: &str = "A write can be lost after its client was told that it is done.";
-const LOGS_DIFFER: &str = "Servers can apply different commands at the same index.";
-const NO_LEADER: &str = "The cluster can stay without a leader.";
-const LATE_LEADER: &str = "A server that can't win can keep the others from starting an election.";
-const ELECTIONS: &str = "Needless elections remove a healthy leader.";
-const NO_PROGRESS: &str = "Clients wait for ever.";
-const BEHIND: &str = "A follower stays behind for ever.";
-const SLOW: &str = "Entries are sent again without need.";
-const WRONG_STATE: &str = "The state machine no longer matches the log, so clients get wrong answers.";
-const UNTESTED: &str = "The server can't be tested further.";
+/// What a mistake can cost: the variants of the message `verdict-cost`.
+#[derive(Clone, Copy, Debug)]
+enum Cost {
+    TwoLeaders,
+    StaleLeader,
+    LostWrite,
+    LogsDiffer,
+    NoLeader,
+    LateLeader,
+    Elections,
+    NoProgress,
+    Behind,
+    Slow,
+    WrongState,
+    Untested,
+    Unrepeatable,
+    OffByOne,
+    ForgottenPromise,
+    WrongWinner,
+    RefusalIgnored,
+    SplitVotes,
+    LateElection,
+    EarlyApply,
+    Miscounted,
+    ErasedEntries,
+    AppliedTwice,
+    WrongCommands,
+    StaleReply,
+    BeforeLog,
+    BrokenGuarantee,
+    Crash,
+    Nothing,
+}
 
 macro_rules! checks {
-    ($($check:ident $stage:ident $line:expr, $cost:expr;)+) => {
+    ($($check:ident $stage:ident $source:ident, $cost:ident;)+) => {
         /// What a finding is about. Where one of our own rules is the same, it has that rule's name.
         ///
         /// One mistake can break several checks, and then the first of them is named. So a general check stands
@@ -93,110 +94,120 @@ macro_rules! checks {
         pub enum Check { $($check,)+ }
 
         impl Check {
-            /// Its first stage, where it is written, and what breaking it can cost.
+            /// The first stage that judges it.
             #[must_use]
-            pub fn facts(self) -> (Stage, &'static str, &'static str) {
-                match self { $(Check::$check => (Stage::$stage, $line, $cost),)+ }
+            pub fn stage(self) -> Stage {
+                match self { $(Check::$check => Stage::$stage,)+ }
+            }
+
+            /// Where it is written.
+            #[must_use]
+            pub fn source(self) -> Said {
+                say!("verdict-source", source = match self { $(Check::$check => stringify!($source),)+ })
+            }
+
+            fn kind_of_cost(self) -> Cost {
+                match self { $(Check::$check => Cost::$cost,)+ }
             }
         }
     };
 }
 
+// Each with its stage, its variant of `verdict-source`, and its cost. It also needs a variant of `verdict-rule`.
 checks! {
-    Protocol Vote PROTOCOL, UNTESTED;
-    Deterministic Vote PROTOCOL, "A failure can't be repeated or made short.";
+    Protocol Vote Protocol, Untested;
+    Deterministic Vote Protocol, Unrepeatable;
 
-    NoPlaceholderEntry Vote "`wavetank help write-your-own`", "Every index that Wavetank reads is off by one.";
-    TermSurvivesCrash Vote PERSISTENT, TWO_LEADERS;
-    VoteSurvivesCrash Vote PERSISTENT, TWO_LEADERS;
-    LogSurvivesCrash Vote PERSISTENT, LOST_WRITE;
-    StartAsFollower Vote "Figure 4; §5.2", TWO_LEADERS;
-    ReplyAfterFsync Survive PERSISTENT, "A crash between the two makes the server forget its promise.";
-    LeaderCountsSelfWhenDurable Survive PERSISTENT, LOST_WRITE;
+    NoPlaceholderEntry Vote WriteYourOwn, OffByOne;
+    TermSurvivesCrash Vote Persistent, TwoLeaders;
+    VoteSurvivesCrash Vote Persistent, TwoLeaders;
+    LogSurvivesCrash Vote Persistent, LostWrite;
+    StartAsFollower Vote StartRole, TwoLeaders;
+    ReplyAfterFsync Survive Persistent, ForgottenPromise;
+    LeaderCountsSelfWhenDurable Survive Persistent, LostWrite;
 
-    AdoptHigherTerm Vote ALL_TERM, STALE_LEADER;
-    TermNeverFalls Vote STATE, TWO_LEADERS;
-    TermOnlyByRule Vote STATE, ELECTIONS;
-    StepDownOnHigherTerm Win ALL_TERM, TWO_LEADERS;
-    RefuseStaleVoteRequest Vote VOTE_1, STALE_LEADER;
-    OneVotePerTerm Vote VOTE_2, TWO_LEADERS;
-    VoteKeptWithinTerm Vote STATE, TWO_LEADERS;
-    RecordVote Vote STATE, TWO_LEADERS;
-    GrantVote Vote VOTE_2, NO_LEADER;
-    LogUpToDate Vote UP_TO_DATE, LOST_WRITE;
-    LastTermFirst Vote UP_TO_DATE, "The wrong server can win and erase committed entries, or nobody wins.";
-    LengthBreaksTies Vote UP_TO_DATE, LOST_WRITE;
-    ClearVoteInNewTerm Vote STATE, NO_LEADER;
-    SendCurrentTerm Vote "Figure 2, the field term of each message", STALE_LEADER;
-    StopAfterRefusal Vote "Figure 2, step 1 and 2 of both RPCs", "What was refused takes effect anyway.";
+    AdoptHigherTerm Vote AllTerm, StaleLeader;
+    TermNeverFalls Vote State, TwoLeaders;
+    TermOnlyByRule Vote State, Elections;
+    StepDownOnHigherTerm Win AllTerm, TwoLeaders;
+    RefuseStaleVoteRequest Vote Vote1, StaleLeader;
+    OneVotePerTerm Vote Vote2, TwoLeaders;
+    VoteKeptWithinTerm Vote State, TwoLeaders;
+    RecordVote Vote State, TwoLeaders;
+    GrantVote Vote Vote2, NoLeader;
+    LogUpToDate Vote UpToDate, LostWrite;
+    LastTermFirst Vote UpToDate, WrongWinner;
+    LengthBreaksTies Vote UpToDate, LostWrite;
+    ClearVoteInNewTerm Vote State, NoLeader;
+    SendCurrentTerm Vote TermField, StaleLeader;
+    StopAfterRefusal Vote Refusals, RefusalIgnored;
 
-    StartElection Win CANDIDATE_1, NO_LEADER;
-    NewElectionOnTimeout Win "Figure 2, Rules for Servers, Candidates, rule 4", NO_LEADER;
-    ElectionTimerRuns Win FOLLOWER_TIMEOUT, NO_LEADER;
-    VoteForSelf Win CANDIDATE_1, TWO_LEADERS;
-    AskAllServers Win CANDIDATE_1, NO_LEADER;
-    DescribeLastEntry Win "Figure 2, RequestVote, arguments", LOST_WRITE;
-    QuorumOfAll Win CANDIDATE_2, TWO_LEADERS;
-    CountOnlyGranted Win CANDIDATE_2, TWO_LEADERS;
-    CountVotesOnce Win CANDIDATE_2, TWO_LEADERS;
-    LeadOnMajority Win CANDIDATE_2, NO_LEADER;
-    ResetTimerOnGrant Win FOLLOWER_TIMEOUT, ELECTIONS;
-    VoteTimerOnlyOnGrant Win FOLLOWER_TIMEOUT, LATE_LEADER;
-    RandomisedTimeouts Win "§5.2", "Candidates time out together and split the vote, again and again.";
-    ElectLeader Win "§5.2", NO_LEADER;
+    StartElection Win Candidate1, NoLeader;
+    NewElectionOnTimeout Win Candidate4, NoLeader;
+    ElectionTimerRuns Win FollowerTimeout, NoLeader;
+    VoteForSelf Win Candidate1, TwoLeaders;
+    AskAllServers Win Candidate1, NoLeader;
+    DescribeLastEntry Win VoteArguments, LostWrite;
+    QuorumOfAll Win Candidate2, TwoLeaders;
+    CountOnlyGranted Win Candidate2, TwoLeaders;
+    CountVotesOnce Win Candidate2, TwoLeaders;
+    LeadOnMajority Win Candidate2, NoLeader;
+    ResetTimerOnGrant Win FollowerTimeout, Elections;
+    VoteTimerOnlyOnGrant Win FollowerTimeout, LateLeader;
+    RandomisedTimeouts Win Election, SplitVotes;
+    ElectLeader Win Election, NoLeader;
 
-    RefuseStaleAppend Lead "Figure 2, AppendEntries, step 1", STALE_LEADER;
-    CandidateStepsBack Lead "Figure 2, Rules for Servers, Candidates, rule 3", ELECTIONS;
-    ResetTimerOnAppend Lead FOLLOWER_TIMEOUT, ELECTIONS;
-    AppendTimerOnlyCurrent Lead FOLLOWER_TIMEOUT, "A replaced leader can put off the next election.";
-    LeaderKeepsOffice Lead "Figure 4", ELECTIONS;
-    OnlyLeaderSends Lead "Figure 2, AppendEntries", TWO_LEADERS;
-    SendHeartbeats Lead LEADER_1, ELECTIONS;
-    DescribePreviousEntry Lead ARGUMENTS, LOGS_DIFFER;
-    SendOwnEntries Lead ARGUMENTS, LOGS_DIFFER;
-    SendCommitIndex Lead ARGUMENTS, "Followers apply entries too early, or never.";
+    RefuseStaleAppend Lead Append1, StaleLeader;
+    CandidateStepsBack Lead Candidate3, Elections;
+    ResetTimerOnAppend Lead FollowerTimeout, Elections;
+    AppendTimerOnlyCurrent Lead FollowerTimeout, LateElection;
+    LeaderKeepsOffice Lead Figure4, Elections;
+    OnlyLeaderSends Lead Append, TwoLeaders;
+    SendHeartbeats Lead Leader1, Elections;
+    DescribePreviousEntry Lead AppendArguments, LogsDiffer;
+    SendOwnEntries Lead AppendArguments, LogsDiffer;
+    SendCommitIndex Lead AppendArguments, EarlyApply;
 
-    PrevLogIndex Follow APPEND_2, LOGS_DIFFER;
-    PrevLogTerm Follow APPEND_2, LOGS_DIFFER;
-    HeartbeatChecked Follow APPEND_2, "The leader counts entries that this server does not have.";
-    AcceptMatchingEntries Follow "Figure 2, AppendEntries, results", BEHIND;
-    AppendOnlyNew Follow APPEND_4, LOGS_DIFFER;
-    DeleteConflicts Follow APPEND_3, LOGS_DIFFER;
-    AppendNewEntries Follow APPEND_4, LOST_WRITE;
-    TruncateOnlyOnConflict Follow APPEND_3, "A late message erases entries that the leader has counted, so a \
-     write can be lost.";
-    NewTailReplacesSuffix Follow APPEND_3, LOGS_DIFFER;
-    CommitUpToLeaderCommit Follow APPEND_5, LOGS_DIFFER;
-    CommitUpToLastNew Follow APPEND_5, LOGS_DIFFER;
-    CommitNeverFalls Follow STATE, "Entries can be applied twice.";
-    FollowLeaderCommit Follow APPEND_5, BEHIND;
+    PrevLogIndex Follow Append2, LogsDiffer;
+    PrevLogTerm Follow Append2, LogsDiffer;
+    HeartbeatChecked Follow Append2, Miscounted;
+    AcceptMatchingEntries Follow AppendResults, Behind;
+    AppendOnlyNew Follow Append4, LogsDiffer;
+    DeleteConflicts Follow Append3, LogsDiffer;
+    AppendNewEntries Follow Append4, LostWrite;
+    TruncateOnlyOnConflict Follow Append3, ErasedEntries;
+    NewTailReplacesSuffix Follow Append3, LogsDiffer;
+    CommitUpToLeaderCommit Follow Append5, LogsDiffer;
+    CommitUpToLastNew Follow Append5, LogsDiffer;
+    CommitNeverFalls Follow State, AppliedTwice;
+    FollowLeaderCommit Follow Append5, Behind;
 
-    OnlyLeaderAppends Commit "§5.1, §5.3", LOGS_DIFFER;
-    LeaderAppendOnly Commit "Figure 3, Leader Append-Only", LOST_WRITE;
-    AppendCommand Commit LEADER_2, "Commands are lost, or applied twice.";
-    ResetMatchIndex Commit "Figure 2, State, volatile state on leaders", LOST_WRITE;
-    CreditTheSender Commit LEADER_3, LOST_WRITE;
-    MatchFromRequest Commit LEADER_3, LOST_WRITE;
-    DropStaleReplies Win "§5.1", "A reply from an earlier term can make a second leader, or lose a write.";
-    NextIndexAtLeastOne Commit LEADER_3, "The next AppendEntries names an entry before the start of the log.";
-    BackOffOnlyOnMismatch Commit LEADER_3, SLOW;
-    CommitAfterQuorum Commit LEADER_4, LOST_WRITE;
-    CommitOnlyCurrentTerm Commit "Figure 2, Rules for Servers, Leaders, rule 4; Figure 8", LOST_WRITE;
-    ApplyOnlyCommitted Commit ALL_APPLY, LOST_WRITE;
-    ApplyOnce Commit ALL_APPLY, WRONG_STATE;
-    ApplyInOrder Commit ALL_APPLY, WRONG_STATE;
-    RaiseMatchIndex Commit LEADER_3, NO_PROGRESS;
-    RetryAfterMismatch Commit LEADER_3, BEHIND;
-    SendNewEntries Commit LEADER_3, BEHIND;
-    CommitOnMajority Commit LEADER_4, NO_PROGRESS;
-    ApplyCommitted Commit ALL_APPLY, NO_PROGRESS;
+    OnlyLeaderAppends Commit Replication, LogsDiffer;
+    LeaderAppendOnly Commit AppendOnly, LostWrite;
+    AppendCommand Commit Leader2, WrongCommands;
+    ResetMatchIndex Commit LeaderState, LostWrite;
+    CreditTheSender Commit Leader3, LostWrite;
+    MatchFromRequest Commit Leader3, LostWrite;
+    DropStaleReplies Win Basics, StaleReply;
+    NextIndexAtLeastOne Commit Leader3, BeforeLog;
+    BackOffOnlyOnMismatch Commit Leader3, Slow;
+    CommitAfterQuorum Commit Leader4, LostWrite;
+    CommitOnlyCurrentTerm Commit Figure8, LostWrite;
+    ApplyOnlyCommitted Commit AllApply, LostWrite;
+    ApplyOnce Commit AllApply, WrongState;
+    ApplyInOrder Commit AllApply, WrongState;
+    RaiseMatchIndex Commit Leader3, NoProgress;
+    RetryAfterMismatch Commit Leader3, Behind;
+    SendNewEntries Commit Leader3, Behind;
+    CommitOnMajority Commit Leader4, NoProgress;
+    ApplyCommitted Commit AllApply, NoProgress;
 
-    Property Vote "Figure 3", "One of Raft's guarantees is broken.";
-    HandlerFails Vote "A handler has to return, whatever its input", "The server would crash here.";
+    Property Vote Figure3, BrokenGuarantee;
+    HandlerFails Vote Handler, Crash;
 
-    CommitFallsByMin Follow APPEND_5, "Nothing, as long as no entry is applied twice.";
-    MatchIndexFalls Commit STATE, SLOW;
-    BackOffOnOldRefusal Commit LEADER_3, SLOW;
+    CommitFallsByMin Follow Append5, Nothing;
+    MatchIndexFalls Commit State, Slow;
+    BackOffOnOldRefusal Commit Leader3, Slow;
 }
 
 impl Check {
@@ -205,5 +216,35 @@ impl Check {
     pub fn name(self) -> String {
         let name = format!("{self:?}");
         name[..1].to_lowercase() + &name[1..]
+    }
+
+    /// What breaking it can cost.
+    #[must_use]
+    pub fn cost(self) -> Said {
+        say!("verdict-cost", cost = format!("{:?}", self.kind_of_cost()))
+    }
+
+    /// What is allowed or required here, in one sentence for a beginner.
+    #[must_use]
+    pub fn rule(self) -> Said {
+        say!("verdict-rule", check = self.name())
+    }
+
+    /// The rule of ours whose recording in `static/broken` best shows what this mistake can cost.
+    #[must_use]
+    pub fn example(self) -> Option<Rule> {
+        let name = self.name();
+        // That one rule is harmless in our server, so it has no recording.
+        let is_same = |rule: &Rule| rule.name() == name && *rule != Rule::RefuseStaleVoteRequest;
+        Rule::ALL.iter().copied().find(is_same).or(match self.kind_of_cost() {
+            Cost::TwoLeaders => Some(Rule::OneVotePerTerm),
+            Cost::StaleLeader => Some(Rule::RefuseStaleAppend),
+            Cost::LostWrite => Some(Rule::CommitAfterQuorum),
+            Cost::LogsDiffer | Cost::EarlyApply => Some(Rule::CommitUpToLastNew),
+            Cost::NoLeader => Some(Rule::RandomisedTimeouts),
+            Cost::Elections => Some(Rule::PreVote),
+            Cost::NoProgress => Some(Rule::CheckQuorum),
+            _ => None,
+        })
     }
 }

@@ -1,14 +1,17 @@
 //! A failed run as a learner reads it: the verdict, the script that shows it, and a run for the page.
 
-use crate::checks::Kind;
+use crate::checks::{Check, Kind};
 use crate::explain::phrase;
 use crate::host::Turn;
+use crate::i18n::Arg;
 use crate::judge::Finding;
+use crate::picture::{self, Row};
 use crate::script;
 use crate::sim::Action;
 use crate::step::Input;
 use crate::timeline::{CAPTION_MAX, Caption, Document, Stamped};
 use crate::trial::Trial;
+use crate::words::say;
 use serde::{Deserialize, Serialize};
 
 /// Of a run in simulated time, only the last steps and faults are listed.
@@ -49,6 +52,13 @@ pub struct Failure {
     /// The run with the guest's answers, which opens without its code.
     #[serde(skip)]
     pub run: Option<Document>,
+    #[serde(skip)]
+    pub(crate) check: Option<Check>,
+    /// The line at which a handler failed.
+    #[serde(skip)]
+    pub(crate) line: Option<u64>,
+    #[serde(skip)]
+    pub(crate) picture: Vec<Row>,
 }
 
 /// One step of a script.
@@ -62,11 +72,17 @@ pub struct Line {
 
 impl Verdict {
     pub(crate) fn of(finding: &Finding) -> Verdict {
-        let (kind, (_, source, cost)) = (finding.kind, finding.check.facts());
-        let sentence = finding.sentence.trim_end_matches('.');
+        let (kind, check, stop) = (finding.kind, finding.check, say!("full-stop").to_string());
+        let sentence = finding.sentence.trim_end_matches('.').trim_end_matches(&stop);
         let sentence =
-            if sentence.ends_with('\n') { sentence.trim_end().into() } else { format!("{sentence}.") };
-        Verdict { kind, check: finding.check.name(), sentence, source: source.into(), cost: cost.into() }
+            if sentence.ends_with('\n') { sentence.trim_end().into() } else { format!("{sentence}{stop}") };
+        Verdict {
+            kind,
+            check: check.name(),
+            sentence,
+            source: check.source().into(),
+            cost: check.cost().into(),
+        }
     }
 }
 
@@ -75,8 +91,8 @@ pub fn inputs(trial: &Trial) -> usize {
     trial.host().turns.iter().filter(|turn| !matches!(turn.input, Input::Start)).count()
 }
 
-fn time(at_us: u64) -> String {
-    format!("At {} ms, ", at_us / 1000)
+fn at(at_us: u64, what: impl Into<Arg>) -> String {
+    say!("verdict-at", ms = at_us / 1000, what = what.into()).into()
 }
 
 impl Failure {
@@ -88,6 +104,9 @@ impl Failure {
             faults: Vec::new(),
             script: Vec::new(),
             run: None,
+            check: Some(finding.check),
+            line: None,
+            picture: Vec::new(),
         }
     }
 
@@ -99,19 +118,28 @@ impl Failure {
             turns.drain(..turns.len().saturating_sub(STEPS_SHOWN));
         }
         let line = |(nth, turn): (usize, &Turn)| Line {
-            input: format!(
-                "{}{} {}",
-                if is_timed { time(turn.at_us) } else { String::new() },
-                turn.server,
-                script::input(&turn.input)
-            ),
+            input: match script::input(turn.server, &turn.input) {
+                input if is_timed => at(turn.at_us, input),
+                input => input.into(),
+            },
             printed: turn.printed.clone(),
             outcome: turn.step.as_ref().map(|step| script::outcome(step, nth == 0)).unwrap_or_default(),
         };
         let script: Vec<Line> = turns.iter().enumerate().map(line).collect();
         let run = document(trial, &verdict, turns.iter().zip(&script));
         let faults = if is_timed { faults(trial) } else { Vec::new() };
-        Failure { verdict, test, inputs: inputs(trial), faults, script, run }
+        let (line, picture) = (turns.last().and_then(|turn| turn.line), picture::of(trial, finding));
+        Failure {
+            verdict,
+            test,
+            inputs: inputs(trial),
+            faults,
+            script,
+            run,
+            check: Some(finding.check),
+            line,
+            picture,
+        }
     }
 
     /// The verdict and its script, for a terminal.
@@ -147,13 +175,13 @@ fn faults(trial: &Trial) -> Vec<String> {
     let starts = trial.world.guest_seats().len() as usize;
     let is_fault = |it: &&Stamped| !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_));
     let line = |it: &Stamped| match &it.action {
-        Action::Propose { server, .. } => format!("{}give {server} a command", time(it.when.at_us)),
-        action => format!("{}{}", time(it.when.at_us), phrase(action)),
+        Action::Propose { server, .. } => at(it.when.at_us, say!("verdict-fault-command", server = *server)),
+        action => at(it.when.at_us, phrase(action)),
     };
     let mut lines: Vec<String> = trial.actions.iter().skip(starts).filter(is_fault).map(line).collect();
     let hidden = lines.len().saturating_sub(FAULTS_SHOWN);
     if hidden > 0 {
-        lines.splice(..hidden, [format!("({hidden} earlier events)")]);
+        lines.splice(..hidden, [say!("verdict-faults-earlier", hidden).into()]);
     }
     lines
 }
@@ -166,18 +194,23 @@ fn document<'a>(
 ) -> Option<Document> {
     let caption = |until, text: String| Caption { until, text: text.chars().take(CAPTION_MAX).collect() };
     let step = |(turn, Line { input, printed, outcome }): (&Turn, &Line)| {
-        let printed = printed.lines().map(|line| format!(" It prints: {line}"));
-        let text: String = outcome.iter().map(|line| format!(" It {line}.")).chain(printed).collect();
-        caption(turn.event.0 + 1, format!("{input}.{text}"))
+        let text = say!("verdict-caption-input", input = input.as_str()).to_string();
+        let text = outcome
+            .iter()
+            .fold(text, |before, line| say!("verdict-caption-outcome", before, line = line.as_str()).into());
+        let text =
+            printed.lines().fold(text, |before, line| say!("verdict-caption-printed", before, line).into());
+        caption(turn.event.0 + 1, text)
     };
-    let Verdict { sentence, source, cost, check, .. } = verdict;
+    let Verdict { sentence, source, cost, check, .. } = verdict.clone();
     let mut captions: Vec<Caption> = steps.map(step).collect();
     // The page steps by events, so the verdict shares its caption with a step of the last event.
     let end = trial.world.events();
     let last_step = captions.pop_if(|last| last.until == end).map(|last| last.text).unwrap_or_default();
-    captions.push(caption(end, format!("{sentence} ({source}.) {cost} {last_step}").trim_end().into()));
+    let text = say!("verdict-caption-end", sentence, source, cost, last_step).to_string();
+    captions.push(caption(end, text.trim_end().into()));
     let mut document = Document::with_digests(&trial.recording()).ok()?;
-    document.name = format!("Your server: {check}");
+    document.name = say!("verdict-run-name", check).into();
     let branch = document.branches.first_mut()?;
     (branch.name, branch.captions) = (document.name.clone(), captions);
     Some(document)

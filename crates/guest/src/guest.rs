@@ -4,6 +4,7 @@ use crate::checks::Check;
 use crate::codec::excerpt;
 use crate::process::Program;
 use crate::step::Uses;
+use crate::words::say;
 use serde_json::Value;
 use std::time::{Duration, Instant};
 
@@ -21,14 +22,18 @@ pub struct Guest {
 
 impl Guest {
     pub fn ask(&mut self, line: &str) -> Result<Value, (Check, String)> {
-        let begun = Instant::now();
+        // A browser has no such clock, and its sandbox ends an endless loop from outside.
+        let begun = cfg!(not(target_arch = "wasm32")).then(Instant::now);
         self.is_broken = true;
-        let text =
-            self.program.ask(line).map_err(|what| (Check::HandlerFails, format!("the program {what}")))?;
+        let text = self
+            .program
+            .ask(line)
+            .map_err(|what| (Check::HandlerFails, say!("verdict-program", what).into()))?;
         let answer = serde_json::from_str(&text).ok().filter(Value::is_object);
         let answer: Value = answer.ok_or_else(|| (Check::Protocol, not_json(&text)))?;
         // A kit reports an endless loop as an error, and each replay of it would take as long.
-        let is_quick_error = !answer["error"].is_null() && begun.elapsed() < self.limit / 2;
+        let is_quick_error =
+            !answer["error"].is_null() && begun.is_none_or(|it| it.elapsed() < self.limit / 2);
         self.is_broken = answer["state"].is_null() && !is_quick_error;
         Ok(answer)
     }
@@ -39,19 +44,16 @@ pub fn failure(error: &Value) -> String {
     let text = error["text"].as_str().map_or_else(|| error.to_string(), String::from);
     let text: String = text.chars().take(PRINTED_MAX).collect();
     match (error["file"].as_str(), error["line"].as_u64()) {
-        (Some(file), Some(line)) => format!("it failed at {}:{line}: {text}", excerpt(file)),
-        _ => format!("it failed: {text}"),
+        (Some(file), Some(line)) => say!("verdict-failed-at", file = excerpt(file), line, text).into(),
+        _ => say!("verdict-failed", text).into(),
     }
 }
 
 fn not_json(line: &str) -> String {
     match serde_json::from_str::<Value>(line) {
         Err(why) if line.starts_with('{') => {
-            format!("the answer `{}` is not valid JSON ({why})", excerpt(line))
+            say!("verdict-not-json", answer = excerpt(line), why = why.to_string()).into()
         }
-        _ => format!(
-            "the program wrote `{}` to standard output, which is only for answers. Put such text into `printed`",
-            excerpt(line)
-        ),
+        _ => say!("verdict-stray-output", line = excerpt(line)).into(),
     }
 }

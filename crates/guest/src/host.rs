@@ -10,10 +10,11 @@ use crate::script;
 use crate::seat::Seat;
 use crate::sim::guest::{Call, Guests, Report};
 use crate::sim::{Content, Event, EventId, PacketName, Purpose, What, draw};
-use crate::step::{Input, Mail, Step, Uses, common_prefix};
+use crate::step::{Input, Mail, State, Step, Uses, common_prefix};
 use crate::timeline::answers::{Answer, Answers};
+use crate::words::say;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
@@ -25,9 +26,12 @@ pub struct Turn {
     pub at_us: u64,
     pub server: ServerId,
     pub input: Input,
+    pub before: State,
     /// Nothing if the answer was no step.
     pub step: Option<Step>,
     pub printed: String,
+    /// Where in the guest's code it failed.
+    pub line: Option<u64>,
 }
 
 /// The guests of one run.
@@ -50,6 +54,8 @@ pub struct Host {
     pub notes: Vec<Finding>,
     /// Whether a rule of a later stage was broken, so that Raft's properties can't be expected to hold.
     pub is_unfinished: bool,
+    /// The checks that were broken, if the run goes on in spite of them.
+    pub tolerated: Option<BTreeSet<Check>>,
 }
 
 pub struct SharedHost(pub Mutex<Host>);
@@ -90,6 +96,7 @@ impl Host {
             finding: None,
             notes: Vec::new(),
             is_unfinished: false,
+            tolerated: None,
         }
     }
 
@@ -114,7 +121,7 @@ impl Host {
             self.seats.insert(id, Seat::new(disk, self.seats.get(&id)));
         }
         let Some(mut seat) = self.seats.remove(&id) else {
-            return Err(Finding::new(Check::Protocol, id, format!("{id} was never started")));
+            return Err(Finding::new(Check::Protocol, id, say!("verdict-never-started", server = id).into()));
         };
         let report = match self.input(call, &mut seat).filter(|input| self.is_in_stage(input)) {
             Some(input) => self.turn(call, &mut seat, input, disk),
@@ -197,14 +204,16 @@ impl Host {
     ) -> Result<Report, Finding> {
         let (id, servers, at_us) = (call.server, call.world.servers().len() as u8, call.world.now_us());
         let line = self.line(call, seat, &input, disk);
-        let mut turn = Turn { event: call.id, at_us, server: id, input, step: None, printed: String::new() };
+        let (before, printed) = (seat.state.clone(), String::new());
+        let mut turn =
+            Turn { event: call.id, at_us, server: id, input, before, step: None, printed, line: None };
         let step = self.exchange(&line, &mut turn, seat, disk);
-        let finding = |(check, what)| {
-            let input = script::input(&turn.input);
+        let finding = |(check, what): (Check, String)| {
+            let input = script::input(id, &turn.input);
             Finding::new(
                 check,
                 id,
-                format!("In the {} handler, when {id} {input}, {what}", handler(&turn.input)),
+                say!("verdict-in-handler", handler = handler(&turn.input), input, what).into(),
             )
         };
         let step = step.map_err(finding);
@@ -227,17 +236,16 @@ impl Host {
         disk: &Durable,
     ) -> Result<Step, (Check, String)> {
         if self.turns.len() >= STEPS_MAX {
-            let what = format!(
-                "the run reached its limit of {STEPS_MAX} steps. Look for messages that cause each other without end"
-            );
+            let what = say!("verdict-step-limit", limit = STEPS_MAX).into();
             return Err((Check::Protocol, what));
         }
         let answer = lock(&self.guest).ask(line)?;
         turn.printed = answer["printed"].as_str().unwrap_or_default().chars().take(PRINTED_MAX).collect();
+        turn.line = answer["error"]["line"].as_u64();
         if let Some(error) = answer.get("error").filter(|error| !error.is_null()) {
             return Err((Check::HandlerFails, failure(error)));
         }
-        let invalid = |why| (Check::Protocol, format!("the answer is not valid: {why}"));
+        let invalid = |why: String| (Check::Protocol, say!("verdict-invalid-answer", why).into());
         let after = self.codec.read_state(&answer, &seat.state).map_err(invalid)?;
         let sender = Sender { id: turn.server, term: after.term, input: &turn.input };
         let effects = match self.codec.read_effects(&answer, &sender, disk) {
@@ -260,12 +268,15 @@ impl Host {
         let saves = self.stage >= Stage::Survive;
         let context = Context { servers, uses: self.uses, saves, committed: self.committed };
         for finding in judge(step, context, &mut seat.ledger) {
-            match (finding.kind, finding.check.facts().0 <= self.stage) {
+            match (finding.kind, finding.check.stage() <= self.stage) {
                 (Kind::Note, true) if self.notes.iter().all(|note| note.check != finding.check) => {
                     self.notes.push(finding)
                 }
                 (Kind::Note, _) => {}
-                (_, true) => self.finding = self.finding.take().or(Some(finding)),
+                (_, true) => match &mut self.tolerated {
+                    Some(tolerated) => drop(tolerated.insert(finding.check)),
+                    None => self.finding = self.finding.take().or(Some(finding)),
+                },
                 (_, false) => self.is_unfinished = true,
             }
         }

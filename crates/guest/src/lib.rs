@@ -2,7 +2,7 @@
 //!
 //! The server is a *guest*: a program that speaks `docs/protocol.md`. A host seats it in a simulated world, and a
 //! judge asks of each step what Figure 2 allows, never what our own server would have done. Runs come from drills,
-//! scenes and storms. This crate serves the command line, and its items are no stable interface.
+//! scenes and storms. This crate serves the command line and the page, and its items are no stable interface.
 
 mod checks;
 mod codec;
@@ -10,7 +10,9 @@ mod drills;
 mod failure;
 mod guest;
 mod host;
+pub mod jobs;
 mod judge;
+pub mod picture;
 mod process;
 mod recovery;
 mod scenes;
@@ -20,6 +22,8 @@ mod step;
 mod storms;
 mod suite;
 mod trial;
+pub mod watch;
+mod words;
 
 pub use checks::{Kind, Stage};
 pub use failure::{Failure, Verdict};
@@ -27,6 +31,7 @@ pub use process::{Launch, Process, Program};
 pub use storms::STORM_US;
 pub use suite::{Outcome, Progress, Suite};
 
+use wavetank_base::i18n;
 use wavetank_explain::explain;
 use wavetank_explore as explore;
 use wavetank_raft as raft;

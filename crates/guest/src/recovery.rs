@@ -2,12 +2,14 @@
 //! it only waits for conditions.
 
 use crate::checks::{Check, Kind};
+use crate::i18n::{Said, all};
 use crate::kv::Op;
 use crate::raft::{Index, Payload, ServerId, Term};
-use crate::script::{names, terms};
+use crate::script::terms;
 use crate::sim::{Action, Server};
 use crate::step::common_prefix;
 use crate::trial::Trial;
+use crate::words::{say, with_hint};
 
 pub const SECOND_US: u64 = 1_000_000;
 /// About 20 election timeouts.
@@ -23,10 +25,7 @@ pub fn elect(trial: &mut Trial, after: Term) -> Option<ServerId> {
         |trial: &Trial| trial.world.leader().filter(|it| it.node.term() > after).map(|it| it.node.id());
     if !trial.wait(ELECTION_US, |trial| leader(trial).is_some()) {
         let latest = trial.world.servers().iter().map(|server| server.node.term()).max().unwrap_or_default();
-        let sentence = format!(
-            "Nobody became leader within {} s, although a majority could talk. The latest term is {latest}",
-            ELECTION_US / SECOND_US
-        );
+        let sentence = say!("verdict-no-leader", seconds = ELECTION_US / SECOND_US, latest).into();
         trial.fail(Kind::Stall, Check::ElectLeader, None, sentence);
     }
     leader(trial).filter(|_| !trial.is_over())
@@ -42,10 +41,7 @@ fn with_a_leader(trial: &mut Trial, mut goal: impl FnMut(&mut Trial, ServerId) -
             return last;
         }
     }
-    let sentence = format!(
-        "{LEADERS_MAX} leaders in a row lost office on a healthy network. A leader has to send every server an \
-         AppendEntries well within the election timeout, again and again"
-    );
+    let sentence = say!("verdict-leaders-lost", count = LEADERS_MAX).into();
     trial.fail(Kind::Stall, Check::SendHeartbeats, last, sentence);
     None
 }
@@ -72,7 +68,7 @@ pub fn replicate(trial: &mut Trial, applies: bool) {
         let log = trial.server(leader).node.log();
         let is_command = |index: &Index| log.get(*index).is_some_and(|entry| entry.payload != Payload::Noop);
         let Some(index) = (before.0 + 1..=log.last_index().0).map(Index).find(is_command) else {
-            let sentence = format!("{leader} did not append a client's command, although it is leader");
+            let sentence = say!("verdict-command-not-appended", leader).into();
             trial.fail(Kind::Stall, Check::AppendCommand, leader, sentence);
             return false;
         };
@@ -88,7 +84,7 @@ pub fn replicate(trial: &mut Trial, applies: bool) {
                 Kind::Stall,
                 check,
                 server,
-                format!("After {} s on a healthy network, {what}", patience_us / SECOND_US),
+                say!("verdict-stall", seconds = patience_us / SECOND_US, what).into(),
             );
         }
         stayed
@@ -100,30 +96,30 @@ fn running(trial: &Trial) -> impl Iterator<Item = &Server> {
 }
 
 /// The first thing that did not happen on the way of an entry, and whose job it was.
-fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, String) {
+fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Said) {
     let (host, own) = (trial.host(), &trial.server(leader).node);
     let nodes = || running(trial).map(|server| &server.node);
     if let Some(behind) = nodes().find(|node| common_prefix(node.log(), own.log()) < index) {
         let id = behind.id();
-        let logs = format!(
-            "{id}'s log is still {}, and leader {leader}'s is {}",
-            terms(behind.log()),
-            terms(own.log())
+        let logs = say!(
+            "verdict-stall-log",
+            server = id,
+            log = terms(behind.log()),
+            leader,
+            leaders = terms(own.log())
         );
         return match host.seats.get(&leader) {
-            None => (
-                Check::AcceptMatchingEntries,
-                id,
-                format!("{logs}. The leader needs a reply to each AppendEntries"),
-            ),
+            None => (Check::AcceptMatchingEntries, id, with_hint(logs, say!("verdict-hint-reply"))),
             Some(seat) if seat.ledger.term.refusing.contains(&id) => (
                 Check::RetryAfterMismatch,
                 leader,
-                format!("{logs}. {id} keeps refusing, so {leader} has to go further back"),
+                with_hint(logs, say!("verdict-hint-go-back", server = id, leader)),
             ),
-            Some(_) => {
-                (Check::SendNewEntries, leader, format!("{logs}. {leader} does not send what {id} lacks"))
-            }
+            Some(_) => (
+                Check::SendNewEntries,
+                leader,
+                with_hint(logs, say!("verdict-hint-send", leader, server = id)),
+            ),
         };
     }
     let uncounted = host.seats.get(&leader).and_then(|seat| {
@@ -132,18 +128,16 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Str
         seat.state.matched.iter().find(is_low).filter(|_| own.commit() < index)
     });
     if let Some((peer, matched)) = uncounted {
-        let what = format!(
-            "leader {leader}'s matchIndex[{peer}] is still {matched}, although {peer} has confirmed entry {index}. A \
-             success confirms what its `request` had"
-        );
+        let what = say!("verdict-stall-match", leader, peer = *peer, matched = matched.to_string(), index);
         return (Check::RaiseMatchIndex, leader, what);
     }
     if own.commit() < index {
-        let what = format!(
-            "leader {leader}'s commitIndex is still {}, although entry {index} of its term is on {}, which is a \
-             majority",
-            own.commit(),
-            names(nodes().map(|node| node.id()))
+        let what = say!(
+            "verdict-stall-commit",
+            leader,
+            commit = own.commit(),
+            index,
+            names = all(nodes().map(|node| node.id()))
         );
         return (Check::CommitOnMajority, leader, what);
     }
@@ -158,14 +152,12 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Str
             Some(told) => (
                 Check::FollowLeaderCommit,
                 id,
-                format!(
-                    "{id}'s commitIndex is still {commit}, although it has entry {index} and got leaderCommit {told}"
-                ),
+                say!("verdict-stall-follower-commit", server = id, commit, index, told),
             ),
             None => (
                 Check::SendCommitIndex,
                 leader,
-                format!("{leader} has not told {id} in leaderCommit that it has committed entry {index}"),
+                say!("verdict-stall-leader-commit", leader, server = id, index),
             ),
         };
     }
@@ -174,9 +166,6 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Str
     (
         Check::ApplyCommitted,
         id,
-        format!(
-            "{id} has applied entries only up to {applied}, although its commitIndex is {}",
-            late.node.commit()
-        ),
+        say!("verdict-stall-apply", server = id, applied, commit = late.node.commit()),
     )
 }

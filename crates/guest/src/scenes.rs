@@ -2,6 +2,7 @@
 
 use crate::checks::{Check, Kind, Stage};
 use crate::host::Turn;
+use crate::i18n::Said;
 use crate::kv::Op;
 use crate::raft::{ServerId, ServerSet, Term, TimerRange};
 use crate::recovery::{SECOND_US, elect, keep_leader, replicate};
@@ -9,9 +10,10 @@ use crate::sim::notation::{self, Shorthand};
 use crate::sim::{Action, Link, Options, Setup, Workload};
 use crate::step::{ELECTION, Effect};
 use crate::trial::{Examinee, Trial, empty};
+use crate::words::say;
 
 pub struct Scene {
-    pub name: &'static str,
+    pub name: fn() -> Said,
     stage: Stage,
     /// How many seeds it is played with.
     pub seeds: u64,
@@ -19,16 +21,26 @@ pub struct Scene {
 }
 
 const SCENES: [Scene; 10] = [
-    Scene { name: "an election needs your vote", stage: Stage::Vote, seeds: 2, play: needed_vote },
-    Scene { name: "five servers time out", stage: Stage::Win, seeds: 1, play: timeouts },
-    Scene { name: "split, duplicate and late votes", stage: Stage::Win, seeds: 8, play: rough_election },
-    Scene { name: "a leader is lost twice", stage: Stage::Lead, seeds: 4, play: lost_leaders },
-    Scene { name: "our leader repairs the logs of Figure 7", stage: Stage::Follow, seeds: 2, play: repaired },
-    Scene { name: "your leader repairs the logs of Figure 7", stage: Stage::Commit, seeds: 2, play: repairs },
-    Scene { name: "the old entry of Figure 8", stage: Stage::Commit, seeds: 2, play: figure_8 },
-    Scene { name: "a bare majority", stage: Stage::Commit, seeds: 2, play: bare_majority },
-    Scene { name: "clients during a partition", stage: Stage::Commit, seeds: 6, play: clients },
-    Scene { name: "a crash after each step", stage: Stage::Survive, seeds: 40, play: crash },
+    Scene { name: || say!("verdict-scene-needed-vote"), stage: Stage::Vote, seeds: 2, play: needed_vote },
+    Scene { name: || say!("verdict-scene-timeouts"), stage: Stage::Win, seeds: 1, play: timeouts },
+    Scene {
+        name: || say!("verdict-scene-rough-election"),
+        stage: Stage::Win,
+        seeds: 8,
+        play: rough_election,
+    },
+    Scene { name: || say!("verdict-scene-lost-leaders"), stage: Stage::Lead, seeds: 4, play: lost_leaders },
+    Scene { name: || say!("verdict-scene-repaired"), stage: Stage::Follow, seeds: 2, play: repaired },
+    Scene { name: || say!("verdict-scene-repairs"), stage: Stage::Commit, seeds: 2, play: repairs },
+    Scene { name: || say!("verdict-scene-figure-8"), stage: Stage::Commit, seeds: 2, play: figure_8 },
+    Scene {
+        name: || say!("verdict-scene-bare-majority"),
+        stage: Stage::Commit,
+        seeds: 2,
+        play: bare_majority,
+    },
+    Scene { name: || say!("verdict-scene-clients"), stage: Stage::Commit, seeds: 6, play: clients },
+    Scene { name: || say!("verdict-scene-crash"), stage: Stage::Survive, seeds: 40, play: crash },
 ];
 
 const FIGURE_7: &str = "S1:L8 1114455666 / S2:F8 111445566 / S3:F8 1114 / S4:F8 11144556666 / \
@@ -88,10 +100,7 @@ fn timeouts(examinee: Examinee, seed: u64) -> Trial {
     if let Some(fixed) =
         ranges[0].filter(|first| first.min_us == first.max_us && ranges.iter().all(|it| *it == ranges[0]))
     {
-        let sentence = format!(
-            "All five servers set their election timer to exactly {} ms. Give it a range",
-            fixed.min_us / 1000
-        );
+        let sentence = say!("verdict-fixed-timeout", ms = fixed.min_us / 1000).into();
         trial.fail(Kind::Error, Check::RandomisedTimeouts, ServerId::new(1), sentence);
     }
     trial

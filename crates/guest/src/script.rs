@@ -1,8 +1,10 @@
 //! A guest's steps in words, a few lines each.
 
 use crate::codec::excerpt;
+use crate::i18n::{Arg, Said, all};
 use crate::raft::{Index, Log, RoleName, ServerId, TimerRange};
 use crate::step::{Effect, Input, Mail, State, Step};
+use crate::words::{in_a_row, say};
 use serde_json::Value;
 
 /// The fields of Figure 2 in its order, for the messages whose types end in each way.
@@ -17,37 +19,19 @@ const IMPLIED: [&str; 4] = ["type", "candidateId", "leaderId", "request"];
 const TERMS_SHOWN: usize = 24;
 const EFFECTS_SHOWN: usize = 12;
 
-pub fn role(role: RoleName) -> &'static str {
-    match role {
-        RoleName::Follower => "a follower",
-        RoleName::PreCandidate => "a pre-candidate",
-        RoleName::Candidate => "a candidate",
-        RoleName::Leader => "leader",
-    }
+pub fn role(role: RoleName) -> Said {
+    say!("verdict-role", role = format!("{role:?}"))
 }
 
-/// "S1, S2 and S3".
-pub fn names(servers: impl IntoIterator<Item = ServerId>) -> String {
-    let names: Vec<String> = servers.into_iter().map(|id| id.to_string()).collect();
-    match names.split_last() {
-        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
-        _ => names.concat(),
-    }
-}
-
-pub fn entries(from: Index, to: Index) -> String {
-    if from == to { format!("entry {from}") } else { format!("entries {from} to {to}") }
-}
-
-fn list(terms: Vec<String>) -> String {
+fn list(terms: Vec<String>) -> Arg {
     match terms.len().saturating_sub(TERMS_SHOWN) {
-        0 => format!("[{}]", terms.join(" ")),
-        hidden => format!("[({hidden} more) {}]", terms[hidden..].join(" ")),
+        0 => format!("[{}]", terms.join(" ")).into(),
+        hidden => say!("verdict-long-log", hidden, terms = terms[hidden..].join(" ")).into(),
     }
 }
 
 /// A log by the terms of its entries.
-pub fn terms(log: &Log) -> String {
+pub fn terms(log: &Log) -> Arg {
     list(log.iter().map(|entry| entry.term.to_string()).collect())
 }
 
@@ -71,35 +55,34 @@ fn message(json: &Value) -> String {
     format!("{}({})", excerpt(kind), fields.join(", "))
 }
 
-/// What happens to a server, as a clause after its name.
-pub fn input(input: &Input) -> String {
+/// What happens to a server.
+pub fn input(server: ServerId, input: &Input) -> Said {
     match input {
-        Input::Start => "starts".into(),
-        Input::Timer(name) => format!("gets the timer `{name}`"),
-        Input::Command(_) => "gets a command".into(),
+        Input::Start => say!("verdict-input-start", server),
+        Input::Timer(name) => say!("verdict-input-timer", server, name = name.as_str()),
+        Input::Command(_) => say!("verdict-input-command", server),
         Input::Message(Mail { message: received, json }) => {
-            let request = json.get("request").map(|request| format!(", in answer to {}", message(request)));
-            format!("gets {} from {}{}", message(json), received.from, request.unwrap_or_default())
+            let (from, text) = (received.from, message(json));
+            match json.get("request").map(message) {
+                Some(request) => say!("verdict-input-reply", server, message = text, from, request),
+                None => say!("verdict-input-message", server, message = text, from),
+            }
         }
     }
 }
 
 fn state(state: &State) -> String {
-    let vote = state.vote.map_or("nobody".into(), |id| id.to_string());
-    let State { term, commit, log, .. } = state;
-    let mut text = format!(
-        "{} in term {term}, votedFor {vote}, log {}, commitIndex {commit}",
-        role(state.role),
-        terms(log)
-    );
+    let vote: Arg = state.vote.map_or_else(|| say!("verdict-nobody").into(), Arg::from);
+    let (term, commit, log) = (state.term, state.commit, terms(&state.log));
+    let mut parts = vec![say!("verdict-step-state", role = role(state.role), term, vote, log, commit).into()];
     for (name, indexes) in [("nextIndex", &state.next), ("matchIndex", &state.matched)] {
         if state.leads() && !indexes.is_empty() {
             let indexes: Vec<String> =
                 indexes.iter().map(|(peer, index)| format!("{peer} {index}")).collect();
-            text += &format!(", {name} {{{}}}", indexes.join(", "));
+            parts.push(format!("{name} {{{}}}", indexes.join(", ")));
         }
     }
-    text
+    in_a_row(parts)
 }
 
 fn length(TimerRange { min_us, max_us }: TimerRange) -> String {
@@ -107,8 +90,8 @@ fn length(TimerRange { min_us, max_us }: TimerRange) -> String {
     if min_us == max_us { min.to_string() } else { format!("{min}–{max}") }
 }
 
-/// What a step did. The state is given if it is new, or if `is_first` says that the reader has not seen it.
-pub fn outcome(step: &Step, is_first: bool) -> Vec<String> {
+/// The effects of a step.
+pub fn deeds(step: &Step) -> Vec<String> {
     // Equal messages to several servers share a line.
     let mut deeds: Vec<(String, Vec<ServerId>)> = Vec::new();
     let mut applied: Option<(Index, Index)> = None;
@@ -122,15 +105,18 @@ pub fn outcome(step: &Step, is_first: bool) -> Vec<String> {
             _ => None,
         };
         let (deed, to) = match effect {
-            Effect::Send(mail) => (format!("sends {}", message(&mail.json)), Some(mail.message.to)),
-            Effect::Save(_) => ("saves".into(), None),
+            Effect::Send(mail) => (message(&mail.json), Some(mail.message.to)),
+            Effect::Save(_) => (say!("verdict-step-saves").into(), None),
             Effect::Apply(index) => {
-                (format!("applies {}", entries(applied.map_or(*index, |(first, _)| first), *index)), None)
+                let (first, last) = applied.unwrap_or((*index, *index));
+                (say!("verdict-step-applies", single = first == last, first, last).into(), None)
             }
             Effect::SetTimer(name, range) => {
-                (format!("sets the timer `{name}` to {} ms", length(*range)), None)
+                (say!("verdict-step-sets-timer", name = name.as_str(), ms = length(*range)).into(), None)
             }
-            Effect::CancelTimer(name) => (format!("cancels the timer `{name}`"), None),
+            Effect::CancelTimer(name) => {
+                (say!("verdict-step-cancels-timer", name = name.as_str()).into(), None)
+            }
         };
         match deeds.last_mut() {
             Some((last, receivers)) if *last == deed && to.is_some() => receivers.extend(to),
@@ -138,17 +124,23 @@ pub fn outcome(step: &Step, is_first: bool) -> Vec<String> {
         }
     }
     let line = |(deed, to): (String, Vec<ServerId>)| {
-        if to.is_empty() { deed } else { format!("{deed} to {}", names(to)) }
+        if to.is_empty() { deed } else { say!("verdict-step-sends", message = deed, to = all(to)).into() }
     };
     let hidden = deeds.len().saturating_sub(EFFECTS_SHOWN);
     let mut lines: Vec<String> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
-    lines.extend((hidden > 0).then(|| format!("does {hidden} more things")));
+    lines.extend((hidden > 0).then(|| say!("verdict-step-more", hidden).into()));
+    lines
+}
+
+/// What a step did. The state is given if it is new, or if `is_first` says that the reader has not seen it.
+pub fn outcome(step: &Step, is_first: bool) -> Vec<String> {
+    let mut lines = deeds(step);
     let after = state(&step.after);
     if is_first || matches!(step.input, Input::Start) || after != state(&step.before) {
-        lines.push(format!("is {after}"));
+        lines.push(after);
     }
     if lines.is_empty() {
-        lines.push("does nothing".into());
+        lines.push(say!("verdict-step-nothing").into());
     }
     lines
 }

@@ -1,6 +1,6 @@
 //! Storms: the random faults of `wavetank fuzz` on a cluster of guests, which has to recover afterwards.
 
-use crate::checks::Check;
+use crate::checks::{Check, Stage};
 use crate::explore::shrink_with;
 use crate::raft::ServerSet;
 use crate::recovery::{SECOND_US, replicate};
@@ -19,7 +19,9 @@ const SHRINK_STEPS_MAX: usize = 60_000;
 pub struct Storm(Recording);
 
 fn begin(examinee: Examinee, setup: &Setup) -> Trial {
-    Trial::new(examinee, setup, &empty(setup.servers), ServerSet::first(setup.servers), false)
+    // A guest that can only vote, or only follow, needs our servers as candidates and leaders.
+    let ours = if matches!(examinee.stage, Stage::Vote | Stage::Follow) { 2 } else { 0 };
+    Trial::new(examinee, setup, &empty(setup.servers), ServerSet::first(setup.servers - ours), false)
 }
 
 /// Ends the trouble at that time, and says what it was until then or until a finding.
@@ -27,11 +29,14 @@ fn finish(trial: &mut Trial, end_us: u64) -> Storm {
     trial.pass(end_us.saturating_sub(trial.world.now_us()));
     let end = Stamp { at_us: trial.world.now_us(), k: 0 };
     let setup = trial.world.setup().clone();
-    let actions = trial.actions.iter().skip(setup.servers.into()).cloned().collect();
+    let actions = trial.actions.iter().skip(trial.world.guest_seats().len() as usize).cloned().collect();
     for action in calm(&trial.world) {
         trial.act(action);
     }
-    replicate(trial, true);
+    // A lenient run looks only for violations.
+    if trial.host().tolerated.is_none() {
+        replicate(trial, true);
+    }
     Storm(Recording { actions, end, ..Recording::new(setup, Start::Empty) })
 }
 

@@ -6,6 +6,7 @@ use crate::drills::Drill;
 use crate::explore::for_seeds;
 use crate::failure::{Failure, Verdict, inputs};
 use crate::guest::Guest;
+use crate::i18n::Said;
 use crate::judge::Finding;
 use crate::process::{Program, lock};
 use crate::scenes::scenes;
@@ -13,6 +14,8 @@ use crate::script;
 use crate::sim::Digest;
 use crate::storms::Storm;
 use crate::trial::{Examinee, Trial};
+use crate::watch::{Watch, Watched};
+use crate::words::{in_a_row, say};
 use serde::Serialize;
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
@@ -20,6 +23,8 @@ use std::time::Duration;
 
 const DRILLS: u64 = 400;
 const STORMS: u64 = 200;
+/// How many storms are searched for the cost of a mistake.
+const COST_STORMS: u64 = 60;
 /// One run in so many is played twice, to see whether the guest is deterministic.
 const TWICE_EVERY: u64 = 10;
 /// Of the drills that break the same check, so many are shrunk.
@@ -37,6 +42,8 @@ pub struct Suite<'a> {
     limit: Duration,
     threads: usize,
     idle: Mutex<Vec<SharedGuest>>,
+    /// The run that was watched last, which the next job may continue.
+    watched: Mutex<Option<Trial>>,
 }
 
 /// What the tests of a stage came to.
@@ -80,16 +87,15 @@ impl<'a> Suite<'a> {
     /// Tests the programs that `start` gives, whose answers may take `limit` each.
     #[must_use]
     pub fn new(start: Start<'a>, limit: Duration, threads: usize) -> Suite<'a> {
-        Suite { start, limit, threads, idle: Mutex::default() }
+        Suite { start, limit, threads, idle: Mutex::default(), watched: Mutex::default() }
     }
 
     fn greet(&self) -> Result<SharedGuest, String> {
         let mut program = (self.start)()?;
         let answer = program.ask(&codec::hello(self.limit.as_millis()));
-        let answer = answer.map_err(|what| format!("Before it answered `hello`, the program {what}"))?;
-        let uses = codec::read_hello(&answer).map_err(|why| {
-            format!("The program answered `hello` with `{}`: {why}", codec::excerpt(&answer))
-        })?;
+        let answer = answer.map_err(|what| say!("verdict-no-hello", what))?;
+        let uses = codec::read_hello(&answer)
+            .map_err(|why| say!("verdict-wrong-hello", answer = codec::excerpt(&answer), why))?;
         Ok(Arc::new(Mutex::new(Guest { program, uses, limit: self.limit, is_broken: false })))
     }
 
@@ -97,7 +103,7 @@ impl<'a> Suite<'a> {
         let idle = lock(&self.idle).pop();
         let guest = idle.map_or_else(|| self.greet(), Ok);
         let guest = guest.map_err(|why| Failure::without_run(&Finding::new(Check::Protocol, None, why)))?;
-        let result = work(Examinee { guest: &guest, stage });
+        let result = work(Examinee { guest: &guest, stage, is_lenient: false });
         if !lock(&guest).is_broken {
             lock(&self.idle).push(guest);
         }
@@ -105,7 +111,13 @@ impl<'a> Suite<'a> {
     }
 
     /// Plays one test. A failure is played again, and with `twice` a pass as well.
-    fn run<T>(&self, stage: Stage, name: &str, twice: bool, play: impl Fn(Examinee) -> (T, Trial)) -> Ran<T> {
+    fn run<T>(
+        &self,
+        stage: Stage,
+        name: &Said,
+        twice: bool,
+        play: impl Fn(Examinee) -> (T, Trial),
+    ) -> Ran<T> {
         let ran = self.with_guest(stage, |examinee| {
             let (test, trial) = play(examinee);
             let finding = trial.host().finding.clone();
@@ -116,10 +128,10 @@ impl<'a> Suite<'a> {
                 (!is_final && (twice || finding.is_some())).then(|| difference(&trial, &play(examinee).1));
             let found = match (difference.flatten(), finding) {
                 (Some(difference), _) => Some(Found::Final(
-                    Failure { test: name.into(), ..Failure::without_run(&difference) }.into(),
+                    Failure { test: name.to_string(), ..Failure::without_run(&difference) }.into(),
                 )),
                 (None, Some(finding)) if is_final => {
-                    Some(Found::Final(Failure::of(&trial, &finding, name.into()).into()))
+                    Some(Found::Final(Failure::of(&trial, &finding, name.to_string()).into()))
                 }
                 (None, finding) => finding.map(|finding| Found::Repeatable(finding, test, inputs(&trial))),
             };
@@ -171,7 +183,9 @@ impl<'a> Suite<'a> {
     fn drills(&self, stage: Stage, seeds: Range<u64>, outcome: &mut Outcome, progress: Progress) {
         let mut failing = Vec::new();
         let run = |seed: u64| {
-            self.run(stage, "a drill", seed.is_multiple_of(TWICE_EVERY), |it| Drill::draw(it, seed))
+            self.run(stage, &say!("verdict-test-drill"), seed.is_multiple_of(TWICE_EVERY), |it| {
+                Drill::draw(it, seed)
+            })
         };
         for_seeds(seeds, self.threads, run, |_, ran| {
             outcome.drills += 1;
@@ -191,7 +205,7 @@ impl<'a> Suite<'a> {
         }
         let alike = failing.iter().filter(|(it, ..)| (it.check, it.doubt) == (best.check, best.doubt));
         let shrunk = alike.take(CANDIDATES).map(|(finding, drill, _)| {
-            self.show(stage, "a drill".into(), finding, |it| {
+            self.show(stage, say!("verdict-test-drill").into(), finding, |it| {
                 drill.clone().shrink(it, finding.check, finding.doubt).replay(it)
             })
         });
@@ -201,7 +215,7 @@ impl<'a> Suite<'a> {
     fn scenes(&self, stage: Stage, seed: u64, outcome: &mut Outcome, progress: Progress) {
         let all = scenes(stage).map(|scene| scene.seeds).sum();
         for scene in scenes(stage) {
-            let name = format!("the scene “{}”", scene.name);
+            let name = say!("verdict-test-scene", name = (scene.name)());
             let run = |seed: u64| {
                 self.run(stage, &name, seed.is_multiple_of(scene.seeds), |it| (seed, (scene.play)(it, seed)))
             };
@@ -212,7 +226,7 @@ impl<'a> Suite<'a> {
                 outcome.scenes += 1;
                 if let Some((finding, seed, _)) = outcome.add(ran) {
                     outcome.failure =
-                        Some(self.show(stage, name.clone(), &finding, |it| (scene.play)(it, seed)));
+                        Some(self.show(stage, name.to_string(), &finding, |it| (scene.play)(it, seed)));
                 }
                 outcome.failure.is_none() && progress("scenes", outcome.scenes, all)
             });
@@ -233,13 +247,45 @@ impl<'a> Suite<'a> {
         );
         if let Some((seed, (finding, storm, _))) = failing {
             let shrunk = |it: Examinee| storm.shrink(it, finding.check).replay(it);
-            outcome.failure = Some(self.show(Stage::Storm, format!("storm {seed}"), &finding, shrunk));
+            outcome.failure =
+                Some(self.show(Stage::Storm, say!("verdict-test-storm", seed).into(), &finding, shrunk));
         }
     }
 
     fn play_storm(&self, seed: u64) -> Ran<Storm> {
-        self.run(Stage::Storm, &format!("storm {seed}"), seed.is_multiple_of(TWICE_EVERY), |it| {
+        self.run(Stage::Storm, &say!("verdict-test-storm", seed), seed.is_multiple_of(TWICE_EVERY), |it| {
             Storm::draw(it, seed)
+        })
+    }
+
+    /// A short storm in which the guest breaks the check of that name, and a property is violated afterwards.
+    pub(crate) fn cost(&self, stage: Stage, check: &str, progress: Progress) -> Option<Failure> {
+        let violation = |trial: &Trial| {
+            let host = trial.host();
+            let is_cause = host.tolerated.iter().flatten().any(|broken| broken.name() == check);
+            host.finding.clone().filter(|finding| is_cause && finding.check == Check::Property)
+        };
+        let search = |examinee: Examinee| {
+            let examinee = Examinee { is_lenient: true, ..examinee };
+            let mut seeds = (0..COST_STORMS)
+                .take_while(|seed| !lock(examinee.guest).is_broken && progress("storms", *seed, COST_STORMS));
+            seeds.find_map(|seed| {
+                let (storm, trial) = Storm::draw(examinee, seed);
+                violation(&trial)?;
+                let short = storm.shrink(examinee, Check::Property).replay(examinee);
+                let shown = |trial| Some(Failure::of(trial, &violation(trial)?, String::new()));
+                shown(&short).or_else(|| shown(&trial))
+            })
+        };
+        self.with_guest(stage, search).ok()?
+    }
+
+    /// Plays a run from where the last one ended, or else from its start.
+    pub(crate) fn watch(&self, watch: &Watch) -> Result<Watched, Box<Failure>> {
+        self.with_guest(watch.stage(), |examinee| {
+            let mut watched = lock(&self.watched);
+            watched.take_if(|trial| !watch.continues(trial));
+            watch.play(watched.get_or_insert_with(|| watch.begin(Examinee { is_lenient: true, ..examinee })))
         })
     }
 
@@ -262,7 +308,8 @@ impl<'a> Suite<'a> {
         if let Some((finding, storm, _)) = outcome.add(self.play_storm(seed)) {
             let play =
                 |it: Examinee| if shrinks { storm.shrink(it, finding.check) } else { storm }.replay(it);
-            outcome.failure = Some(self.show(Stage::Storm, format!("storm {seed}"), &finding, play));
+            outcome.failure =
+                Some(self.show(Stage::Storm, say!("verdict-test-storm", seed).into(), &finding, play));
         }
         outcome
     }
@@ -300,15 +347,16 @@ fn difference(first: &Trial, second: &Trial) -> Option<Finding> {
     let event = first.answers.0.get(same).or(second.answers.0.get(same))?.event;
     let [one, other] = [&first, &second].map(|host| host.turns.iter().find(|turn| turn.event == event));
     let (one, other) = (one?, other?);
-    let [this, that] = [one, other]
-        .map(|turn| turn.step.as_ref().map_or("fails".into(), |step| script::outcome(step, true).join(", ")));
+    let [this, that] = [one, other].map(|turn| match &turn.step {
+        Some(step) => in_a_row(script::outcome(step, true)),
+        None => say!("verdict-step-fails").into(),
+    });
     let sentence = format!(
-        "The same inputs gave two different answers. When {} {},\n  the first time it {this};\n  the second \
-         time it {that}.\n\
-         Look for real time, chance that is not drawn from `seed`, or data that servers share. For a random \
-         timeout, give the timer a range",
-        one.server,
-        script::input(&one.input)
+        "{}\n  {}\n  {}\n{}",
+        say!("verdict-differs", input = script::input(one.server, &one.input)),
+        say!("verdict-differs-first", outcome = this),
+        say!("verdict-differs-second", outcome = that),
+        say!("verdict-differs-hint")
     );
     Some(Finding::new(Check::Deterministic, one.server, sentence))
 }

@@ -9,7 +9,8 @@ use crate::process::lock;
 use crate::raft::{Guard, ServerId, ServerSet};
 use crate::sim::notation::Shorthand;
 use crate::sim::{Action, Anyone, Audience, Event, Server, Setup, Stepped, World};
-use crate::timeline::{Recording, Stamped, moment};
+use crate::timeline::{Recording, Stamp, Stamped, moment};
+use crate::words::say;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 /// Whom a run tests, and by which rules.
@@ -17,6 +18,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 pub struct Examinee<'a> {
     pub guest: &'a Arc<Mutex<Guest>>,
     pub stage: Stage,
+    /// Whether a run goes on after a step that Figure 2 does not allow.
+    pub is_lenient: bool,
 }
 
 pub struct Trial {
@@ -41,7 +44,12 @@ impl Audience for Watcher {
         event.inspect(|event| host.note(event));
         self.checker.look(world, step);
         if let Some(violation) = self.checker.violations().first().filter(|_| !host.is_unfinished) {
-            let sentence = format!("{} is violated. {}", violation.property, violation.sentence);
+            let sentence = say!(
+                "verdict-violated",
+                property = violation.property.name(),
+                what = violation.sentence.clone()
+            )
+            .into();
             host.finding.get_or_insert(Finding::new(Check::Property, step.server, sentence));
         }
     }
@@ -75,7 +83,8 @@ impl Trial {
             (state.role, state.commit) = (None, Default::default());
         }
         let mut world = World::in_state(setup, &start).expect("tests have 3 to 7 servers");
-        let host = Host::new(examinee.guest, examinee.stage, start.len() as u8, committed);
+        let mut host = Host::new(examinee.guest, examinee.stage, start.len() as u8, committed);
+        host.tolerated = examinee.is_lenient.then(Default::default);
         let host = Arc::new(SharedHost(Mutex::new(host)));
         world.seat(seats, Arc::clone(&host) as _);
         let watcher = Watcher { checker: Checker::new(&world), host };
@@ -119,13 +128,25 @@ impl Trial {
         true
     }
 
+    /// Goes on to a recorded action and does it, as a replay does.
+    pub fn replay(&mut self, stamped: &Stamped) {
+        let Stamp { at_us, k } = stamped.when;
+        while self.step_before(at_us, k) {}
+        if !self.is_over() {
+            self.world.pass_to(at_us);
+            let _ = self.world.act(&stamped.action, &mut Anyone::of(&mut self.watcher, &mut Vec::new()));
+            self.actions.push(stamped.clone());
+        }
+    }
+
     /// Lets the next thing happen, if it happens by then.
     pub fn step(&mut self, until_us: u64) -> bool {
+        self.step_before(until_us, u32::MAX)
+    }
+
+    fn step_before(&mut self, at_us: u64, k: u32) -> bool {
         !self.is_over()
-            && self
-                .world
-                .step_before(until_us, u32::MAX, &mut Anyone::of(&mut self.watcher, &mut Vec::new()))
-                .is_some()
+            && self.world.step_before(at_us, k, &mut Anyone::of(&mut self.watcher, &mut Vec::new())).is_some()
     }
 
     /// Lets time pass until the condition holds, but no longer than this. Whether it holds.

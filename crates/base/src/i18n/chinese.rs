@@ -7,6 +7,7 @@ pub const CHINESE: &[&str] = &[
     include_str!("../../../../static/words/zh/author.ftl"),
     include_str!("../../../../static/words/zh/common.ftl"),
     include_str!("../../../../static/words/zh/console.ftl"),
+    include_str!("../../../../static/words/zh/course.ftl"),
     include_str!("../../../../static/words/zh/deeds.ftl"),
     include_str!("../../../../static/words/zh/errors.ftl"),
     include_str!("../../../../static/words/zh/events.ftl"),
@@ -20,4 +21,6 @@ pub const CHINESE: &[&str] = &[
     include_str!("../../../../static/words/zh/rules.ftl"),
     include_str!("../../../../static/words/zh/stage.ftl"),
     include_str!("../../../../static/words/zh/teaching.ftl"),
+    include_str!("../../../../static/words/zh/verdicts.ftl"),
+    include_str!("../../../../static/words/zh/write.ftl"),
 ];

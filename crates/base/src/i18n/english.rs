@@ -7,6 +7,7 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/author.ftl"),
     include_str!("../../../../static/words/en/common.ftl"),
     include_str!("../../../../static/words/en/console.ftl"),
+    include_str!("../../../../static/words/en/course.ftl"),
     include_str!("../../../../static/words/en/deeds.ftl"),
     include_str!("../../../../static/words/en/errors.ftl"),
     include_str!("../../../../static/words/en/events.ftl"),
@@ -20,4 +21,6 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/rules.ftl"),
     include_str!("../../../../static/words/en/stage.ftl"),
     include_str!("../../../../static/words/en/teaching.ftl"),
+    include_str!("../../../../static/words/en/verdicts.ftl"),
+    include_str!("../../../../static/words/en/write.ftl"),
 ];

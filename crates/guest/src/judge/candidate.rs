@@ -2,9 +2,11 @@
 
 use super::{Judge, name};
 use crate::checks::Check;
+use crate::i18n::{Said, all};
 use crate::raft::{Body, Message, RoleName, ServerId};
-use crate::script::{names, role};
+use crate::script::role;
 use crate::step::Input;
+use crate::words::{say, with_hint};
 use std::collections::BTreeSet;
 
 impl Judge<'_> {
@@ -18,20 +20,21 @@ impl Judge<'_> {
         }
         if after.term != before.term.next() || after.role == RoleName::Follower {
             let again = before.role == RoleName::Candidate && after.term == before.term;
-            let deed = format!(
-                "timed out as {} in term {}, and is now {} in term {}. It has to become a candidate in term {}",
-                role(before.role),
-                before.term,
-                role(after.role),
-                after.term,
-                before.term.next()
+            let said = say!(
+                "verdict-no-election",
+                server = self.me,
+                was = role(before.role),
+                before = before.term,
+                role = role(after.role),
+                term = after.term,
+                next = before.term.next()
             );
-            return self.flag(if again { Check::NewElectionOnTimeout } else { Check::StartElection }, deed);
+            return self.flag(if again { Check::NewElectionOnTimeout } else { Check::StartElection }, said);
         }
         let term = after.term;
         if after.vote != Some(self.me) {
-            let deed = format!("became a candidate in term {term}, but its votedFor is {}", name(after.vote));
-            self.flag(Check::VoteForSelf, deed);
+            let said = say!("verdict-no-vote-for-self", server = self.me, term, vote = name(after.vote));
+            self.flag(Check::VoteForSelf, said);
         }
         let asks = |peer: &ServerId| {
             self.step
@@ -40,9 +43,8 @@ impl Judge<'_> {
         };
         let unasked: Vec<ServerId> = self.peers().filter(|peer| !asks(peer)).collect();
         if !unasked.is_empty() {
-            let deed =
-                format!("became a candidate in term {term}, but sent no RequestVote to {}", names(unasked));
-            self.flag(Check::AskAllServers, deed);
+            let said = say!("verdict-not-all-asked", server = self.me, term, unasked = all(unasked));
+            self.flag(Check::AskAllServers, said);
         }
     }
 
@@ -60,53 +62,38 @@ impl Judge<'_> {
         }
         let voters: BTreeSet<ServerId> = self.ledger.term.votes.iter().copied().chain([self.me]).collect();
         let tally = || {
-            format!(
-                "the votes of {}: {} of {} servers",
-                names(voters.clone()),
-                voters.len(),
-                self.context.servers
-            )
+            let servers = usize::from(self.context.servers);
+            say!("verdict-tally", names = all(voters.clone()), count = voters.len(), servers)
         };
         let (has_majority, term) = (voters.len() >= self.majority(), after.term);
         if self.step.wins() && !has_majority {
-            self.early_win(&voters, format!("became leader in term {term} with only {}", tally()));
+            self.early_win(&voters, say!("verdict-early-win", server = self.me, term, tally = tally()));
         } else if self.step.wins() && before.role != RoleName::Candidate {
-            let deed = format!("became leader in term {term}, although it was no longer a candidate");
-            self.flag(Check::DropStaleReplies, deed);
+            let said = say!("verdict-win-without-candidacy", server = self.me, term);
+            self.flag(Check::DropStaleReplies, said);
         } else if has_majority && after.role == RoleName::Candidate {
-            self.flag(
-                Check::LeadOnMajority,
-                format!("is still a candidate in term {term}, although it has {}", tally()),
-            );
+            self.flag(Check::LeadOnMajority, say!("verdict-no-win", server = self.me, term, tally = tally()));
         }
     }
 
     /// Names what the guest must have counted to reach a majority.
-    fn early_win(&mut self, voters: &BTreeSet<ServerId>, deed: String) {
+    fn early_win(&mut self, voters: &BTreeSet<ServerId>, said: Said) {
         let (ledger, majority) = (&self.ledger, self.majority());
         let with = |more: &[ServerId]| voters.iter().chain(more).collect::<BTreeSet<_>>().len();
         let causes = [
-            (Check::CountOnlyGranted, with(&ledger.term.refusals), "A refusal is no vote"),
-            (
-                Check::CountVotesOnce,
-                ledger.term.votes.len() + 1,
-                "A reply that arrives twice is still one vote",
-            ),
-            (
-                Check::DropStaleReplies,
-                with(&ledger.old_votes),
-                "A vote from an earlier election does not count",
-            ),
+            (Check::CountOnlyGranted, with(&ledger.term.refusals), say!("verdict-hint-refusal")),
+            (Check::CountVotesOnce, ledger.term.votes.len() + 1, say!("verdict-hint-duplicate")),
+            (Check::DropStaleReplies, with(&ledger.old_votes), say!("verdict-hint-earlier-election")),
         ];
         let possible: Vec<_> = causes.into_iter().filter(|(_, count, _)| *count >= majority).collect();
-        match possible[..] {
+        match &possible[..] {
             [] => {
                 let is_plain = ledger.term.refusals.is_empty() && ledger.old_votes.is_empty();
-                let deed = format!("{deed}. A majority is {majority}");
-                self.flag_doubtful(Check::QuorumOfAll, usize::from(!is_plain), deed);
+                let said = with_hint(said, say!("verdict-hint-majority", majority));
+                self.flag_doubtful(Check::QuorumOfAll, usize::from(!is_plain), said);
             }
             [(check, _, hint), ..] => {
-                self.flag_doubtful(check, possible.len() - 1, format!("{deed}. {hint}"))
+                self.flag_doubtful(*check, possible.len() - 1, with_hint(said, hint.clone()))
             }
         }
     }

@@ -2,44 +2,55 @@
 
 use super::{Judge, name};
 use crate::checks::Check;
+use crate::i18n::Said;
 use crate::raft::{AppendOutcome, Body, Durable, Index, RoleName, Term};
 use crate::script::{role, terms};
 use crate::step::{Effect, Input, Mail, common_prefix};
+use crate::words::say;
 
 impl Judge<'_> {
     pub(super) fn start(&mut self) {
         let (disk, state) = (&self.step.before, &self.step.after);
-        let (check, own, saved) = match () {
+        let (check, said) = match () {
             () if !matches!(self.step.input, Input::Start) => return,
             () if state.role != RoleName::Follower => {
-                return self.flag(Check::StartAsFollower, format!("started as {}", role(state.role)));
+                return self.flag(
+                    Check::StartAsFollower,
+                    say!("verdict-started-as", server = self.me, role = role(state.role)),
+                );
             }
             () if state.commit > self.context.committed => {
-                let deed = format!(
-                    "started with commitIndex {}, although that entry is not committed. It has to start at 0",
-                    state.commit
-                );
-                return self.flag(Check::StartAsFollower, deed);
+                let said = say!("verdict-started-with-commit", server = self.me, commit = state.commit);
+                return self.flag(Check::StartAsFollower, said);
             }
-            () if state.term != disk.term => {
-                (Check::TermSurvivesCrash, format!("currentTerm {}", state.term), disk.term.to_string())
-            }
+            () if state.term != disk.term => (
+                Check::TermSurvivesCrash,
+                say!("verdict-started-with-term", server = self.me, own = state.term, saved = disk.term),
+            ),
             () if state.vote != disk.vote => (
                 Check::VoteSurvivesCrash,
-                format!("a vote for {}", name(state.vote)),
-                format!("one for {}", name(disk.vote)),
+                say!(
+                    "verdict-started-with-vote",
+                    server = self.me,
+                    own = name(state.vote),
+                    saved = name(disk.vote)
+                ),
             ),
             () if state.log.term_at(Index(1)) == Some(Term(0)) => {
-                let deed = "has a placeholder of term 0 at the start of its log. Report only real entries: the first \
-                            one in the list has index 1";
-                return self.flag(Check::NoPlaceholderEntry, deed.into());
+                return self.flag(Check::NoPlaceholderEntry, say!("verdict-placeholder", server = self.me));
             }
-            () if state.log != disk.log => {
-                (Check::LogSurvivesCrash, format!("the log {}", terms(&state.log)), terms(&disk.log))
-            }
+            () if state.log != disk.log => (
+                Check::LogSurvivesCrash,
+                say!(
+                    "verdict-started-with-log",
+                    server = self.me,
+                    own = terms(&state.log),
+                    saved = terms(&disk.log)
+                ),
+            ),
             () => return,
         };
-        self.flag(check, format!("started with {own}, although its disk has {saved}"));
+        self.flag(check, said);
     }
 
     pub(super) fn saving(&mut self) {
@@ -60,26 +71,25 @@ impl Judge<'_> {
             && common_prefix(&disk.log, log) < commit
             && !self.followers_are_majority(commit)
         {
-            let deed = format!(
-                "counted itself to commit entry {commit}, although its disk has only the log {}",
-                terms(&disk.log)
-            );
-            self.flag(Check::LeaderCountsSelfWhenDurable, deed);
+            let said = say!("verdict-counted-unsaved", server = self.me, commit, saved = terms(&disk.log));
+            self.flag(Check::LeaderCountsSelfWhenDurable, said);
         }
     }
 
     fn promise(&mut self, mail: &Mail, disk: &Durable) {
         let Some((check, unsaved)) = self.unsaved(mail, disk) else { return };
-        let sent = format!("sent its {} to {}", mail.kind(), mail.message.to);
+        let (kind, to) = (mail.kind(), mail.message.to);
         match self.unsaved(mail, self.step.disk_after()) {
-            None => self
-                .flag(Check::ReplyAfterFsync, format!("{sent} first, and saved {unsaved} only afterwards")),
-            Some(_) => self.flag(check, format!("{sent} without having saved {unsaved}")),
+            None => self.flag(
+                Check::ReplyAfterFsync,
+                say!("verdict-saved-late", server = self.me, kind, to, unsaved),
+            ),
+            Some(_) => self.flag(check, say!("verdict-not-saved", server = self.me, kind, to, unsaved)),
         }
     }
 
     /// What a message relies on that the disk lacks.
-    fn unsaved(&self, mail: &Mail, disk: &Durable) -> Option<(Check, String)> {
+    fn unsaved(&self, mail: &Mail, disk: &Durable) -> Option<(Check, Said)> {
         let (message, log) = (&mail.message, &self.step.after.log);
         let (vote, entries) = match message.body {
             Body::RequestVote { .. } => (Some(self.me), Index(0)),
@@ -93,13 +103,13 @@ impl Judge<'_> {
         if disk.hard.term < message.term {
             Some((
                 Check::TermSurvivesCrash,
-                format!("term {} (its disk had term {})", message.term, disk.hard.term),
+                say!("verdict-unsaved-term", term = message.term, saved = disk.hard.term),
             ))
         } else if vote.is_some() && disk.hard.voted_for != vote {
-            Some((Check::VoteSurvivesCrash, format!("its vote for {}", name(vote))))
+            Some((Check::VoteSurvivesCrash, say!("verdict-unsaved-vote", vote = name(vote))))
         } else {
             let missing = common_prefix(&disk.log, log).next();
-            (missing <= entries).then(|| (Check::LogSurvivesCrash, format!("entry {missing}")))
+            (missing <= entries).then(|| (Check::LogSurvivesCrash, say!("verdict-unsaved-entry", missing)))
         }
     }
 
@@ -107,19 +117,23 @@ impl Judge<'_> {
     fn overwritten(&mut self, new: &Durable) {
         let (old, log) = (&self.step.disk, &self.step.after.log);
         if new.hard.term < old.hard.term || new.hard.term > self.step.after.term {
-            let deed =
-                format!("saved term {}, although its currentTerm is {}", new.hard.term, self.step.after.term);
-            self.flag(Check::TermSurvivesCrash, deed);
+            let said = say!(
+                "verdict-saved-wrong-term",
+                server = self.me,
+                saved = new.hard.term,
+                own = self.step.after.term
+            );
+            self.flag(Check::TermSurvivesCrash, said);
         } else if new.hard.term == old.hard.term && old.hard.voted_for.is_some() && new.hard != old.hard {
             let (old, vote) = (name(old.hard.voted_for), name(new.hard.voted_for));
             self.flag(
                 Check::VoteSurvivesCrash,
-                format!("saved a vote for {vote} over its vote for {old} in term {}", new.hard.term),
+                say!("verdict-saved-wrong-vote", server = self.me, vote, old, term = new.hard.term),
             );
         } else if common_prefix(&new.log, log) < common_prefix(&old.log, log) {
             self.flag(
                 Check::LogSurvivesCrash,
-                format!("saved the log {}, although its log is {}", terms(&new.log), terms(log)),
+                say!("verdict-saved-wrong-log", server = self.me, saved = terms(&new.log), own = terms(log)),
             );
         }
     }

@@ -2,9 +2,11 @@
 
 use super::{Judge, last_entry};
 use crate::checks::Check;
+use crate::i18n::Said;
 use crate::raft::{AppendOutcome, Body, Entry, Index, Log, Message, RoleName, ServerId, Term};
-use crate::script::{entries, terms};
-use crate::step::common_prefix;
+use crate::script::terms;
+use crate::step::{Step, common_prefix};
+use crate::words::{say, with_hint};
 
 struct Append<'a> {
     leader: ServerId,
@@ -16,6 +18,21 @@ struct Append<'a> {
 }
 
 impl Append<'_> {
+    fn of(message: &Message) -> Option<Append<'_>> {
+        let Body::AppendEntries { prev_index, prev_term, ref entries, leader_commit, .. } = message.body
+        else {
+            return None;
+        };
+        Some(Append {
+            leader: message.from,
+            term: message.term,
+            prev_index,
+            prev_term,
+            entries,
+            leader_commit,
+        })
+    }
+
     fn last_new(&self) -> Index {
         Index(self.prev_index.0 + self.entries.len() as u64)
     }
@@ -38,6 +55,14 @@ impl Append<'_> {
     }
 }
 
+/// The log that steps 1 to 4 leave behind, if the step receives AppendEntries.
+pub fn allowed_log(step: &Step) -> Option<Log> {
+    let (message, log) = (step.received()?, &step.before.log);
+    let append = Append::of(message)?;
+    let fits = append.term >= step.before.term && log.term_at(append.prev_index) == Some(append.prev_term);
+    Some(if fits { append.applied_to(log) } else { log.clone() })
+}
+
 impl Judge<'_> {
     fn answers_append(&self, success: bool) -> bool {
         self.step.replies().any(|mail| {
@@ -47,35 +72,24 @@ impl Judge<'_> {
     }
 
     pub(super) fn append_request(&mut self) {
-        let Some(Message {
-            from,
-            term,
-            body: Body::AppendEntries { prev_index, prev_term, entries, leader_commit, .. },
-            ..
-        }) = self.step.received()
-        else {
-            return;
-        };
-        let (leader, term, prev_index, prev_term) = (*from, *term, *prev_index, *prev_term);
-        let append = &Append { leader, term, prev_index, prev_term, entries, leader_commit: *leader_commit };
+        let Some(append) = &self.step.received().and_then(Append::of) else { return };
+        let Append { leader, term, prev_index, prev_term, .. } = *append;
         let (before, after) = (&self.step.before, &self.step.after);
         if self.answers_append(false) && self.answers_append(true) {
             self.flag(
                 Check::StopAfterRefusal,
-                format!("refused {leader}'s AppendEntries, and then accepted it as well"),
+                say!("verdict-append-refused-and-accepted", server = self.me, leader),
             );
         }
         if term < before.term {
-            let why = format!("it is from term {term}, and {} is already in term {}", self.me, before.term);
-            return self.must_refuse(append, Check::RefuseStaleAppend, &why, before.log.last_index());
+            let why = say!("verdict-why-old-request", term, server = self.me, own = before.term);
+            return self.must_refuse(append, Check::RefuseStaleAppend, why, before.log.last_index());
         }
         self.ledger.term.leader = Some(leader);
         self.ledger.term.leader_commit = self.ledger.term.leader_commit.max(append.leader_commit);
         if matches!(after.role, RoleName::Candidate | RoleName::PreCandidate) {
-            let deed = format!(
-                "is still a candidate, although {leader}'s AppendEntries shows that {leader} leads term {term}"
-            );
-            self.flag(Check::CandidateStepsBack, deed);
+            let said = say!("verdict-no-step-back", server = self.me, leader, term);
+            self.flag(Check::CandidateStepsBack, said);
         }
         match before.log.term_at(prev_index) {
             Some(own) if own == prev_term => self.must_accept(append),
@@ -88,57 +102,60 @@ impl Judge<'_> {
         let (check, why, kept) = match own {
             None => {
                 let end = last_entry((log.last_term(), log.last_index()));
-                (
-                    Check::PrevLogIndex,
-                    format!("prevLogIndex is {prev} and its own log {end}"),
-                    log.last_index(),
-                )
+                (Check::PrevLogIndex, say!("verdict-why-no-entry", prev, end), log.last_index())
             }
             // That entry conflicts with the leader's log, so it may be deleted at once.
             Some(own) => {
-                let why =
-                    format!("prevLogTerm is {} and its own entry {prev} is of term {own}", append.prev_term);
+                let why = say!("verdict-why-other-term", term = append.prev_term, prev, own);
                 (Check::PrevLogTerm, why, prev.prev())
             }
         };
         self.must_refuse(
             append,
             if append.entries.is_empty() { Check::HeartbeatChecked } else { check },
-            &why,
+            why,
             kept,
         );
     }
 
     /// The request may have no effect, except that entries after `kept` may go.
-    fn must_refuse(&mut self, append: &Append, check: Check, why: &str, kept: Index) {
+    fn must_refuse(&mut self, append: &Append, check: Check, why: Said, kept: Index) {
         let (before, after, leader) = (&self.step.before, &self.step.after, append.leader);
         let common = common_prefix(&before.log, &after.log);
         let changed = match () {
             () if common < kept || common < after.log.last_index() => {
-                Some(format!("changed its log from {} to {}", terms(&before.log), terms(&after.log)))
+                Some(say!("verdict-changed-log", before = terms(&before.log), after = terms(&after.log)))
             }
             () if after.commit > before.commit.max(self.known_match(append)) => {
-                Some(format!("raised commitIndex to {}", after.commit))
+                Some(say!("verdict-changed-commit", commit = after.commit))
             }
             () if after.term == before.term && before.leads() && !after.leads() => {
-                Some("stepped down".into())
+                Some(say!("verdict-changed-role"))
             }
             () => None,
         };
-        let what = if append.entries.is_empty() { "empty AppendEntries" } else { "AppendEntries" };
+        let request = || say!("verdict-append-request", leader, empty = append.entries.is_empty());
         match changed {
-            _ if self.answers_append(true) => {
-                self.flag(check, format!("accepted {leader}'s {what}, although {why}"))
-            }
+            _ if self.answers_append(true) => self.flag(
+                check,
+                say!("verdict-append-wrongly-accepted", server = self.me, request = request(), why),
+            ),
             Some(changed) if self.answers_append(false) => {
                 self.flag(
                     Check::StopAfterRefusal,
-                    format!("refused {leader}'s {what}, since {why}, but {changed} anyway"),
+                    say!(
+                        "verdict-append-refused-with-effect",
+                        server = self.me,
+                        request = request(),
+                        why,
+                        changed
+                    ),
                 );
             }
-            Some(changed) => {
-                self.flag(check, format!("{changed} because of {leader}'s {what}, although {why}"))
-            }
+            Some(changed) => self.flag(
+                check,
+                say!("verdict-append-with-effect", server = self.me, changed, request = request(), why),
+            ),
             None => {}
         }
     }
@@ -147,13 +164,16 @@ impl Judge<'_> {
         let Append { leader, term, prev_index, prev_term, .. } = *append;
         let is_refused = self.answers_append(false);
         if is_refused || !self.answers_append(true) && !append.entries.is_empty() {
-            let did = if is_refused { "refused" } else { "did not answer" };
-            let fits = match prev_index {
-                Index(0) => "prevLogIndex 0 fits every log".into(),
-                _ => format!("its own entry {prev_index} is of term {prev_term}, as prevLogTerm says"),
-            };
-            let deed = format!("{did} {leader}'s AppendEntries, although term {term} is current and {fits}");
-            return self.flag(Check::AcceptMatchingEntries, deed);
+            let said = say!(
+                "verdict-append-not-accepted",
+                server = self.me,
+                refused = is_refused,
+                leader,
+                term,
+                prev_index,
+                prev_term
+            );
+            return self.flag(Check::AcceptMatchingEntries, said);
         }
         let claimed = self.step.replies().find_map(|mail| mail.match_index());
         let expected = append.applied_to(&self.step.before.log);
@@ -169,10 +189,8 @@ impl Judge<'_> {
             self.ledger.term.verified.max(common_prefix(log, &expected).min(append.last_new()));
         let known = self.known_match(append);
         if let Some(claimed) = claimed.filter(|claimed| *claimed > known) {
-            let deed = format!(
-                "replied with matchIndex {claimed}, although its log is only known to match {leader}'s up to {known}"
-            );
-            self.flag(Check::MatchFromRequest, deed);
+            let said = say!("verdict-match-overstated", server = self.me, claimed, leader, known);
+            self.flag(Check::MatchFromRequest, said);
         }
         self.follower_commit(append, known);
     }
@@ -188,47 +206,37 @@ impl Judge<'_> {
         let (before, log, leader) = (&self.step.before.log, &self.step.after.log, append.leader);
         let differs = common_prefix(log, expected).next();
         let is_old = log.get(differs).is_some() && log.get(differs) == before.get(differs);
-        let (check, deed) = match append.conflict(before) {
+        let (check, said) = match append.conflict(before) {
             None if differs <= before.last_index() && log.get(differs).is_none() => {
-                let lost = entries(differs, before.last_index());
-                let it = if differs == before.last_index() { "it" } else { "them" };
+                let (first, last) = (differs, before.last_index());
                 (
                     Check::TruncateOnlyOnConflict,
-                    format!(
-                        "deleted {lost}, although nothing in {leader}'s AppendEntries conflicts with {it}"
-                    ),
+                    say!("verdict-deleted", server = self.me, single = first == last, first, last, leader),
                 )
             }
             Some(conflict) if is_old && differs == conflict => {
                 let theirs = expected.term_at(conflict).unwrap_or_default();
                 (
                     Check::DeleteConflicts,
-                    format!(
-                        "kept its entry {conflict}, although {leader}'s AppendEntries has one of term {theirs} there"
-                    ),
+                    say!("verdict-conflict-kept", server = self.me, conflict, leader, theirs),
                 )
             }
-            Some(conflict) if is_old => (
-                Check::NewTailReplacesSuffix,
-                format!(
-                    "replaced the conflicting entry {conflict}, but kept entry {differs}, which follows it"
-                ),
-            ),
-            None if log.last_index() > expected.last_index() => {
-                (Check::AppendOnlyNew, format!("appended entries from {leader} that it already had"))
+            Some(conflict) if is_old => {
+                (Check::NewTailReplacesSuffix, say!("verdict-tail-kept", server = self.me, conflict, differs))
             }
-            _ => (
-                Check::AppendNewEntries,
-                format!(
-                    "accepted {leader}'s AppendEntries, but its entry {differs} is not the one that belongs there"
-                ),
-            ),
+            None if log.last_index() > expected.last_index() => {
+                (Check::AppendOnlyNew, say!("verdict-appended-again", server = self.me, leader))
+            }
+            _ => (Check::AppendNewEntries, say!("verdict-wrong-entry", server = self.me, leader, differs)),
         };
-        let logs = match log == before {
-            true => format!("It reports no change of its log {}", terms(log)),
-            false => format!("Its log was {} and is {}", terms(before), terms(log)),
-        };
-        self.flag(check, format!("{deed}. {logs}, but it has to be {}", terms(expected)));
+        let hint = say!(
+            "verdict-hint-log",
+            same = log == before,
+            before = terms(before),
+            after = terms(log),
+            expected = terms(expected)
+        );
+        self.flag(check, with_hint(said, hint));
     }
 
     fn follower_commit(&mut self, append: &Append, known: Index) {
@@ -237,15 +245,12 @@ impl Judge<'_> {
         } else if commit > told {
             self.flag(
                 Check::CommitUpToLeaderCommit,
-                format!("raised commitIndex to {commit}, although leaderCommit is {told}"),
+                say!("verdict-commit-beyond-leader", server = self.me, commit, told),
             );
         } else if commit > known {
             let (leader, last) = (append.leader, append.last_new());
-            let deed = format!(
-                "raised commitIndex to {commit}, although {leader}'s AppendEntries ends at index {last}. What \
-                 comes after that may not be {leader}'s"
-            );
-            self.flag(Check::CommitUpToLastNew, deed);
+            let said = say!("verdict-commit-beyond-request", server = self.me, commit, leader, last);
+            self.flag(Check::CommitUpToLastNew, said);
         }
     }
 }

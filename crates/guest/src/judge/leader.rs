@@ -2,9 +2,11 @@
 
 use super::{Judge, last_entry};
 use crate::checks::Check;
+use crate::i18n::all;
 use crate::raft::{AppendOutcome, Body, Entry, Index, Message, Payload, ServerId};
-use crate::script::{names, role, terms};
+use crate::script::{role, terms};
 use crate::step::{Input, State, common_prefix};
+use crate::words::say;
 
 /// A reply to AppendEntries.
 #[derive(Clone, Copy)]
@@ -25,13 +27,14 @@ impl Judge<'_> {
             || is_timer && self.context.uses.check_quorum
             || self.is_unknown_input();
         if before.leads() && !after.leads() && !has_reason {
-            let deed = format!(
-                "led term {}, and became {} without having heard of a higher term",
-                before.term,
-                role(after.role)
+            let said = say!(
+                "verdict-office-given-up",
+                server = self.me,
+                term = before.term,
+                role = role(after.role)
             );
             // This is the cause of whatever else the step does.
-            self.flag(Check::LeaderKeepsOffice, deed);
+            self.flag(Check::LeaderKeepsOffice, said);
             self.findings.rotate_right(1);
         }
         self.own_entries();
@@ -51,17 +54,28 @@ impl Judge<'_> {
         if is_append || matches!(self.step.input, Input::Start) || before.log == after.log {
             return;
         }
-        let change = format!("changed its log from {} to {}", terms(&before.log), terms(&after.log));
+
         if !after.leads() {
             return self.flag(
                 Check::OnlyLeaderAppends,
-                format!("{change} as {}, without an AppendEntries", role(after.role)),
+                say!(
+                    "verdict-log-changed-unasked",
+                    server = self.me,
+                    before = terms(&before.log),
+                    after = terms(&after.log),
+                    role = role(after.role)
+                ),
             );
         }
         if common_prefix(&before.log, &after.log) < before.log.last_index() {
             return self.flag(
                 Check::LeaderAppendOnly,
-                format!("{change}. A leader never deletes or changes an entry"),
+                say!(
+                    "verdict-leader-changed-log",
+                    server = self.me,
+                    before = terms(&before.log),
+                    after = terms(&after.log)
+                ),
             );
         }
         let mut command = match &self.step.input {
@@ -69,21 +83,21 @@ impl Judge<'_> {
             _ => None,
         };
         for (index, Entry { term, payload }) in
-            (1..).zip(after.log.iter()).skip(before.log.last_index().0 as usize)
+            (1_u64..).zip(after.log.iter()).skip(before.log.last_index().0 as usize)
         {
             if *term != after.term {
                 self.flag(
                     Check::AppendCommand,
-                    format!("appended entry {index} with term {term}, although it leads term {}", after.term),
-                );
-            } else if *payload != Payload::Noop && command.take() != Some(payload) {
-                self.flag(
-                    Check::AppendCommand,
-                    format!(
-                        "appended entry {index} with a command that no client gave it in this step. A no-op \
-                     has the command null, or None in Python"
+                    say!(
+                        "verdict-appended-wrong-term",
+                        server = self.me,
+                        index,
+                        term = *term,
+                        own = after.term
                     ),
                 );
+            } else if *payload != Payload::Noop && command.take() != Some(payload) {
+                self.flag(Check::AppendCommand, say!("verdict-appended-unasked", server = self.me, index));
             }
         }
     }
@@ -119,35 +133,41 @@ impl Judge<'_> {
         let confirmed = self.ledger.acknowledged(peer);
         let old = self.step.before.matched.get(&peer).copied().filter(|_| !self.step.wins());
         if let Some(old) = old.filter(|old| matched < *old) {
-            let deed = format!(
-                "lowered matchIndex[{peer}] from {old} to {matched}. Replies arrive out of order, so keep the \
-                 higher value"
+            let said = say!(
+                "verdict-match-falls",
+                server = self.me,
+                peer,
+                old = old.to_string(),
+                matched = matched.to_string()
             );
-            self.remark(Check::MatchIndexFalls, deed);
+            self.remark(Check::MatchIndexFalls, said);
         }
         if matched <= confirmed.0 as i64 {
             return;
         }
         let (check, cause) = match reply {
-            _ if self.step.wins() => (Check::ResetMatchIndex, "on becoming leader".into()),
+            _ if self.step.wins() => (Check::ResetMatchIndex, say!("verdict-cause-win")),
             Some(Reply { from, .. }) if from != peer => {
-                (Check::CreditTheSender, format!("because of a reply from {from}"))
+                (Check::CreditTheSender, say!("verdict-cause-other-server", from))
             }
             Some(Reply { is_current: false, .. }) => {
-                (Check::DropStaleReplies, "because of a reply from an earlier term".into())
+                (Check::DropStaleReplies, say!("verdict-cause-old-reply"))
             }
-            Some(Reply { is_success: false, .. }) => (Check::MatchFromRequest, "because of a refusal".into()),
-            Some(_) => (Check::MatchFromRequest, "after a reply".into()),
-            None => (Check::MatchFromRequest, "without a reply".into()),
+            Some(Reply { is_success: false, .. }) => (Check::MatchFromRequest, say!("verdict-cause-refusal")),
+            Some(_) => (Check::MatchFromRequest, say!("verdict-cause-reply")),
+            None => (Check::MatchFromRequest, say!("verdict-cause-no-reply")),
         };
         let term = self.step.after.term;
-        let confirmed =
-            if confirmed == Index(0) { "no entry".into() } else { format!("entries only up to {confirmed}") };
-        let deed = format!(
-            "has matchIndex[{peer}] = {matched} {cause}, although {peer} has confirmed {confirmed} in term {term}. A \
-             success confirms only what its `request` had: prevLogIndex plus the number of entries"
+        let said = say!(
+            "verdict-match-too-high",
+            server = self.me,
+            peer,
+            matched = matched.to_string(),
+            cause,
+            confirmed,
+            term
         );
-        self.flag(check, deed);
+        self.flag(check, said);
     }
 
     fn next_index(&mut self, peer: ServerId, reply: Option<Reply>) {
@@ -155,26 +175,45 @@ impl Judge<'_> {
         if next < 1 {
             return self.flag(
                 Check::NextIndexAtLeastOne,
-                format!(
-                    "set nextIndex[{peer}] to {next}, although the first entry has index 1. The same \
-                 refusal can arrive more than once"
-                ),
+                say!("verdict-next-below-one", server = self.me, peer, next = next.to_string()),
             );
         }
         let old = self.step.before.next.get(&peer).copied().filter(|old| next < *old && !self.step.wins());
         let (Some(old), Some(reply)) = (old, reply.filter(|reply| !reply.is_success)) else { return };
-        let deed = format!("lowered nextIndex[{peer}] from {old} to {next}");
+
         if reply.from != peer {
-            self.flag(Check::CreditTheSender, format!("{deed} because of a refusal from {}", reply.from));
+            self.flag(
+                Check::CreditTheSender,
+                say!(
+                    "verdict-next-for-other-server",
+                    server = self.me,
+                    peer,
+                    old = old.to_string(),
+                    next = next.to_string(),
+                    from = reply.from
+                ),
+            );
         } else if !reply.has_current_term {
             self.flag(
                 Check::BackOffOnlyOnMismatch,
-                format!("{deed} because of a refusal from an earlier term"),
+                say!(
+                    "verdict-next-for-old-refusal",
+                    server = self.me,
+                    peer,
+                    old = old.to_string(),
+                    next = next.to_string()
+                ),
             );
         } else if !reply.is_current {
             self.remark(
                 Check::BackOffOnOldRefusal,
-                format!("{deed}, although {peer} only refused a request of an earlier term"),
+                say!(
+                    "verdict-next-for-old-request",
+                    server = self.me,
+                    peer,
+                    old = old.to_string(),
+                    next = next.to_string()
+                ),
             );
         }
     }
@@ -205,24 +244,26 @@ impl Judge<'_> {
                 let end = last_entry((log.last_term(), log.last_index()));
                 self.flag(
                     Check::CommitAfterQuorum,
-                    format!("raised commitIndex to {commit}, although its log {end}"),
+                    say!("verdict-commit-beyond-log", server = self.me, commit = *commit, end),
                 );
             }
             Some(_) if holders.len() < self.majority() => {
-                let (count, all) = (holders.len(), self.context.servers);
-                let deed = format!(
-                    "committed entry {commit}, although in term {term} it is known to be only on {}: {count} of \
-                     {all} servers",
-                    names(holders)
+                let (count, servers) = (holders.len(), usize::from(self.context.servers));
+                let said = say!(
+                    "verdict-commit-without-majority",
+                    server = self.me,
+                    commit = *commit,
+                    term = *term,
+                    names = all(holders),
+                    count,
+                    servers
                 );
-                self.flag(Check::CommitAfterQuorum, deed);
+                self.flag(Check::CommitAfterQuorum, said);
             }
             Some(old) => {
-                let deed = format!(
-                    "committed entry {commit} of term {old} by counting its copies, although it leads term \
-                     {term}. Only an entry of the current term is committed that way"
-                );
-                self.flag(Check::CommitOnlyCurrentTerm, deed);
+                let said =
+                    say!("verdict-commit-of-old-term", server = self.me, commit = *commit, old, term = *term);
+                self.flag(Check::CommitOnlyCurrentTerm, said);
             }
         }
     }
@@ -236,28 +277,39 @@ impl Judge<'_> {
             let is_earlier = before.leads() && *term == before.term && !after.leads();
             let sender = if is_earlier && mail.message.is_request() { before } else { after };
             if *term != sender.term && !mail.message.is_unknown() {
-                let deed = format!(
-                    "sent {to} its {} with term {term}, although its currentTerm is {}",
-                    mail.kind(),
-                    after.term
+                let said = say!(
+                    "verdict-sent-wrong-term",
+                    server = self.me,
+                    to = *to,
+                    kind = mail.kind(),
+                    term = *term,
+                    own = after.term
                 );
-                self.flag(Check::SendCurrentTerm, deed);
+                self.flag(Check::SendCurrentTerm, said);
             }
             match body {
                 Body::RequestVote { last_index, last_term, .. } => {
                     let own = (sender.log.last_term(), sender.log.last_index());
                     if (*last_term, *last_index) != own {
-                        let deed = format!(
-                            "sent lastLogIndex {last_index} and lastLogTerm {last_term}, although its log {}",
-                            last_entry(own)
+                        let said = say!(
+                            "verdict-sent-wrong-last",
+                            server = self.me,
+                            last_index = *last_index,
+                            last_term = *last_term,
+                            end = last_entry(own)
                         );
-                        self.flag(Check::DescribeLastEntry, deed);
+                        self.flag(Check::DescribeLastEntry, said);
                     }
                 }
                 Body::AppendEntries { .. } if !sender.leads() => {
                     self.flag(
                         Check::OnlyLeaderSends,
-                        format!("sent AppendEntries to {to}, although it is {}", role(sender.role)),
+                        say!(
+                            "verdict-sent-without-office",
+                            server = self.me,
+                            to = *to,
+                            role = role(sender.role)
+                        ),
                     );
                 }
                 _ => self.sent_entries(*to, body, sender),
@@ -269,23 +321,33 @@ impl Judge<'_> {
         let Body::AppendEntries { prev_index, prev_term, entries, leader_commit, .. } = body else { return };
         let is_foreign = |(index, entry): &(u64, &Entry)| log.get(Index(*index)) != Some(entry);
         if log.term_at(*prev_index) != Some(*prev_term) {
-            let own = match log.term_at(*prev_index) {
-                Some(term) => format!("its own term at index {prev_index} is {term}"),
-                None => format!("its log {}", last_entry((log.last_term(), log.last_index()))),
+            let (server, prev_index, prev_term) = (self.me, *prev_index, *prev_term);
+            let said = match log.term_at(prev_index) {
+                Some(term) => say!("verdict-sent-wrong-previous", server, to, prev_index, prev_term, term),
+                None => say!(
+                    "verdict-sent-missing-previous",
+                    server,
+                    to,
+                    prev_index,
+                    prev_term,
+                    end = last_entry((log.last_term(), log.last_index()))
+                ),
             };
-            let deed =
-                format!("sent {to} prevLogIndex {prev_index} with prevLogTerm {prev_term}, although {own}");
-            self.flag(Check::DescribePreviousEntry, deed);
+            self.flag(Check::DescribePreviousEntry, said);
         } else if let Some((index, _)) = (prev_index.0 + 1..).zip(entries.iter()).find(is_foreign) {
-            let deed = format!(
-                "sent {to} entries that don't follow prevLogIndex {prev_index} in its own log: what would land \
-                 at index {index} is not its entry {index}"
-            );
-            self.flag(Check::SendOwnEntries, deed);
+            let said =
+                say!("verdict-sent-wrong-entries", server = self.me, to, prev_index = *prev_index, index);
+            self.flag(Check::SendOwnEntries, said);
         } else if leader_commit > commit {
             self.flag(
                 Check::SendCommitIndex,
-                format!("sent {to} leaderCommit {leader_commit}, although its commitIndex is {commit}"),
+                say!(
+                    "verdict-sent-wrong-commit",
+                    server = self.me,
+                    to,
+                    leader_commit = *leader_commit,
+                    commit = *commit
+                ),
             );
         }
     }

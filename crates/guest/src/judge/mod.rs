@@ -11,9 +11,13 @@ mod terms;
 mod timers;
 mod voter;
 
+pub use follower::allowed_log;
+
 use crate::checks::{Check, Kind};
+use crate::i18n::{Arg, Said};
 use crate::raft::{Index, ServerId, Term};
 use crate::step::{Input, Step, Uses};
+use crate::words::say;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Something that is wrong.
@@ -117,20 +121,17 @@ pub fn judge(step: &Step, context: Context, ledger: &mut Ledger) -> Vec<Finding>
 }
 
 impl Judge<'_> {
-    /// Notes an error. `deed` follows the server's name.
-    fn flag(&mut self, check: Check, deed: String) {
-        self.flag_doubtful(check, 0, deed);
+    /// Notes an error.
+    fn flag(&mut self, check: Check, said: Said) {
+        self.flag_doubtful(check, 0, said);
     }
 
-    fn remark(&mut self, check: Check, deed: String) {
-        self.findings.push(Finding {
-            kind: Kind::Note,
-            ..Finding::new(check, self.me, format!("{} {deed}", self.me))
-        });
+    fn remark(&mut self, check: Check, said: Said) {
+        self.findings.push(Finding { kind: Kind::Note, ..Finding::new(check, self.me, said.into()) });
     }
 
-    fn flag_doubtful(&mut self, check: Check, doubt: usize, deed: String) {
-        self.findings.push(Finding { doubt, ..Finding::new(check, self.me, format!("{} {deed}", self.me)) });
+    fn flag_doubtful(&mut self, check: Check, doubt: usize, said: Said) {
+        self.findings.push(Finding { doubt, ..Finding::new(check, self.me, said.into()) });
     }
 
     fn majority(&self) -> usize {
@@ -148,10 +149,10 @@ impl Judge<'_> {
     }
 }
 
-fn name(server: Option<ServerId>) -> String {
-    server.map_or("nobody".into(), |id| id.to_string())
+fn name(server: Option<ServerId>) -> Arg {
+    server.map_or_else(|| say!("verdict-nobody").into(), Arg::from)
 }
 
-fn last_entry((term, index): (Term, Index)) -> String {
-    if index == Index(0) { "is empty".into() } else { format!("ends with entry {index} of term {term}") }
+fn last_entry((term, index): (Term, Index)) -> Said {
+    say!("verdict-log-end", index, term)
 }

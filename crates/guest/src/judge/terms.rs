@@ -5,6 +5,7 @@ use crate::checks::Check;
 use crate::raft::{Body, Index, Payload, RoleName, Term};
 use crate::script::role;
 use crate::step::{Effect, Input};
+use crate::words::say;
 
 impl Judge<'_> {
     /// The term that the input tells of. A PreVote and its grant only ask about a term.
@@ -28,17 +29,16 @@ impl Judge<'_> {
             return;
         }
         if after < before {
-            return self.flag(Check::TermNeverFalls, format!("lowered currentTerm from {before} to {after}"));
+            return self
+                .flag(Check::TermNeverFalls, say!("verdict-term-falls", server = self.me, before, after));
         }
         let has_cause = match (&self.step.input, self.step.received().map(|message| &message.body)) {
             (Input::Timer(_), _) | (_, Some(Body::PreVoteReply { .. })) => true,
             _ => self.is_unknown_input() || self.told_term() == Some(after),
         };
         if after > before && !has_cause {
-            let deed = format!(
-                "went from term {before} to {after}, although no timer ran out and no message had that term"
-            );
-            self.flag(Check::TermOnlyByRule, deed);
+            let said = say!("verdict-term-without-cause", server = self.me, before, after);
+            self.flag(Check::TermOnlyByRule, said);
         }
         if let Some(told) = self.told_term().filter(|told| *told > before) {
             self.higher_term(told);
@@ -59,17 +59,20 @@ impl Judge<'_> {
             _ => true,
         };
         if after.term == before.term && !may_ignore {
-            let deed =
-                format!("stayed in term {}, although {from}'s {kind} has the higher term {told}", after.term);
-            self.flag(Check::AdoptHigherTerm, deed);
+            let said =
+                say!("verdict-term-not-adopted", server = self.me, term = after.term, from, kind, told);
+            self.flag(Check::AdoptHigherTerm, said);
         } else if after.term == told && after.role != RoleName::Follower && !self.is_unknown_input() {
-            let deed = format!(
-                "is still {} after {from}'s {kind} took it from term {} to {told}. A higher term makes every \
-                 server a follower",
-                role(after.role),
-                before.term
+            let said = say!(
+                "verdict-no-step-down",
+                server = self.me,
+                role = role(after.role),
+                from,
+                kind,
+                term = before.term,
+                told
             );
-            self.flag(Check::StepDownOnHigherTerm, deed);
+            self.flag(Check::StepDownOnHigherTerm, said);
         }
     }
 
@@ -81,18 +84,15 @@ impl Judge<'_> {
             _ => None,
         };
         if after < before && leader_commit.is_some_and(|told| told > before) {
-            let deed = format!(
-                "lowered commitIndex from {before} to {after}. Figure 2's own min() does that with a short \
-                 AppendEntries; most servers keep the higher value"
-            );
-            self.remark(Check::CommitFallsByMin, deed);
+            let said = say!("verdict-commit-falls-by-min", server = self.me, before, after);
+            self.remark(Check::CommitFallsByMin, said);
         } else if after < before {
-            self.flag(Check::CommitNeverFalls, format!("lowered commitIndex from {before} to {after}"));
+            self.flag(Check::CommitNeverFalls, say!("verdict-commit-falls", server = self.me, before, after));
         }
         let is_covered = leader_commit.is_some() || self.step.after.leads();
         if !is_covered && after > before.max(self.context.committed).max(self.ledger.term.leader_commit) {
-            let deed = format!("raised commitIndex to {after}, although no leader has committed that entry");
-            self.flag(Check::CommitUpToLeaderCommit, deed);
+            let said = say!("verdict-commit-without-leader", server = self.me, after);
+            self.flag(Check::CommitUpToLeaderCommit, said);
         }
         self.ledger.commit = self.ledger.commit.max(after);
     }
@@ -104,24 +104,16 @@ impl Judge<'_> {
             let is_command = |at: &Index| log.get(*at).is_some_and(|entry| entry.payload != Payload::Noop);
             if index > commit.min(log.last_index()) {
                 let last = log.last_index();
-                let deed = format!(
-                    "applied entry {index}, although its commitIndex is {commit} and its log has {last} entries"
-                );
-                self.flag(Check::ApplyOnlyCommitted, deed);
+                let said = say!("verdict-applied-uncommitted", server = self.me, index, commit, last);
+                self.flag(Check::ApplyOnlyCommitted, said);
             } else if index == Index(0) {
-                self.flag(
-                    Check::ApplyInOrder,
-                    "applied entry 0, although the first entry has index 1".into(),
-                );
+                self.flag(Check::ApplyInOrder, say!("verdict-applied-zero", server = self.me));
             } else if index <= applied {
-                self.flag(
-                    Check::ApplyOnce,
-                    format!("applied entry {index} again, after it had got to entry {applied}"),
-                );
+                self.flag(Check::ApplyOnce, say!("verdict-applied-again", server = self.me, index, applied));
             } else if let Some(skipped) = (applied.0 + 1..index.0).map(Index).find(is_command) {
                 self.flag(
                     Check::ApplyInOrder,
-                    format!("applied entry {index} without having applied entry {skipped}"),
+                    say!("verdict-applied-out-of-order", server = self.me, index, skipped),
                 );
             }
             self.ledger.applied = applied.max(index);

@@ -5,6 +5,7 @@ use crate::checks::Check;
 use crate::raft::{Body, Message, RoleName};
 use crate::script::role;
 use crate::step::{ELECTION, Effect, Input};
+use crate::words::say;
 
 impl Judge<'_> {
     pub(super) fn timers(&mut self) {
@@ -27,23 +28,20 @@ impl Judge<'_> {
     fn running_timers(&mut self) {
         let (after, term) = (&self.step.after, self.step.after.term);
         if after.leads() && self.ledger.timers.is_empty() {
-            let deed = format!(
-                "leads term {term} with no timer running, so it will send no further heartbeat. A timer fires only once"
-            );
-            self.flag(Check::SendHeartbeats, deed);
+            let said = say!("verdict-leader-without-timer", server = self.me, term);
+            self.flag(Check::SendHeartbeats, said);
         } else if after.leads() || self.ledger.timers.contains(ELECTION) {
         } else if after.role == RoleName::Candidate {
-            let deed = format!(
-                "is a candidate in term {term} with no `{ELECTION}` timer running, so it will never try again. \
-                 A timer fires only once"
-            );
-            self.flag(Check::NewElectionOnTimeout, deed);
+            let said = say!("verdict-candidate-without-timer", server = self.me, term, timer = ELECTION);
+            self.flag(Check::NewElectionOnTimeout, said);
         } else {
-            let deed = format!(
-                "is {} with no timer called `{ELECTION}` running, so it will never start an election",
-                role(after.role)
+            let said = say!(
+                "verdict-no-election-timer",
+                server = self.me,
+                role = role(after.role),
+                timer = ELECTION
             );
-            self.flag(Check::ElectionTimerRuns, deed);
+            self.flag(Check::ElectionTimerRuns, said);
         }
     }
 
@@ -57,29 +55,26 @@ impl Judge<'_> {
             Body::RequestVote { .. } if self.grants() && !resets && before.hard() != after.hard() => {
                 self.flag(
                     Check::ResetTimerOnGrant,
-                    format!("voted for {from}, but did not reset its election timer"),
+                    say!("verdict-no-reset-on-vote", server = self.me, from = *from),
                 );
             }
             Body::RequestVote { .. } if !self.grants() && is_needless => {
-                let deed = format!(
-                    "reset its election timer, although it did not grant {from}'s request. A higher term alone \
-                     is no reason to"
-                );
-                self.flag(Check::VoteTimerOnlyOnGrant, deed);
+                let said = say!("verdict-reset-without-vote", server = self.me, from = *from);
+                self.flag(Check::VoteTimerOnlyOnGrant, said);
             }
             Body::AppendEntries { .. } if *term < before.term && resets && !before.leads() => {
-                let deed = format!(
-                    "reset its election timer for {from}'s AppendEntries of term {term}, although it is in term {}",
-                    before.term
+                let said = say!(
+                    "verdict-reset-for-old-leader",
+                    server = self.me,
+                    from = *from,
+                    term = *term,
+                    own = before.term
                 );
-                self.flag(Check::AppendTimerOnlyCurrent, deed);
+                self.flag(Check::AppendTimerOnlyCurrent, said);
             }
             Body::AppendEntries { .. } if *term >= before.term && !resets => {
-                let deed = format!(
-                    "did not reset its election timer for an AppendEntries from {from}, the leader of term \
-                     {term}. Whether the logs match does not matter"
-                );
-                self.flag(Check::ResetTimerOnAppend, deed);
+                let said = say!("verdict-no-reset-on-append", server = self.me, from = *from, term = *term);
+                self.flag(Check::ResetTimerOnAppend, said);
             }
             _ => {}
         }

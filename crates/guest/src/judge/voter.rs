@@ -2,8 +2,10 @@
 
 use super::{Judge, last_entry, name};
 use crate::checks::Check;
+use crate::i18n::Said;
 use crate::raft::{Body, Index, Message, ServerId, Term};
 use crate::step::Input;
+use crate::words::{say, with_hint};
 
 /// Term and index of a log's last entry. The greater one is more up-to-date (§5.4.1).
 type End = (Term, Index);
@@ -32,37 +34,34 @@ impl Judge<'_> {
             _ if self.answers_vote(false) && self.grants() => {
                 self.flag(
                     Check::StopAfterRefusal,
-                    format!("refused {from}'s request, and then granted it as well"),
+                    say!("verdict-vote-refused-and-granted", server = self.me, from),
                 );
             }
             Some((check, why)) if self.grants() => {
-                self.flag(check, format!("voted for {from} in term {term}, although {why}"));
+                self.flag(check, say!("verdict-vote-wrongly-granted", server = self.me, from, term, why));
             }
             Some((_, why)) if votes_anew => {
-                let deed =
-                    format!("did not grant {from}'s request, since {why}, but set votedFor to {from} anyway");
-                self.flag(Check::StopAfterRefusal, deed);
+                let said = say!("verdict-vote-set-anyway", server = self.me, from, why);
+                self.flag(Check::StopAfterRefusal, said);
             }
             None if !self.grants() => self.withheld_vote(from, term, theirs, own),
             None if after.vote != Some(from) => {
-                let deed = format!(
-                    "granted its vote to {from} in term {term}, but its votedFor is {}",
-                    name(after.vote)
-                );
-                self.flag(Check::RecordVote, deed);
+                let said =
+                    say!("verdict-vote-not-recorded", server = self.me, from, term, vote = name(after.vote));
+                self.flag(Check::RecordVote, said);
             }
             _ => {}
         }
     }
 
     /// Why Figure 2 refuses this request.
-    fn objection(&self, from: ServerId, term: Term, theirs: End, own: End) -> Option<(Check, String)> {
+    fn objection(&self, from: ServerId, term: Term, theirs: End, own: End) -> Option<(Check, Said)> {
         let before = &self.step.before;
         if term < before.term {
-            return Some((Check::RefuseStaleVoteRequest, format!("it is already in term {}", before.term)));
+            return Some((Check::RefuseStaleVoteRequest, say!("verdict-why-later-term", term = before.term)));
         }
         if let Some(other) = before.vote.filter(|vote| term == before.term && *vote != from) {
-            return Some((Check::OneVotePerTerm, format!("it has already voted for {other} in that term")));
+            return Some((Check::OneVotePerTerm, say!("verdict-why-voted", other)));
         }
         let check = match () {
             () if theirs >= own => return None,
@@ -70,14 +69,7 @@ impl Judge<'_> {
             () if theirs.1 >= own.1 => Check::LastTermFirst,
             () => Check::LogUpToDate,
         };
-        Some((
-            check,
-            format!(
-                "{from}'s log is less up-to-date: it {}, and its own {}",
-                last_entry(theirs),
-                last_entry(own)
-            ),
-        ))
+        Some((check, say!("verdict-why-older-log", from, theirs = last_entry(theirs), own = last_entry(own))))
     }
 
     fn withheld_vote(&mut self, from: ServerId, term: Term, theirs: End, own: End) {
@@ -86,22 +78,24 @@ impl Judge<'_> {
             return;
         }
         let before = &self.step.before;
-        let did = if self.answers_vote(false) { "refused" } else { "did not answer" };
-        let deed = format!(
-            "{did} {from}'s request for a vote in term {term}, although it has voted for nobody else in that term and \
-             {from}'s log is up-to-date: it {}, and its own {}",
-            last_entry(theirs),
-            last_entry(own)
+        let said = say!(
+            "verdict-vote-withheld",
+            server = self.me,
+            refused = self.answers_vote(false),
+            from,
+            term,
+            theirs = last_entry(theirs),
+            own = last_entry(own)
         );
         match before.vote.filter(|vote| *vote != from) {
             Some(old) => {
-                let deed = format!("{deed}. Its vote for {old} belongs to term {}", before.term);
-                self.flag(Check::ClearVoteInNewTerm, deed);
+                let hint = say!("verdict-hint-old-vote", old, term = before.term);
+                self.flag(Check::ClearVoteInNewTerm, with_hint(said, hint));
             }
             None if theirs.1 < own.1 => {
-                self.flag(Check::LastTermFirst, format!("{deed}. The later term counts first"))
+                self.flag(Check::LastTermFirst, with_hint(said, say!("verdict-hint-term-first")))
             }
-            None => self.flag(Check::GrantVote, deed),
+            None => self.flag(Check::GrantVote, said),
         }
     }
 
@@ -117,17 +111,14 @@ impl Judge<'_> {
         if after.term == before.term && before.vote.is_some() && after.vote != before.vote {
             self.flag(
                 Check::VoteKeptWithinTerm,
-                format!("changed votedFor from {old} to {new} within term {term}"),
+                say!("verdict-vote-changed", server = self.me, old, new, term),
             );
         } else if after.vote.is_none() || after.vote == sender {
         } else if after.term > before.term && after.vote == before.vote {
-            let deed = format!("kept votedFor = {old} from term {} in the new term {term}", before.term);
-            self.flag(Check::ClearVoteInNewTerm, deed);
+            let said = say!("verdict-vote-kept", server = self.me, old, before = before.term, term);
+            self.flag(Check::ClearVoteInNewTerm, said);
         } else if after.vote != before.vote && !self.step.is_election_timeout() {
-            self.flag(
-                Check::RecordVote,
-                format!("set votedFor to {new}, who did not ask for a vote in this step"),
-            );
+            self.flag(Check::RecordVote, say!("verdict-vote-unasked", server = self.me, new));
         }
     }
 }

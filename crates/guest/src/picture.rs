@@ -1,0 +1,129 @@
+//! A failure as rows of logs: the state before the step, the input, the state after it, and the log that was allowed.
+
+use crate::checks::Kind;
+use crate::host::Turn;
+use crate::judge::{Finding, allowed_log};
+use crate::kv::Command;
+use crate::raft::{Body, Entry, Log, Payload, RoleName, ServerId, Term};
+use crate::script;
+use crate::step::{Input, State, common_prefix};
+use crate::trial::Trial;
+use serde::{Deserialize, Serialize};
+
+/// How many indexes are shown, and how many of them come before the first one that matters.
+const COLUMNS: u64 = 12;
+const CONTEXT: u64 = 4;
+
+/// What a row shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Part {
+    /// The server before the step.
+    Before,
+    /// What it got.
+    Input,
+    /// The server after the step.
+    After,
+    /// The log that Figure 2 asks for, if it has another.
+    Allowed,
+    /// One server of a cluster that is stuck.
+    Stuck,
+}
+
+/// One row of the picture.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Row {
+    /// What it shows.
+    pub part: Part,
+    /// Whose it is.
+    pub server: ServerId,
+    /// Role, term, vote and commitIndex.
+    pub state: Option<(RoleName, Term, Option<ServerId>, u64)>,
+    /// The input, or what the server did.
+    pub lines: Vec<String>,
+    /// Its entries, within the indexes that are shown.
+    pub cells: Vec<Cell>,
+}
+
+/// One entry of a row.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cell {
+    /// Its index.
+    pub index: u64,
+    /// Its term.
+    pub term: Term,
+    /// Its command; empty for a no-op.
+    pub command: String,
+    /// Whether the step has deleted it.
+    pub is_deleted: bool,
+}
+
+fn cells<'a>(first: u64, entries: impl Iterator<Item = &'a Entry>) -> Vec<Cell> {
+    let cell = |(index, Entry { term, payload }): (u64, &Entry)| {
+        let command = match payload {
+            Payload::Command(bytes) => Command::decode(bytes).map(|command| command.op.as_typed()),
+            _ => None,
+        };
+        Cell { index, term: *term, command: command.unwrap_or_default(), is_deleted: false }
+    };
+    (first..).zip(entries).map(cell).collect()
+}
+
+fn log_row(part: Part, server: ServerId, log: &Log) -> Row {
+    Row { part, server, state: None, lines: Vec::new(), cells: cells(1, log.iter()) }
+}
+
+fn state_row(part: Part, server: ServerId, state: &State) -> Row {
+    Row {
+        state: Some((state.role, state.term, state.vote, state.commit.0)),
+        ..log_row(part, server, &state.log)
+    }
+}
+
+/// The rows of a step, and the first index that matters.
+fn step(turn: &Turn) -> (Vec<Row>, u64) {
+    let (server, before) = (turn.server, &turn.before);
+    let lines = vec![script::input(server, &turn.input).into()];
+    let mut input = Row { part: Part::Input, server, state: None, lines, cells: Vec::new() };
+    let mut focus = before.log.last_index().0;
+    if let Input::Message(mail) = &turn.input
+        && let Body::AppendEntries { prev_index, entries, .. } = &mail.message.body
+    {
+        (input.cells, focus) = (cells(prev_index.0 + 1, entries.iter()), focus.min(prev_index.0));
+    }
+    let mut rows = vec![state_row(Part::Before, server, before), input];
+    let Some(step) = &turn.step else { return (rows, focus) };
+    let mut after = Row { lines: script::deeds(step), ..state_row(Part::After, server, &step.after) };
+    let deleted = rows[0].cells.iter().skip(after.cells.len());
+    after.cells.extend(deleted.map(|cell| Cell { is_deleted: true, ..cell.clone() }));
+    rows.push(after);
+    if let Some(allowed) = allowed_log(step).filter(|allowed| *allowed != step.after.log) {
+        focus = common_prefix(&allowed, &step.after.log).0;
+        rows.push(log_row(Part::Allowed, server, &allowed));
+    }
+    (rows, focus)
+}
+
+fn cluster(trial: &Trial) -> (Vec<Row>, u64) {
+    let nodes = || trial.world.servers().iter().filter(|server| server.up).map(|server| &server.node);
+    let rows = nodes().map(|node| Row {
+        state: Some((node.role().name(), node.term(), node.voted_for(), node.commit().0)),
+        ..log_row(Part::Stuck, node.id(), node.log())
+    });
+    (rows.collect(), nodes().map(|node| node.commit().0).min().unwrap_or(0))
+}
+
+/// The step in which the finding was made, or the cluster at the end if no single step shows it.
+pub fn of(trial: &Trial, finding: &Finding) -> Vec<Row> {
+    let last = trial.host().turns.last().cloned();
+    let is_culprit = |turn: &Turn| {
+        finding.kind == Kind::Error
+            && finding.server == Some(turn.server)
+            && turn.at_us == trial.world.now_us()
+    };
+    let (mut rows, focus) = last.filter(is_culprit).map_or_else(|| cluster(trial), |turn| step(&turn));
+    let first = focus.saturating_sub(CONTEXT) + 1;
+    for row in &mut rows {
+        row.cells.retain(|cell| (first..first + COLUMNS).contains(&cell.index));
+    }
+    rows
+}

@@ -1,0 +1,133 @@
+## Write your own: the place
+
+page-write = Write your own
+write-loading = Loading the editor …
+write-retry = Try again
+write-not-fetched = { $file } did not load. Check the connection.
+write-stages = Stages
+write-stage = { $has_passed ->
+    [yes] ✓
+   *[no] { $stage }
+} { $name }
+write-editor = Code of { $file }
+write-keys = Ctrl+Enter tests. To leave the editor, press Esc and then Tab.
+write-result = Result and help
+write-test = { $is_running ->
+    [yes] Cancel
+   *[no] { $is_linked ->
+        [yes] Run
+       *[no] Test
+    }
+}
+write-working = { $activity ->
+    [test] Testing stage { $stage } …
+    [cost] Looking for a storm in which this goes wrong …
+   *[watch] Starting your servers …
+}
+write-watch = Watch it run
+write-watch-with = { $ours ->
+    [0] { $guests } of your servers
+   *[other] { $guests } of yours with { $ours } of ours
+}
+
+## The guide
+
+write-rules = { $is_last ->
+    [yes] What a storm does
+   *[no] What Figure 2 asks for
+}
+write-lesson = Open the lesson that teaches this
+write-hint = { $is_first ->
+    [yes] { $can_skip ->
+        [yes] Stuck? Get a hint, or skip this stage
+       *[no] Stuck? Get a hint
+    }
+   *[no] Another hint
+}
+write-take-part = Skip: take our part for this stage
+write-no-class = Our part needs the class Server of the starter, which this code lacks.
+
+## Results
+
+write-passed = Stage { $stage } passes. { $what }
+write-next = Next stage: { $name }
+write-note = Harmless, but worth knowing: { $note }
+write-other-stage = This is a test of stage { $stage }.
+write-at-line = Line { $line }: { $why }
+write-rule = { $source }: { $rule }
+write-row = { $part ->
+    [before] { $server } before
+    [input] The input
+    [after] { $server } after
+    [allowed] The log that Figure 2 allows
+   *[stuck] { $server }
+}
+write-term = term { $term }
+write-vote = { $has_voted ->
+    [yes] voted for { $vote }
+   *[no] has not voted
+}
+write-deleted = deleted
+write-empty-log = No entries here.
+write-steps = The steps that led here, with what you printed
+write-show-run = Show them in the cluster
+write-cost = See what this can cost
+write-cost-own = A storm led your own server to this. Step back to see how.
+write-cost-ours = No short storm led your server to a disaster. This is our server without such a rule.
+write-cost-none = No short storm led your server to a disaster.
+write-stopped = Your code stopped answering. Look for a loop without end, or for data that keeps growing.
+write-no-isolation = This browser can't keep code away from the network and from your data, so the page does not run it ({ $why }). Download the file, and use `wavetank test`.
+write-failed = The test could not be run: { $why }
+judge-no-answer = did not return within { $seconds } s, or used up the memory. Look for a loop without end
+
+## The file
+
+write-switch = Switch to { $language }
+write-download = Download { $file }
+write-open = Open a file …
+write-link = Copy a link to this code
+write-reset = Start again
+write-earlier = Bring back the previous version
+write-replaced = The code has been replaced. The menu under { $file } brings back the previous version.
+write-not-saved = This browser does not store your code. Download it before you leave.
+write-too-long = The code has more than { $most } bytes, which is the limit.
+write-not-code = The page runs Python (.py) and JavaScript (.mjs or .js).
+write-not-opened = { $file } was not opened. { $why }
+write-link-copied = The link is copied. Its code runs only when the reader presses Run.
+write-link-too-long = This code is too long for a link. Download it instead.
+write-link-no-language = it names no language that the page runs
+write-link-damaged = The code in this link can't be opened. Reason: { $why }
+write-linked = This code came with a link. It is only text until you press Run, and then it can reach neither the network nor your data.
+write-keep = Edit it as mine
+write-own = Back to my code
+
+## A learner's servers on the stage
+
+watch-seats = { $is_live ->
+    [yes] Your code: { $seats }
+   *[no] Recorded code: { $seats }
+}
+watch-leave = Back to our servers
+watch-error = Your servers can't go on. { $why }
+watch-full = This run has reached its limit of { $most } steps of your servers. Go back in time, or start another under Write your own.
+watch-no-more-answers = The recording ends here, and its code is not running. Start a new run under Write your own.
+guest-not-deterministic = { $server } gave two different answers to the same inputs, so the run can't go on. Look for data that servers share.
+cannot-without-own-code = this needs Wavetank's own code in every server, and some servers here run other code
+
+## Grading
+
+grade-servers = Write your own Raft (the students' code)
+grade-no-server = it holds no server
+grade-servers-run = { $is_running ->
+    [yes] Cancel
+   *[no] Run their code in isolation
+}
+grade-servers-done = { $done } of { $all } done.
+grade-server-parts = Took our part for stage { $stages }.
+grade-server-column = { $column ->
+    [file] file
+    [student] student
+    [stages] stages passed (of 7)
+    [language] language
+   *[notes] notes
+}

@@ -1,0 +1,133 @@
+## Write your own: the place
+
+page-write = 自己动手写
+write-loading = 正在加载编辑器……
+write-retry = 重试
+write-not-fetched = { $file } 未能加载。请检查网络连接。
+write-stages = 阶段
+write-stage = { $has_passed ->
+    [yes] ✓
+   *[no] { $stage }
+} { $name }
+write-editor = { $file } 的代码
+write-keys = Ctrl+Enter 运行测试。要离开编辑器，先按 Esc，再按 Tab。
+write-result = 结果与帮助
+write-test = { $is_running ->
+    [yes] 取消
+   *[no] { $is_linked ->
+        [yes] 运行
+       *[no] 测试
+    }
+}
+write-working = { $activity ->
+    [test] 正在测试第 { $stage } 阶段……
+    [cost] 正在寻找会因此出事的风暴……
+   *[watch] 正在启动你的服务器……
+}
+write-watch = 看它运行
+write-watch-with = { $ours ->
+    [0] { $guests } 台你的服务器
+   *[other] { $guests } 台你的，加 { $ours } 台我们的
+}
+
+## The guide
+
+write-rules = { $is_last ->
+    [yes] 风暴会做什么
+   *[no] 图 2 的要求
+}
+write-lesson = 打开讲这部分的课程
+write-hint = { $is_first ->
+    [yes] { $can_skip ->
+        [yes] 卡住了？看提示，或跳过本阶段
+       *[no] 卡住了？看提示
+    }
+   *[no] 再看一条提示
+}
+write-take-part = 跳过：本阶段用我们的代码
+write-no-class = 我们的代码需要初始文件中的 Server 类，而这份代码里没有。
+
+## Results
+
+write-passed = 第 { $stage } 阶段通过。{ $what }
+write-next = 下一阶段：{ $name }
+write-note = 无害，但值得了解：{ $note }
+write-other-stage = 这是第 { $stage } 阶段的测试。
+write-at-line = 第 { $line } 行：{ $why }
+write-rule = { $source }：{ $rule }
+write-row = { $part ->
+    [before] 之前的 { $server }
+    [input] 输入
+    [after] 之后的 { $server }
+    [allowed] 图 2 允许的日志
+   *[stuck] { $server }
+}
+write-term = 任期 { $term }
+write-vote = { $has_voted ->
+    [yes] 已投给 { $vote }
+   *[no] 尚未投票
+}
+write-deleted = 已删除
+write-empty-log = 这里没有条目。
+write-steps = 导致这一结果的步骤，以及你打印的内容
+write-show-run = 在集群中查看
+write-cost = 看看这会付出什么代价
+write-cost-own = 一场风暴让你自己的服务器走到了这一步。可以后退查看经过。
+write-cost-ours = 短时间的风暴没有让你的服务器出事。这里是我们的服务器缺少这类规则时的情形。
+write-cost-none = 短时间的风暴没有让你的服务器出事。
+write-stopped = 你的代码不再响应。请查找死循环，或不断增长的数据。
+write-no-isolation = 此浏览器无法把代码与网络和你的数据隔离开，所以页面不会运行它（{ $why }）。请下载文件并使用 `wavetank test`。
+write-failed = 无法运行测试：{ $why }
+judge-no-answer = 在 { $seconds } 秒内没有返回，或耗尽了内存。请查找死循环
+
+## The file
+
+write-switch = 改用 { $language }
+write-download = 下载 { $file }
+write-open = 打开文件……
+write-link = 复制这份代码的链接
+write-reset = 重新开始
+write-earlier = 恢复上一个版本
+write-replaced = 代码已被替换。可在 { $file } 的菜单中恢复上一个版本。
+write-not-saved = 此浏览器没有保存你的代码。离开前请先下载。
+write-too-long = 代码超过了 { $most } 字节的上限。
+write-not-code = 页面可以运行 Python（.py）和 JavaScript（.mjs 或 .js）。
+write-not-opened = 未能打开 { $file }。{ $why }
+write-link-copied = 链接已复制。只有读者按下“运行”，其中的代码才会运行。
+write-link-too-long = 这份代码太长，放不进链接。请改为下载。
+write-link-no-language = 它没有指明页面能运行的语言
+write-link-damaged = 无法打开此链接中的代码。原因：{ $why }
+write-linked = 这份代码来自链接。按下“运行”之前它只是文本；运行时它也无法访问网络和你的数据。
+write-keep = 作为我的代码来编辑
+write-own = 回到我的代码
+
+## A learner's servers on the stage
+
+watch-seats = { $is_live ->
+    [yes] 你的代码：{ $seats }
+   *[no] 录制的代码：{ $seats }
+}
+watch-leave = 回到我们的服务器
+watch-error = 你的服务器无法继续。{ $why }
+watch-full = 这次运行已达到你的服务器 { $most } 步的上限。可以回到更早的时刻，或在“自己动手写”中重新开始。
+watch-no-more-answers = 录制到此结束，其中的代码没有在运行。可在“自己动手写”中开始新的运行。
+guest-not-deterministic = { $server } 对同样的输入给出了两种不同的回答，所以运行无法继续。请查找服务器之间共享的数据。
+cannot-without-own-code = 这需要每台服务器都运行 Wavetank 自己的代码，而这里有些服务器运行的是别的代码
+
+## Grading
+
+grade-servers = 自己动手写 Raft（学生的代码）
+grade-no-server = 其中没有服务器代码
+grade-servers-run = { $is_running ->
+    [yes] 取消
+   *[no] 在隔离环境中运行他们的代码
+}
+grade-servers-done = 已完成 { $done } 个，共 { $all } 个。
+grade-server-parts = 第 { $stages } 阶段用了我们的代码。
+grade-server-column = { $column ->
+    [file] 文件
+    [student] 学生
+    [stages] 通过的阶段（共 7 个）
+    [language] 语言
+   *[notes] 备注
+}
