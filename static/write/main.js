@@ -5,6 +5,7 @@ import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: 
 // @ts-expect-error -- The bundler imports this file as text.
 import pythonStarter from "../../crates/guest/kits/server.py";
 import { createEditor } from "./editor.js";
+import "./place.css";
 import { takenParts, takePart } from "./parts.js";
 import { createSandbox } from "./sandbox.js";
 

@@ -113,6 +113,8 @@ fn python_types() -> Outcome {
 /// Runs a script of tools/lint.
 fn javascript(script: &str) -> Outcome {
     setup::node_modules("tools/lint")?;
+    // The types of the editor come with its package.
+    setup::node_modules("static/write")?;
     run(npm().args(["--prefix", "tools/lint", "run", "--silent", script]))
 }
 
@@ -126,7 +128,8 @@ fn clippy_native() -> Outcome {
 fn clippy_wasm() -> Outcome {
     let mut clippy = cargo();
     clippy.args(["clippy", "--quiet", "--features", "page,npm"]).args(setup::FOR_WASM);
-    run(clippy.args(["--lib", "--bin", "page", "--test", "browser", "--", "-D", "warnings"]))
+    run(clippy
+        .args(["--lib", "--bin", "page", "--bin", "judge", "--test", "browser", "--", "-D", "warnings"]))
 }
 
 /// With the page and the package, so that every module is documented.

@@ -98,6 +98,8 @@ impl<'a> Work<'a> {
             "external-catalog",
             "--bin",
             "page",
+            "--bin",
+            "judge",
         ]);
         build.args(setup::FOR_WASM);
         run(setup::nameless(&mut build, RECORDS))?;
@@ -116,7 +118,25 @@ impl<'a> Work<'a> {
             .arg("--reorder-functions-by-name")
             .env("PATH", self.tools.path());
         run(optimise.arg(self.path("plain.wasm")).arg("-o").arg(self.path("whole.named.wasm")))?;
-        self.cut(&["bare", "whole.named.wasm", "whole.wasm"], None)
+        self.cut(&["bare", "whole.named.wasm", "whole.wasm"], None)?;
+        setup::scripts()?;
+        self.judge()
+    }
+
+    /// The module of the sandbox, which is not cut, and its script with the English words that it can name.
+    fn judge(&self) -> Outcome {
+        let mut bind = command(self.tools.find("wasm-bindgen")?);
+        bind.args(["--target", "no-modules", "--no-typescript", "--out-dir"]).arg(self.path("bound"));
+        run(bind.arg(project::target().join(WASM).join("page").join("judge.wasm")))?;
+        self.cut(&["plain", "bound/judge_bg.wasm", "judge.plain.wasm"], None)?;
+        let mut optimise = command(self.tools.find("wasm-opt")?);
+        optimise.args(["-Oz", "--strip-debug", "--strip-producers"]).env("PATH", self.tools.path());
+        run(optimise.arg(self.path("judge.plain.wasm")).arg("-o").arg(self.path("judge_bg.wasm")))?;
+        let words =
+            catalogue::take_named(&mut catalogue::language(ENGLISH)?, &read(&self.path("judge_bg.wasm"))?);
+        let script =
+            format!("{}self.wavetankWords = {words:?};", project::read(self.path("bound/judge.js"))?);
+        project::write(&self.path("judge.js"), &String::from_utf8_lossy(&self.minified(&script, "js")?))
     }
 
     /// Our own tool, on files in the folder.
@@ -197,6 +217,7 @@ impl<'a> Work<'a> {
         for path in parts.copies.iter().filter(|path| !path.ends_with("/worker.js")) {
             site.copy(&root.join(path))?;
         }
+        ["judge.js", "judge_bg.wasm"].iter().try_for_each(|name| site.copy(&self.path(name)))?;
         let head = format!(
             "<meta name=\"page-module\" content=\"{at}{page}\"><meta name=\"page-wasm\" content=\"{at}{first}\">\
              <meta name=\"page-worker\" content=\"{at}{worker}\">{languages}\n\

@@ -49,6 +49,7 @@ Usage: cargo xtask <command>
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL] [--rubbish]     the optimised page in dist/, with its sizes
+  scripts                                 the editor and the runtimes in target/write, for Trunk
   weigh                                   what the page in dist/ consists of: by file, layer, family, function
   npm [--out DIR]                         the npm package, with the optimised page in it
   bench                                   measurements: native, in the browser, against peers
@@ -94,6 +95,7 @@ fn dispatch(arguments: &[String]) -> Outcome {
             let values = ["--against", "--builds", "--rounds", "--lighthouse"];
             bench::bench(&Options::parse(rest, &["--lighthouse"], &values)?)
         }
+        "scripts" => Options::parse(rest, &[], &[]).and_then(|_| setup::scripts()),
         "weigh" => Options::parse(rest, &[], &[]).and_then(|_| weigh::weigh()),
         "shots" => Options::parse(rest, &[], &[]).and_then(|_| shots::shots()),
         "help" | "--help" | "-h" => {

@@ -60,7 +60,7 @@ pub fn rust_files(folder: &str) -> Outcome<Vec<(PathBuf, String)>> {
 
 /// All files below `folder` whose name ends in `ending`, in a fixed order.
 pub fn files(folder: &Path, ending: &str) -> Vec<PathBuf> {
-    let below = entries(folder).into_iter().filter(|path| path.is_dir());
+    let below = entries(folder).into_iter().filter(|path| path.is_dir() && !path.ends_with("node_modules"));
     let mut found: Vec<PathBuf> = below.flat_map(|path| files(&path, ending)).collect();
     found.extend(files_in(folder, ending));
     found.sort();

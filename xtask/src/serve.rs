@@ -62,12 +62,17 @@ fn listen(text: &str) -> Outcome<TcpListener> {
 
 /// Builds the page for one who works on it: quickly, with all names, nothing made small. The folder that it is in.
 pub fn plain(tools: &Tools) -> Outcome<PathBuf> {
-    run(cargo().args(["build", "--features", "page", "--bin", "page"]).args(setup::FOR_WASM))?;
+    run(cargo()
+        .args(["build", "--features", "page", "--bin", "page", "--bin", "judge"])
+        .args(setup::FOR_WASM))?;
+    setup::scripts()?;
     let folder = project::target().join("serve");
     let bound = folder.join("bound");
-    let mut bind = command(tools.find("wasm-bindgen")?);
-    bind.args(["--target", "web", "--no-typescript", "--out-name", "page", "--out-dir"]).arg(&bound);
-    run(bind.arg(project::target().join(WASM).join("debug").join("page.wasm")))?;
+    for (name, target) in [("page", "web"), ("judge", "no-modules")] {
+        let mut bind = command(tools.find("wasm-bindgen")?);
+        bind.args(["--target", target, "--no-typescript", "--out-name", name, "--out-dir"]).arg(&bound);
+        run(bind.arg(project::target().join(WASM).join("debug").join(format!("{name}.wasm"))))?;
+    }
     let site = assemble(&Parts::read(&project::read("index.html")?)?, &bound, folder.join("next"))?;
     let served = folder.join("site");
     site.publish(&served).map(|()| served)
@@ -93,7 +98,9 @@ fn assemble(parts: &Parts, bound: &Path, folder: PathBuf) -> Outcome<Site> {
     for file in files.chain([&parts.icon]) {
         site.copy(&project::root().join(file))?;
     }
-    for file in ["page.js", "page_bg.wasm", "snippets"].map(|name| bound.join(name)) {
+    for file in
+        ["page.js", "page_bg.wasm", "judge.js", "judge_bg.wasm", "snippets"].map(|name| bound.join(name))
+    {
         // Only some crates have snippets of JavaScript.
         if !file.ends_with("snippets") || file.exists() {
             site.copy(&file)?;
@@ -168,9 +175,10 @@ mod tests {
     fn all_that_the_page_names_lies_beside_it() {
         let folder = std::env::temp_dir().join(format!("wavetank-serve-{}", std::process::id()));
         let bound = folder.join("bound");
-        for file in ["page.js", "page_bg.wasm", "snippets/one/inline0.js"] {
+        for file in ["page.js", "page_bg.wasm", "judge.js", "judge_bg.wasm", "snippets/one/inline0.js"] {
             project::write(&bound.join(file), "").unwrap();
         }
+        setup::scripts().unwrap();
         let parts = Parts::read(&project::read("index.html").unwrap()).unwrap();
         let site = assemble(&parts, &bound, folder.join("site")).unwrap();
         let html = std::fs::read_to_string(site.folder().join("index.html")).unwrap();

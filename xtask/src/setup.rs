@@ -267,6 +267,12 @@ pub fn node_modules(name: &str) -> Outcome {
     })
 }
 
+/// Bundles the scripts of *Write your own* with their libraries, into the folder that index.html names.
+pub fn scripts() -> Outcome {
+    node_modules("static/write")?;
+    run(command("node").args(["static/write/build.mjs", "target/write"]))
+}
+
 /// The version that a tool tells: the first word of `name --version` that starts with a digit.
 pub fn tool_version(program: &Path) -> Option<String> {
     let program = on_path(program)?;

@@ -1,0 +1,51 @@
+// Bundles the scripts of this folder: node build.mjs FOLDER. `cargo xtask` and Trunk call it.
+
+import { build } from "esbuild";
+import { copyFileSync, realpathSync, rmSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const here = fileURLToPath(new URL(".", import.meta.url));
+
+/**
+ * The JavaScript kit imports modules of Node. In a browser it calls only those functions that util.js has.
+ * @type {import("esbuild").Plugin}
+ */
+const kitImports = {
+  name: "kit-imports",
+  setup(bundler) {
+    bundler.onResolve({ filter: /^node:/ }, ({ path, importer }) => {
+      if (!importer.endsWith("wavetank.mjs")) return undefined;
+      return path === "node:util" ? { path: join(here, "util.js") } : { path: "empty", namespace: "empty" };
+    });
+    bundler.onLoad({ filter: /^/, namespace: "empty" }, () => ({ contents: "module.exports = {};" }));
+  },
+};
+
+/**
+ * @param {string} outdir
+ * @param {string[]} entryPoints
+ */
+export async function bundle(outdir, entryPoints) {
+  rmSync(outdir, { recursive: true, force: true });
+  await build({
+    absWorkingDir: here,
+    entryPoints,
+    outdir,
+    bundle: true,
+    minify: true,
+    format: "esm",
+    logLevel: "warning",
+    loader: { ".py": "text", ".txt": "text" },
+    // MicroPython imports these only under Node.
+    external: ["module", "fs", "path", "url"],
+    plugins: [kitImports],
+  });
+  copyFileSync(join(here, "guest.html"), join(outdir, "guest.html"));
+  copyFileSync(join(here, "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm"), join(outdir, "micropython.wasm"));
+}
+
+// Node resolves links in the path of a module, but not in its arguments.
+if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
+  await bundle(resolve(process.argv[2]), ["main.js", "worker.js", "python.js", "javascript.js"]);
+}

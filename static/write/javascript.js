@@ -1,0 +1,91 @@
+// The JavaScript runtime: loads a learner's server.mjs as a module, with the same kit as the command line.
+
+import { addPrinted, createGuest, describeError, IO, simulateEnvironment } from "../../crates/guest/kits/wavetank.mjs";
+import { moduleUrl } from "./modules.js";
+import { format } from "./util.js";
+
+/** @import { ServerClass } from "../../crates/guest/kits/wavetank.mjs" */
+
+const KIT = "./wavetank.mjs";
+/** What the learner's file imports in place of the kit. */
+const KIT_MODULE = "export let run, IO; export default (kit) => ({ run, IO } = kit);";
+/** An import or re-export, as the text before its specifier and the specifier. */
+const IMPORT = /((?:^|;)[ \t]*(?:import|(?:import|export)\b[^;"'`]*?\bfrom)\s*["']|\bimport\s*\(\s*["'])([^"'\n]*)/gm;
+
+// The worker removes this global before the learner's code runs.
+const { reportError } = globalThis;
+
+/** @returns {Promise<(source: string) => Promise<(line: string) => string>>} */
+export async function prepare() {
+  /** @type {ServerClass | undefined} */
+  let Server;
+  const run = (/** @type {ServerClass} */ value) => {
+    if (typeof value !== "function") throw new TypeError("run needs the class itself: run(Server).");
+    Server ??= value;
+  };
+  const kitUrl = moduleUrl(KIT_MODULE);
+  (await import(kitUrl)).default({ run, IO });
+  captureConsole();
+  simulateEnvironment();
+
+  return async (source) => {
+    const url = moduleUrl(source.replace(IMPORT, (all, before, name) => (name === KIT ? before + kitUrl : all)));
+    const locate = (/** @type {Error} */ error) => locateError(error, url);
+    try {
+      await import(url);
+    } catch (error) {
+      const { text, line } = findOtherImport(error, source, url) ?? describeError(error, locate);
+      throw Object.assign(new Error(text.replaceAll(kitUrl, KIT)), { line: line ?? syntaxErrorLine(error, url) });
+    }
+    if (!Server) throw new Error("The file must end with run(Server).");
+    return createGuest(Server, locate);
+  };
+}
+
+/** Sends what is logged to `printed`, and nothing to the browser's console. */
+function captureConsole() {
+  const print = (/** @type {unknown[]} */ ...values) => addPrinted(`${format(...values)}\n`);
+  for (const name of Object.keys(console)) {
+    Reflect.set(console, name, ["log", "info", "debug", "warn", "error", "dir", "table", "trace"].includes(name) ? print : () => {});
+  }
+}
+
+/**
+ * Finds the innermost frame in the learner's file.
+ * @param {Error} error
+ * @param {string} url
+ */
+function locateError(error, url) {
+  const line = Number.parseInt(String(error.stack).split(`${url}:`)[1], 10);
+  return line > 0 ? { file: "server.mjs", line } : {};
+}
+
+/**
+ * A syntax error has no stack, and Chromium gives its line only to an error event.
+ * @param {unknown} error
+ * @param {string} url
+ */
+function syntaxErrorLine(error, url) {
+  let line;
+  const listener = (/** @type {ErrorEvent} */ event) => {
+    event.preventDefault();
+    if (event.filename === url) line = event.lineno;
+  };
+  addEventListener("error", listener, { once: true });
+  reportError(error);
+  return line;
+}
+
+/**
+ * Explains an import that failed. Browsers throw a TypeError from no line of the file, which may not name the module.
+ * @param {unknown} error
+ * @param {string} source
+ * @param {string} url
+ */
+function findOtherImport(error, source, url) {
+  if (!(error instanceof TypeError) || locateError(error, url).line) return undefined;
+  const match = [...source.matchAll(IMPORT)].find(([, , name]) => name !== KIT);
+  if (!match) return undefined;
+  const line = source.slice(0, match.index + match[1].length).split("\n").length;
+  return { text: `In the page, a server can import only "${KIT}", not "${match[2]}".`, line };
+}

@@ -1,0 +1,93 @@
+// The worker in which the judge and a learner's server run. frame.js sends it one request at a time.
+
+import { findLeak, lockGlobals } from "./isolation.js";
+import { moduleUrl } from "./modules.js";
+
+/**
+ * Steps count from 1 in each job. Each step in one of the `ranges`, which include both ends, is announced. Of the others,
+ * one is announced after `stride` steps, or sooner. The steps in `stuck` are known not to return.
+ * @typedef {{ ranges: [number, number][], stride: number, stuck: number[] }} Plan
+ * @typedef {{ type: "prepare", runtime: string, judge: string, judgeWasm: ArrayBuffer, runtimeWasm?: ArrayBuffer }} Prepare
+ * @typedef {{ type: "work", job: string, words: string, plan: Plan }} Work
+ * @typedef {Prepare | { type: "load", source: string } | Work} Request
+ */
+
+const ANNOUNCE_MS = 50;
+
+// Bound now, because a runtime replaces the clock.
+const now = performance.now.bind(performance);
+
+/** @type {(message: object) => void} */
+let post;
+/** @type {{ work(job: string, words: string, ask: (line: string) => string | undefined, tell: (json: string) => void): string }} */
+let judge;
+/** @type {(source: string) => Promise<(line: string) => string>} */
+let load;
+/** @type {(line: string) => string} */
+let answer;
+
+/** @param {Prepare} files */
+async function prepare(files) {
+  const leak = await findLeak();
+  if (leak) return { type: "error", code: "isolation", text: leak };
+  // As a script of its own, the glue would declare the judge as a global.
+  const glue = new Function(`"use strict";${files.judge}\nreturn wasm_bindgen;`)();
+  glue.initSync({ module: await WebAssembly.compile(files.judgeWasm) });
+  judge = glue;
+  const runtime = await import(moduleUrl(files.runtime));
+  load = await runtime.prepare(files.runtimeWasm);
+  lockGlobals();
+  return { type: "done", text: "" };
+}
+
+/** @param {Work} request */
+function work({ job, words, plan: { ranges, stride, stuck } }) {
+  let step = 0;
+  let dueStep = 0;
+  let dueMs = 0;
+  const ask = (/** @type {string} */ line) => {
+    step += 1;
+    if (stuck.includes(step)) return undefined;
+    if (step < dueStep && now() < dueMs && !ranges.some(([first, last]) => first <= step && step <= last)) return answer(line);
+    post({ type: "step", step });
+    try {
+      return answer(line);
+    } finally {
+      post({ type: "stepped", step });
+      dueStep = step + stride;
+      dueMs = now() + ANNOUNCE_MS;
+    }
+  };
+  post({ type: "stepped", step });
+  return judge.work(job, words, ask, (text) => post({ type: "progress", text }));
+}
+
+/** @param {Request} request */
+async function handle(request) {
+  try {
+    if (request.type === "prepare") {
+      post(await prepare(request));
+    } else if (request.type === "load") {
+      post({ type: "step", step: 0 });
+      answer = await load(request.source);
+      post({ type: "done", text: "" });
+    } else {
+      post({ type: "done", text: work(request) });
+    }
+  } catch (error) {
+    const { message, line } = Object(error);
+    post({ type: "error", text: String(message ?? error), line: Number(line) });
+  }
+}
+
+addEventListener(
+  "message",
+  ({ ports: [port] }) => {
+    post = port.postMessage.bind(port);
+    port.addEventListener("message", ({ data }) => handle(data));
+    port.start();
+  },
+  { once: true },
+);
+// Errors of promises that a server left behind would fill the browser's console.
+addEventListener("unhandledrejection", (event) => event.preventDefault());

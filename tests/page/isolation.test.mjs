@@ -1,0 +1,250 @@
+// The sandbox of Write your own, in Chromium and Firefox: what a learner's code can't reach, and how its loops and errors end.
+// The tests need no built site. They bundle static/write beside a tiny page and a mock judge.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import puppeteer from "puppeteer-core";
+import { bundle } from "../../static/write/build.mjs";
+import { launch } from "./lib.mjs";
+import { serve } from "./serve.mjs";
+
+const POLICY = /<meta http-equiv="Content-Security-Policy"[^>]*>/;
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+
+const onPath = (process.env.PATH ?? "").split(delimiter).flatMap((folder) => [join(folder, "firefox-esr"), join(folder, "firefox")]);
+const firefox = process.env.FIREFOX ?? onPath.find(existsSync);
+const BROWSERS = [
+  { name: "Chromium", start: launch, skip: false },
+  {
+    name: "Firefox",
+    start: () => puppeteer.launch({ browser: "firefox", executablePath: firefox, headless: true }),
+    skip: process.env.WAVETANK_BROWSERS !== "all" && !firefox && "there is no Firefox here",
+  },
+];
+
+/** The mock judge. It starts S1 unless it is cached, and sends the commands "1" to `steps`. It works alone after `pauseAt`. */
+function work(job, words, ask, tell) {
+  const { steps = 1, pauseAt } = JSON.parse(job);
+  const send = (input) => ask(JSON.stringify({ to: "S1", nowMs: 0, ...input }));
+  this.started ??= send({ in: "start", seed: 1, peers: ["S2"], disk: { currentTerm: 0, votedFor: null, log: [] } });
+  tell(words);
+  let answer;
+  for (let step = 1; step <= steps; step++) {
+    answer = send({ in: "command", command: String(step) });
+    if (answer === undefined) return JSON.stringify({ stuck: step });
+    const end = new Event("").timeStamp + (step === pauseAt ? 2600 : 0);
+    // The runtime has replaced the other clocks.
+    while (new Event("").timeStamp < end);
+  }
+  return answer;
+}
+
+/** A server whose handler is on line 4, and whose `top` is on line 6. */
+const server = (handler, top = "") => `import { run } from "./wavetank.mjs";
+class Server {
+  role = "follower"; currentTerm = 0; votedFor = null; log = []; commitIndex = 0;
+  onCommand(command) { ${handler} }
+}
+${top}
+run(Server);`;
+
+/** Runs in the page: runs jobs in one sandbox. `longestMs` is the longest time for which the page stood still. */
+async function runJobs(source, jobs, folder, lingerMs) {
+  const { createSandbox } = await import(`./${folder}/sandbox.js`);
+  const sandbox = createSandbox("javascript");
+  const outcome = { progress: [], longestMs: 0 };
+  let last = performance.now();
+  const timer = setInterval(() => {
+    outcome.longestMs = Math.max(outcome.longestMs, performance.now() - last);
+    last = performance.now();
+  }, 20);
+  try {
+    for (const job of jobs) {
+      outcome.result = JSON.parse(await sandbox.run(source, JSON.stringify(job), "words", (json) => outcome.progress.push(json)));
+    }
+    await new Promise((resolve) => setTimeout(resolve, lingerMs));
+  } catch ({ code, message, line }) {
+    Object.assign(outcome, { code, message, line });
+  }
+  clearInterval(timer);
+  sandbox.close();
+  return { ...outcome, frames: document.querySelectorAll("iframe").length };
+}
+
+/** Runs in the guest: tries each way to these test servers and to the storage, and names those that were not refused. */
+async function tryEverything(urls) {
+  const settle = (target, success) =>
+    new Promise((resolve, reject) => {
+      target.addEventListener(success, resolve);
+      target.addEventListener("error", reject);
+    });
+  const network = (url) => ({
+    fetch: () => fetch(url, { mode: "no-cors" }),
+    XMLHttpRequest: () => {
+      const request = new XMLHttpRequest();
+      request.open("GET", url);
+      request.send();
+      return settle(request, "load");
+    },
+    WebSocket: () => settle(new WebSocket(url.replace("http", "ws")), "open"),
+    EventSource: () => settle(new EventSource(url), "open"),
+    importScripts: () => globalThis.importScripts(url),
+    import: () => import(url),
+    font: () => new FontFace("font", `url(${url})`).load(),
+    Worker: () => new Worker(`data:text/javascript,fetch("${url}")`),
+  });
+  const local = {
+    indexedDB: () => settle(indexedDB.open("guest"), "success"),
+    caches: () => caches.open("guest"),
+    files: async () => (await navigator.storage.getDirectory()).getFileHandle("guest", { create: true }),
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A channel takes no origin.
+    BroadcastChannel: () => new BroadcastChannel("page").postMessage("guest"),
+    postMessage: () => postMessage("guest"),
+    judge: () => new Function("return wasm_bindgen")(),
+    port: () => Object.defineProperty(MessageEvent.prototype, "data", { get: () => null }),
+    callbacks: () => Object.assign(Function.prototype, { call: () => null }),
+  };
+  const ways = [...urls.map(network), local].flatMap(Object.entries);
+  const outcomes = await Promise.allSettled(ways.map(async ([, attempt]) => attempt()));
+  return ways.filter((_, index) => outcomes[index].status === "fulfilled").map(([name]) => name);
+}
+
+const folder = mkdtempSync(join(tmpdir(), "wavetank-isolation-"));
+let site;
+
+before(async () => {
+  await bundle(join(folder, "write"), ["sandbox.js", "worker.js", "javascript.js"]);
+  const [policy] = POLICY.exec(read("index.html"));
+  writeFileSync(join(folder, "index.html"), `<!doctype html>${policy}<link rel="icon" href="data:,"><body>`);
+  writeFileSync(join(folder, "judge.js"), `let wasm_bindgen = { initSync() {}, work: ${work} };`);
+  writeFileSync(join(folder, "judge_bg.wasm"), "\0asm\x01\0\0\0");
+  for (const copy of ["no-policy", "no-frame", "no-runtime"]) cpSync(join(folder, "write"), join(folder, copy), { recursive: true });
+  writeFileSync(join(folder, "no-policy/guest.html"), read("static/write/guest.html").replace(POLICY, ""));
+  rmSync(join(folder, "no-frame/guest.html"));
+  rmSync(join(folder, "no-runtime/javascript.js"));
+  site = await serve(folder, { compress: false });
+});
+
+after(async () => {
+  await site?.close();
+  rmSync(folder, { recursive: true });
+});
+
+function defineTests(start) {
+  let browser;
+  let page;
+  before(async () => {
+    browser = await start();
+    page = await browser.newPage();
+    await page.goto(site.url);
+  });
+  after(() => browser?.close());
+
+  async function run(source, jobs = [{}], { from = "write", lingerMs = 0 } = {}) {
+    const outcome = await page.evaluate(`(${runJobs})(...${JSON.stringify([source, jobs, from, lingerMs])})`);
+    assert.equal(outcome.frames, 0, "no frame stays");
+    assert.ok(outcome.longestMs < 1500, `the page stood still for ${outcome.longestMs} ms`);
+    return outcome;
+  }
+
+  test("a server answers, and what it logs is printed", async () => {
+    const { result, progress } = await run(server('console.log("%s:", command, { a: [1, "b"] }, new Set([2]));'), [{}, { steps: 2 }]);
+    assert.equal(result.state.role, "follower");
+    assert.equal(result.printed, "2: { a: [ 1, 'b' ] } Set(1) { 2 }\n");
+    assert.deepEqual(progress, ["words", "words"]);
+  });
+
+  test("a guest reaches no server, no storage and not the page", async (t) => {
+    let connections = 0;
+    const mock = createServer((_, response) => response.end()).on("connection", () => connections++);
+    await once(mock.listen(0, "127.0.0.1"), "listening");
+    t.after(() => mock.close().closeAllConnections());
+    await page.evaluate(() => {
+      window.heard = [];
+      window.channel = new BroadcastChannel("page");
+      for (const target of [window, window.channel]) target.addEventListener("message", ({ data }) => window.heard.push(data));
+    });
+    const urls = [`http://127.0.0.1:${mock.address().port}/leak`, `${site.url}leak`];
+    const top = `const open = await (${tryEverything})(${JSON.stringify(urls)});`;
+    const { result, message } = await run(server("console.log(open);", top), [{}], { lingerMs: 200 });
+    assert.equal(connections, 0);
+    assert.deepEqual(site.answers.filter(({ path }) => path === "/leak"), []);
+    assert.equal(result?.printed, "[]\n", message);
+    const traces = await page.evaluate(async () => {
+      const files = await Array.fromAsync((await navigator.storage.getDirectory()).keys());
+      return [...window.heard, ...(await indexedDB.databases()), ...(await caches.keys()), ...files];
+    });
+    assert.deepEqual(traces, []);
+  });
+
+  test("without its policy, the sandbox refuses to run anything", async () => {
+    const { code, message } = await run(server("", 'throw new Error("ran");'), [{}], { from: "no-policy" });
+    assert.equal(code, "isolation");
+    assert.match(message, /policy/);
+  });
+
+  test("a missing file is named", async () => {
+    for (const [from, file] of [["no-frame", "guest.html"], ["no-runtime", "javascript.js"]]) {
+      const { code, message } = await run(server(""), [{}], { from });
+      assert.deepEqual([code, message], ["fetch", `/${from}/${file}`]);
+    }
+  });
+
+  test("errors have their lines", async () => {
+    for (const [source, expectedLine, pattern] of [
+      [server("let = = 1;"), 4, /^SyntaxError/],
+      [server("", "missing();"), 6, /^ReferenceError: missing/],
+      [server("", 'import fs from "node:fs";'), 6, /only "\.\/wavetank\.mjs", not "node:fs"/],
+      [server("", 'import { a } from "./other.mjs";'), 6, /not "\.\/other\.mjs"/],
+      [server("", 'import { a } from "./wavetank.mjs";'), 6, /'\.\/wavetank\.mjs'/],
+      ["class Server {}", undefined, /run\(Server\)/],
+    ]) {
+      const { code, line, message } = await run(source);
+      assert.deepEqual([code, line ?? undefined], ["load", expectedLine], message);
+      assert.match(message, pattern);
+    }
+    for (const [handler, pattern] of [["null.a;", /^TypeError/], ["setTimeout(() => {});", /io\.setTimer/], ["this.onCommand();", /stack|recursion/]]) {
+      const { error } = (await run(server(handler))).result;
+      assert.deepEqual([error.file, error.line], ["server.mjs", 4], error.text);
+      assert.match(error.text, pattern);
+    }
+  });
+
+  test("a loop at the top level is stopped", async () => {
+    assert.equal((await run(server("", "for (;;);"))).code, "stopped");
+  });
+
+  test("a flood of prints is named, late in a job of a used sandbox", async () => {
+    const { result, progress } = await run(server('while (command === "4321") console.log("flood");'), [{}, { steps: 5000 }]);
+    assert.deepEqual(result, { stuck: 4321 });
+    assert.deepEqual(progress, ["words", "words"]);
+  });
+
+  test("the judge may work for longer than a step", async () => {
+    const { result } = await run(server("console.log(command);"), [{ steps: 1600, pauseAt: 1500 }]);
+    assert.equal(result.printed, "1600\n");
+  });
+
+  test("a flood of memory is named, and the page lives", async () => {
+    const { result, message } = await run(server('const all = []; while (command === "3") all.push(new Array(1e6).fill(0.5));'), [{ steps: 3 }]);
+    assert.deepEqual(result, { stuck: 3 }, message);
+  });
+
+  test("closing ends the running job and the waiting ones at once", async () => {
+    const cancel = async (source) => {
+      const sandbox = (await import("./write/sandbox.js")).createSandbox("javascript");
+      const runs = [1, 2].map(() => sandbox.run(source, "{}", "", () => sandbox.close()).catch(({ code }) => code));
+      return [...(await Promise.all(runs)), document.querySelectorAll("iframe").length];
+    };
+    const codes = page.evaluate(`(${cancel})(${JSON.stringify(server("for (;;);"))})`);
+    assert.deepEqual(await Promise.race([codes, sleep(10_000, "no end", { ref: false })]), ["closed", "closed", 0]);
+  });
+}
+
+for (const { name, start, skip } of BROWSERS) describe(`in ${name}`, { skip, timeout: 180_000 }, () => defineTests(start));
