@@ -2,11 +2,15 @@
 
 mod archive;
 mod identity;
+#[cfg(feature = "page")]
+pub(crate) mod servers;
 mod table;
+mod walk;
 mod workbook;
 
 pub use archive::{ARCHIVE_MAX, is_zip};
 pub use table::SUMMARY_COLUMNS;
+pub use walk::FILES_MAX;
 pub use workbook::workbook;
 
 use crate::i18n::{Said, say};
@@ -16,11 +20,7 @@ use crate::learn::lesson::parse_presented;
 use crate::learn::record::{RECORD_MAX, Seal};
 use crate::learn::saved::Saved;
 use identity::Identity;
-
-/// The most files of a class, those in archives included.
-pub const FILES_MAX: usize = 5000;
-/// The most files in an archive within an archive, so that one student can't use up the limit of the class.
-const INNER_FILES_MAX: usize = 100;
+use walk::{Totals, Walk};
 
 /// What came of a file.
 #[derive(Clone, Debug, Default)]
@@ -49,7 +49,7 @@ pub struct Class {
     /// How many files were left out because an operating system has made them.
     pub system_files: usize,
     identity: Identity,
-    unpacked_bytes: u64,
+    totals: Totals,
 }
 
 impl Class {
@@ -64,7 +64,7 @@ impl Class {
         }
         let identity = Identity::of(file, text, &lesson, &presentation);
         let assignment = Assignment::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
-        Ok(Class { assignment, rows: Vec::new(), system_files: 0, identity, unpacked_bytes: 0 })
+        Ok(Class { assignment, rows: Vec::new(), system_files: 0, identity, totals: Totals::default() })
     }
 
     /// Grades a file of `size` bytes, or all files in it if its name ends in `.zip`. It is read only if it is within the limits.
@@ -77,7 +77,7 @@ impl Class {
         size: u64,
         read: &dyn Fn() -> Result<Vec<u8>, Said>,
     ) -> Result<(), Said> {
-        self.add_within(path, size, read, 0)
+        self.grade_all(|walk| walk.file(path, size, read))
     }
 
     /// Grades the archive of the whole class. `progress` hears how many of its files are done, in percent.
@@ -85,65 +85,26 @@ impl Class {
     /// # Errors
     /// When it can't be read, or is beyond the limits.
     pub fn add_archive(&mut self, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
-        let entries = archive::entries(bytes, FILES_MAX)?;
-        self.add_entries("", &entries, 0, progress)
+        self.grade_all(|walk| walk.archive(bytes, progress))
     }
 
-    fn add_entries(
-        &mut self,
-        folder: &str,
-        (entries, system_files): &(Vec<archive::Entry>, usize),
-        depth: usize,
-        progress: &dyn Fn(usize),
-    ) -> Result<(), Said> {
-        self.system_files += system_files;
-        let sizes = entries.iter().map(|entry| entry.size).filter(|size| *size <= ARCHIVE_MAX);
-        self.unpacked_bytes += sizes.sum::<u64>();
-        if self.unpacked_bytes > archive::UNPACKED_MAX {
-            return Err(say!("grade-unpacks-too-large", megabytes = archive::UNPACKED_MAX / 1_000_000));
-        }
-        for (done, entry) in entries.iter().enumerate() {
-            progress(100 * done / entries.len());
-            self.add_within(&format!("{folder}{}", entry.path), entry.size, &|| entry.read(), depth + 1)?;
-        }
-        Ok(())
-    }
-
-    fn add_within(
-        &mut self,
-        path: &str,
-        size: u64,
-        read: &dyn Fn() -> Result<Vec<u8>, Said>,
-        depth: usize,
-    ) -> Result<(), Said> {
-        if self.rows.len() >= FILES_MAX {
-            return Err(say!("grade-too-many", most = FILES_MAX));
-        }
-        if archive::is_system_file(path) {
-            self.system_files += 1;
-            return Ok(());
-        }
-        let lower = path.to_lowercase();
-        // A student may have zipped the file, but nobody zips that again.
-        let is_archive = lower.ends_with(".zip") && depth < 2;
-        let most = if is_archive { ARCHIVE_MAX } else { RECORD_MAX as u64 };
-        let bytes = if size > most { Err(say!("file-too-long", most = most.to_string())) } else { read() };
-        let mut row = Row { file: path.strip_suffix(".json").unwrap_or(path).into(), ..Row::default() };
-        let graded = match bytes {
-            Ok(bytes) if is_archive => {
-                match archive::entries(&bytes, if depth == 0 { FILES_MAX } else { INNER_FILES_MAX }) {
-                    Ok(entries) => return self.add_entries(&format!("{path}/"), &entries, depth, &|_| ()),
-                    Err(why) => Err(why),
-                }
-            }
-            bytes => {
-                row.is_stray = !lower.ends_with(".json") && !is_archive;
-                bytes.and_then(|bytes| self.grade(&bytes, &mut row))
-            }
-        };
-        row.notes.extend(graded.err().map(String::from));
-        self.rows.push(row);
-        Ok(())
+    /// Grades each file that `walk` finds.
+    fn grade_all(&mut self, walk: impl FnOnce(&mut Walk) -> Result<(), Said>) -> Result<(), Said> {
+        let (mut rows, mut totals) = (Vec::new(), self.totals);
+        let result = walk(&mut Walk {
+            totals: &mut totals,
+            take: &mut |path, bytes| {
+                let (file, lower) = (path.strip_suffix(".json").unwrap_or(path).into(), path.to_lowercase());
+                let is_stray = !lower.ends_with(".json") && !lower.ends_with(".zip");
+                let mut row = Row { file, is_stray, ..Row::default() };
+                let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
+                row.notes.extend(graded.err().map(String::from));
+                rows.push(row);
+            },
+        });
+        self.rows.append(&mut rows);
+        (self.totals, self.system_files) = (totals, totals.system_files);
+        result
     }
 
     fn grade(&self, bytes: &[u8], row: &mut Row) -> Result<(), Said> {

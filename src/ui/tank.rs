@@ -8,6 +8,7 @@ mod facts;
 mod focus;
 mod frames;
 mod keeper;
+mod live;
 mod moments;
 mod notices;
 mod pace;
@@ -69,6 +70,8 @@ struct Inner {
     playing: Cell<bool>,
     selected: Cell<Option<Selected>>,
     notices: RefCell<NoticeQueue>,
+    /// What guests have printed in this branch, by event.
+    printed: RefCell<Vec<(u64, String)>>,
     /// Grows with everything that somebody may want to show anew.
     revision: Cell<u64>,
     /// Which run this is: grows with each reset and load.
@@ -131,6 +134,7 @@ impl Tank {
             playing: Cell::new(true),
             selected: Cell::new(None),
             notices: RefCell::default(),
+            printed: RefCell::default(),
             revision: Cell::new(1),
             generation: Cell::new(0),
             told: Cell::new(0),
@@ -397,6 +401,7 @@ impl Tank {
     /// Shows another document. The one before can be gone back to.
     fn put(&self, timeline: Timeline) {
         let before = self.0.timeline.replace(timeline);
+        self.0.printed.take();
         if before.run().world().events() > 0 || before.branches().count() > 1 {
             self.remember(&before);
         } else {

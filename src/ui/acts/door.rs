@@ -10,10 +10,10 @@ use crate::ui::tank::{Tank, Tone};
 /// Why an action would do nothing now; nothing if it would do something.
 #[must_use]
 pub fn refusal(tank: &Tank, action: &Action) -> Option<Refusal> {
-    tank.with(|run| {
-        let world = run.world();
-        if let Err(why) = world.check_own_code() {
-            return Some(Refusal::Nonsense { why });
+    tank.look(|timeline| {
+        let world = timeline.run().world();
+        if let Err(refusal) = timeline.check_guests(action) {
+            return Some(refusal);
         }
         if let Action::SetClock { server, .. }
         | Action::SetDisk { server, .. }

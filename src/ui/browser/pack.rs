@@ -4,7 +4,7 @@
 use super::files;
 use crate::i18n::say;
 use crate::timeline::Document;
-use crate::timeline::link::{link_of, link_of_lesson};
+use crate::timeline::link::{link_of, link_of_code, link_of_lesson};
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -27,6 +27,15 @@ pub async fn link(document: &Document) -> Result<String, String> {
 pub async fn lesson(text: &str) -> Result<String, String> {
     let packed = packed(text).await.map_err(|_| String::from(say!("run-cannot-pack")))?;
     link_of_lesson(&packed).map_err(|_| say!("own-link-too-long").into())
+}
+
+/// The link of a learner's code, from the `c` on.
+///
+/// # Errors
+/// A sentence: it is too long, or the browser can't pack.
+pub async fn code(text: &str) -> Result<String, String> {
+    let packed = packed(text).await.map_err(|_| String::from(say!("run-cannot-pack")))?;
+    link_of_code(&packed).map_err(|_| say!("write-link-too-long").into())
 }
 
 /// A zlib stream: that is what `deflate` is here.

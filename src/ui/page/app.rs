@@ -35,6 +35,7 @@ use crate::ui::panels::setup_form::SetupDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
 use crate::ui::panels::shorthand::use_paste;
 use crate::ui::panels::table::StateTable;
+use crate::ui::panels::write::Write;
 use crate::ui::picture::lanes::Lanes;
 use crate::ui::picture::tape::TermTape;
 use crate::ui::pieces::notices::Notices;
@@ -127,7 +128,7 @@ pub fn App(props: &AppProps) -> Html {
     use_effect_with(page.clone(), js::follow);
     use_asked(props, &page);
     let language = use_language(&page);
-    let (tools, tab) = (page.tools, page.tab);
+    let (tools, tab, writes) = (page.tools, page.tab, page.writes);
     let dialog = page.open.map(dialog).unwrap_or_default();
     let dropping = use_drop(&props.tank, &page);
     use_paste(&props.tank);
@@ -160,22 +161,26 @@ pub fn App(props: &AppProps) -> Html {
         <ContextProvider<Tank> key={language} context={props.tank.clone()}>
             <ContextProvider<Page> context={page}>
                 <Late turn={Turn::Soon} meanwhile={bare_header()}><Header /></Late>
-                // The picture never leaves the screen: what explains it stands beside it, or in one sentence below it.
-                <main class={classes!("layout", tools.then_some("workbench"))} id="main">
-                    if !tools { <Late><Sheet /></Late> }
-                    <Explore picture={props.picture.clone()} />
-                    <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
-                        <Late><Explains /></Late>
+                if writes {
+                    <Write />
+                } else {
+                    // The picture never leaves the screen: what explains it stands beside it, or in one sentence below it.
+                    <main class={classes!("layout", tools.then_some("workbench"))} id="main">
+                        if !tools { <Late><Sheet /></Late> }
+                        <Explore picture={props.picture.clone()} />
+                        <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
+                            <Late><Explains /></Late>
+                            if tools {
+                                <Late turn={Turn::Tools}><Tabs {panels} /><Notices /></Late>
+                            } else if !is_tool(tab) {
+                                <List>{ panels[tab].clone() }</List>
+                            }
+                        </aside>
                         if tools {
-                            <Late turn={Turn::Tools}><Tabs {panels} /><Notices /></Late>
-                        } else if !is_tool(tab) {
-                            <List>{ panels[tab].clone() }</List>
+                            <Late turn={Turn::Tools}><RailDivider /><div class="strip"><Transport /><TermTape /></div></Late>
                         }
-                    </aside>
-                    if tools {
-                        <Late turn={Turn::Tools}><RailDivider /><div class="strip"><Transport /><TermTape /></div></Late>
-                    }
-                </main>
+                    </main>
+                }
                 // Always one node: in a list that grows, what stands before would be made anew.
                 { dialog }
                 <Late><Player {goes_on} /><Pointed /><Toolbars /></Late>

@@ -8,11 +8,13 @@ use crate::ui::page::status::{Live, Status};
 use crate::ui::panels::broken::EarlierRun;
 use crate::ui::panels::members::ClusterTools;
 use crate::ui::panels::rules_panel::RulesOff;
+use crate::ui::panels::write::Seats;
 use crate::ui::panels::{foreign, learn};
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::page_state::{Change, LESSONS, use_page};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::tank::Tank;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -58,26 +60,34 @@ pub fn bare_header() -> Html {
 fn Navigation() -> Html {
     let (tank, page) = (use_tank(), use_page());
     let in_lesson = *use_view(|_| learn::open_step().is_some());
-    let learns = in_lesson || page.tab == LESSONS;
+    let has_guests = *use_view(Tank::has_guests);
+    let learns = !page.writes && (in_lesson || page.tab == LESSONS);
     let place = |name: &'static str, label: Said, current: bool, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label.into_html() }</button> }
     };
-    let (to_learn, to_explore, left) = (page.dispatcher(), page.dispatcher(), tank.clone());
-    let explore = move |_: MouseEvent| {
-        if in_lesson {
-            learn::close(&left);
-        }
-        to_explore.dispatch(Change::Explore);
+    let go = |change: Change| {
+        let (tank, page) = (tank.clone(), page.dispatcher());
+        Callback::from(move |_: MouseEvent| {
+            if in_lesson && change != Change::Tab(LESSONS) {
+                learn::close(&tank);
+            }
+            page.dispatch(change);
+        })
     };
     html! {
         <>
             <nav aria-label={say!("page-places-main").to_string()}>
-                { place("show-lessons", say!("page-place", name = "learn"), learns, (move |_| to_learn.dispatch(Change::Tab(LESSONS))).into()) }
-                { place("explore", say!("page-explore"), !learns, explore.into()) }
-                <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ buttons(Place::Header) }</div>
+                { place("show-lessons", say!("page-place", name = "learn"), learns, go(Change::Tab(LESSONS))) }
+                { place("explore", say!("page-explore"), !learns && !page.writes, go(Change::Explore)) }
+                { place("write", say!("page-write"), page.writes, go(Change::Write(true))) }
+                if !page.writes {
+                    <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ buttons(Place::Header) }</div>
+                }
             </nav>
             // A lesson says itself which rule is off, and why.
-            if !in_lesson {
+            if has_guests && !page.writes {
+                <Seats />
+            } else if !in_lesson && !page.writes {
                 <RulesOff />
                 <button type="button" class="button primary course" data-do="start-course" onclick={move |_: MouseEvent| learn::continue_course(&tank)}>
                     { say!("page-course", begun = learn::has_begun()).into_html() }
@@ -122,11 +132,11 @@ pub fn Header() -> Html {
     };
     html! {
         <header class="top">
-            { for SKIPS.into_iter().map(|(to, selector)| html! {
+            { for SKIPS.into_iter().filter(|_| !page.writes).map(|(to, selector)| html! {
                 <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| skip_to(selector)}>{ say!("page-skip", to).into_html() }</button>
             }) }
             <div class="top-row"><h1 class="brand">{ "Wavetank" }</h1><Navigation /></div>
-            if page.tools { <Late turn={Turn::Tools}>{ toolbar() }</Late> }
+            if page.tools && !page.writes { <Late turn={Turn::Tools}>{ toolbar() }</Late> }
             <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
             <Late><Live /></Late>
         </header>

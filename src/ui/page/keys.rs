@@ -90,7 +90,7 @@ fn handle(event: &KeyboardEvent, tank: &Tank, page: &Page) -> bool {
     let finds = name == "Ctrl K";
     let chord = finds || name == "Ctrl Z" && !event.shift_key();
     let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
-    if modified && !chord || event.is_composing() || is_taken(event, finds) {
+    if page.writes || modified && !chord || event.is_composing() || is_taken(event, finds) {
         return false;
     }
     // These are no letters that somebody may type by mistake.

@@ -383,6 +383,7 @@ fn FeedRow(props: &RowProps) -> Html {
                 <span class="feed-text">
                     { unbroken(&text.to_string()) }{ say!("full-stop") }
                     if let Some(count) = steps { <span class="feed-section">{ " " }{ say!("panel-feed-steps", count) }</span> }
+                    if let Some(printed) = &row.printed { <samp>{ printed.trim_end() }</samp> }
                 </span>
             </button>
             if *open && steps.is_none() {

@@ -32,3 +32,4 @@ pub mod shorthand;
 pub mod table;
 pub mod tip;
 pub mod workload;
+pub mod write;

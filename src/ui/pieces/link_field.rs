@@ -82,7 +82,7 @@ pub fn LinkField(props: &LinkProps) -> Html {
 }
 
 /// Whether the clipboard took it.
-async fn copied(text: &str) -> bool {
+pub async fn copied(text: &str) -> bool {
     let Some(window) = web_sys::window() else { return false };
     let navigator = window.navigator();
     // There is none on a page that came without encryption.

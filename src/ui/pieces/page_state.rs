@@ -3,6 +3,7 @@
 use crate::raft::{ServerId, ServerSet};
 use crate::ui::browser::language::{self, Language};
 use crate::ui::browser::prefs::{self, Theme};
+use crate::ui::runs::{address, kept};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -117,6 +118,8 @@ pub struct PageState {
     pub language: &'static Language,
     /// How much of the page there is.
     pub layout: Layout,
+    /// Whether the learner's own code is shown, instead of the cluster.
+    pub writes: bool,
 }
 
 impl PageState {
@@ -138,6 +141,7 @@ impl PageState {
             theme: Theme::stored(),
             language: Language::spoken(),
             layout,
+            writes: layout == Layout::Workbench && address::asks_to_write(),
         }
     }
 }
@@ -159,7 +163,9 @@ pub enum Change {
     Details(bool),
     /// Chooses an arrangement, or leaves the choice to the page.
     Arrange(Option<Arrangement>),
-    /// Leaves the lessons, the examples or the legend.
+    /// Goes to the learner's own code, or leaves it.
+    Write(bool),
+    /// Leaves the lessons, the examples, the legend or the code.
     Explore,
     /// Brings a tab into sight.
     Tab(usize),
@@ -199,9 +205,10 @@ impl Reducible for PageState {
             }
             Change::Details(shown) => state.details = shown,
             Change::Arrange(arrangement) => state.arrangement = arrangement,
-            Change::Explore => state.tab = STORY,
+            Change::Write(on) => state.writes = on,
+            Change::Explore => (state.tab, state.writes) = (STORY, false),
             Change::Tab(tab) => {
-                state.tab = tab;
+                (state.tab, state.writes) = (tab, false);
                 state.tools |= is_tool(tab);
             }
             Change::Console => {
@@ -227,6 +234,10 @@ impl Reducible for PageState {
             Change::Present(on) => state.layout = if on { Layout::Present } else { Layout::Workbench },
         }
         state.left[place_of(state.tab)] = state.tab;
+        if state.writes != self.writes && state.writes != address::asks_to_write() {
+            address::go_to(if state.writes { address::WRITE } else { "" }, "", true);
+            kept::note_session();
+        }
         Rc::new(state)
     }
 }

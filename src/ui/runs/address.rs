@@ -24,6 +24,15 @@ pub fn has_run() -> bool {
     is_link(&hash())
 }
 
+/// The query of the place where a learner writes a server. A link to code names its language there: `?write=python#c1.…`.
+pub const WRITE: &str = "?write";
+
+/// Whether the address is that of this place.
+#[must_use]
+pub fn asks_to_write() -> bool {
+    query().starts_with(WRITE)
+}
+
 /// Opens the run in the address, if there is one.
 pub fn open(tank: &Tank) {
     let hash = hash();

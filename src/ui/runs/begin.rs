@@ -3,7 +3,7 @@
 use crate::i18n::say;
 use crate::raft::Timer;
 use crate::sim::{Seed, Setup, World};
-use crate::timeline::Start;
+use crate::timeline::{Start, Target};
 use crate::ui::browser::files;
 use crate::ui::runs::kept;
 use crate::ui::setup::url;
@@ -58,12 +58,19 @@ pub fn wanted() -> url::Wanted {
 
 /// The same run, from its start.
 pub fn reset_same(tank: &Tank) {
+    if tank.has_guests() {
+        // Their answers belong to this very run.
+        return tank.seek(Target::Start);
+    }
     let recording = tank.recording();
     begin(tank, &recording.setup, recording.start);
 }
 
 /// The same setup with another seed.
 pub fn reset_seed(tank: &Tank) {
+    if let Err(why) = tank.with(|run| run.world().check_own_code()) {
+        return tank.notify(Tone::Trouble, say!("page-refused", why));
+    }
     let recording = tank.recording();
     let setup = Setup { seed: fresh_seed(), ..recording.setup };
     begin(tank, &setup, recording.start);

@@ -3,5 +3,6 @@
 
 pub mod address;
 pub mod begin;
+pub mod code;
 pub mod failure;
 pub mod kept;

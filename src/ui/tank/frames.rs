@@ -189,6 +189,9 @@ impl Tank {
         self.stop_if_struck();
         if self.is_told() {
             self.pause();
+        } else if self.look(|timeline| timeline.awaits_answers() && !timeline.is_live()) {
+            self.pause();
+            self.notify(Tone::Note, say!("watch-no-more-answers"));
         }
         if full {
             self.pause();

@@ -11,7 +11,7 @@ impl Tank {
         self.with(|run| run.world().options().clone())
     }
 
-    /// Whether some servers ran code that is not ours, so that the run can only be watched.
+    /// Whether some servers run code that is not ours.
     #[must_use]
     pub(crate) fn has_guests(&self) -> bool {
         self.with(|run| run.start().has_guests())

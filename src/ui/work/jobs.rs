@@ -41,6 +41,8 @@ pub enum Job {
     Sheet(String),
     /// The grades of the files that come along, for the lesson with that name and text.
     Grade(String, String),
+    /// The code of the servers in the files that come along.
+    Servers,
 }
 
 impl Job {
@@ -142,6 +144,7 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Sheet(state) => teaching::sheet(&state),
         Job::Grade(name, lesson) => teaching::grade(&name, &lesson, files, tell),
+        Job::Servers => teaching::servers(files),
         Job::Lesson(text) => {
             let flaws = parse_presented(&text)
                 .map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));

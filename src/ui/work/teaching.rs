@@ -3,7 +3,7 @@
 use super::news::News;
 use super::open::bytes_from;
 use crate::explore::sheet::AnswerSheet;
-use crate::grading::{ARCHIVE_MAX, Class};
+use crate::grading::{ARCHIVE_MAX, Class, servers};
 use crate::i18n::{Said, say};
 use crate::sim::notation::Pattern;
 use std::cell::Cell;
@@ -39,6 +39,12 @@ pub fn grade(name: &str, lesson: &str, files: &[File], tell: &dyn Fn(News)) -> R
         }
     }
     Ok(News::Table(class.table(), [vec![class.summary().into()], class.statistics()].concat()))
+}
+
+/// [`servers::find`], as a table. Nothing is run.
+pub fn servers(files: &[File]) -> Result<News, String> {
+    let sizes: Vec<_> = files.iter().map(|file| (file.name(), file.size() as u64)).collect();
+    Ok(News::Table(servers::find(&sizes, &|at| read(&files[at]))?, Vec::new()))
 }
 
 fn read(file: &File) -> Result<Vec<u8>, Said> {

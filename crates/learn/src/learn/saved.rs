@@ -9,6 +9,7 @@ use serde_json::{Map, Value};
 
 const LESSONS: &str = "lessons";
 const STUDENT: &str = "student";
+const SERVERS: &str = "servers";
 /// The longest name of a student, in characters.
 pub const STUDENT_MAX: usize = 100;
 
@@ -69,6 +70,19 @@ impl Saved {
         self.fields.insert(STUDENT.into(), name.into());
     }
 
+    /// The code of the learner's own Raft server in a programming language.
+    #[must_use]
+    pub fn server(&self, language: &str) -> Option<&str> {
+        self.fields.get(SERVERS)?.get(language)?.as_str()
+    }
+
+    /// Sets that code.
+    pub fn set_server(&mut self, language: &str, code: &str) {
+        let mut servers = self.fields.get(SERVERS).and_then(Value::as_object).cloned().unwrap_or_default();
+        servers.insert(language.into(), code.into());
+        self.fields.insert(SERVERS.into(), servers.into());
+    }
+
     /// Takes the place of another record, but keeps the lessons that could not be read of that.
     pub fn replace(&mut self, mut new: Saved) {
         self.lessons.retain(|lesson| lesson.1.is_err() && !new.lessons.contains(lesson));
@@ -94,7 +108,7 @@ impl Saved {
     /// The same as a file, with its digest.
     #[must_use]
     pub fn to_file(&self) -> String {
-        if self.unread().next().is_none() && self.student().is_empty() {
+        if self.unread().next().is_none() && self.student().is_empty() && !self.fields.contains_key(SERVERS) {
             self.record.to_file()
         } else {
             sealed(&self.to_json())

@@ -97,7 +97,8 @@ pub fn opening(tank: &Tank) -> String {
     tank.look(|timeline| {
         // A given state is no longer worth a mention once the trace has lost the first events.
         let lost = timeline.run().events().front().is_some_and(|event| event.id.0 > 0);
-        say!("panel-caption-begin", first = lost || timeline.recording().start == Start::Empty).into()
+        let has_guests = !timeline.run().world().guest_seats().is_empty();
+        say!("panel-caption-begin", first = lost || has_guests || timeline.recording().start == Start::Empty).into()
     })
 }
 

@@ -28,6 +28,8 @@ pub struct Row {
     pub sentence: Sentence,
     /// The election into which the story folds it.
     pub election: Option<Term>,
+    /// What a guest printed in it.
+    pub printed: Option<String>,
 }
 
 impl Row {
@@ -122,19 +124,19 @@ fn is_heartbeat(event: &Event) -> bool {
 impl Cache {
     /// The last rows up to and with the event `until`, or up to now.
     pub fn look(&mut self, tank: &Tank, filter: Filter, until: Option<EventId>) -> Shown {
-        tank.with(|run| self.follow(run, tank.generation(), filter, until))
+        tank.with(|run| self.follow(run, tank, filter, until))
     }
 
-    fn follow(&mut self, run: &Run, generation: u64, filter: Filter, until: Option<EventId>) -> Shown {
+    fn follow(&mut self, run: &Run, tank: &Tank, filter: Filter, until: Option<EventId>) -> Shown {
         // A violation makes events part of the story that were routine before.
-        let key = (generation, filter, until, run.violations().len());
+        let key = (tank.generation(), filter, until, run.violations().len());
         let known = run.events().front().map_or(0, |event| event.id.0);
         let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
         let end = until.map_or(happened, |until| (until.0 + 1).clamp(known, happened));
         if self.key != Some(key) || end < self.next {
             *self = Cache { key: Some(key), next: known, ..Cache::default() };
         }
-        let new = self.new_rows(run, generation, filter, self.next.max(known)..end);
+        let new = self.new_rows(run, tank, filter, self.next.max(known)..end);
         if let Some(last) = new.first() {
             (self.next, self.heartbeats_after) = (last.event().0 + 1, Some(false));
         } else if self.next < known || self.rows.is_empty() {
@@ -161,12 +163,16 @@ impl Cache {
     fn new_rows(
         &mut self,
         run: &Run,
-        generation: u64,
+        tank: &Tank,
         filter: Filter,
         events: std::ops::Range<u64>,
     ) -> Vec<Rc<Row>> {
         let scene = Scene::of(run);
-        let caused = |id| run.violations().iter().any(|violation| violation.events.contains(&id));
+        // What has violated a property, or printed something, is never left out or folded away.
+        let caused = |id| {
+            run.violations().iter().any(|violation| violation.events.contains(&id))
+                || tank.printed(id).is_some()
+        };
         let mut rows = Vec::new();
         let events = events.rev().filter_map(|id| run.event(EventId(id)));
         let no_news = |event: &Event| is_routine(event) || is_repeated_refusal(event, scene);
@@ -177,12 +183,12 @@ impl Cache {
                 break;
             }
             let sentence = sentence(event, scene);
-            // What has violated a property is never folded away.
             let election =
                 election_of(event, &sentence).filter(|_| filter == Filter::STORY && !caused(event.id));
             let filter = if filter.story && caused(event.id) { filter.retold() } else { filter };
             if filter.passes(&sentence) {
-                rows.push(Rc::new(Row { generation, at_us: event.at_us, sentence, election }));
+                let (generation, printed) = (tank.generation(), tank.printed(event.id));
+                rows.push(Rc::new(Row { generation, at_us: event.at_us, sentence, election, printed }));
             }
         }
         rows

@@ -1,8 +1,9 @@
 //! Grades a class in a dialog: a lesson and the students' files in, a table and a workbook out.
 
+use super::grade_table::results;
+use super::server_grades::ServerGrades;
 use super::{course, load, texts};
 use crate::collections::sort_by_key;
-use crate::grading::{SUMMARY_COLUMNS, workbook};
 use crate::i18n::{Said, say};
 use crate::learn::lesson::TEXT_MAX;
 use crate::learn::own::is_lesson;
@@ -11,17 +12,18 @@ use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::dialog::{Dialog, use_still};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::job::use_job;
-use crate::ui::pieces::markup::{around, element, join, list, table};
+use crate::ui::pieces::markup::{around, element, join};
 use crate::ui::pieces::page_state::{Change, Open, use_page};
 use crate::ui::tank::Tank;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
-use js_sys::{Array, Uint8Array};
 use std::cell::RefCell;
-use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
+
+/// Stands among the lessons for the servers that students have written. No file can have this name.
+const SERVERS: &str = "/servers";
 
 /// What the teacher has given. It is forgotten when the dialog closes.
 #[derive(Clone, Default, PartialEq)]
@@ -85,6 +87,7 @@ pub fn GradesDialog() -> Html {
     let of_course =
         rows.iter().filter(|row| row.href.is_none()).map(|row| (row.lesson.clone(), row.title.clone()));
     let mut options: Vec<(String, String)> = known.into_iter().chain(of_course).collect();
+    options.push((SERVERS.into(), say!("grade-servers").into()));
     if options.iter().all(|(name, _)| Some(name.as_str()) != chosen) {
         options.insert(0, (String::new(), chosen.map_or_else(|| say!("grade-choose").into(), String::from)));
     }
@@ -94,10 +97,16 @@ pub fn GradesDialog() -> Html {
     let chooser = tank.clone();
     let onchange = move |event: Event| {
         let (tank, name) = (chooser.clone(), value_of(&event));
-        spawn_local(async move { set_lesson(&tank, name.clone(), load::text(&name).await) });
+        spawn_local(async move {
+            let text = if name == SERVERS { Ok(String::new()) } else { load::text(&name).await };
+            set_lesson(&tank, name, text);
+        });
     };
     let result = match &given.lesson {
         Some((_, Err(why))) => around("p", "trouble", why.clone().into()),
+        Some((name, _)) if name == SERVERS && !given.files.is_empty() => {
+            html! { <ServerGrades files={given.files.clone()} /> }
+        }
         Some((name, Ok(text))) if !given.files.is_empty() => {
             html! { <Grades job={Job::Grade(name.clone(), text.clone())} files={given.files.clone()} /> }
         }
@@ -154,7 +163,7 @@ struct GradesProps {
 fn Grades(props: &GradesProps) -> Html {
     let news = use_job(props.job.clone(), props.files.clone());
     let (status, details) = match &*news {
-        News::Table(rows, remarks) => (element("p", &remarks[0]), results(&news, rows, &remarks[1..])),
+        News::Table(rows, remarks) => (element("p", &remarks[0]), results(rows, &remarks[1..])),
         News::Reading { percent } => {
             let label = say!("grade-working").to_string();
             (html! { <progress max="100" value={percent.to_string()} aria-label={label} /> }, Html::default())
@@ -163,22 +172,4 @@ fn Grades(props: &GradesProps) -> Html {
         _ => Default::default(),
     };
     html! { <><div role="status">{ status }</div>{ details }</> }
-}
-
-fn results(news: &Rc<News>, rows: &[Vec<String>], statistics: &[String]) -> Html {
-    let news = Rc::clone(news);
-    let onclick = move |_: MouseEvent| {
-        let News::Table(rows, _) = &*news else { return };
-        let bytes = Array::of1(&Uint8Array::from(&workbook(rows)[..]));
-        // A browser that refuses a download says so itself.
-        let _ = files::blob(&bytes, "application/octet-stream")
-            .and_then(|blob| files::save(&blob, "grades.xlsx"));
-    };
-    html! {
-        <>
-            <button type="button" class="button primary" data-do="grades-save" {onclick}>{ say!("grade-save").to_string() }</button>
-            { list("ul", statistics) }
-            <div class="grades-table" tabindex="0" role="group" aria-label={say!("grade-title").to_string()}>{ table(rows, SUMMARY_COLUMNS) }</div>
-        </>
-    }
 }

@@ -110,6 +110,8 @@ pub fn Player(props: &PlayerProps) -> Html {
         let (followed, moved) = (tank.clone(), tank.clone());
         let subscription = tank.subscribe(move || tracking::follow(&followed));
         let listener = Closure::<dyn Fn()>::new(move || {
+            dispatcher.dispatch(Change::Write(address::asks_to_write()));
+            moved.touch();
             self::moved(&moved);
             show_course(&dispatcher);
         });

@@ -1,10 +1,12 @@
 //! What somebody has learned so far: kept in the browser, and as a file out and in.
 
+use crate::grading::servers::LANGUAGES;
 use crate::i18n::{Said, say};
 pub use crate::learn::record::{Answer, Progress, Record, Work};
 use crate::learn::saved::Saved;
 use crate::ui::browser::shared::Shared;
 use crate::ui::browser::{files, prefs};
+use crate::ui::runs::code;
 use std::cell::{Cell, RefCell};
 
 /// The record's name in the browser's storage.
@@ -81,7 +83,11 @@ pub fn save(student: Option<&str>) -> Result<String, String> {
         with(|saved| saved.value.set_student(student));
         change(|_| ());
     }
-    let (text, student) = with(|saved| (saved.value.to_file(), saved.value.student()));
+    let mut saved = with(|saved| saved.value.clone());
+    for language in LANGUAGES {
+        code::written(language).inspect(|code| saved.set_server(language.name, code));
+    }
+    let (text, student) = (saved.to_file(), saved.student());
     let student: String = student.chars().map(|it| if it.is_alphanumeric() { it } else { '-' }).collect();
     let name = format!("wavetank-{}.json", if student.is_empty() { "lessons" } else { &student });
     files::offer(&text, &name).map(|()| name).map_err(|_| say!("run-not-saved").into())
@@ -93,6 +99,9 @@ pub fn save(student: Option<&str>) -> Result<String, String> {
 /// A sentence, when it is none.
 pub fn load(text: &str) -> Result<(), Said> {
     let new = Saved::parse(text)?;
+    for language in LANGUAGES {
+        new.server(language.name).inspect(|code| code::replace(language, code));
+    }
     with(|saved| saved.value.replace(new));
     change(|_| ());
     Ok(())

@@ -1,0 +1,62 @@
+//! The judge of `wavetank test` as a module of its own. It runs beside a learner's code in the page's sandbox
+//! (`static/write/worker.js`), which can reach none of the page's modules.
+
+use js_sys::{Function, Reflect};
+use std::cell::{Cell, RefCell};
+use std::time::Duration;
+use wasm_bindgen::prelude::*;
+use wavetank_base::i18n::{self, say};
+use wavetank_guest::jobs::{Done, Job};
+use wavetank_guest::{Program, Suite};
+
+/// The real time that one step may take. The sandbox enforces it.
+const STEP_LIMIT: Duration = Duration::from_secs(2);
+
+thread_local! {
+    /// `ask` and `tell` of the job under way. JavaScript's functions can't be part of a [`Program`].
+    static CALLBACKS: RefCell<Option<(Function, Function)>> = const { RefCell::new(None) };
+    static LAST_TOLD: Cell<Option<Done>> = const { Cell::new(None) };
+    /// It outlives a job, so that a run that is watched can go on.
+    static SUITE: Suite<'static> = Suite::new(&|| Ok(Box::new(Learner)), STEP_LIMIT, 1);
+}
+
+struct Learner;
+
+impl Program for Learner {
+    fn ask(&mut self, line: &str) -> Result<String, String> {
+        let answer = CALLBACKS.with_borrow(|callbacks| {
+            callbacks.as_ref()?.0.call1(&JsValue::NULL, &line.into()).ok()?.as_string()
+        });
+        answer.ok_or_else(|| say!("judge-no-answer", seconds = STEP_LIMIT.as_secs()).into())
+    }
+}
+
+fn tell(done: Done) {
+    if LAST_TOLD.replace(Some(done)) != Some(done) {
+        let json = serde_json::to_string(&done).unwrap_or_default();
+        CALLBACKS
+            .with_borrow(|callbacks| callbacks.as_ref().map(|it| it.1.call1(&JsValue::NULL, &json.into())));
+    }
+}
+
+/// Does a job in the language of the catalogue `words`. `ask` answers a line of the protocol, or gives nothing if
+/// the step does not end. `progress` hears how far the job is.
+///
+/// # Errors
+/// When the job can't be read.
+#[wasm_bindgen]
+pub fn work(job: &str, words: &str, ask: Function, progress: Function) -> Result<String, JsError> {
+    i18n::speak(words);
+    let job: Job = serde_json::from_str(job)?;
+    CALLBACKS.set(Some((ask, progress)));
+    Ok(serde_json::to_string(&SUITE.with(|suite| job.run(suite, &tell)))?)
+}
+
+/// The published module has no words in it. `cargo xtask dist` puts the English ones into its script.
+fn main() {
+    if let Some(words) =
+        Reflect::get(&js_sys::global(), &"wavetankWords".into()).ok().and_then(|it| it.as_string())
+    {
+        i18n::add(&words);
+    }
+}

@@ -1,0 +1,124 @@
+//! The Raft servers that students have written, as text. Nothing here runs them.
+
+use super::walk::{Totals, Walk};
+use crate::i18n::{Said, say};
+use crate::import;
+use crate::learn::record::RECORD_MAX;
+use crate::learn::saved::Saved;
+
+/// The longest code of a server, in bytes.
+pub const CODE_MAX: usize = 200_000;
+
+/// A programming language that the page can run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Language {
+    /// As it stands in files, addresses and the browser's storage.
+    pub name: &'static str,
+    /// As people write it.
+    pub title: &'static str,
+    /// The name of a server's file.
+    pub file: &'static str,
+}
+
+/// All of them, the default first.
+pub const LANGUAGES: [Language; 2] = [
+    Language { name: "python", title: "Python", file: "server.py" },
+    Language { name: "javascript", title: "JavaScript", file: "server.mjs" },
+];
+
+impl Language {
+    /// The language of this name.
+    pub fn named(name: &str) -> Option<Language> {
+        LANGUAGES.into_iter().find(|language| language.name == name)
+    }
+
+    /// The language of a file, by the ending of its name.
+    pub fn of_file(path: &str) -> Option<Language> {
+        match path.to_lowercase().trim_end_matches(".txt").rsplit('.').next()? {
+            "py" => Some(LANGUAGES[0]),
+            "mjs" | "js" => Some(LANGUAGES[1]),
+            _ => None,
+        }
+    }
+}
+
+/// Code as the editor holds it, if it is within the limit.
+pub fn checked(code: &str) -> Result<String, Said> {
+    match code.len() {
+        0..=CODE_MAX => Ok(code.replace("\r\n", "\n").replace('\r', "\n")),
+        _ => Err(say!("write-too-long", most = CODE_MAX)),
+    }
+}
+
+/// The student's name, and the servers in a file of code or of progress.
+fn read(path: &str, bytes: &[u8]) -> Result<(String, Vec<(Language, String)>), Said> {
+    let text = import::text(bytes, RECORD_MAX)?;
+    if let Some(language) = Language::of_file(path) {
+        return Ok((String::new(), vec![(language, checked(&text)?)]));
+    }
+    let saved = Saved::parse(&text)?;
+    let server =
+        |language: Language| Some(checked(saved.server(language.name)?).map(|code| (language, code)));
+    Ok((saved.student(), LANGUAGES.into_iter().filter_map(server).collect::<Result<_, _>>()?))
+}
+
+/// A row for each server in the files of these names and sizes: file, student, language and code. A file without a
+/// server has no language, and the reason in place of the code.
+pub fn find(
+    files: &[(String, u64)],
+    bytes: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
+) -> Result<Vec<Vec<String>>, Said> {
+    let mut rows = Vec::new();
+    let mut take = |path: &str, bytes: Result<Vec<u8>, Said>| {
+        let mut add = |student: &str, language: &str, text| {
+            rows.push(vec![path.into(), student.into(), language.into(), text])
+        };
+        match bytes.and_then(|bytes| read(path, &bytes)) {
+            // A student may hand in the kit beside the server.
+            _ if matches!(path.rsplit('/').next(), Some("wavetank.py" | "wavetank.mjs")) => {}
+            Ok((student, servers)) if servers.is_empty() => add(&student, "", say!("grade-no-server").into()),
+            Ok((student, servers)) => servers.into_iter().for_each(|(it, code)| add(&student, it.name, code)),
+            Err(why) => add("", "", why.into()),
+        }
+    };
+    let mut walk = Walk { totals: &mut Totals::default(), take: &mut take };
+    for (at, (path, size)) in files.iter().enumerate() {
+        walk.file(path, *size, &|| bytes(at))?;
+    }
+    Ok(rows)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn servers_are_found_in_progress_and_in_files_of_code() {
+        let mut saved = Saved::default();
+        saved.set_student("a1");
+        saved.set_server("python", "x = 1\n");
+        saved.set_server("javascript", "let x;\n");
+        let utf16 =
+            [0xfeff].into_iter().chain("y = 2\r\n".encode_utf16()).flat_map(u16::to_le_bytes).collect();
+        let files: [(&str, Vec<u8>); 5] = [
+            ("a.json", saved.to_file().into()),
+            ("b/Server.PY", utf16),
+            ("b/wavetank.py", "the kit".into()),
+            ("c.json", Saved::default().to_file().into()),
+            ("d.js", vec![b' '; CODE_MAX + 1]),
+        ];
+        let sizes: Vec<_> =
+            files.iter().map(|(path, bytes)| (path.to_string(), bytes.len() as u64)).collect();
+        let rows = find(&sizes, &|at| Ok(files[at].1.clone())).unwrap();
+        assert_eq!(
+            rows.iter().map(|row| row.join("|")).collect::<Vec<_>>(),
+            [
+                "a.json|a1|python|x = 1\n",
+                "a.json|a1|javascript|let x;\n",
+                "b/Server.PY||python|y = 2\n",
+                "c.json|||it holds no server",
+                "d.js|||The code has more than 200,000 bytes, which is the limit.",
+            ]
+        );
+    }
+}

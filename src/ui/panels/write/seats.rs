@@ -1,0 +1,26 @@
+//! Says which servers on the stage run a learner's code.
+
+use crate::i18n::say;
+use crate::sim::Setup;
+use crate::timeline::Start;
+use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::said::IntoHtml;
+use crate::ui::runs::begin;
+use yew::prelude::*;
+
+/// The guests' names, on a button that leads back to our own cluster.
+#[component]
+pub fn Seats() -> Html {
+    let tank = use_tank();
+    let view =
+        use_view(|tank| tank.look(|timeline| (timeline.run().world().guest_seats(), timeline.is_live())));
+    let (seats, is_live) = *view;
+    let onclick = move |_: MouseEvent| {
+        begin::begin(&tank, &Setup::new(tank.server_count(), begin::fresh_seed().0), Start::Empty);
+    };
+    html! {
+        <button type="button" class="button seats" data-do="our-servers" title={say!("watch-leave").to_string()} {onclick}>
+            { say!("watch-seats", seats, is_live).into_html() }<span aria-hidden="true">{ "✕" }</span>
+        </button>
+    }
+}

@@ -1,0 +1,48 @@
+//! A run whose guests are still running (`timeline/live.rs`).
+
+use super::Tank;
+use crate::i18n::Said;
+use crate::sim::EventId;
+use crate::timeline::{Recording, Timeline};
+use wavetank_guest::watch::Watched;
+
+impl Tank {
+    /// Shows the beginning of a run that goes on as its guests answer.
+    ///
+    /// # Errors
+    /// When the recording makes no run; what was running goes on.
+    pub fn begin_live(&self, recording: &Recording) -> Result<(), String> {
+        let mut timeline = Timeline::of(recording).map_err(|why| why.to_string())?;
+        timeline.set_live(true);
+        self.put(timeline);
+        self.play();
+        Ok(())
+    }
+
+    /// Nobody answers for the guests any more.
+    pub fn end_live(&self) {
+        self.0.timeline.borrow_mut().set_live(false);
+        self.changed();
+    }
+
+    /// Takes what the guests did in the branch that is shown.
+    ///
+    /// # Errors
+    /// When that contradicts what they did before.
+    pub fn take_answers(&self, watched: Watched) -> Result<(), Said> {
+        self.0.printed.replace(watched.printed);
+        self.0.timeline.borrow_mut().take_answers(watched.recording.start, watched.events)?;
+        self.note_branches();
+        self.passed();
+        self.stop_if_struck();
+        self.changed();
+        Ok(())
+    }
+
+    /// What a guest printed in an event.
+    #[must_use]
+    pub fn printed(&self, event: EventId) -> Option<String> {
+        let printed = self.0.printed.borrow();
+        printed.binary_search_by_key(&event.0, |it| it.0).ok().map(|at| printed[at].1.clone())
+    }
+}

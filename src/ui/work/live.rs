@@ -1,0 +1,85 @@
+//! Keeps a learner's servers ahead of the run on the stage (`timeline/live.rs`).
+
+use super::sandbox::{Sandbox, Stop};
+use crate::i18n::{Said, say};
+use crate::timeline::{BranchId, Recording, Timeline};
+use crate::ui::browser::later::wait;
+use crate::ui::tank::{Tank, Tone};
+use std::cell::Cell;
+use wasm_bindgen_futures::spawn_local;
+use wavetank_guest::jobs::{Job, Reply};
+use wavetank_guest::watch::{WATCHED_STEPS_MAX, Watch, Watched};
+
+/// How far the guests play ahead at least, in virtual microseconds. They go on when half of it is used up.
+const AHEAD_US: f64 = 1_000_000.0;
+/// How often the run is looked at, in milliseconds.
+const POLL_MS: i32 = 16;
+
+thread_local! {
+    /// Grows with each live run, so that the one before ends.
+    static LATEST: Cell<u64> = const { Cell::new(0) };
+}
+
+async fn play(sandbox: &Sandbox, code: &str, watch: &Watch) -> Result<Watched, Stop> {
+    match sandbox.run(code, &Job::Watch(Box::new(watch.clone())), |_| ()).await? {
+        Reply::Watched(watched) => Ok(*watched),
+        Reply::Failed(report) => Err(Stop::Code(report.verdict.sentence, report.line)),
+        Reply::Passed(_) => Err(Stop::Closed),
+    }
+}
+
+/// Puts a run on the stage whose guests have just started in this sandbox.
+pub fn begin(tank: &Tank, recording: &Recording, sandbox: Sandbox, code: String, watch: Watch) {
+    let (tank, begun) = (tank.clone(), tank.begin_live(recording));
+    LATEST.set(LATEST.get() + 1);
+    spawn_local(async move {
+        let followed = async { begun.map(|()| follow(&tank, &sandbox, &code, watch))?.await };
+        if let Err(why) = followed.await {
+            tank.end_live();
+            tank.pause();
+            tank.notify(Tone::Trouble, why);
+        }
+    });
+}
+
+/// Which course of the run is shown. Answers hold for one course only.
+fn course(timeline: &Timeline) -> (BranchId, usize) {
+    (timeline.branch().id(), timeline.recording().actions.len())
+}
+
+/// Asks the guests whenever the run changes its course or comes near the end of their answers, until another run
+/// is shown.
+async fn follow(tank: &Tank, sandbox: &Sandbox, code: &str, mut watch: Watch) -> Result<(), String> {
+    let own = LATEST.get();
+    let is_shown = || LATEST.get() == own && tank.look(Timeline::is_live);
+    let (mut answered, mut end) = (None, None::<Said>);
+    while is_shown() {
+        let (now, known_us) = tank.look(|timeline| (course(timeline), timeline.known_us()));
+        let ahead_us = (AHEAD_US * tank.speed().max(1.0)) as u64;
+        if answered == Some(now) && (end.is_some() || known_us + ahead_us / 2 < watch.until_us) {
+            if let Some(why) =
+                end.as_ref().filter(|_| tank.is_playing() && tank.look(Timeline::awaits_answers))
+            {
+                tank.pause();
+                tank.notify(Tone::Trouble, why.clone());
+            }
+            wait(POLL_MS).await;
+            continue;
+        }
+        (watch.actions, watch.until_us) =
+            (tank.look(|it| it.recording().actions.clone()), known_us + ahead_us);
+        let played = play(sandbox, code, &watch).await;
+        if !is_shown() || tank.look(course) != now {
+            continue;
+        }
+        let watched = match played {
+            Ok(watched) => watched,
+            Err(Stop::Code(why, _) | Stop::Page(why)) => return Err(why),
+            Err(Stop::Closed) => return Ok(()),
+        };
+        let full = watched.is_full.then(|| say!("watch-full", most = WATCHED_STEPS_MAX));
+        (answered, end) = (Some(now), watched.error.clone().map(|why| say!("watch-error", why)).or(full));
+        tank.take_answers(watched)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,83 @@
+//! Runs a learner's code beside the judge, in isolation (`static/write/sandbox.js`). The code can write whatever
+//! comes back, so that is read like a file from outside.
+
+use super::scripts;
+use crate::grading::servers::{Language, checked};
+use crate::i18n::{self, say};
+use crate::ui::browser::files::get;
+use crate::ui::words::clip;
+use js_sys::Promise;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen_futures::JsFuture;
+use wavetank_guest::jobs::{Done, Job, Reply};
+
+/// The longest message of an error that is shown, in characters.
+const MESSAGE_MAX: usize = 2000;
+
+/// Why a job has no reply.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Stop {
+    /// The learner's code is at fault, perhaps at this line.
+    Code(String, Option<u64>),
+    /// The page or the browser is.
+    Page(String),
+    /// The sandbox was closed.
+    Closed,
+}
+
+impl Stop {
+    fn of(error: &JsValue) -> Stop {
+        let text = |name| get(error, name).as_string().unwrap_or_default();
+        let why = clip(&text("message"), MESSAGE_MAX);
+        match text("code").as_str() {
+            "closed" => Stop::Closed,
+            "load" => Stop::Code(why, get(error, "line").as_f64().map(|line| line as u64)),
+            "stopped" => Stop::Code(say!("write-stopped").into(), None),
+            "isolation" => Stop::Page(say!("write-no-isolation", why).into()),
+            "fetch" => Stop::Page(say!("write-not-fetched", file = why).into()),
+            _ => Stop::Page(say!("write-failed", why).into()),
+        }
+    }
+}
+
+/// A sandbox for one text of code. It gets ready as soon as it is made, and dropping it ends what runs in it.
+pub struct Sandbox(JsValue);
+
+impl Sandbox {
+    /// A sandbox for that language. The scripts have to be loaded.
+    pub fn new(language: Language) -> Sandbox {
+        Sandbox(scripts::call("createSandbox", &[language.name.into()]).unwrap_or_default())
+    }
+
+    /// Begins a job, and tells how far it is.
+    pub fn run<F: Fn(Done) + 'static>(
+        &self,
+        code: &str,
+        job: &Job,
+        tell: F,
+    ) -> impl Future<Output = Result<Reply, Stop>> + use<F> {
+        let progress = Closure::<dyn Fn(JsValue)>::new(move |json: JsValue| {
+            if let Some(done) = json.as_string().and_then(|json| serde_json::from_str(&json).ok()) {
+                tell(done);
+            }
+        });
+        let job = serde_json::to_string(job).unwrap_or_default();
+        let begun = checked(code).map_err(|why| Stop::Code(why.into(), None)).and_then(|code| {
+            let arguments = [code.into(), job.into(), i18n::spoken().into(), progress.into_js_value()];
+            scripts::apply(&self.0, "run", &arguments).map_err(|error| Stop::of(&error))
+        });
+        async move {
+            let reply = JsFuture::from(Promise::resolve(&begun?)).await.map_err(|error| Stop::of(&error))?;
+            serde_json::from_str(&reply.as_string().unwrap_or_default())
+                .map_err(|why| Stop::Page(say!("write-failed", why = why.to_string()).into()))
+        }
+    }
+}
+
+impl Drop for Sandbox {
+    fn drop(&mut self) {
+        // One that could not be made has nothing to close.
+        let _ = scripts::apply(&self.0, "close", &[]);
+    }
+}
