@@ -1,4 +1,4 @@
-// The service worker of the published page: after one visit, all of Wavetank works without a network. `cargo xtask dist` fills in
+// The service worker of the published page: after one visit, Wavetank works without a network. `cargo xtask dist` fills in
 // FILES, the paths of all files beside index.html. Other projects may share the origin and even lie within the scope, so this
 // touches only its own files.
 "use strict";
@@ -20,10 +20,18 @@ const pathOf = (url) => url.slice(scope.length).split(/[?#]/)[0].replace(/^index
 /** Whether a file belongs to this copy of Wavetank, in this build or another. */
 const isOwn = (url) => url.startsWith(scope) && STEMS.has(pathOf(url).replace(HASH, ""));
 
+/** The editor, the runtimes and the judge are kept only once they have been used. */
+const isOnDemand = (path) => /^(write\/|judge)/.test(path);
+
+const add = async (paths) => {
+  const requests = paths.map((path) => new Request(scope + path, { cache: HASH.test(path) ? "default" : "no-cache" }));
+  await (await caches.open(CACHE)).addAll(requests);
+};
+
 /** Keeps this build, all or nothing. The files of an earlier one stay as long as a tab shows it. */
 const keep = async () => {
-  const requests = PATHS.map((path) => new Request(scope + path, { cache: HASH.test(path) ? "default" : "no-cache" }));
-  await (await caches.open(CACHE)).addAll(requests);
+  const wasUsed = await caches.match(`${scope}write/main.js`, { cacheName: CACHE });
+  await add(PATHS.filter((path) => wasUsed || !isOnDemand(path)));
 };
 
 /** Deletes the entries whose address `goes`, and the cache if none is left. */
@@ -59,6 +67,7 @@ const answer = async (request) => {
 
 addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(tidy()));
+addEventListener("message", (event) => event.data === "write" && event.waitUntil(add(PATHS.filter(isOnDemand))));
 addEventListener("fetch", (event) => {
   const { method, url } = event.request;
   if (method === "GET" && isOwn(url)) event.respondWith(answer(event.request));

@@ -45,7 +45,7 @@ export class Frame {
     port1.start();
     const element = this.#element;
     const start = () => {
-      if (!element.contentDocument?.getElementById("guest")) this.close(new SandboxError("fetch", `Could not load ${url.pathname}.`));
+      if (!element.contentDocument?.getElementById("guest")) this.close(new SandboxError("fetch", url.pathname));
       // The function keeps the bundle's variables from becoming globals.
       else element.contentWindow?.postMessage(`(()=>{"use strict";${script}\n})()`, url.origin, [port2]);
     };

@@ -18,4 +18,11 @@ function starter(language) {
   return language === "python" ? pythonStarter : javascriptStarter;
 }
 
+// From now on, offline.js keeps this place's files too. Those of other projects on the origin are left alone.
+navigator.serviceWorker?.ready.then(({ active }) => {
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A worker takes no origin.
+  if (active?.scriptURL === new URL("../offline.js", import.meta.url).href) active.postMessage("write");
+  return undefined;
+});
+
 Object.assign(window, { wavetankWrite: { createEditor, createSandbox, starter, takePart, takenParts } });

@@ -69,14 +69,15 @@ fn what_needs_the_guests_code_is_refused_with_the_reason() {
     let recording = recording(&drill());
     let run = Run::replay(&recording).unwrap();
     let s1 = ServerId::new(1).unwrap();
+    let refusal = Timeline::of(&recording).unwrap().act(Action::crash(s1)).unwrap_err().to_string();
+    assert!(refusal.contains("code that is not in this file"), "{refusal}");
     let reasons = [
-        Timeline::of(&recording).unwrap().act(Action::crash(s1)).unwrap_err().to_string(),
         at_rest(&run).err().unwrap(),
         shrink(&recording, &Target::Any, 10, |_, _| true).unwrap_err().to_string(),
         wavetank::explain::ballot(run.world(), s1).unwrap_err(),
     ];
     for reason in reasons {
-        assert!(reason.contains("code that is not in this file"), "{reason}");
+        assert!(reason.contains("other code"), "{reason}");
     }
 }
 

@@ -5,7 +5,7 @@ import { cp, mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { deployed, publishAgain } from "./deployed.mjs";
-import { DIST, call, harness, poll, running, started } from "./lib.mjs";
+import { DIST, call, eventually, harness, poll, running, started } from "./lib.mjs";
 import { sizes } from "./sizes.mjs";
 
 const { open } = harness({ newTabs: true });
@@ -46,12 +46,18 @@ const cached = (page) =>
     return Object.fromEntries(await Promise.all((await caches.keys()).map(async (name) => [name, await paths(name)])));
   });
 
-test("after one visit, every file is there without a network", async (t) => {
+test("after one visit and one look at Write your own, every file is there without a network", async (t) => {
   const { server, page } = await keptPage(t);
+  assert.deepEqual(Object.values(await cached(page)).flat().filter((path) => /write\/|judge/.test(path)), []);
+  await page.locator("[data-do=write]").click();
+  await eventually(async () => Object.values(await cached(page)).flat().includes("/write/micropython.wasm"), "the runtimes are kept");
   await disconnect(page, server);
   const files = (await sizes(DIST)).filter(({ name }) => name !== "offline.js");
   const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
   assert.deepEqual(await page.evaluate(length, files.map(({ name }) => name)), files.map(({ raw }) => raw));
+  await page.reload();
+  await page.locator("[data-do=test]").click();
+  await page.locator(".write-picture").waitFor();
 });
 
 test("without a network the page opens, also as index.html, with a lesson, an example and a language that are new to it", async (t) => {

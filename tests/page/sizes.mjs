@@ -14,7 +14,7 @@ const GROUPS = {
   typeface: /^fonts\/.*\.woff2$/,
   "learner's part": /^late[-.]/,
   tools: /^(tools[-.]|offline\.js$)/,
-  "on demand": /^(worker[-.]|wavetank-run\.js$|formats\.md$|\w+\.rs$|language-|broken\/|figures\/|together\/|lessons\/|fonts\/|[^/]*\.schema\.json$)/,
+  "on demand": /^(worker[-.]|wavetank-run\.js$|formats\.md$|\w+\.rs$|language-|broken\/|figures\/|together\/|lessons\/|write\/|judge[_.]|fonts\/|[^/]*\.schema\.json$)/,
 };
 
 /** A body as it goes over the wire. */

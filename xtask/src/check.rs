@@ -99,15 +99,16 @@ fn fmt() -> Outcome {
 
 fn python_lint() -> Outcome {
     let ruff = setup::from_pypi("ruff", "0.17.8")?;
-    let files =
-        ["--quiet", "--no-cache", "--config", "tools/lint/ruff.toml", "crates/guest/kits", "tests/guest"];
-    run(command(&ruff).arg("check").args(files))?;
-    run(command(&ruff).args(["format", "--check"]).args(files))
+    let options = ["--quiet", "--no-cache", "--config", "tools/lint/ruff.toml"];
+    let folders = ["crates/guest/kits", "static/write", "tests/guest"];
+    run(command(&ruff).arg("check").args(options).args(folders))?;
+    run(command(&ruff).args(["format", "--check"]).args(options).args(folders))
 }
 
 fn python_types() -> Outcome {
+    let sources = ["crates/guest/kits", "static/write/host.py", "static/write/stand_ins.py"];
     let mut mypy = command(setup::from_pypi("mypy", "2.5.0")?);
-    run(mypy.args(["--strict", "--cache-dir"]).arg(project::target().join("mypy")).arg("crates/guest/kits"))
+    run(mypy.args(["--strict", "--cache-dir"]).arg(project::target().join("mypy")).args(sources))
 }
 
 /// Runs a script of tools/lint.

@@ -540,7 +540,7 @@ def _describe_error(error: BaseException, input_kind: str) -> _Json:
         text = _format_error(error)
         if input_kind == "start" and isinstance(error, TypeError) and not place:
             text += ". Your server needs the method __init__(self, me, peers, disk, io)."
-    return {"text": _valid_unicode(text[:_MAX_PRINTED]), **place}
+    return dict(place, text=_valid_unicode(text[:_MAX_PRINTED]))
 
 
 # Shared with the page: to here

@@ -92,6 +92,7 @@ impl Job {
             Job::Test(stages) => {
                 let mut notes: Vec<Verdict> = Vec::new();
                 for &stage in stages {
+                    tell((stage, 0));
                     let mut outcome = suite.stage(stage, 0, &mut progress(stage));
                     if let Some(failure) = outcome.failure {
                         return failed(stage, failure);

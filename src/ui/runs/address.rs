@@ -30,7 +30,14 @@ pub const WRITE: &str = "?write";
 /// Whether the address is that of this place.
 #[must_use]
 pub fn asks_to_write() -> bool {
-    query().starts_with(WRITE)
+    written_language().is_some()
+}
+
+/// The value of `write` in the address, which names the language of a link's code.
+pub fn written_language() -> Option<String> {
+    let query = query();
+    let mut pairs = query.split(['?', '&']).map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    pairs.find(|(name, _)| *name == &WRITE[1..]).map(|(_, value)| value.into())
 }
 
 /// Opens the run in the address, if there is one.

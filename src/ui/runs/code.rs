@@ -68,6 +68,12 @@ pub fn replace(language: Language, code: &str) {
     set(language, code, written(language).into_iter().chain(earlier(language)).collect());
 }
 
+/// The same for code from elsewhere, which has passed no stage here.
+pub fn adopt(language: Language, code: &str) {
+    replace(language, code);
+    store(key(language, ".passed"), "");
+}
+
 /// Brings back the latest earlier version. Repeating it leads through all versions, and back to the first.
 pub fn bring_back(language: Language) {
     let mut versions = earlier(language);

@@ -562,7 +562,7 @@ why-would-vote = { $how ->
     [anyway] 由于有规则停用，在任期 { $term } 中 { $voter } 会投票给 { $candidate }，尽管{ $reason }
    *[unexplained] 在任期 { $term } 中，{ $voter } 会投票给 { $candidate }
 }
-why-unknown-of-guests = 这里有些服务器运行的代码不在此文件中。事件记录只显示它们做了什么，而不知道原因
+why-unknown-of-guests = 这里有些服务器运行的不是 Wavetank 的代码。事件记录只显示它们做了什么，而不知道原因
 why-own-vote = { $voter } 会投票给自己
 
 why-no-majority = 只有 { $voters } 会投票给它

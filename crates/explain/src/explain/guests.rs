@@ -1,6 +1,6 @@
 //! A step of a server whose code is not ours. Its reasons are unknown, so the sentence says only what changed.
 
-use super::claim::Claim;
+use super::claim::{Because, Claim};
 use super::draft::{Draft, draft};
 use super::kind::Kind;
 use super::phrases::noun;
@@ -37,9 +37,14 @@ fn told(event: &Event) -> Option<Draft> {
         text = say!("event-more", first = text.clone(), next = say!("event-does-too", does));
         kind = news;
     };
-    // As with our servers, a follower's new term is no news.
-    let is_news = role != before.role || (role == RoleName::Candidate && term != before.term);
-    let claim = is_news.then_some(Claim::Role { server, role, term });
+    // The claim makes a new role news. Its cause is the one that Figure 4 has for such a step.
+    let because = match (role, role != before.role, term > before.term) {
+        (RoleName::Candidate, _, true) => Some(Because::Timeout),
+        (RoleName::Leader, true, _) => Some(Because::Votes),
+        (RoleName::Follower, true, true) => Some(Because::HigherTerm { saw: term, own: before.term }),
+        _ => None,
+    };
+    let claim = because.map(|because| Claim::Role { server, role, term, because });
     if (role, term) != (before.role, before.term) {
         let role = match role {
             RoleName::Leader => "leader",

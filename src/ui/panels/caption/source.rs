@@ -98,7 +98,8 @@ pub fn opening(tank: &Tank) -> String {
         // A given state is no longer worth a mention once the trace has lost the first events.
         let lost = timeline.run().events().front().is_some_and(|event| event.id.0 > 0);
         let has_guests = !timeline.run().world().guest_seats().is_empty();
-        say!("panel-caption-begin", first = lost || has_guests || timeline.recording().start == Start::Empty).into()
+        say!("panel-caption-begin", first = lost || has_guests || timeline.recording().start == Start::Empty)
+            .into()
     })
 }
 

@@ -100,7 +100,7 @@ pub fn save(student: Option<&str>) -> Result<String, String> {
 pub fn load(text: &str) -> Result<(), Said> {
     let new = Saved::parse(text)?;
     for language in LANGUAGES {
-        new.server(language.name).inspect(|code| code::replace(language, code));
+        new.server(language.name).inspect(|code| code::adopt(language, code));
     }
     with(|saved| saved.value.replace(new));
     change(|_| ());

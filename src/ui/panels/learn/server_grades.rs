@@ -9,7 +9,7 @@ use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::sandbox::{Sandbox, Stop};
 use crate::ui::work::scripts;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::Stage;
@@ -28,13 +28,13 @@ pub struct ServerGradesProps {
 type Running = RefCell<Option<Sandbox>>;
 
 /// How many stages pass, and why the next one does not. There is no number if the page is at fault.
-fn outcome(reply: Result<Reply, Stop>) -> (String, String) {
+fn outcome(reply: Result<Reply, Stop>, reached: Stage) -> (String, String) {
     match reply {
         Ok(Reply::Failed(report)) => ((report.stage as u8 - 1).to_string(), report.verdict.sentence),
-        Ok(_) => (Stage::ALL.len().to_string(), String::new()),
-        Err(Stop::Code(why, _)) => ("0".into(), why),
+        Ok(Reply::Passed(_)) => (Stage::ALL.len().to_string(), String::new()),
+        Err(Stop::Code(why, _)) => ((reached as u8 - 1).to_string(), why),
         Err(Stop::Page(why)) => (String::new(), say!("grade-not-graded", why).into()),
-        Err(Stop::Closed) => Default::default(),
+        Ok(Reply::Watched(_)) | Err(Stop::Closed) => Default::default(),
     }
 }
 
@@ -51,14 +51,17 @@ async fn grade(
         let [file, student, language, code] = &row[..] else { continue };
         let (stages, notes) = match (Language::named(language), &loaded, running.upgrade()) {
             (_, _, None) => return,
-            (None, ..) => outcome(Err(Stop::Page(code.clone()))),
-            (_, Err(why), _) => outcome(Err(Stop::Page(why.clone()))),
+            (None, ..) => outcome(Err(Stop::Page(code.clone())), Stage::Vote),
+            (_, Err(why), _) => outcome(Err(Stop::Page(why.clone())), Stage::Vote),
             (Some(language), _, Some(running)) => {
                 let sandbox = Sandbox::new(language);
-                let reply = sandbox.run(code, &jobs::Job::Test(Stage::ALL.into()), |_| ());
+                let reached = Rc::new(Cell::new(Stage::Vote));
+                let told = Rc::clone(&reached);
+                let reply =
+                    sandbox.run(code, &jobs::Job::Test(Stage::ALL.into()), move |(stage, _)| told.set(stage));
                 running.replace(Some(sandbox));
                 drop(running);
-                let (stages, why) = outcome(reply.await);
+                let (stages, why) = outcome(reply.await, reached.get());
                 let taken = scripts::taken_parts(code);
                 let taken =
                     (!taken.is_empty()).then(|| say!("grade-server-parts", stages = i18n::all(taken)));

@@ -6,7 +6,9 @@ use crate::ui::tank::Tank;
 /// The state in which the run began, unless its servers began empty.
 pub fn starting_state(tank: &Tank) -> Option<String> {
     // The start of a run with guests holds their answers.
-    tank.with(|run| run.start().shorthand().filter(|_| run.world().guest_seats().is_empty()).map(String::from))
+    tank.with(|run| {
+        run.start().shorthand().filter(|_| run.world().guest_seats().is_empty()).map(String::from)
+    })
 }
 
 /// The state at the moment.

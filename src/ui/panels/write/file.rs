@@ -28,8 +28,13 @@ pub fn button(tank: &Tank, name: &'static str, label: Said, does: impl Fn(&Tank)
 
 /// Makes this the learner's code. What was there stays as an earlier version.
 pub fn adopt(tank: &Tank, language: Language, code: &str) {
+    code::adopt(language, code);
+    show_replaced(tank, language);
+}
+
+/// Shows the learner's code after it was replaced.
+pub fn show_replaced(tank: &Tank, language: Language) {
     run::cancel(tank);
-    code::replace(language, code);
     state::open_own(tank, language);
     tank.notify(Tone::Note, say!("write-replaced", file = language.file));
 }

@@ -1,12 +1,13 @@
 //! What helps with a stage: its lines of Figure 2, its lesson, hints, and our part for it.
 
-use super::file::{adopt, button};
+use super::file::{button, show_replaced};
 use super::state::{self, State, number};
 use crate::i18n::{Said, say};
 use crate::ui::panels::learn;
 use crate::ui::pieces::markup::{around, element, join};
 use crate::ui::pieces::page_state::{Change, Page};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::runs::code;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::scripts;
 use wavetank_guest::Stage;
@@ -29,7 +30,10 @@ fn items(list: Said) -> Vec<Html> {
 fn take_part(tank: &Tank) {
     let state = state::get();
     match scripts::take_part(state.language, &state.code(), state.stage as u8) {
-        Some(code) => adopt(tank, state.language, &code),
+        Some(code) => {
+            code::replace(state.language, &code);
+            show_replaced(tank, state.language);
+        }
         None => tank.notify(Tone::Trouble, say!("write-no-class")),
     }
 }

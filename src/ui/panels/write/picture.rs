@@ -59,16 +59,18 @@ pub fn picture(rows: &[Row]) -> Html {
         let commit = row.state.map_or(0, |state| state.3);
         let cells: Vec<Html> =
             gap.chain(row.cells.iter().map(|it| cell(it, commit))).take(SIZE_MAX).collect();
+        let lines = join(row.lines.iter().take(SIZE_MAX).map(|line| around("p", "", prose(line))).collect());
         html! {
             <div class="write-row" data-part={part}>
                 <h3>{ say!("write-row", part, server = row.server).to_string() }</h3>
                 if row.state.is_some() { { around("p", "facts", join(facts(row).iter().map(fact).collect())) } }
-                { for row.lines.iter().take(SIZE_MAX).map(|line| around("p", "", prose(line))) }
+                if row.part == Part::Input { { lines.clone() } }
                 if !cells.is_empty() {
                     { around("div", "entries", join(cells)) }
                 } else if row.part == Part::Allowed || row.state.is_some() && first.is_some() {
                     { around("p", "faint", say!("write-empty-log").to_string().into()) }
                 }
+                if row.part != Part::Input { { around("div", "deeds", lines) } }
             </div>
         }
     };

@@ -5,7 +5,6 @@ use crate::i18n::say;
 use crate::timeline::link;
 use crate::ui::browser::prefs;
 use crate::ui::runs::{address, code};
-use crate::ui::setup::url;
 use crate::ui::tank::Tank;
 use crate::ui::work::scripts;
 use std::cell::RefCell;
@@ -106,7 +105,7 @@ pub fn open_own(tank: &Tank, language: Language) {
 /// The code in the address, if there is any, or why it can't be read.
 fn linked() -> Option<Result<(Language, String), String>> {
     let code = link::code(&address::hash())?.map_err(|why| why.to_string());
-    let language = url::decode(&address::query()).split(['=', '&']).nth(1).and_then(Language::named);
+    let language = address::written_language().and_then(|name| Language::named(&name));
     Some(code.and_then(|code| Ok((language.ok_or(say!("write-link-no-language"))?, checked(&code)?))))
 }
 
