@@ -1,0 +1,81 @@
+// Steps that the tests of Write your own share.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
+const read = (name) => readFileSync(new URL(`../guest/${name}`, import.meta.url), "utf8").replaceAll("\r\n", "\n");
+export const SOLUTIONS = { python: read("solution.py"), javascript: read("solution.mjs") };
+
+export const control = (page, name) => page.locator(`[data-do=${name}]`);
+export const editor = (page) => page.locator(".write-editor textarea");
+
+/** Replaces a piece that has to be there. */
+export function patch(source, old, replacement) {
+  assert.ok(source.includes(old), old);
+  return source.replace(old, () => replacement);
+}
+
+/** A solution whose follower deletes entries that do not conflict. */
+export const truncating = (language) =>
+  patch(SOLUTIONS[language], { python: " and self.term_at(index) != entry.term", javascript: " && this.termAt(index) !== entry.term" }[language], "");
+
+/** The Python servers of mistakes.txt or variants.txt, in the format that tests/guest/patches.rs reads. */
+export function patched(file) {
+  return read(file).split("\n## ").slice(1).map((block) => {
+    const [head, ...body] = block.split("\n");
+    const [name, checks = ""] = head.split(": ");
+    const lines = (hunk, sign) => hunk.split("\n").filter((line) => line.startsWith(sign)).map((line) => `\n${line.slice(1)}`).join("");
+    const source = body.join("\n").split("\n@\n").reduce((text, hunk) => patch(text, `${lines(hunk, "-")}\n`, `${lines(hunk, "+")}\n`), SOLUTIONS.python);
+    return { name, checks: checks.split("|"), source };
+  });
+}
+
+/** Opens the place with a stage and, if given, with code. */
+export async function openWrite(open, t, { language = "python", stage = 1, code, ...options } = {}) {
+  const page = await open(t, { query: "?write", tools: false, ...options });
+  await editor(page).waitFor();
+  if (language !== "python") await fromMenu(page, "code-language");
+  if (code !== undefined) await enter(page, code);
+  await page.locator(`[data-stage="${stage}"]`).click();
+  return page;
+}
+
+/** Replaces the code, as pasting does. */
+export const enter = (page, code) =>
+  editor(page).evaluate((area, text) => {
+    area.value = text;
+    area.dispatchEvent(new Event("input", { bubbles: true }));
+  }, code);
+
+export async function fromMenu(page, name) {
+  await control(page, "code-menu").click();
+  await control(page, name).click();
+}
+
+/** Starts a job, and returns the text of its result. */
+export async function verdict(page, start = () => control(page, "test").click()) {
+  await page.evaluate(() => {
+    const result = document.querySelector(".write-result");
+    window.jobEnded = new Promise((resolve) => {
+      new MutationObserver(() => result.ariaBusy === "false" && resolve()).observe(result, { attributeFilter: ["aria-busy"] });
+    });
+  });
+  await start();
+  await page.evaluate(() => window.jobEnded);
+  return page.locator(".write-verdict").textContent();
+}
+
+/** Runs stages in a sandbox, without the interface, and returns the judge's report of the failure, or null. */
+export const judge = (page, language, source, stages = ["Vote", "Win", "Lead", "Follow", "Commit", "Survive", "Storm"]) =>
+  page.evaluate(async (job) => {
+    const sandbox = window.wavetankWrite.createSandbox(job.language);
+    const reply = await sandbox.run(job.source, JSON.stringify({ Test: job.stages }), "", () => {}).finally(() => sandbox.close());
+    return JSON.parse(reply).Failed ?? null;
+  }, { language, source, stages });
+
+/** Puts the code on the stage: "alone" or "mixed". */
+export async function watchItRun(page, how = "alone") {
+  await control(page, "watch").click();
+  await control(page, `watch-${how}`).click();
+  await control(page, "our-servers").waitFor();
+}

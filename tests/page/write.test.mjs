@@ -1,0 +1,169 @@
+// Write your own: the editor, the verdicts, and how the learner's code is kept, shared and graded.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { DIST, SIZES, THEMES, controls, harness, started } from "./lib.mjs";
+import { sizes, total } from "./sizes.mjs";
+import { SOLUTIONS, control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
+
+const { open } = harness();
+const upload = (name, text) => ({ name, mimeType: "application/octet-stream", buffer: Buffer.from(text) });
+const shows = (page, code) => page.waitForFunction((text) => document.querySelector(".write-editor textarea")?.value === text, code);
+const markedLine = (page) => page.locator(".marked-line").textContent();
+
+async function download(page, start) {
+  const [file] = await Promise.all([page.waitForEvent("download"), start()]);
+  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8") };
+}
+
+test("the editor and both runtimes weigh at most 450 kB", async () => {
+  const { gzip } = total((await sizes(DIST)).filter(({ name }) => name.startsWith("write/")));
+  assert.ok(gzip > 0 && gzip <= 450_000, `${gzip} bytes`);
+});
+
+for (const [name, size] of Object.entries(SIZES)) {
+  test(`a verdict can be read, with few controls and nothing for axe, ${name}`, async (t) => {
+    const theme = THEMES[name === "wide" ? 0 : 1];
+    const page = await openWrite(open, t, { language: "javascript", stage: 4, code: truncating("javascript"), size, theme, touch: name === "phone" });
+    assert.ok((await controls(page)).length <= 18, String(await controls(page)));
+    assert.match(await verdict(page), /^S1 deleted entries 5 to 6, although nothing/);
+    assert.equal(await page.locator("[data-part=after] .deleted").count(), 2);
+    assert.equal(await page.locator("[data-part=allowed] .entry").count(), 6);
+    await page.waitForFunction(() => document.querySelector(".headline").getBoundingClientRect().bottom <= innerHeight);
+    assert.ok((await controls(page)).length <= 18, String(await controls(page)));
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    await accessible(page, "header", ".write");
+  });
+}
+
+test("the keyboard alone types, tests and leaves the editor", async (t) => {
+  const page = await openWrite(open, t, { code: "" });
+  await page.locator('[data-stage="7"]').focus();
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("if True:\nmissing");
+  assert.equal(await editor(page).inputValue(), "if True:\n    missing");
+  assert.match(await verdict(page, () => page.keyboard.press("Control+Enter")), /^Line 2: NameError/);
+  assert.equal((await markedLine(page)).trim(), "missing");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.do), "test");
+});
+
+test("the course and the verdict are also in Chinese", async (t) => {
+  const page = await openWrite(open, t, { query: "?lang=zh&write" });
+  await page.getByText("图 2 的要求").waitFor();
+  assert.match(await verdict(page), /^S1 仍停留在任期/);
+});
+
+test("a test shows its progress and can be cancelled", async (t) => {
+  const page = await openWrite(open, t, { stage: 7, code: SOLUTIONS.python });
+  await control(page, "test").click();
+  await page.waitForFunction(() => document.querySelector(".write-progress progress")?.value > 0);
+  assert.equal(await verdict(page), "");
+  assert.equal(await control(page, "test").textContent(), "Test");
+});
+
+test("our part passes a stage, and the learner's code comes back", async (t) => {
+  const page = await openWrite(open, t);
+  const mine = `# Mine\n${await editor(page).inputValue()}`;
+  await enter(page, mine);
+  await page.getByText("Stuck?").click();
+  await control(page, "take-part").click();
+  assert.match(await verdict(page), /^Stage 1 passes/);
+  await page.locator('[data-stage="1"].passed').waitFor();
+  await fromMenu(page, "code-earlier");
+  await shows(page, mine);
+  await fromMenu(page, "code-reset");
+  await page.locator('[data-stage="1"]:not(.passed)').waitFor();
+});
+
+test("each stage leads to a lesson", async (t) => {
+  const page = await openWrite(open, t);
+  const lessons = new Set();
+  for (let stage = 1; stage <= 7; stage++) {
+    await page.locator(`[data-stage="${stage}"]`).click();
+    await control(page, "stage-lesson").click();
+    await page.waitForURL(/lesson=/);
+    lessons.add(new URL(page.url()).searchParams.get("lesson"));
+    await control(page, "write").click();
+  }
+  assert.equal(lessons.size, 7);
+});
+
+test("code outlasts a crashed tab and a reload, and two tabs share it", async (t) => {
+  const first = await openWrite(open, t, { code: "# one", newTab: true });
+  const second = await first.context().newPage();
+  await second.goto(first.url());
+  await shows(second, "# one");
+  await editor(second).press("End");
+  await second.keyboard.type(" two");
+  await shows(first, "# one two");
+  const crashed = second.waitForEvent("crash");
+  // The call never returns.
+  (await first.context().newCDPSession(second)).send("Page.crash").catch(() => {});
+  await crashed;
+  const third = await first.context().newPage();
+  await third.goto(first.url());
+  await shows(third, "# one two");
+});
+
+test("a file is downloaded as it is, and opened as editors save it", async (t) => {
+  const code = '# é 中 <b>\nprint("a")\n';
+  const page = await openWrite(open, t, { code });
+  assert.deepEqual(await download(page, () => fromMenu(page, "code-download")), { name: "server.py", text: code });
+  const windows = `\uFEFF${code.replaceAll("\n", "\r\n")}`;
+  for (const bytes of [Buffer.from(windows), Buffer.from(windows, "utf16le")]) {
+    await enter(page, "");
+    await page.locator("#code-file").setInputFiles(upload("Server.PY", bytes));
+    await shows(page, code);
+  }
+  for (const [file, why] of [[upload("server.go", "a"), /runs Python/], [upload("big.py", "#".repeat(1e6)), /big\.py was not opened/]]) {
+    await page.locator("#code-file").setInputFiles(file);
+    await page.getByText(why).first().waitFor();
+    assert.equal(await editor(page).inputValue(), code);
+  }
+});
+
+test("code from a link is text until Run, and leaves the reader's own alone", async (t) => {
+  const code = 'raise Exception("<b>it ran</b>")';
+  const page = await openWrite(open, t, { code, permissions: ["clipboard-read", "clipboard-write"] });
+  await fromMenu(page, "code-link");
+  await page.getByText("The link is copied").waitFor();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await enter(page, "# Mine");
+  await page.goto(link);
+  await started(page);
+  await shows(page, code);
+  assert.equal(await page.locator(".write-verdict").textContent(), "");
+  assert.deepEqual([await control(page, "test").textContent(), await control(page, "watch").count()], ["Run", 0]);
+  assert.equal(await verdict(page), "Line 1: Exception: <b>it ran</b>");
+  await control(page, "code-own").click();
+  await shows(page, "# Mine");
+  await page.goto(link.slice(0, -12));
+  await page.getByText("The code in this link can't be opened").waitFor();
+  await shows(page, "# Mine");
+});
+
+test("code travels in the progress file, and grading runs it again", async (t) => {
+  const code = truncating("javascript");
+  const student = await openWrite(open, t, { language: "javascript", code });
+  await student.evaluate(() => localStorage.setItem("wavetank.server.javascript.passed", "1234567"));
+  await control(student, "show-lessons").click();
+  const { text } = await download(student, () => control(student, "lessons-save").click());
+
+  const teacher = await open(t, { tools: false });
+  await control(teacher, "show-lessons").click();
+  await teacher.locator('.course-map input[accept^=".json"]').setInputFiles(upload("progress.json", text));
+  await teacher.waitForFunction((sent) => localStorage.getItem("wavetank.server.javascript") === sent, code);
+  await control(teacher, "grades").click();
+  await teacher.locator("[name=grade-lesson]").selectOption("/servers");
+  const loop = patch(SOLUTIONS.javascript, "run(Server);", "for (;;);");
+  await teacher.locator("[name=grade-files]").setInputFiles([upload("a.json", text), upload("b.mjs", loop), upload("c.json", "{")]);
+  await teacher.getByText("0 of 3 done.").waitFor();
+  await control(teacher, "grade-servers").click();
+  await teacher.getByText("3 of 3 done.").waitFor({ timeout: 120_000 });
+  const rows = await teacher.locator(".grades tr:has(td)").evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
+  assert.deepEqual(rows.map((row) => [row[0], row[2]]), [["a.json", "3"], ["b.mjs", "0"], ["c.json", ""]]);
+});
