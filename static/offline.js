@@ -20,7 +20,7 @@ const pathOf = (url) => url.slice(scope.length).split(/[?#]/)[0].replace(/^index
 /** Whether a file belongs to this copy of Wavetank, in this build or another. */
 const isOwn = (url) => url.startsWith(scope) && STEMS.has(pathOf(url).replace(HASH, ""));
 
-/** The editor, the runtimes and the judge are kept only once they have been used. */
+/** Write your own is kept once it was used. */
 const isOnDemand = (path) => /^(write\/|judge)/.test(path);
 
 const add = async (paths) => {
@@ -30,7 +30,7 @@ const add = async (paths) => {
 
 /** Keeps this build, all or nothing. The files of an earlier one stay as long as a tab shows it. */
 const keep = async () => {
-  const wasUsed = await caches.match(`${scope}write/main.js`, { cacheName: CACHE });
+  const wasUsed = await caches.match(`${scope}write/main.js`);
   await add(PATHS.filter((path) => wasUsed || !isOnDemand(path)));
 };
 

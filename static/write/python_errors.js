@@ -25,6 +25,8 @@ function reword(text, code) {
   if (/recursion|call stack|pystack exhausted/.test(text)) return TOO_DEEP;
   const syntax = text.startsWith("SyntaxError") && MISSING_SYNTAX.find(([pattern]) => pattern.test(code));
   if (syntax) return `${text}. ${lacks(syntax[1])}`;
+  const lacksColon = /^\s*(if|elif|else|for|while|def|class)\b[^:]*$/.test(code);
+  if (text.startsWith("SyntaxError") && lacksColon) return `${text}. Is a colon missing at the end of the line?`;
   const module = /^ImportError: no module named '(.*)'/.exec(text);
   if (module) return `${text}. ${lacks(`the module ${module[1]}`)}`;
   // These may also be typing mistakes.

@@ -1,6 +1,7 @@
 //! `wavetank test` on servers that are right, on servers with a known mistake, and on other people's.
 
 mod foreign;
+mod live;
 mod own;
 mod patches;
 mod planted;

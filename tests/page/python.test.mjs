@@ -22,6 +22,7 @@ async function eachLine(t, cases) {
 test("errors point at their line", (t) =>
   eachLine(t, [
     ["if m.term = 1: pass", /^Line \d+: SyntaxError/],
+    ["if m.term > 1\n            pass", /colon missing/],
     ["self.log[99]", /IndexError/],
     ["m.last_log_idx", /last_log_index/],
     ["self.io.reply(RequestVoteReply(term=1))", /vote_granted/],

@@ -32,7 +32,8 @@ export function patched(file) {
 
 /** Opens the place with a stage and, if given, with code. */
 export async function openWrite(open, t, { language = "python", stage = 1, code, ...options } = {}) {
-  const page = await open(t, { query: "?write", tools: false, ...options });
+  // A sandbox that is closed while it starts takes its scripts with it.
+  const page = await open(t, { query: "?write", tools: false, expected: [/^failed: blob:null.*ERR_ABORTED/], ...options });
   await editor(page).waitFor();
   if (language !== "python") await fromMenu(page, "code-language");
   if (code !== undefined) await enter(page, code);

@@ -6,7 +6,7 @@ import { SIZES, call, controls, harness, showPanel } from "./lib.mjs";
 import { SOLUTIONS, control, openWrite, patch, truncating, verdict, watchItRun } from "./write.mjs";
 
 const { open } = harness();
-const SLOW = { timeout: 90_000 };
+const SLOW = { timeout: 60_000 };
 const servers = async (page) => (await call(page, "state")).servers;
 const until = (page, question, argument) => page.waitForFunction(question, argument, SLOW);
 const elected = (page, term) => until(page, (least) => window.wavetank.state().servers.some((it) => it.role === "leader" && it.term >= least), term);
@@ -20,6 +20,7 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
   const code = patch(SOLUTIONS.python, "        self.leader = self.me\n", '        self.leader = self.me\n        print("<i>I won</i>")\n');
   const page = await openWrite(open, t, { code });
   await watchItRun(page);
+  assert.equal(await page.getByText("No voter is running").count(), 0);
   await elected(page, 1);
   await write(page, "x = 1");
   await until(page, () => window.wavetank.state().servers.every((it) => it.commit === 1));
@@ -67,7 +68,7 @@ test("the cost of a mistake is played with the learner's own server", async (t) 
   const page = await openWrite(open, t, { language: "javascript", stage: 4, code: truncating("javascript") });
   await verdict(page);
   await control(page, "show-cost").click();
-  await page.getByText("A storm led your own server to this").first().waitFor(SLOW);
+  await page.getByText("Random faults led your own server to this").first().waitFor(SLOW);
   assert.match(await control(page, "our-servers").textContent(), /Recorded code/);
   await control(page, "write").click();
   await page.getByText("S1 deleted entries 5 to 6").waitFor();

@@ -1,6 +1,7 @@
-// Your Raft server. Keep Figure 2 of the Raft paper beside you, and begin with onRequestVote.
+// Your Raft server. Begin with onRequestVote.
 //
-//     wavetank test -- node server.mjs
+// Figure 2 of the paper has the rules: https://raft.github.io/raft.pdf
+// To test this file in a terminal: wavetank test -- node server.mjs
 //
 // What a handler can do, besides console.log():
 //

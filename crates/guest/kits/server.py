@@ -1,6 +1,7 @@
-"""Your Raft server. Keep Figure 2 of the Raft paper beside you, and begin with on_request_vote.
+"""Your Raft server. Begin with on_request_vote.
 
-    wavetank test -- python3 server.py
+Figure 2 of the paper has the rules: https://raft.github.io/raft.pdf
+To test this file in a terminal: wavetank test -- python3 server.py
 
 What a handler can do, besides print():
 

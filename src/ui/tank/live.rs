@@ -3,7 +3,7 @@
 use super::Tank;
 use crate::i18n::Said;
 use crate::sim::EventId;
-use crate::timeline::{Recording, Timeline};
+use crate::timeline::Timeline;
 use wavetank_guest::watch::Watched;
 
 impl Tank {
@@ -11,9 +11,11 @@ impl Tank {
     ///
     /// # Errors
     /// When the recording makes no run; what was running goes on.
-    pub fn begin_live(&self, recording: &Recording) -> Result<(), String> {
-        let mut timeline = Timeline::of(recording).map_err(|why| why.to_string())?;
+    pub fn begin_live(&self, watched: &Watched) -> Result<(), String> {
+        let mut timeline = Timeline::of(&watched.recording).map_err(|why| why.to_string())?;
         timeline.set_live(true);
+        // Otherwise the first picture would show servers that have not started.
+        timeline.take_answers(watched.recording.start.clone(), watched.events)?;
         self.put(timeline);
         self.play();
         Ok(())

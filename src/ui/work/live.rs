@@ -2,7 +2,7 @@
 
 use super::sandbox::{Sandbox, Stop};
 use crate::i18n::{Said, say};
-use crate::timeline::{BranchId, Recording, Timeline};
+use crate::timeline::{BranchId, Timeline};
 use crate::ui::browser::later::wait;
 use crate::ui::tank::{Tank, Tone};
 use std::cell::Cell;
@@ -29,8 +29,8 @@ async fn play(sandbox: &Sandbox, code: &str, watch: &Watch) -> Result<Watched, S
 }
 
 /// Puts a run on the stage whose guests have just started in this sandbox.
-pub fn begin(tank: &Tank, recording: &Recording, sandbox: Sandbox, code: String, watch: Watch) {
-    let (tank, begun) = (tank.clone(), tank.begin_live(recording));
+pub fn begin(tank: &Tank, first: &Watched, sandbox: Sandbox, code: String, watch: Watch) {
+    let (tank, begun) = (tank.clone(), tank.begin_live(first));
     LATEST.set(LATEST.get() + 1);
     spawn_local(async move {
         let followed = async { begun.map(|()| follow(&tank, &sandbox, &code, watch))?.await };

@@ -46,7 +46,7 @@ verdict-vote-withheld = { $server } { $refused ->
     [yes] refused
    *[no] did not answer
 } { $from }'s request for a vote in term { $term }, although it has voted for nobody else in that term and { $from }'s log is up-to-date: it { $theirs }, and its own { $own }
-verdict-hint-old-vote = Its vote for { $old } belongs to term { $term }
+verdict-hint-old-vote = Its vote for { $old } belongs to term { $term }, so clear votedFor when the term rises
 verdict-hint-term-first = The later term counts first
 verdict-vote-changed = { $server } changed votedFor from { $old } to { $new } within term { $term }
 verdict-vote-kept = { $server } kept votedFor = { $old } from term { $before } in the new term { $term }
@@ -60,7 +60,7 @@ verdict-not-all-asked = { $server } became a candidate in term { $term }, but se
 verdict-tally = the votes of { $names }: { $count } of { $servers } servers
 verdict-early-win = { $server } became leader in term { $term } with only { $tally }
 verdict-hint-refusal = A refusal is no vote
-verdict-hint-duplicate = A reply that arrives twice is still one vote
+verdict-hint-duplicate = One reply arrived twice, and is still one vote
 verdict-hint-earlier-election = A vote from an earlier election does not count
 verdict-hint-majority = A majority is { $majority }
 verdict-win-without-candidacy = { $server } became leader in term { $term }, although it was no longer a candidate
@@ -394,7 +394,7 @@ verdict-rule = { $check ->
     [commitUpToLastNew] A follower commits no further than the request reaches: prevLogIndex plus the number of entries.
     [commitNeverFalls] While a server runs, its commitIndex can only go up.
     [followLeaderCommit] A follower that accepts a request raises commitIndex to leaderCommit, as far as that request reaches.
-    [onlyLeaderAppends] The log of a server that is not leader changes only through AppendEntries.
+    [onlyLeaderAppends] A server that is not leader ignores commands; its log changes only through AppendEntries.
     [leaderAppendOnly] A leader only adds to the end of its log, and leaves what is there untouched.
     [appendCommand] A leader adds each client's command to its log once, with its current term.
     [resetMatchIndex] A new leader knows nothing of the others' logs, so every matchIndex starts at 0.

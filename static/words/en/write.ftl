@@ -21,7 +21,7 @@ write-test = { $is_running ->
 }
 write-working = { $activity ->
     [test] Testing stage { $stage } …
-    [cost] Looking for a storm in which this goes wrong …
+    [cost] Trying random faults, to see this go wrong …
    *[watch] Starting your servers …
 }
 write-watch = Watch it run
@@ -67,14 +67,15 @@ write-vote = { $has_voted ->
     [yes] voted for { $vote }
    *[no] has not voted
 }
+write-legend = Numbers in brackets are the terms of entries. A cell shows index, term and command, and is filled once committed.
 write-deleted = deleted
 write-empty-log = No entries here.
 write-steps = The steps that led here, with what you printed
 write-show-run = Show them in the cluster
 write-cost = See what this can cost
-write-cost-own = A storm led your own server to this. Step back to see how.
-write-cost-ours = No short storm led your server to a disaster. This is our server without such a rule.
-write-cost-none = No short storm led your server to a disaster.
+write-cost-own = Random faults led your own server to this. Step back to see how. Your code is under Write your own.
+write-cost-ours = This is our server with a mistake like yours. Your code is under Write your own.
+write-cost-none = The random faults that were tried led to no disaster. Others may.
 write-stopped = Your code stopped answering. Look for a loop without end, or for data that keeps growing.
 write-no-isolation = This browser can't keep code away from the network and from your data, so the page does not run it ({ $why }). Download the file, and use `wavetank test`.
 write-failed = The test could not be run: { $why }

@@ -46,7 +46,7 @@ verdict-vote-withheld = { $server } { $refused ->
     [yes] 拒绝了
    *[no] 没有回复
 } { $from } 在任期 { $term } 的投票请求，但它在该任期没有投票给别人，而且 { $from } 的日志足够新：对方的日志{ $theirs }，它自己的{ $own }
-verdict-hint-old-vote = 它投给 { $old } 的那一票属于任期 { $term }
+verdict-hint-old-vote = 它投给 { $old } 的那一票属于任期 { $term }，所以任期增大时要清空 votedFor
 verdict-hint-term-first = 要先比较任期，任期较大的日志更新
 verdict-vote-changed = { $server } 在任期 { $term } 之内把 votedFor 从 { $old } 改成了 { $new }
 verdict-vote-kept = { $server } 进入新任期 { $term } 后，仍保留着任期 { $before } 的 votedFor = { $old }
@@ -394,7 +394,7 @@ verdict-rule = { $check ->
     [commitUpToLastNew] 跟随者最多提交到请求所及之处：prevLogIndex 加上条目数。
     [commitNeverFalls] 服务器运行期间，commitIndex 只增不减。
     [followLeaderCommit] 跟随者接受请求后，要在请求所及的范围内把 commitIndex 提高到 leaderCommit。
-    [onlyLeaderAppends] 不是领导者的服务器，日志只能通过 AppendEntries 改变。
+    [onlyLeaderAppends] 不是领导者的服务器要忽略命令，日志只能通过 AppendEntries 改变。
     [leaderAppendOnly] 领导者只在日志末尾追加，不改动已有的条目。
     [appendCommand] 领导者把客户端的每条命令追加到日志一次，并标上当前任期。
     [resetMatchIndex] 新领导者对别人的日志一无所知，所以每个 matchIndex 都从 0 开始。

@@ -21,7 +21,7 @@ write-test = { $is_running ->
 }
 write-working = { $activity ->
     [test] 正在测试第 { $stage } 阶段……
-    [cost] 正在寻找会因此出事的风暴……
+    [cost] 正在尝试随机故障，看它如何出事……
    *[watch] 正在启动你的服务器……
 }
 write-watch = 看它运行
@@ -67,14 +67,15 @@ write-vote = { $has_voted ->
     [yes] 已投给 { $vote }
    *[no] 尚未投票
 }
+write-legend = 方括号里的数字是各条目的任期。每个格子显示索引、任期和命令，提交后会填上颜色。
 write-deleted = 已删除
 write-empty-log = 这里没有条目。
 write-steps = 导致这一结果的步骤，以及你打印的内容
 write-show-run = 在集群中查看
 write-cost = 看看这会付出什么代价
-write-cost-own = 一场风暴让你自己的服务器走到了这一步。可以后退查看经过。
-write-cost-ours = 短时间的风暴没有让你的服务器出事。这里是我们的服务器缺少这类规则时的情形。
-write-cost-none = 短时间的风暴没有让你的服务器出事。
+write-cost-own = 随机故障让你自己的服务器走到了这一步。后退几步就能看到经过。你的代码在“自己动手写”里。
+write-cost-ours = 这是我们的服务器犯了和你类似的错误。你的代码在“自己动手写”里。
+write-cost-none = 试过的随机故障没有造成灾难，但别的故障可能会。
 write-stopped = 你的代码不再响应。请查找死循环，或不断增长的数据。
 write-no-isolation = 此浏览器无法把代码与网络和你的数据隔离开，所以页面不会运行它（{ $why }）。请下载文件并使用 `wavetank test`。
 write-failed = 无法运行测试：{ $why }

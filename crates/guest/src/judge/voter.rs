@@ -87,7 +87,8 @@ impl Judge<'_> {
             theirs = last_entry(theirs),
             own = last_entry(own)
         );
-        match before.vote.filter(|vote| *vote != from) {
+        let is_kept = term > before.term && self.step.after.vote == before.vote;
+        match before.vote.filter(|vote| *vote != from || is_kept) {
             Some(old) => {
                 let hint = say!("verdict-hint-old-vote", old, term = before.term);
                 self.flag(Check::ClearVoteInNewTerm, with_hint(said, hint));

@@ -231,9 +231,12 @@ impl Reader {
 
 impl Answers {
     /// The first of these answers before that event which the others lack.
-    pub(super) fn first_difference(&self, others: &Answers, before: EventId) -> Option<&Answer> {
+    pub(super) fn first_missing(&self, others: &Answers, before: EventId) -> Option<&Answer> {
         let mut others = others.0.iter();
-        self.0.iter().take_while(|answer| answer.event < before).find(|answer| others.next() != Some(answer))
+        self.0
+            .iter()
+            .take_while(|answer| answer.event < before)
+            .find(|answer| !others.any(|it| it == *answer))
     }
 
     /// The start of a run in which the guests on `seats` give these answers.

@@ -43,7 +43,8 @@ impl Timeline {
             return Err(say!("error-recording-answers", line = 1_u32));
         };
         let known = self.branch().answered.unwrap_or(self.events_known());
-        if let Some(answer) = old.first_difference(&new, EventId(known.min(events))) {
+        // The old ones may be more: an action takes the number of an event that was played ahead.
+        if let Some(answer) = new.first_missing(&old, EventId(known.min(events))) {
             return Err(say!("guest-not-deterministic", server = answer.server));
         }
         if events >= known {

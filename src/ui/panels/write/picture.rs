@@ -74,5 +74,7 @@ pub fn picture(rows: &[Row]) -> Html {
             </div>
         }
     };
-    around("div", "write-picture", join(rows.iter().take(SIZE_MAX).map(row).collect()))
+    let rows: Vec<Html> = rows.iter().take(SIZE_MAX).map(row).collect();
+    let legend = first.map(|_| around("p", "faint", say!("write-legend").to_string().into()));
+    around("div", "write-picture", join(rows.into_iter().chain(legend).collect()))
 }

@@ -141,10 +141,10 @@ pub fn watch(tank: &Tank, page: &Page, guests: u8) {
     spawn_local(async move {
         let (job, code) = (Job::Watch(Box::new(watch.clone())), shown.code());
         match work(&tank, &shown, Activity::Watch, &job).await {
-            Some((Reply::Watched(watched), sandbox)) => match watched.error {
+            Some((Reply::Watched(watched), sandbox)) => match watched.error.clone() {
                 Some(why) => show(&tank, Outcome::Stopped(why, watched.line)),
                 None => {
-                    live::begin(&tank, &watched.recording, sandbox, code, watch);
+                    live::begin(&tank, &watched, sandbox, code, watch);
                     page.dispatch(Change::Explore);
                 }
             },
