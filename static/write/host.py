@@ -11,12 +11,17 @@ import sys
 
 import stand_ins
 
+# MicroPython has no `typing`, and skips annotations.
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
 FILE = "server.py"
 # This port collects garbage only between calls from JavaScript, once this many bytes were allocated.
 COLLECT_AFTER_BYTES = 256 * 1024
 RESERVE_SLOTS = 64 * 1024
 
-instances = {}
+instances: "dict[str, Any]" = {}
 server_class = None
 # Clearing a list frees its memory at once, which leaves room to report a flood.
 reserve = [None] * RESERVE_SLOTS
@@ -34,15 +39,15 @@ def format_error(error: BaseException) -> str:
     return f"{type(error).__name__}: {text}" if text else type(error).__name__
 
 
-def locate_error(error: BaseException) -> dict:
+def locate_error(error: BaseException) -> dict[str, object]:
     """Finds the innermost frame of the learner's file. MicroPython gives a traceback only as text."""
     trace = io.StringIO()
-    sys.print_exception(error, trace)
+    sys.print_exception(error, trace)  # type: ignore[attr-defined]
     frames = trace.getvalue().split(f'\n  File "{FILE}", line ')
     return {"file": FILE, "line": int(frames[-1].split()[0].rstrip(","))} if len(frames) > 1 else {}
 
 
-def explain_wrong_fields(message_class: type) -> None:
+def explain_wrong_fields(message_class: "Any") -> None:
     """Does the work of the kit's metaclass, as MicroPython has none."""
     construct = message_class.__init__
 
@@ -57,19 +62,19 @@ def explain_wrong_fields(message_class: type) -> None:
     message_class.__init__ = explained
 
 
-def format_message(message: object) -> str:
+def format_message(message: "Any") -> str:
     """Lists the fields in the order of Figure 2, because MicroPython forgets the order in which they were set."""
     fields = vars(message)
     required = kit._FIELDS.get(message.type, ())
     names = [name for name in required if name in fields]
     names += sorted(name for name in fields if name not in required and name != "type")
-    return message.type + "(" + ", ".join(f"{name}={fields[name]!r}" for name in names) + ")"
+    return str(message.type) + "(" + ", ".join(f"{name}={fields[name]!r}" for name in names) + ")"
 
 
-def load_kit() -> object:
+def load_kit() -> "Any":
     module = stand_ins.new_module("kit", stand_ins.FOR_KIT, _format_error=format_error, _locate_error=locate_error)
     with open("kit.py") as file:
-        exec(compile(file.read(), "wavetank.py", "exec"), module.__dict__)
+        exec(compile(file.read(), "wavetank.py", "exec"), module.__dict__)  # noqa: S102
     for message_class in module._CLASSES.values():
         explain_wrong_fields(message_class)
     module.Message.__repr__ = format_message
@@ -89,7 +94,7 @@ def load(source: str) -> str:
     """Runs the learner's file. Returns its error, or null."""
     random.seed(0)
     try:
-        exec(compile(source, FILE, "exec"), {"__name__": "__main__", "__file__": FILE})
+        exec(compile(source, FILE, "exec"), {"__name__": "__main__", "__file__": FILE})  # noqa: S102
     except BaseException as error:  # noqa: BLE001 - sys.exit is reported too.
         reserve.clear()
         if server_class is None or not isinstance(error, SystemExit):
@@ -124,4 +129,4 @@ def step(text: str) -> str:
 
 
 kit = load_kit()
-gc.threshold(COLLECT_AFTER_BYTES)
+gc.threshold(COLLECT_AFTER_BYTES)  # type: ignore[attr-defined]

@@ -175,6 +175,7 @@ function replaceInvokers(env) {
     try {
       return functions[index](a, b, c, d, e, f, g);
     } catch (error) {
+      // oxlint-disable-next-line no-underscore-dangle -- Emscripten's name.
       exports._emscripten_stack_restore(stack);
       if (typeof error !== "number") throw error;
       return exports.setThrew(1, 0);
@@ -182,6 +183,7 @@ function replaceInvokers(env) {
   };
   for (const name of Object.keys(env)) if (name.startsWith("invoke_")) env[name] = invoke;
   return (native) => {
+    // oxlint-disable-next-line no-underscore-dangle -- Emscripten's name.
     const table = native.__indirect_function_table;
     functions = Array.from({ length: table.length }, (_, index) => table.get(index));
     exports = native;

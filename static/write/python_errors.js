@@ -1,6 +1,6 @@
 // Rewords MicroPython's errors, and says where the cause may be that it is not CPython.
 
-/** @typedef {{ text: string, file?: string, line?: number }} Failure */
+/** @typedef {{ text: string, file?: string, line?: number, exhausted?: boolean }} Failure */
 
 const OUT_OF_MEMORY = "The server ran out of memory. Does a list or a string grow without end?";
 const TOO_DEEP = "The calls are nested too deeply. Does a function call itself without end?";
@@ -45,5 +45,6 @@ function reword(text, code) {
  * @returns {Failure}
  */
 export function explain(failure, source) {
-  return { ...failure, text: reword(failure.text, source.split("\n")[(failure.line ?? 0) - 1] ?? "") };
+  const text = reword(failure.text, source.split("\n")[(failure.line ?? 0) - 1] ?? "");
+  return { ...failure, text, exhausted: text === OUT_OF_MEMORY || text === TOO_DEEP };
 }

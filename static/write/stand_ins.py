@@ -7,10 +7,15 @@ import math
 import re
 import sys
 
+# MicroPython has no `typing`, and skips annotations.
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
 now_ms = 0
 
 
-def new_module(name: str, members: dict, **more: object) -> object:
+def new_module(name: str, members: "dict[str, Any]", **more: object) -> "Any":
     """Only an import can make a module, so this imports an empty file."""
     module = __import__("empty")
     del sys.modules["empty"]
@@ -22,7 +27,7 @@ def new_module(name: str, members: dict, **more: object) -> object:
 
 
 class Entry:
-    def __init__(self, term: int, command: str | None) -> None:
+    def __init__(self, term: int, command: "str | None") -> None:
         self.term = term
         self.command = command
 
@@ -34,7 +39,7 @@ class Entry:
 
 
 class Disk:
-    def __init__(self, current_term: int, voted_for: str | None, log: list[Entry]) -> None:
+    def __init__(self, current_term: int, voted_for: "str | None", log: list[Entry]) -> None:
         self.current_term = current_term
         self.voted_for = voted_for
         self.log = log
@@ -49,16 +54,16 @@ class RaftServer:
 
 class MessageBase:
     def __init__(self, _type: str, **fields: object) -> None:
-        for name in fields:
-            setattr(self, name, fields[name])
+        for name, value in fields.items():
+            setattr(self, name, value)
         self.type = _type
 
 
-def lru_cache(maxsize: int) -> object:
+def lru_cache(maxsize: int) -> "Any":
     """For functions of one argument. A full cache starts again."""
 
-    def decorate(function: object) -> object:
-        results = {}
+    def decorate(function: "Any") -> object:
+        results: dict[object, object] = {}
 
         def cached(argument: object) -> object:
             if argument not in results:
@@ -85,7 +90,7 @@ def count_matches(first: str, second: str) -> int:
 
 
 # Cached, because `getattr(m, "extra", None)` looks for a close name whenever the field is missing.
-@lru_cache(maxsize=256)
+@lru_cache(maxsize=256)  # type: ignore[untyped-decorator]
 def similarity(pair: tuple[str, str]) -> float:
     return 2 * count_matches(*pair) / (len(pair[0]) + len(pair[1]))
 
@@ -95,7 +100,7 @@ def get_close_matches(word: str, names: list[str], n: int, cutoff: float = 0.6) 
     return [name for score, name in scores[:n] if score >= cutoff]
 
 
-def check_json(value: object) -> None:
+def check_json(value: "Any") -> None:
     if isinstance(value, dict):
         if any(isinstance(key, tuple) for key in value):
             raise TypeError
@@ -113,7 +118,7 @@ def strict_dumps(value: object, allow_nan: bool) -> str:
     return json.dumps(value)
 
 
-GeneratorType = type(item for item in ())
+GeneratorType = type(item for item in "")
 
 FOR_KIT = {
     "Disk": Disk,
@@ -141,16 +146,16 @@ class TypeHint:
         return self
 
 
-def new_typing() -> object:
+def new_typing() -> "Any":
     names = "Any Callable ClassVar Dict Final Iterable Iterator List Literal Mapping NoReturn Optional Sequence Set"
     hints = {name: TypeHint() for name in (names + " Self Tuple Type TypeAlias Union").split()}
     return new_module("typing", hints, TYPE_CHECKING=False, Protocol=object, cast=lambda _type, value: value)
 
 
-class DefaultDict(dict):
+class DefaultDict(dict):  # type: ignore[type-arg]
     """MicroPython's own is no dict, and has no `items` or `values`."""
 
-    def __init__(self, default_factory: object = None, *args: object) -> None:
+    def __init__(self, default_factory: "Any" = None, *args: object) -> None:
         super().__init__(*args)
         self.default_factory = default_factory
 
@@ -160,7 +165,7 @@ class DefaultDict(dict):
         return super().__getitem__(key)
 
 
-def new_time(usage_error: type) -> object:
+def new_time(usage_error: type) -> "Any":
     def sleep(_seconds: float) -> None:
         raise usage_error("A handler can't sleep, because time stands still during a step. Use io.set_timer.")
 
@@ -174,12 +179,12 @@ def new_time(usage_error: type) -> object:
 def install(usage_error: type) -> None:
     real_import, unstable_sorted = builtins.__import__, builtins.sorted
 
-    def checked_import(name: str, *args: object) -> object:
+    def checked_import(name: str, *args: "Any") -> object:
         if name.split(".")[0] in ("js", "jsffi", "ujs", "ujsffi"):
             raise ImportError(f"A server can't import {name}. It reaches the world only through io.")
         return real_import(name, *args)
 
-    def stable_sorted(items: object, *, key: object = None, reverse: bool = False) -> list:
+    def stable_sorted(items: "Any", *, key: "Any" = None, reverse: bool = False) -> "Any":
         if key is None:
             return unstable_sorted(items, reverse=reverse)
         keyed = [(key(item), -place if reverse else place, item) for place, item in enumerate(items)]
@@ -188,7 +193,7 @@ def install(usage_error: type) -> None:
     sys.modules["__future__"] = new_module("__future__", {}, annotations=None)
     sys.modules["typing"] = sys.modules["collections.abc"] = collections.abc = new_typing()
     sys.modules["time"] = new_time(usage_error)
-    collections.defaultdict = DefaultDict
-    builtins.__import__ = checked_import
+    collections.defaultdict = DefaultDict  # type: ignore[assignment, misc]
+    builtins.__import__ = checked_import  # type: ignore[assignment]
     builtins.sorted = stable_sorted
-    builtins.vars = lambda value: value.__dict__
+    builtins.vars = lambda value: value.__dict__  # type: ignore[assignment]

@@ -291,16 +291,16 @@ test("missing or damaged words, lists, lessons and stored runs are explained", a
   await notice(page, /^The page could not switch to /);
 
   const damaged = (route) => route.fulfill({ body: "damaged" });
-  for (const [panel, path, text] of [
-    ["Lessons", /lessons\/en\/index\.json/, /^The list cannot be read \(expected value at line 1 column 1\)$/],
-    ["Rules", /broken\/index\.json/, /The list of demonstrations cannot be read \(.+\)\. Reload the page\./],
-  ]) {
-    await page.route(path, damaged);
-    await showPanel(page, "Legend");
-    await showPanel(page, panel);
-    await shows(page, text);
-    await page.unroute(path);
-  }
+  // A list that was read once is kept, so this one has to be damaged from the start.
+  const other = await open(t, { prepare: (fresh) => fresh.route(/broken\/index\.json/, damaged) });
+  await showPanel(other, "Rules");
+  await shows(other, /The list of demonstrations cannot be read \(.+\)\. Reload the page\./);
+  const lessons = /lessons\/en\/index\.json/;
+  await page.route(lessons, damaged);
+  await showPanel(page, "Legend");
+  await showPanel(page, "Lessons");
+  await shows(page, /^The list cannot be read \(expected value at line 1 column 1\)$/);
+  await page.unroute(lessons);
   await showPanel(page, "Legend");
   await showPanel(page, "Lessons");
   await page.locator('.course-map input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));

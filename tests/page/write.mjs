@@ -58,6 +58,7 @@ export async function verdict(page, start = () => control(page, "test").click())
   await page.evaluate(() => {
     const result = document.querySelector(".write-result");
     window.jobEnded = new Promise((resolve) => {
+      setTimeout(resolve, 300_000);
       new MutationObserver(() => result.ariaBusy === "false" && resolve()).observe(result, { attributeFilter: ["aria-busy"] });
     });
   });

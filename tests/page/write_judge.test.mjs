@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./lib.mjs";
-import { SOLUTIONS, editor, judge, openWrite, patched, verdict } from "./write.mjs";
+import { SOLUTIONS, editor, enter, judge, openWrite, patch, patched, verdict } from "./write.mjs";
 
 const { open } = harness();
 const STAGES = ["Vote", "Win", "Lead", "Follow", "Commit", "Survive"];
@@ -26,6 +26,13 @@ for (const [language, code] of Object.entries(SOLUTIONS)) {
     }
   });
 }
+
+test("endless recursion in JavaScript ends with its line", async (t) => {
+  const page = await openWrite(open, t, { language: "javascript" });
+  const header = "onRequestVote(candidate, m) {\n";
+  await enter(page, patch(await editor(page).inputValue(), header, `${header}this.onRequestVote(candidate, m);\n`));
+  assert.match(await verdict(page), /server\.mjs:\d+: RangeError/);
+});
 
 test("planted mistakes are named by the same checks as on the command line", async (t) => {
   const page = await openWrite(open, t);

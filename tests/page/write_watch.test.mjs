@@ -32,7 +32,7 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
   await page.getByText("<i>I won</i>").first().waitFor();
 
   await assert.rejects(call(page, "act", { snapshot: { server: "S1" } }), /needs Wavetank's own code/);
-  await call(page, "seek", 1);
+  await call(page, "seek", { ms: 1 });
   assert.deepEqual((await servers(page)).map((it) => it.term), [0, 0, 0, 0, 0]);
   await call(page, "act", { crash: { server: "S1" } });
   await control(page, "play").first().click();

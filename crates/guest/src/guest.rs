@@ -32,8 +32,9 @@ impl Guest {
         let answer = serde_json::from_str(&text).ok().filter(Value::is_object);
         let answer: Value = answer.ok_or_else(|| (Check::Protocol, not_json(&text)))?;
         // A kit reports an endless loop as an error, and each replay of it would take as long.
-        let is_quick_error =
-            !answer["error"].is_null() && begun.is_none_or(|it| it.elapsed() < self.limit / 2);
+        let is_slow =
+            answer["error"]["exhausted"] == true || begun.is_some_and(|it| it.elapsed() >= self.limit / 2);
+        let is_quick_error = !answer["error"].is_null() && !is_slow;
         self.is_broken = answer["state"].is_null() && !is_quick_error;
         Ok(answer)
     }
