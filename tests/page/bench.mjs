@@ -3,6 +3,7 @@
 // node bench.mjs DIST [PART OF A NAME]
 
 import { noteMemory, runs } from "./bench_runs.mjs";
+import { writing } from "./bench_write.mjs";
 import { launch, showPanel, started, tools } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { inGroup, sizes, total } from "./sizes.mjs";
@@ -24,6 +25,7 @@ const measurements = [
   ["diagram of 10,000 events, all in sight, frames while panning and zooming", () => diagram({ zoom: 0 })],
   ["diagram of 10,000 events, zoomed in, frames while panning and zooming", () => diagram({ zoom: 60 })],
   ["frames with the term tape of an hour in sight", tape],
+  ...writing({ fresh, spread, quantile, traced, perFrame }),
   ...runs({ fresh, spread, quantile }),
 ];
 

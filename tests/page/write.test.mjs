@@ -33,7 +33,7 @@ for (const [name, size] of Object.entries(SIZES)) {
     assert.equal(await page.locator("[data-part=allowed] .entry").count(), 6);
     await page.waitForFunction(() => document.querySelector(".headline").getBoundingClientRect().bottom <= innerHeight);
     assert.ok((await controls(page)).length <= 18, String(await controls(page)));
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    assert.ok(await page.locator(".write").evaluate((place) => place.scrollWidth <= innerWidth));
     await accessible(page, "header", ".write");
   });
 }

@@ -48,8 +48,11 @@ test("on a phone, a mixed cluster runs and is partitioned", async (t) => {
   await elected(page, 1);
   assert.ok((await controls(page)).length <= 18, String(await controls(page)));
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  const [{ term }] = await servers(page);
+  assert.ok(await page.locator(".top nav").evaluate((nav) => nav.scrollWidth <= nav.clientWidth), "the header fits");
+  const { id, term } = (await servers(page)).find((it) => it.role === "leader");
   await page.getByRole("button", { name: "Partition" }).click();
+  await page.locator(`.stage .server[data-server=${id}]`).click();
+  await page.getByRole("button", { name: /^Cut / }).click();
   await elected(page, term + 1);
   await control(page, "our-servers").click();
   await control(page, "our-servers").waitFor({ state: "detached" });

@@ -1,6 +1,6 @@
 //! The top of the page: its places and the way into the course. With the tools open, a bar below has the status and the dialogs.
 
-use crate::i18n::{Said, say};
+use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, FILES_ID, On, Place};
 use crate::ui::browser::files;
 use crate::ui::browser::late::{Late, Turn};
@@ -11,6 +11,7 @@ use crate::ui::panels::rules_panel::RulesOff;
 use crate::ui::panels::write::Seats;
 use crate::ui::panels::{foreign, learn};
 use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::pieces::markup::{around, join};
 use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::page_state::{Change, LESSONS, use_page};
 use crate::ui::pieces::said::IntoHtml;
@@ -62,9 +63,10 @@ fn Navigation() -> Html {
     let in_lesson = *use_view(|_| learn::open_step().is_some());
     let has_guests = *use_view(Tank::has_guests);
     let learns = !page.writes && (in_lesson || page.tab == LESSONS);
-    let place = |name: &'static str, label: Said, current: bool, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label.into_html() }</button> }
+    let place = |name: &'static str, label: Html, current: bool, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label }</button> }
     };
+    let write = |class, is_short| around("span", class, say!("page-write", is_short).into_html());
     let go = |change: Change| {
         let (tank, page) = (tank.clone(), page.dispatcher());
         Callback::from(move |_: MouseEvent| {
@@ -77,9 +79,9 @@ fn Navigation() -> Html {
     html! {
         <>
             <nav aria-label={say!("page-places-main").to_string()}>
-                { place("show-lessons", say!("page-place", name = "learn"), learns, go(Change::Tab(LESSONS))) }
-                { place("explore", say!("page-explore"), !learns && !page.writes, go(Change::Explore)) }
-                { place("write", say!("page-write"), page.writes, go(Change::Write(true))) }
+                { place("show-lessons", say!("page-place", name = "learn").into_html(), learns, go(Change::Tab(LESSONS))) }
+                { place("explore", say!("page-explore").into_html(), !learns && !page.writes, go(Change::Explore)) }
+                { place("write", join(vec![write("long", false), write("short", true)]), page.writes, go(Change::Write(true))) }
                 if !page.writes {
                     <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ buttons(Place::Header) }</div>
                 }

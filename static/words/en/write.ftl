@@ -1,6 +1,9 @@
 ## Write your own: the place
 
-page-write = Write your own
+page-write = { $is_short ->
+    [yes] Write
+   *[no] Write your own
+}
 write-loading = Loading the editor …
 write-retry = Try again
 write-not-fetched = { $file } did not load. Check the connection.

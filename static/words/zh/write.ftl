@@ -1,6 +1,9 @@
 ## Write your own: the place
 
-page-write = 自己动手写
+page-write = { $is_short ->
+    [yes] 动手写
+   *[no] 自己动手写
+}
 write-loading = 正在加载编辑器……
 write-retry = 重试
 write-not-fetched = { $file } 未能加载。请检查网络连接。

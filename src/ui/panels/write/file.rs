@@ -102,7 +102,7 @@ pub fn menu(tank: &Tank, state: &State) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button write-file" popovertarget={MENU} data-do="code-menu">{ format!("{} · {file} ▾", language.title) }</button>
+            <button type="button" class="button write-file" popovertarget={MENU} data-do="code-menu"><span>{ format!("{} · ", language.title) }</span>{ format!("{file} ▾") }</button>
             <Menu id={MENU} label={file}>
                 { for LANGUAGES.into_iter().filter(|other| *other != language).map(switch) }
                 { button(tank, "code-download", say!("write-download", file), download) }
