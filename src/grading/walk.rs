@@ -19,10 +19,13 @@ pub struct Totals {
     unpacked_bytes: u64,
 }
 
-/// Hands each file to `take`, with its path and its bytes, or the reason why it can't be read.
+/// A file's bytes, or the reason why it can't be read.
+type Content = Result<Vec<u8>, Said>;
+
+/// Hands each file to `take`, with its path.
 pub struct Walk<'a> {
     pub totals: &'a mut Totals,
-    pub take: &'a mut dyn FnMut(&str, Result<Vec<u8>, Said>),
+    pub take: &'a mut dyn FnMut(&str, Content),
 }
 
 impl Walk<'_> {

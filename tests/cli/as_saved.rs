@@ -169,3 +169,18 @@ fn a_run_is_written_with_digests_on_request() {
     branch.marks.last_mut().unwrap().digest.0 ^= 1;
     assert_ne!(branch.standing(), Ok(Standing::Own));
 }
+
+#[test]
+fn grading_runs_no_code_from_a_students_file() {
+    let (lesson, work) = (made("typed/week5.md"), fs::read_to_string(made("typed/export.json")).unwrap());
+    let grade =
+        |work: &str| ends(&["grade", &written("coder.json", work.as_bytes()), "--assignment", &lesson], 0);
+    let trace = written("trace.txt", b"untouched");
+    let mut with_code: serde_json::Value = serde_json::from_str(&work).unwrap();
+    with_code["servers"] = serde_json::json!({
+        "python": format!("open({trace:?}, 'w')"),
+        "javascript": format!("(await import('node:fs')).writeFileSync({trace:?}, '')"),
+    });
+    assert_eq!(grade(&with_code.to_string()), grade(&work));
+    assert_eq!(fs::read_to_string(trace).unwrap(), "untouched");
+}

@@ -92,7 +92,7 @@ test("each stage leads to a lesson", async (t) => {
   assert.equal(lessons.size, 7);
 });
 
-test("code outlasts a crashed tab and a reload, and two tabs share it", async (t) => {
+test("code outlasts a crashed tab, and two tabs share it", async (t) => {
   const first = await openWrite(open, t, { code: "# one", newTab: true });
   const second = await first.context().newPage();
   await second.goto(first.url());

@@ -36,7 +36,7 @@ test("endless recursion in JavaScript ends with its line", async (t) => {
 
 test("planted mistakes are named by the same checks as on the command line", async (t) => {
   const page = await openWrite(open, t);
-  for (const { name, checks, source } of share(patched("mistakes.txt"), 20)) {
+  for (const { name, checks, source } of share(patched("mistakes.txt"), 40)) {
     const found = (await judge(page, "python", source))?.verdict;
     assert.ok(checks.includes(found?.check), `${name}: ${found?.sentence}`);
   }

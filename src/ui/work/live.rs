@@ -21,7 +21,7 @@ thread_local! {
 }
 
 async fn play(sandbox: &Sandbox, code: &str, watch: &Watch) -> Result<Watched, Stop> {
-    match sandbox.run(code, &Job::Watch(Box::new(watch.clone())), |_| ()).await? {
+    match sandbox.begin(code, &Job::Watch(Box::new(watch.clone())), |_| ()).await? {
         Reply::Watched(watched) => Ok(*watched),
         Reply::Failed(report) => Err(Stop::Code(report.verdict.sentence, report.line)),
         Reply::Passed(_) => Err(Stop::Closed),

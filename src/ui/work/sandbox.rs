@@ -51,7 +51,7 @@ impl Sandbox {
     }
 
     /// Begins a job, and tells how far it is.
-    pub fn run<F: Fn(Done) + 'static>(
+    pub fn begin<F: Fn(Done) + 'static>(
         &self,
         code: &str,
         job: &Job,

@@ -57,8 +57,8 @@ async fn grade(
                 let sandbox = Sandbox::new(language);
                 let reached = Rc::new(Cell::new(Stage::Vote));
                 let told = Rc::clone(&reached);
-                let reply =
-                    sandbox.run(code, &jobs::Job::Test(Stage::ALL.into()), move |(stage, _)| told.set(stage));
+                let reply = sandbox
+                    .begin(code, &jobs::Job::Test(Stage::ALL.into()), move |(stage, _)| told.set(stage));
                 running.replace(Some(sandbox));
                 drop(running);
                 let (stages, why) = outcome(reply.await, reached.get());

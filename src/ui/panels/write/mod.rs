@@ -8,6 +8,7 @@ mod place;
 mod result;
 mod run;
 mod seats;
+mod source;
 mod state;
 
 pub use file::open_files;

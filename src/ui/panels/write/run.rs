@@ -49,7 +49,7 @@ async fn work(tank: &Tank, shown: &State, activity: Activity, job: &Job) -> Opti
     let told = tank.clone();
     let tell = move |done| state::change(&told, |state| state.progress = Some((activity, done)));
     tell((shown.stage, 0));
-    let reply = sandbox.run(&shown.code(), job, tell);
+    let reply = sandbox.begin(&shown.code(), job, tell);
     BUSY.set(Some(sandbox));
     let reply = reply.await;
     if reply == Err(Stop::Closed) {

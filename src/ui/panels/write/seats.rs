@@ -12,8 +12,7 @@ use yew::prelude::*;
 #[component]
 pub fn Seats() -> Html {
     let tank = use_tank();
-    let view =
-        use_view(|tank| tank.look(|timeline| (timeline.run().world().guest_seats(), timeline.is_live())));
+    let view = use_view(super::source::guests);
     let (seats, is_live) = *view;
     let onclick = move |_: MouseEvent| {
         begin::begin(&tank, &Setup::new(tank.server_count(), begin::fresh_seed().0), Start::Empty);
