@@ -176,11 +176,9 @@ fn grading_runs_no_code_from_a_students_file() {
     let grade =
         |work: &str| ends(&["grade", &written("coder.json", work.as_bytes()), "--assignment", &lesson], 0);
     let trace = written("trace.txt", b"untouched");
-    let mut with_code: serde_json::Value = serde_json::from_str(&work).unwrap();
-    with_code["servers"] = serde_json::json!({
-        "python": format!("open({trace:?}, 'w')"),
-        "javascript": format!("(await import('node:fs')).writeFileSync({trace:?}, '')"),
-    });
-    assert_eq!(grade(&with_code.to_string()), grade(&work));
+    let mut saved = wavetank::learn::Saved::parse(&work).unwrap();
+    saved.set_server("python", &format!("open({trace:?}, 'w')"));
+    saved.set_server("javascript", &format!("(await import('node:fs')).writeFileSync({trace:?}, '')"));
+    assert_eq!(grade(&saved.to_file()), grade(&work));
     assert_eq!(fs::read_to_string(trace).unwrap(), "untouched");
 }
