@@ -176,7 +176,7 @@ fn grading_runs_no_code_from_a_students_file() {
     let grade =
         |work: &str| ends(&["grade", &written("coder.json", work.as_bytes()), "--assignment", &lesson], 0);
     let trace = written("trace.txt", b"untouched");
-    let mut saved = wavetank::learn::Saved::parse(&work).unwrap();
+    let mut saved = wavetank::learn::saved::Saved::parse(&work).unwrap();
     saved.set_server("python", &format!("open({trace:?}, 'w')"));
     saved.set_server("javascript", &format!("(await import('node:fs')).writeFileSync({trace:?}, '')"));
     assert_eq!(grade(&saved.to_file()), grade(&work));
