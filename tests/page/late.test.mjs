@@ -246,7 +246,9 @@ test("leaving the page before its learner's part came stores the run, without wa
 });
 
 test("a reload before the learner's part came goes on where the run was", options, async (t) => {
-  const { page } = await early(t);
+  const { page, part } = await early(t);
+  // Until then a worker is still fetching its script, which a reload would abort.
+  await eventually(part.asked, "the learner's part is asked for");
   await runs(page);
   const before = await seconds(page);
   await page.unroute(LATE);
