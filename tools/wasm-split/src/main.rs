@@ -48,8 +48,13 @@ const WHOLE: &[&str] = &[
     "core::num::bignum::",
 ];
 
-/// The same for the learner's part: which sentence is said next depends on the seed and on the moment of a click.
+/// The same for the learner's part.
 const WHOLE_FOR_LEARNERS: &[&str] = &[
+    // Yew's table of listeners is rehashed in place when its random keys have left it enough deleted slots.
+    "rehash_in_place",
+    "<hashbrown::raw::RawTableInner>::erase",
+    "<hashbrown::raw::RawTableInner>::replace_ctrl_hash",
+    // Which sentence is said next depends on the seed and on the moment of a click.
     "wavetank_explain::explain::sentence::",
     "wavetank_explain::explain::situation::",
     "wavetank_explain::explain::client::",
