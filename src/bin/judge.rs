@@ -17,7 +17,7 @@ thread_local! {
     static CALLBACKS: RefCell<Option<(Function, Function)>> = const { RefCell::new(None) };
     static LAST_TOLD: Cell<Option<Done>> = const { Cell::new(None) };
     /// It outlives a job, so that a run that is watched can go on.
-    static SUITE: Suite<'static> = Suite::new(&|| Ok(Box::new(Learner)), STEP_LIMIT, 1);
+    static SUITE: Suite<'static> = Suite::new(&|| Ok(Box::new(Learner)), STEP_LIMIT, 1).stopping_early();
 }
 
 struct Learner;

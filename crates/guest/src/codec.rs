@@ -154,7 +154,12 @@ impl Codec {
 // Reading.
 impl Codec {
     fn server(&self, value: &Value, name: &str) -> Read<ServerId> {
-        let id = ServerId::first(self.servers).find(|id| value.as_str() == Some(&id.to_string()));
+        let id = match value.as_str().map(str::as_bytes) {
+            Some(&[b'S', digit @ b'1'..=b'9']) => {
+                ServerId::first(self.servers).nth(usize::from(digit - b'1'))
+            }
+            _ => None,
+        };
         id.map_or_else(|| wrong(name, &format!("one of \"S1\" to \"S{}\"", self.servers), value), Ok)
     }
 

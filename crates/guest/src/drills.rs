@@ -72,18 +72,16 @@ impl Table {
     }
 
     fn name_messages(&mut self, number: usize) {
-        let network = self.trial.world.network();
-        self.flying.retain(|_, name| network.packet(*name).is_some());
-        let is_new = |name: &PacketName| !self.flying.values().any(|known| known == name);
-        let mut new: Vec<PacketName> = network.packets().map(|packet| packet.name).filter(is_new).collect();
-        new.sort();
-        for name in new {
+        let guest = Endpoint::Server(self.guest);
+        let names = self.trial.world.network().packets().map(|packet| packet.name);
+        let mut unnamed: Vec<PacketName> = names.filter(|it| it.from == guest || it.to == guest).collect();
+        unnamed.sort();
+        self.flying.retain(|_, name| unnamed.binary_search(name).map(|at| unnamed.remove(at)).is_ok());
+        for name in unnamed {
             let (Some(from), Some(to)) = (name.from.server(), name.to.server()) else { continue };
             let nth =
                 self.flying.keys().filter(|it| (it.number, it.from, it.to) == (number, from, to)).count();
-            if from == self.guest || to == self.guest {
-                self.flying.insert(Origin { number, from, to, nth }, name);
-            }
+            self.flying.insert(Origin { number, from, to, nth }, name);
         }
     }
 

@@ -22,6 +22,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 const DRILLS: u64 = 400;
+/// The clearest verdict is chosen among the first so many failing drills.
+const FAILING_DRILLS: usize = 20;
 const STORMS: u64 = 200;
 /// How many storms are searched for the cost of a mistake.
 const COST_STORMS: u64 = 60;
@@ -41,6 +43,7 @@ pub struct Suite<'a> {
     start: Start<'a>,
     limit: Duration,
     threads: usize,
+    stops_early: bool,
     idle: Mutex<Vec<SharedGuest>>,
     /// The run that was watched last, which the next job may continue.
     watched: Mutex<Option<Trial>>,
@@ -87,7 +90,13 @@ impl<'a> Suite<'a> {
     /// Tests the programs that `start` gives, whose answers may take `limit` each.
     #[must_use]
     pub fn new(start: Start<'a>, limit: Duration, threads: usize) -> Suite<'a> {
-        Suite { start, limit, threads, idle: Mutex::default(), watched: Mutex::default() }
+        Suite { start, limit, threads, stops_early: false, idle: Mutex::default(), watched: Mutex::default() }
+    }
+
+    /// Ends a stage as soon as its verdict is certain. [`Outcome::others`] may then be incomplete.
+    #[must_use]
+    pub fn stopping_early(self) -> Suite<'a> {
+        Suite { stops_early: true, ..self }
     }
 
     fn greet(&self) -> Result<SharedGuest, String> {
@@ -179,7 +188,7 @@ impl<'a> Suite<'a> {
         outcome
     }
 
-    /// All drills are played, because the clearest verdict may come from any of them.
+    /// The drills go on after a failure, because a later one may give a clearer verdict.
     fn drills(&self, stage: Stage, seeds: Range<u64>, outcome: &mut Outcome, progress: Progress) {
         let mut failing = Vec::new();
         let run = |seed: u64| {
@@ -190,13 +199,15 @@ impl<'a> Suite<'a> {
         for_seeds(seeds, self.threads, run, |_, ran| {
             outcome.drills += 1;
             failing.extend(outcome.add(ran));
-            outcome.failure.is_none() && progress("drills", outcome.drills, DRILLS)
+            let has_verdict = self.stops_early && failing.len() == FAILING_DRILLS;
+            outcome.failure.is_none() && !has_verdict && progress("drills", outcome.drills, DRILLS)
         });
+        let later = failing.split_off(failing.len().min(FAILING_DRILLS));
         failing.sort_by_key(|(finding, _, inputs)| {
             (finding.check == Check::HandlerFails, finding.doubt, finding.check, *inputs)
         });
         let Some((best, ..)) = failing.first().filter(|_| outcome.failure.is_none()) else { return };
-        for other in failing.iter().map(|(finding, ..)| Verdict::of(finding)) {
+        for other in failing.iter().chain(&later).map(|(finding, ..)| Verdict::of(finding)) {
             if other.check != best.check.name()
                 && outcome.others.iter().all(|known| known.check != other.check)
             {
