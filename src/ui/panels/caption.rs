@@ -33,18 +33,20 @@ pub struct CaptionProps {
 pub fn Caption(props: &CaptionProps) -> Html {
     let tank = use_tank();
     let latest = use_mut_ref(Latest::default);
-    // A caption under the pointer stays, so that the user can still ask why.
+    // A caption that is pointed at stays, so that the user can still ask why. A pointer that only rests there, because
+    // the caption has appeared under it, does not count.
     let pointed = use_mut_ref(|| false);
     let point = |on: bool| {
         let (pointed, tank) = (Rc::clone(&pointed), tank.clone());
         move |_: PointerEvent| {
-            pointed.replace(on);
-            tank.touch();
+            if pointed.replace(on) != on {
+                tank.touch();
+            }
         }
     };
     // Before the learner's part is there, a pointer that passes must not ask for it.
     let late = use_late();
-    let (enter, leave) = (late.then(|| point(true)), late.then(|| point(false)));
+    let [moved, pressed, left] = [true, true, false].map(|on| late.then(|| point(on)));
     let since = props.since;
     let status = use_view(move |tank| {
         let mut latest = latest.borrow_mut();
@@ -89,7 +91,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         }
     };
     html! {
-        <section class="caption" aria-label={say!("panel-caption").to_string()} onpointerenter={enter} onpointerleave={leave}>
+        <section class="caption" aria-label={say!("panel-caption").to_string()} onpointermove={moved} onpointerdown={pressed} onpointerleave={left}>
             <p class="caption-text">{ line(headline) }</p>
             <p class="caption-more">
                 if !detail.is_empty() { <span class="caption-allowed">{ line(detail) }</span>{ " " } }
