@@ -1,7 +1,9 @@
 //! Legal variants of the Python solution pass, and its planted mistakes are named.
 
 use crate::patches::{Patch, read};
-use crate::{assert_no_false_alarm, first_failure, is_full, is_long, process};
+use crate::{LIMIT, assert_no_false_alarm, first_failure, is_full, is_long, process, stage};
+use wavetank_guest::jobs::{Job, Reply};
+use wavetank_guest::{Stage, Suite};
 
 fn variants() -> Vec<Patch> {
     read(include_str!("variants.txt"))
@@ -51,4 +53,26 @@ fn planted_mistakes_are_named_with_short_scripts() {
     inputs.sort_unstable();
     println!("{} mistakes named; inputs of their scripts: {inputs:?}", inputs.len());
     assert!(inputs[inputs.len() / 2] <= 3, "{inputs:?}");
+}
+
+#[test]
+fn a_suite_that_stops_early_gives_the_same_verdict() {
+    let mistake = mistakes().into_iter().find(|it| it.checks[0] == "truncateOnlyOnConflict").unwrap();
+    let start = process(&mistake.command());
+    let all = stage(&Suite::new(&start, LIMIT, 2), Stage::Follow, 0);
+    let early = stage(&Suite::new(&start, LIMIT, 1).stopping_early(), Stage::Follow, 0);
+    assert!(early.drills < all.drills, "{} drills", early.drills);
+    assert_eq!(early.failure.unwrap(), all.failure.unwrap());
+}
+
+#[test]
+fn the_picture_of_a_leaders_step_has_the_index_that_it_changed() {
+    let mistake = mistakes().into_iter().find(|it| it.name == "nextIndexFallsBelowOne").unwrap();
+    let start = process(&mistake.command());
+    let suite = Suite::new(&start, LIMIT, 2).stopping_early();
+    let Reply::Failed(report) = Job::Test(vec![Stage::Commit]).run(&suite, &|_| ()) else {
+        panic!("it passes")
+    };
+    let lines = &report.picture[2].lines;
+    assert!(lines[0].starts_with("nextIndex[S") && lines[0].ends_with("]: 1 → 0"), "{lines:?}");
 }

@@ -72,7 +72,23 @@ test("the cost of a mistake is played with the learner's own server", async (t) 
   await verdict(page);
   await control(page, "show-cost").click();
   await page.getByText("Random faults led your own server to this").first().waitFor(SLOW);
-  assert.match(await control(page, "our-servers").textContent(), /Recorded code/);
+  assert.match(await control(page, "our-servers").textContent(), /Close the recording/);
   await control(page, "write").click();
   await page.getByText("S1 deleted entries 5 to 6").waitFor();
+  assert.equal(await page.locator(".notice").count(), 0, "the notice about the run is gone");
+});
+
+test("the caption goes on under a pointer that has not moved since the click", async (t) => {
+  const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
+  await watchItRun(page);
+  await page.locator(".caption:hover").waitFor();
+  await page.locator(".caption-text", { hasText: /becomes leader|leads/ }).waitFor(SLOW);
+});
+
+test("where no storm finds a disaster, the cost is played with our server, and a notice says so", async (t) => {
+  const page = await openWrite(open, t, { language: "javascript" });
+  await verdict(page);
+  await control(page, "show-cost").click();
+  await page.locator(".playback").waitFor(SLOW);
+  await page.getByText("This is our server with a mistake like yours").waitFor();
 });

@@ -79,6 +79,19 @@ fn state_row(part: Part, server: ServerId, state: &State) -> Row {
     }
 }
 
+/// The values of nextIndex and matchIndex that a leader has changed.
+fn changed_indexes(before: &State, after: &State) -> Vec<String> {
+    let mut lines = Vec::new();
+    let both = [("nextIndex", &before.next, &after.next), ("matchIndex", &before.matched, &after.matched)];
+    for (name, old, new) in both.into_iter().filter(|_| before.leads() && after.leads()) {
+        for (peer, index) in new {
+            let was = old.get(peer).filter(|was| *was != index);
+            lines.extend(was.map(|was| format!("{name}[{peer}]: {was} → {index}")));
+        }
+    }
+    lines
+}
+
 /// The rows of a step, and the first index that matters.
 fn step(turn: &Turn) -> (Vec<Row>, u64) {
     let (server, before) = (turn.server, &turn.before);
@@ -92,7 +105,8 @@ fn step(turn: &Turn) -> (Vec<Row>, u64) {
     }
     let mut rows = vec![state_row(Part::Before, server, before), input];
     let Some(step) = &turn.step else { return (rows, focus) };
-    let mut after = Row { lines: script::deeds(step), ..state_row(Part::After, server, &step.after) };
+    let lines = [changed_indexes(before, &step.after), script::deeds(step)].concat();
+    let mut after = Row { lines, ..state_row(Part::After, server, &step.after) };
     let deleted = rows[0].cells.iter().skip(after.cells.len());
     after.cells.extend(deleted.map(|cell| Cell { is_deleted: true, ..cell.clone() }));
     rows.push(after);

@@ -70,12 +70,14 @@ write-vote = { $has_voted ->
     [yes] voted for { $vote }
    *[no] has not voted
 }
-write-legend = Numbers in brackets are the terms of entries. A cell shows index, term and command, and is filled once committed.
+write-legend = A cell shows index, term and command, and is filled once committed.
+write-legend-list = A message lists its entries by their terms, in brackets.
 write-deleted = deleted
 write-empty-log = No entries here.
 write-steps = The steps that led here, with what you printed
 write-show-run = Show them in the cluster
 write-cost = See what this can cost
+write-cost-told = What this can cost: { $cost }
 write-cost-own = Random faults led your own server to this. Step back to see how. Your code is under Write your own.
 write-cost-ours = This is our server with a mistake like yours. Your code is under Write your own.
 write-cost-none = The random faults that were tried led to no disaster. Others may.
@@ -108,8 +110,8 @@ write-own = Back to my code
 ## A learner's servers on the stage
 
 watch-seats = { $is_live ->
-    [yes] Your code: { $seats }
-   *[no] Recorded code: { $seats }
+    [yes] Stop your code: { $seats }
+   *[no] Close the recording: { $seats }
 }
 watch-leave = Back to our servers
 watch-error = Your servers can't go on. { $why }

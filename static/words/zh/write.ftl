@@ -70,12 +70,14 @@ write-vote = { $has_voted ->
     [yes] 已投给 { $vote }
    *[no] 尚未投票
 }
-write-legend = 方括号里的数字是各条目的任期。每个格子显示索引、任期和命令，提交后会填上颜色。
+write-legend = 每个格子显示索引、任期和命令，提交后会填上颜色。
+write-legend-list = 消息在方括号里列出各条目的任期。
 write-deleted = 已删除
 write-empty-log = 这里没有条目。
 write-steps = 导致这一结果的步骤，以及你打印的内容
 write-show-run = 在集群中查看
 write-cost = 看看这会付出什么代价
+write-cost-told = 可能的代价：{ $cost }
 write-cost-own = 随机故障让你自己的服务器走到了这一步。后退几步就能看到经过。你的代码在“自己动手写”里。
 write-cost-ours = 这是我们的服务器犯了和你类似的错误。你的代码在“自己动手写”里。
 write-cost-none = 试过的随机故障没有造成灾难，但别的故障可能会。
@@ -108,8 +110,8 @@ write-own = 回到我的代码
 ## A learner's servers on the stage
 
 watch-seats = { $is_live ->
-    [yes] 你的代码：{ $seats }
-   *[no] 录制的代码：{ $seats }
+    [yes] 停止你的代码：{ $seats }
+   *[no] 关闭录制：{ $seats }
 }
 watch-leave = 回到我们的服务器
 watch-error = 你的服务器无法继续。{ $why }

@@ -74,7 +74,8 @@ pub fn picture(rows: &[Row]) -> Html {
             </div>
         }
     };
-    let rows: Vec<Html> = rows.iter().take(SIZE_MAX).map(row).collect();
-    let legend = first.map(|_| around("p", "faint", say!("write-legend").to_string().into()));
-    around("div", "write-picture", join(rows.into_iter().chain(legend).collect()))
+    let has_list = rows.iter().flat_map(|row| &row.lines).any(|line| line.contains("entries ["));
+    let legend = [first.map(|_| say!("write-legend")), has_list.then(|| say!("write-legend-list"))];
+    let legend = legend.into_iter().flatten().map(|text| around("p", "faint", text.to_string().into()));
+    around("div", "write-picture", join(rows.iter().take(SIZE_MAX).map(row).chain(legend).collect()))
 }

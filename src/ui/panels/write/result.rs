@@ -65,8 +65,10 @@ fn failure(tank: &Tank, page: &Page, report: &Rc<Report>) -> Html {
                 <p class="cost">
                     if report.example.is_some() {
                         { button(tank, "show-cost", say!("write-cost"), move |tank| run::show_cost(tank, &cost_page, &costly)) }
+                        <span class="faint">{ report.verdict.cost.clone() }</span>
+                    } else if !report.verdict.cost.is_empty() {
+                        <span class="faint">{ say!("write-cost-told", cost = report.verdict.cost.clone()).into_html() }</span>
                     }
-                    <span class="faint">{ report.verdict.cost.clone() }</span>
                 </p>
             }
             if !report.script.is_empty() {

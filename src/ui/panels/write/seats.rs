@@ -18,8 +18,8 @@ pub fn Seats() -> Html {
         begin::begin(&tank, &Setup::new(tank.server_count(), begin::fresh_seed().0), Start::Empty);
     };
     html! {
-        <button type="button" class="button seats" data-do="our-servers" title={say!("watch-leave").to_string()} {onclick}>
-            { say!("watch-seats", seats, is_live).into_html() }<span aria-hidden="true">{ "✕" }</span>
+        <button type="button" class="button" data-do="our-servers" title={say!("watch-leave").to_string()} {onclick}>
+            { say!("watch-seats", seats, is_live).into_html() }
         </button>
     }
 }
