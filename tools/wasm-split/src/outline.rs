@@ -35,6 +35,20 @@ pub struct Outlined {
     pub kept: Vec<BTreeSet<usize>>,
 }
 
+/// The profile of each function that is needed as a whole. wasm-opt moves the bodies of similar functions into one without
+/// a name, which goes with its callers.
+fn whole_functions(module: &Module, whole: impl Fn(&str) -> Option<usize>) -> Outcome<BTreeMap<u32, usize>> {
+    let mut wholes = BTreeMap::new();
+    for (index, function) in (module.imported()..).zip(&module.functions) {
+        let Some(profile) = module.names.get(&index).and_then(|name| whole(name)) else { continue };
+        let body = Body::read(&function.body)?;
+        for needed in body.callees().filter(|callee| !module.names.contains_key(callee)).chain([index]) {
+            wholes.entry(needed).and_modify(|known| *known = profile.min(*known)).or_insert(profile);
+        }
+    }
+    Ok(wholes)
+}
+
 /// Takes out of each function the regions that did not run in the first profile in which the function did. For a function's
 /// name, `whole` may give a profile by which all of it is needed, whether it ran or not.
 ///
@@ -51,13 +65,13 @@ pub fn outlined(
     let home_of = |stretch: u32| profiles.iter().position(|profile| profile.ran.contains(&stretch));
     let mut first = 0;
     let shapes = Shapes::of(module)?;
+    let wholes = whole_functions(module, whole)?;
     for (number, function) in module.functions.iter().enumerate() {
         let body = Body::read(&function.body)?;
         let stretches = body.stretches();
         let start = first;
         first += count(stretches.len());
-        let name = module.names.get(&(module.imported() + count(number)));
-        let whole = name.and_then(|name| whole(name));
+        let whole = wholes.get(&(module.imported() + count(number))).copied();
         let home_of = |stretch| home_of(stretch).into_iter().chain(whole).min();
         let home = home_of(start);
         homes.push(home);

@@ -255,3 +255,10 @@ fn functions_that_stay_whole_come_first_even_if_they_did_not_run() {
     let later = outlined(&module, &two, |name| (name == "a").then_some(1)).expect("a module");
     assert_eq!(later.kept, [[].into(), [0].into()]);
 }
+
+#[test]
+fn a_function_without_a_name_stays_whole_with_its_caller() {
+    let module = module("(module (func $a (call 1) (call $b)) (func) (func $b) (func))");
+    let outlined = outlined(&module, &[Profile::default()], |name| (name == "a").then_some(0));
+    assert_eq!(outlined.expect("a module").kept, [[0, 1].into()]);
+}
