@@ -82,7 +82,7 @@ test("the caption goes on under a pointer that has not moved since the click", a
   const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
   await watchItRun(page);
   await page.locator(".caption:hover").waitFor();
-  await page.locator(".caption-text", { hasText: /becomes leader|leads/ }).waitFor(SLOW);
+  await page.locator(".caption", { hasText: "is now leader" }).waitFor(SLOW);
 });
 
 test("where no storm finds a disaster, the cost is played with our server, and a notice says so", async (t) => {
