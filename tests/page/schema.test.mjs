@@ -66,3 +66,9 @@ test("what is no run is refused", () => {
     assert.ok(!isRun(value), JSON.stringify(value));
   }
 });
+
+test("a recording of format 2 has guests", () => {
+  const { recording } = base.branches[0];
+  const starting = (state) => isRun({ ...recording, format: 2, start: { state } });
+  assert.deepEqual([starting("guests S1\nS1 / S2 / S3"), starting("S1 / S2 / S3")], [true, false]);
+});
