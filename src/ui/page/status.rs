@@ -33,7 +33,7 @@ pub fn Status() -> Html {
         move |_: MouseEvent| tank.select(Some(Selected::Server(id)))
     };
     html! {
-        <div class="status" aria-label={say!("page-status").to_string()} role="group">
+        <div class="status" aria-label={say!("page-status").to_string()} role="toolbar">
             <div class="fact">
                 <span class="fact-name">{ say!("page-leader").into_html() }</span>
                 if leaders.is_empty() { <span class="fact-value none">{ say!("page-no-leader").into_html() }</span> }
