@@ -42,7 +42,8 @@ export const atStep = (page, number) => page.locator(`.lesson[data-step="${numbe
 /** Playwright refuses what is hidden, covered or disabled. */
 const use = (locator) => (locator.page().viewportSize().width < 500 ? locator.tap() : locator.click());
 export const press = (page, name) => use(card(page).locator(`[data-do=${name}]`));
-export const solved = (page) => card(page).locator("[data-solved=true]").waitFor({ state: "attached", timeout: 60_000 });
+/** The longest solution plays ten elections in slow motion, for about a minute. */
+export const solved = (page) => card(page).locator("[data-solved=true]").waitFor({ state: "attached", timeout: 180_000 });
 
 const isSolved = (page) => card(page).locator("[data-solved=true]").count();
 
