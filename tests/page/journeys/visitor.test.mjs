@@ -91,7 +91,10 @@ test("foreign files: logs of a real cluster and a client history are judged", as
   await choose(["a", "b", "c"].map((name) => fileURLToPath(new URL(`../../foreign/ovsdb/replaced/${name}.db`, import.meta.url))));
   const logs = page.getByRole("dialog", { name: "Real logs" });
   assert.match(await logs.locator(".foreign-verdicts").textContent(), /Log Matching held/);
-  assert.equal(await logs.locator(".foreign-logs .cell.committed").count(), 3 * 9);
+  // The logs have one column until the dialog's width is measured.
+  const committed = logs.locator(".foreign-logs .cell.committed");
+  await committed.nth(3).waitFor();
+  assert.equal(await committed.count(), 3 * 9);
   await logs.getByRole("slider").press("Home");
   assert.equal(await logs.locator(".foreign-logs .cell").count(), 0);
   await page.keyboard.press("Escape");
