@@ -76,6 +76,7 @@ impl Table {
         let names = self.trial.world.network().packets().map(|packet| packet.name);
         let mut unnamed: Vec<PacketName> = names.filter(|it| it.from == guest || it.to == guest).collect();
         unnamed.sort();
+        // Forgets the messages that are gone, and leaves only the new ones in `unnamed`.
         self.flying.retain(|_, name| unnamed.binary_search(name).map(|at| unnamed.remove(at)).is_ok());
         for name in unnamed {
             let (Some(from), Some(to)) = (name.from.server(), name.to.server()) else { continue };

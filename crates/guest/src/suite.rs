@@ -22,7 +22,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 const DRILLS: u64 = 400;
-/// The clearest verdict is chosen among the first so many failing drills.
+/// How many failing drills are compared to find the clearest verdict.
 const FAILING_DRILLS: usize = 20;
 const STORMS: u64 = 200;
 /// How many storms are searched for the cost of a mistake.

@@ -147,7 +147,7 @@ pub fn Write() -> Html {
     use_effect_with(loaded.is_none(), move |is_due| {
         tank.pause();
         if *is_due {
-            // They were about the run on the stage.
+            // The notices shown so far were about the run on the stage.
             tank.dismiss_shown();
             spawn_local(async move { setter.set(Some(scripts::load().await)) });
         }
