@@ -23,6 +23,8 @@ pub struct Message {
 /// What a message says.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
+// With a tag of a whole word, messages are moved in aligned words, which is faster.
+#[repr(u64)]
 pub enum Body {
     /// "Vote for me in this term" (§5.2).
     RequestVote {

@@ -54,7 +54,7 @@ pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SER
 }
 
 /// A message in flight, in brief. A search reads these, and only the messages on the link in question.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 struct Flight {
     arrives_us: u64,
     slot: u32,
@@ -88,9 +88,10 @@ impl Arrivals {
         self.list.get(self.past)
     }
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn insert(&mut self, flight: Flight) {
-        self.list.push(flight);
+        // Pushing the flight itself would wait for its time to be drawn.
+        self.list.push(Flight::default());
         let coming = &mut self.list[self.past..];
         let mut place = coming.len() - 1;
         while place > 0 && coming[place - 1].arrives_us > flight.arrives_us {

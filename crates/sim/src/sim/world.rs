@@ -539,7 +539,7 @@ impl World {
     }
 
     fn step_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
-        if self.seats.contains(id) {
+        if self.guests.is_some() && self.seats.contains(id) {
             return self.step_guest(id, &input, draft, watch);
         }
         self.servers[id.slot()].node.step(input, self.rules, watch, &mut self.effects);
@@ -548,13 +548,18 @@ impl World {
         }
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
-            self.carry_out(id, effect, draft, watch);
+            // The two usual effects need no call, and no second copy.
+            match effect {
+                Effect::Send(message, None) => self.send(message, draft.id, None),
+                Effect::SetTimer(timer, range) => self.set_timer(id, timer, range, draft.id),
+                effect => self.carry_out(id, effect, draft, watch),
+            }
         }
         self.effects = effects;
     }
 
     /// Notes what a server does next, after one of its timers or writes has begun or ended.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn plan(&mut self, slot: usize) {
         self.agenda.put(slot, &self.servers[slot]);
     }
