@@ -4,6 +4,7 @@
 mod common;
 
 mod explain;
+mod explore;
 mod formats;
 mod learn;
 mod project;

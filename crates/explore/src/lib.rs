@@ -12,7 +12,7 @@
 //! states that differ only in what can make no difference any more; and the states that were seen are kept
 //! in shards, to which several workers add at once (`seen.rs`, `search.rs`).
 //!
-//! Beside it stand the hunt over random timed runs ([`hunt()`]), and shrinking ([`shrink()`]).
+//! Beside it stand the hunt over random timed runs ([`hunt()`]), shrinking ([`shrink()`]), and experiments ([`measure`]).
 //!
 //! # Example
 //!
@@ -38,6 +38,7 @@ mod fingerprint;
 mod gesture;
 mod hunt;
 mod local;
+pub mod measure;
 mod model;
 mod moves;
 mod names;
@@ -82,7 +83,7 @@ pub use target::Target;
 pub use view::View;
 pub use way::way;
 
-use wavetank_base::{collections, i18n, json};
-use wavetank_explain::explain;
+use wavetank_base::{collections, i18n, json, spelling};
+use wavetank_explain::{explain, layout};
 use wavetank_raft as raft;
 use wavetank_sim::{check, kv, sim, timeline};

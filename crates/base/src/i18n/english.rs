@@ -15,6 +15,7 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/glossary.ftl"),
     include_str!("../../../../static/words/en/histories.ftl"),
     include_str!("../../../../static/words/en/learn.ftl"),
+    include_str!("../../../../static/words/en/measure.ftl"),
     include_str!("../../../../static/words/en/panels.ftl"),
     include_str!("../../../../static/words/en/properties.ftl"),
     include_str!("../../../../static/words/en/questions.ftl"),

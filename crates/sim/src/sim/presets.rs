@@ -91,7 +91,8 @@ impl LinkPreset {
     }
 
     /// From how many servers on it is what its name says.
-    fn servers_min(self) -> usize {
+    #[must_use]
+    pub fn servers_min(self) -> usize {
         match self {
             LinkPreset::Halves | LinkPreset::MinorityLeader | LinkPreset::OneWay => 2,
             // Where three stand in a ring, everyone is next to everyone.

@@ -1,0 +1,110 @@
+//! Conditions on the results of an experiment, with which a lesson proves its answers and states its goals.
+
+use super::distribution::Statistic;
+use super::experiment::Experiment;
+use super::results::Results;
+use crate::i18n::{Said, say};
+use std::cmp::Ordering::{self, Equal, Greater, Less};
+
+/// Longer operators come first.
+const OPERATORS: [(&str, &[Ordering]); 5] =
+    [("<=", &[Less, Equal]), (">=", &[Greater, Equal]), ("<", &[Less]), (">", &[Greater]), ("=", &[Equal])];
+
+/// Comparisons that all have to hold, such as `median(2) < 400 and p99(2) < p99(1)`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MeasuredClaim(Vec<(Operand, &'static [Ordering], Operand)>);
+
+/// Curves are counted from 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Operand {
+    Number(u64),
+    Ranked(Statistic, usize),
+    Mean(usize),
+    Unfinished(usize),
+    Slider,
+}
+
+impl Operand {
+    fn parse(text: &str, experiment: &Experiment) -> Option<Operand> {
+        if text == "slider" {
+            return experiment.slider().map(|_| Operand::Slider);
+        }
+        let Some((name, curve)) = text.strip_suffix(')').and_then(|call| call.split_once('(')) else {
+            let number = text.trim_end_matches('%').trim_end_matches("ms");
+            return experiment.metric().read(number).map(Operand::Number);
+        };
+        let curve = curve.trim().parse::<usize>().ok()?.checked_sub(1)?;
+        experiment.settings().get(curve)?;
+        Some(match name {
+            "best" => Operand::Ranked(Statistic::Best, curve),
+            "median" => Operand::Ranked(Statistic::Median, curve),
+            "p99" => Operand::Ranked(Statistic::P99, curve),
+            "worst" => Operand::Ranked(Statistic::Worst, curve),
+            "mean" => Operand::Mean(curve),
+            "unfinished" => Operand::Unfinished(curve),
+            _ => return None,
+        })
+    }
+
+    /// A count is scaled like the number that it is compared with.
+    fn evaluate(self, results: &Results) -> Option<u64> {
+        let distribution = |curve: usize| Some(results.curves().get(curve)?.distribution());
+        let one = results.experiment().metric().read("1")?;
+        match self {
+            Operand::Number(number) => Some(number),
+            Operand::Ranked(statistic, curve) => distribution(curve)?.value(statistic).map(u64::from),
+            Operand::Mean(curve) => distribution(curve)?.mean().map(u64::from),
+            Operand::Unfinished(curve) => Some(distribution(curve)?.unfinished() as u64 * one),
+            Operand::Slider => Some(u64::from(results.experiment().slider()?.at) * one),
+        }
+    }
+}
+
+impl MeasuredClaim {
+    /// Reads a claim about an experiment.
+    ///
+    /// # Errors
+    /// A sentence that says what to write.
+    pub fn parse(text: &str, experiment: &Experiment) -> Result<MeasuredClaim, Said> {
+        let read = |text: &str| {
+            let (operator, orderings) =
+                OPERATORS.into_iter().find(|(operator, _)| text.contains(operator))?;
+            let (left, right) = text.split_once(operator)?;
+            Some((
+                Operand::parse(left.trim(), experiment)?,
+                orderings,
+                Operand::parse(right.trim(), experiment)?,
+            ))
+        };
+        let curves = experiment.settings().len();
+        let comparison =
+            |text: &str| read(text).ok_or_else(|| say!("measure-claim-usage", text = text.trim(), curves));
+        text.split(" and ").map(comparison).collect::<Result<_, _>>().map(MeasuredClaim)
+    }
+
+    /// Whether it holds once all trials have been run. The value of an unfinished trial is unknown, so no comparison with it holds.
+    #[must_use]
+    pub fn holds(&self, results: &Results) -> bool {
+        let holds = |(left, orderings, right): &(Operand, &[Ordering], Operand)| {
+            let values = left.evaluate(results).zip(right.evaluate(results));
+            values.is_some_and(|(left, right)| orderings.contains(&left.cmp(&right)))
+        };
+        results.is_complete() && self.0.iter().all(holds)
+    }
+
+    /// Its comparisons with the measured values in them, such as `433.1 < 400`.
+    #[must_use]
+    pub fn fill_in(&self, results: &Results) -> String {
+        let metric = results.experiment().metric();
+        let write = |operand: &Operand| match operand.evaluate(results).map(u32::try_from) {
+            Some(Ok(value)) => metric.exact(value),
+            Some(Err(_)) => "…".into(),
+            None => metric.describe(None).into(),
+        };
+        let fill = |(left, orderings, right): &(Operand, &[Ordering], Operand)| {
+            let operator = OPERATORS.iter().find(|(_, own)| own == orderings).map_or("", |(it, _)| it);
+            format!("{} {operator} {}", write(left), write(right))
+        };
+        self.0.iter().map(fill).collect::<Vec<_>>().join(", ")
+    }
+}

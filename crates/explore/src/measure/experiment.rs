@@ -1,0 +1,327 @@
+//! An experiment as it is typed: the same lines in a lesson, an address and on the command line.
+
+use super::metric::Metric;
+use super::presets::{find_preset, preset_names};
+use super::setting::{TrialSetting, find_parameter, is_same_parameter};
+use super::slider::Slider;
+use crate::i18n::{Said, all, say};
+use crate::sim::Seed;
+use crate::spelling::shortened;
+use std::fmt;
+
+/// The most settings that an experiment compares.
+pub const SETTINGS_MAX: usize = 6;
+/// The most trials of each setting.
+pub const TRIALS_MAX: u32 = 1_000_000;
+/// The same on the page and in a lesson.
+pub const INTERACTIVE_TRIALS_MAX: u32 = 10_000;
+const TEXT_MAX: usize = 4000;
+
+/// What is measured, in which settings, and on which seeds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Experiment {
+    /// The metric or preset, and the other lines as they were typed.
+    name: String,
+    typed: Vec<Line>,
+    /// What all settings share.
+    base: TrialSetting,
+    varied: Option<(&'static str, Vec<String>)>,
+    slider: Option<Slider>,
+    trials: u32,
+    first_seed: u64,
+    settings: Vec<TrialSetting>,
+}
+
+/// Why a text is no experiment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ExperimentError {
+    /// The line, from 1. It is that of the name if the lines are wrong only together.
+    pub line: usize,
+    /// What is wrong, in whole sentences.
+    pub what: Said,
+}
+
+impl fmt::Display for ExperimentError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        shortened(self.what.to_string()).fmt(f)
+    }
+}
+
+impl std::error::Error for ExperimentError {}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Line {
+    number: usize,
+    key: String,
+    value: String,
+}
+
+/// Splits `name=value`, `name value` or `name: value`.
+fn split(text: &str) -> (&str, &str) {
+    let (name, value) = text.split_once(['=', ' ', ':']).unwrap_or((text, ""));
+    (name, value.trim_start_matches(['=', ' ']).trim())
+}
+
+impl Line {
+    fn new(number: usize, text: &str) -> Line {
+        let (key, value) = split(text);
+        Line { number, key: key.into(), value: value.into() }
+    }
+
+    /// The parameter that it sets, varies or moves.
+    fn parameter(&self, metric: Metric) -> Option<&'static str> {
+        let is_nested = self.key == "vary" || self.key == "slider";
+        find_parameter(metric, if is_nested { split(&self.value).0 } else { &self.key }).ok()
+    }
+
+    fn has_parameter_of(&self, other: &Line, metric: Metric) -> bool {
+        self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| is_same_parameter(a, b))
+    }
+
+    /// Whether both lines can't hold. A slider beside the values of the same parameter is one more setting.
+    fn conflicts_with(&self, other: &Line, metric: Metric) -> bool {
+        let is_pair = [self, other].iter().all(|line| line.key == "vary" || line.key == "slider");
+        self.key == other.key || !is_pair && self.has_parameter_of(other, metric)
+    }
+}
+
+/// The lines of a preset that the user's own don't replace. A slider goes with the comparison to which it would add a setting.
+fn merge(preset: &[Line], typed: &[Line], metric: Metric) -> Vec<Line> {
+    let is_varied = |slider: &Line| {
+        preset.iter().chain(typed).any(|line| line.key == "vary" && line.has_parameter_of(slider, metric))
+    };
+    let replaces = |own: &Line, line: &Line| {
+        own.conflicts_with(line, metric) || own.key == "vary" && line.key == "slider" && is_varied(line)
+    };
+    let kept = preset.iter().filter(|line| !typed.iter().any(|own| replaces(own, line)));
+    let mut lines: Vec<Line> = kept.cloned().collect();
+    if !lines.iter().any(|line| line.key == "slider") {
+        lines.retain(|line| line.key != "at");
+    }
+    [lines, typed.to_vec()].concat()
+}
+
+fn write_lines(name: &str, lines: &[Line]) -> String {
+    lines.iter().fold(name.into(), |text, line| format!("{text}\n{}={}", line.key, line.value))
+}
+
+impl Experiment {
+    /// Reads the name of a metric or a preset, and then a parameter in each line.
+    ///
+    /// # Errors
+    /// The first line that can't be read, or why a setting makes no sense.
+    pub fn parse(text: &str) -> Result<Experiment, ExperimentError> {
+        Experiment::parse_with(text, TRIALS_MAX)
+    }
+
+    /// The same with at most [`INTERACTIVE_TRIALS_MAX`] trials.
+    ///
+    /// # Errors
+    /// As [`Experiment::parse`].
+    pub fn parse_interactive(text: &str) -> Result<Experiment, ExperimentError> {
+        Experiment::parse_with(text, INTERACTIVE_TRIALS_MAX)
+    }
+
+    fn parse_with(text: &str, trials_max: u32) -> Result<Experiment, ExperimentError> {
+        let at_line = |line: usize| move |what: Said| ExperimentError { line, what };
+        if text.len() > TEXT_MAX {
+            return Err(at_line(1)(say!("measure-too-long", most = TEXT_MAX)));
+        }
+        let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
+        let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
+        let (first, name) = lines.next().unwrap_or((1, ""));
+        let typed: Vec<Line> = lines.map(|(number, line)| Line::new(number, line)).collect();
+        let (mut experiment, preset) = Experiment::named(name, first).map_err(at_line(first))?;
+        let metric = experiment.metric();
+        for (at, line) in typed.iter().enumerate() {
+            if typed[..at].iter().any(|earlier| earlier.conflicts_with(line, metric)) {
+                let name = line.parameter(metric).filter(|_| typed[..at].iter().all(|it| it.key != line.key));
+                return Err(at_line(line.number)(say!("measure-twice", name = name.unwrap_or(&line.key))));
+            }
+        }
+        let lines = merge(&preset, &typed, metric);
+        // The slider has to be there before it can be moved.
+        let (moves, others): (Vec<_>, Vec<_>) = lines.iter().partition(|line| line.key == "at");
+        for line in others.into_iter().chain(moves) {
+            experiment.take(line, trials_max).map_err(at_line(line.number))?;
+        }
+        experiment.typed = typed;
+        experiment.finish().map_err(at_line(first))
+    }
+
+    /// The bare experiment of a name, and the lines of its preset.
+    fn named(typed: &str, line: usize) -> Result<(Experiment, Vec<Line>), Said> {
+        let name = typed.to_ascii_lowercase();
+        let mut words = find_preset(&name).into_iter().flatten();
+        let wanted = words.next().unwrap_or(&name);
+        let Some(metric) = Metric::ALL.into_iter().find(|metric| metric.name() == wanted) else {
+            let metrics = all(Metric::ALL.map(Metric::name));
+            return Err(say!("measure-no-experiment", name = typed, metrics, presets = all(preset_names())));
+        };
+        let preset = words.map(|word| Line::new(line, word)).collect();
+        let experiment = Experiment {
+            name,
+            typed: Vec::new(),
+            base: TrialSetting::new(metric),
+            varied: None,
+            slider: None,
+            trials: 1000,
+            first_seed: 1,
+            settings: Vec::new(),
+        };
+        Ok((experiment, preset))
+    }
+
+    fn take(&mut self, Line { key, value, .. }: &Line, trials_max: u32) -> Result<(), Said> {
+        match key.as_str() {
+            "trials" => {
+                let trials = value.parse().ok().filter(|trials| (1..=trials_max).contains(trials));
+                self.trials = trials
+                    .ok_or_else(|| say!("measure-trials", value = value.as_str(), most = trials_max))?;
+            }
+            "seed" => {
+                self.first_seed = value.parse::<Seed>().map_err(|why| say!("measure-sentence", why))?.0;
+            }
+            "vary" => {
+                let (name, values) = split(value);
+                let name = find_parameter(self.metric(), name)?;
+                let values: Vec<String> = values.split(',').map(|value| value.trim().into()).collect();
+                if values.iter().any(String::is_empty) {
+                    return Err(say!("measure-vary-usage"));
+                }
+                values.iter().try_for_each(|value| self.base.clone().set(name, value))?;
+                self.varied = Some((name, values));
+            }
+            "slider" => {
+                let slider = Slider::parse(self.metric(), value)?;
+                self.base.clone().set(slider.name, &slider.value(slider.at))?;
+                self.slider = Some(slider);
+            }
+            "at" => self.move_slider(value)?,
+            _ => self.base.set(find_parameter(self.metric(), key)?, value)?,
+        }
+        Ok(())
+    }
+
+    fn move_slider(&mut self, value: &str) -> Result<(), Said> {
+        let slider = self.slider.as_mut().ok_or_else(|| say!("measure-no-slider"))?;
+        let (least, most) = (*slider.range.start(), *slider.range.end());
+        let at = value.parse().ok().filter(|at| slider.range.contains(at));
+        slider.at = at.ok_or_else(|| say!("measure-off-slider", value, least, most))?;
+        Ok(())
+    }
+
+    /// Works out the settings. The slider's ends are checked too, so that moving it can't fail.
+    fn finish(mut self) -> Result<Experiment, Said> {
+        for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
+            self.list_settings(end)?;
+        }
+        self.settings = self.list_settings(self.slider.as_ref().map_or(0, |slider| slider.at))?;
+        Ok(self)
+    }
+
+    fn list_settings(&self, slider_at: u32) -> Result<Vec<TrialSetting>, Said> {
+        let changed = |base: &TrialSetting, name: &str, value: &str| {
+            let mut setting = base.clone();
+            setting.set(name, value).map(|()| setting)
+        };
+        let moved = match &self.slider {
+            Some(slider) => changed(&self.base, slider.name, &slider.value(slider_at))?,
+            None => self.base.clone(),
+        };
+        let mut settings = Vec::new();
+        if let Some((name, values)) = &self.varied {
+            for value in values {
+                settings.push(changed(&moved, name, value)?);
+            }
+        }
+        if self.varied.is_none() || self.slider_curve().is_some() {
+            settings.push(moved);
+        }
+        if settings.len() > SETTINGS_MAX {
+            return Err(say!("measure-too-many-settings", count = settings.len(), most = SETTINGS_MAX));
+        }
+        settings.iter().try_for_each(TrialSetting::check).map(|()| settings)
+    }
+
+    /// The same experiment with its slider at another number.
+    ///
+    /// # Errors
+    /// If it has no slider, or the slider does not have this number.
+    pub fn with_slider_at(&self, at: &str) -> Result<Experiment, Said> {
+        let mut moved = self.clone();
+        moved.move_slider(at)?;
+        moved.typed.retain(|line| line.key != "at");
+        moved.typed.push(Line { number: 0, key: "at".into(), value: at.into() });
+        moved.finish()
+    }
+
+    /// The metric or the preset that it was asked for by.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// The keys and values of the lines after its name.
+    pub fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.typed.iter().map(|line| (line.key.as_str(), line.value.as_str()))
+    }
+
+    /// A text from which [`Experiment::parse`] reads it again.
+    #[must_use]
+    pub fn text(&self) -> String {
+        write_lines(&self.name, &self.typed)
+    }
+
+    /// The same with the preset written out.
+    #[must_use]
+    pub fn expanded(&self) -> String {
+        let preset = find_preset(&self.name).into_iter().flatten().skip(1).map(|word| Line::new(0, word));
+        write_lines(self.metric().name(), &merge(&Vec::from_iter(preset), &self.typed, self.metric()))
+    }
+
+    /// What it measures.
+    #[must_use]
+    pub fn metric(&self) -> Metric {
+        self.base.metric
+    }
+
+    /// The settings that it compares; at least one.
+    #[must_use]
+    pub fn settings(&self) -> &[TrialSetting] {
+        &self.settings
+    }
+
+    /// Its slider.
+    #[must_use]
+    pub fn slider(&self) -> Option<&Slider> {
+        self.slider.as_ref()
+    }
+
+    /// The index of the slider's own setting. A slider of another parameter than the varied one has none, and changes all settings.
+    #[must_use]
+    pub fn slider_curve(&self) -> Option<usize> {
+        let slider = self.slider.as_ref()?;
+        let Some((name, values)) = &self.varied else { return Some(0) };
+        is_same_parameter(name, slider.name).then_some(values.len())
+    }
+
+    /// The parameter that tells its settings apart.
+    pub(super) fn compared(&self) -> &'static str {
+        let varied = self.varied.as_ref().map(|(name, _)| *name);
+        varied.or(self.slider.as_ref().map(|slider| slider.name)).unwrap_or("servers")
+    }
+
+    /// The number of trials of each setting.
+    #[must_use]
+    pub fn trials(&self) -> u32 {
+        self.trials
+    }
+
+    /// The seed of a trial, counted from 0. It is the same in all settings.
+    #[must_use]
+    pub fn seed(&self, trial: u32) -> u64 {
+        self.first_seed.wrapping_add(trial.into())
+    }
+}

@@ -1,0 +1,74 @@
+//! The three values that a trial can measure.
+
+use crate::i18n::{Said, say};
+use crate::sim::options::numbers::{decimal, ms_text};
+
+/// All writes, in parts per million.
+pub(super) const MILLION: u32 = 1_000_000;
+
+/// What a trial measures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Metric {
+    /// Microseconds from a leader's crash until all running servers have heard the next leader.
+    Failover,
+    /// Microseconds from a client's write to its answer.
+    Commit,
+    /// Writes per million that are answered in time.
+    Availability,
+}
+
+impl Metric {
+    pub(super) const ALL: [Metric; 3] = [Metric::Failover, Metric::Commit, Metric::Availability];
+
+    /// Its name on the command line.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Metric::Failover => "failover",
+            Metric::Commit => "commit",
+            Metric::Availability => "availability",
+        }
+    }
+
+    /// The unit of [`Metric::exact`].
+    #[must_use]
+    pub fn unit(self) -> &'static str {
+        if self == Metric::Availability { "percent" } else { "ms" }
+    }
+
+    /// Turns a value into a number for which less is better, and back.
+    pub(super) fn cost(self, value: u32) -> u32 {
+        if self == Metric::Availability { MILLION.saturating_sub(value) } else { value }
+    }
+
+    /// A value in milliseconds or percent, with all its decimals.
+    #[must_use]
+    pub fn exact(self, value: u32) -> String {
+        if self == Metric::Availability { write_decimal(value, 10_000) } else { ms_text(value.into()) }
+    }
+
+    /// Reads what [`Metric::exact`] writes.
+    pub(super) fn read(self, text: &str) -> Option<u64> {
+        decimal(text, if self == Metric::Availability { 10_000 } else { 1000 })
+    }
+
+    /// A value with its unit and about three digits. It is cut off, so that 94.99% does not look like 95%.
+    #[must_use]
+    pub fn rounded(self, value: u32) -> Said {
+        let cut = |step: u32, unit: u32| write_decimal(value - value % step, unit);
+        match value {
+            _ if self == Metric::Availability => say!("error-percent", number = cut(1000, 10_000)),
+            0..10_000 => say!("time-ms", number = cut(10, 1000)),
+            10_000..100_000 => say!("time-ms", number = cut(100, 1000)),
+            100_000..1_000_000 => say!("time-ms", number = cut(1000, 1000)),
+            _ => say!("time-s", number = cut(10_000, 1_000_000)),
+        }
+    }
+}
+
+/// `value / unit` without trailing zeros. The unit is a power of ten.
+fn write_decimal(value: u32, unit: u32) -> String {
+    let text = format!("{}.{}", value / unit, &(unit + value % unit).to_string()[1..]);
+    text.trim_end_matches('0').trim_end_matches('.').into()
+}

@@ -1,0 +1,43 @@
+//! Experiments that have a name.
+
+/// The network and disks of §9.3. Its source gives only their sum, a broadcast time of about 15 ms, so the split is our assumption.
+const LAN: &str = "failover latency=0.1-0.3 fsync=1-10 logs=uneven";
+/// The simulated network of D9.4, which has no disks.
+const WAN: &str = "failover latency=30-40 fsync=0 timers=fresh";
+
+/// Each with its name, and its words in parts.
+const PRESETS: [(&str, [&str; 2]); 7] = [
+    (
+        "figure-16",
+        [LAN, "vary=election=150-150,150-151,150-155,150-175,150-200 slider=election=150-{150..450} at=300"],
+    ),
+    ("figure-16-scale", [LAN, "vary=timeout=12,25,50,100 slider=timeout={10..300} at=150"]),
+    ("wan", [WAN, "vary=down=0,1,2 slider=timeout={100..1000} at=300"]),
+    ("cluster-size", ["commit latency=5-40", "vary=servers=1,3,5,9 slider=fsync=1-{1..100} at=10"]),
+    ("packet-loss", ["commit", "vary=loss=0,1,5 slider=loss={0..50} at=20"]),
+    (
+        "pre-vote",
+        [
+            "availability fault=cut every=1000 for=3000 within=200 checkQuorum=yes trials=200",
+            "vary=preVote=no,yes slider=timeout={50..1000} at=150",
+        ],
+    ),
+    (
+        "continent",
+        [
+            "availability latency=40-300 shape=longTail loss=2 clientTimeout=450 trials=200",
+            "within=1500 every=12000 duration=42000 vary=timeout=100,1500 slider=timeout={100..1500} at=800",
+        ],
+    ),
+];
+
+/// The names of the presets.
+pub fn preset_names() -> impl Iterator<Item = &'static str> {
+    PRESETS.iter().map(|(name, _)| *name)
+}
+
+/// A preset's metric, and then its parameters.
+pub(super) fn find_preset(name: &str) -> Option<impl Iterator<Item = &'static str> + use<>> {
+    let (_, parts) = PRESETS.iter().find(|(known, _)| *known == name)?;
+    Some(parts.iter().flat_map(|part| part.split(' ')))
+}

@@ -1,0 +1,117 @@
+//! Results in words, and as CSV.
+
+use super::distribution::{Distribution, Statistic};
+use super::metric::Metric;
+use super::results::{Curve, Results};
+use super::setting::{is_same_parameter, name_parameter};
+use crate::i18n::{Said, say};
+use std::fmt::Write as _;
+
+impl Metric {
+    /// A trial's value with its unit, or that it did not finish.
+    #[must_use]
+    pub fn describe(self, value: Option<u32>) -> Said {
+        value.map_or_else(|| say!("measure-unfinished"), |value| self.rounded(value))
+    }
+}
+
+impl Results {
+    /// What is measured, and what is compared.
+    #[must_use]
+    pub fn title(&self) -> Said {
+        let experiment = self.experiment();
+        let setting = &experiment.settings()[0];
+        let is_fresh = experiment.settings().iter().all(|setting| setting.has_fresh_timers);
+        let metric = if is_fresh { "election" } else { experiment.metric().name() };
+        let within = match experiment.compared() {
+            "within" => say!("measure-deadline"),
+            _ => setting.label("within"),
+        };
+        let what = say!("measure-title", metric, within);
+        match self.curves().len() {
+            1 => what,
+            _ => say!("measure-title-by", what, compared = name_parameter(experiment.compared())),
+        }
+    }
+
+    /// What all settings share, and the number of trials.
+    #[must_use]
+    pub fn conditions(&self) -> String {
+        let experiment = self.experiment();
+        let setting = &experiment.settings()[0];
+        let shared =
+            setting.list_notable().into_iter().filter(|name| !is_same_parameter(name, experiment.compared()));
+        let conditions =
+            shared.map(|name| say!("measure-condition", name, label = setting.label(name)).into());
+        let trials = say!("measure-trials-each", trials = experiment.trials()).into();
+        conditions.chain([trials]).collect::<Vec<String>>().join(" · ")
+    }
+
+    /// The slider's parameter and its value.
+    #[must_use]
+    pub fn slider_label(&self) -> Option<[Said; 2]> {
+        let name = self.experiment().slider()?.name;
+        Some([name_parameter(name), self.experiment().settings().last()?.label(name)])
+    }
+
+    /// One sentence about the 99th percentiles: that of the slider's curve or the best one, and the one farthest from it.
+    #[must_use]
+    pub fn finding(&self) -> Option<Said> {
+        let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
+        let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
+        let badness = |it: &Distribution| it.badness(Statistic::P99);
+        let best = curves.iter().min_by_key(|(_, _, it)| badness(it))?;
+        let worst = curves.iter().max_by_key(|(_, _, it)| badness(it))?;
+        let own = curves.iter().find(|(index, ..)| Some(*index) == self.experiment().slider_curve());
+        let subject = own.unwrap_or(best);
+        let other = if badness(&subject.2) == badness(&worst.2) { best } else { worst };
+        let metric = self.experiment().metric();
+        let clause = |(_, curve, distribution): &(usize, &Curve, Distribution), is_short: bool| {
+            let (label, trials) = (curve.label(), distribution.count());
+            match distribution.value(Statistic::P99).map(|value| metric.rounded(value)) {
+                Some(value) if is_short => say!("measure-contrast", label, metric = metric.name(), value),
+                Some(value) => say!("measure-p99", label, metric = metric.name(), value),
+                None => say!("measure-no-p99", label, count = distribution.unfinished(), trials),
+            }
+        };
+        let first = clause(subject, false);
+        Some(match other.0 == subject.0 {
+            true => say!("measure-finding", first),
+            false => {
+                let second = clause(other, subject.2.value(Statistic::P99).is_some());
+                say!("measure-findings", first, second)
+            }
+        })
+    }
+
+    /// A curve's trial of some rank: its setting, its value, and how it compares.
+    #[must_use]
+    pub fn describe(&self, curve: usize, distribution: &Distribution, rank: usize) -> Option<Said> {
+        let (result, experiment) = (distribution.get(rank)?, self.experiment());
+        Some(say!(
+            "measure-point",
+            label = self.curves().get(curve)?.label(),
+            value = experiment.metric().describe(result.value),
+            is_worst = rank + 1 == distribution.count(),
+            rank = rank + 1,
+            trials = distribution.count(),
+            seed = experiment.seed(result.trial).to_string()
+        ))
+    }
+
+    /// A line for each trial. The value of an unfinished one is empty.
+    #[must_use]
+    pub fn to_csv(&self) -> String {
+        let (experiment, metric) = (self.experiment(), self.experiment().metric());
+        let mut csv = format!("setting,seed,finished,{}_{}\n", metric.name(), metric.unit());
+        for curve in self.curves() {
+            // It is written from the parsed setting, and so needs no quotes.
+            let name = curve.name();
+            for (trial, value) in (0..).zip(curve.values()) {
+                let text = value.map(|value| metric.exact(value)).unwrap_or_default();
+                let _ = writeln!(csv, "{name},{},{},{text}", experiment.seed(trial), value.is_some());
+            }
+        }
+        csv
+    }
+}

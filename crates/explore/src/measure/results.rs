@@ -1,0 +1,134 @@
+//! The values of an experiment, as far as they are known.
+
+use super::distribution::Distribution;
+use super::experiment::Experiment;
+use super::setting::TrialSetting;
+use super::trial::TrialRun;
+use crate::i18n::Said;
+use crate::seeds::for_seeds;
+
+/// A thread takes this many trials at once, since one may take only microseconds.
+const BATCH: u32 = 32;
+
+/// One setting and the values of its first trials.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Curve {
+    setting: TrialSetting,
+    compared: &'static str,
+    values: Vec<Option<u32>>,
+}
+
+impl Curve {
+    /// What tells it from the other curves, in words.
+    #[must_use]
+    pub fn label(&self) -> Said {
+        self.setting.label(self.compared)
+    }
+
+    /// The same as it is typed, such as `election=150-300`.
+    #[must_use]
+    pub fn name(&self) -> String {
+        let name = if self.compared == "timeout" { "election" } else { self.compared };
+        format!("{name}={}", self.setting.value(name))
+    }
+
+    /// The value of each trial so far, or `None` if it did not finish.
+    #[must_use]
+    pub fn values(&self) -> &[Option<u32>] {
+        &self.values
+    }
+
+    /// The same by rank.
+    #[must_use]
+    pub fn distribution(&self) -> Distribution {
+        Distribution::new(self.setting.metric, &self.values)
+    }
+}
+
+/// An experiment with a curve for each setting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Results {
+    experiment: Experiment,
+    curves: Vec<Curve>,
+}
+
+impl Results {
+    /// Before the first trial.
+    #[must_use]
+    pub fn new(experiment: Experiment) -> Results {
+        let compared = experiment.compared();
+        let curve = |setting: &TrialSetting| Curve { setting: setting.clone(), compared, values: Vec::new() };
+        Results { curves: experiment.settings().iter().map(curve).collect(), experiment }
+    }
+
+    /// Runs the missing trials, the settings in turns, until `go_on` returns false. The values don't depend on the number of threads.
+    #[must_use]
+    pub fn complete(mut self, threads: usize, mut go_on: impl FnMut(&Results) -> bool + Send) -> Results {
+        let experiment = self.experiment.clone();
+        let known: Vec<u32> = self.curves.iter().map(|curve| curve.values.len() as u32).collect();
+        let (count, trials) = (known.len() as u64, experiment.trials());
+        let work = |batch: u64| {
+            let curve = (batch % count) as usize;
+            let first = known[curve] + (batch / count) as u32 * BATCH;
+            let measure = |trial| experiment.settings()[curve].measure(experiment.seed(trial));
+            (first..trials.min(first + BATCH)).map(measure).collect::<Vec<_>>()
+        };
+        for_seeds(0..count * u64::from(trials.div_ceil(BATCH)), threads, work, |batch, values| {
+            self.curves[(batch % count) as usize].values.extend(values);
+            go_on(&self)
+        });
+        self
+    }
+
+    /// The results of another experiment, with the values of the settings that both have.
+    #[must_use]
+    pub fn reused_for(&self, experiment: Experiment) -> Results {
+        let mut results = Results::new(experiment);
+        for curve in &self.curves {
+            results.add(&curve.setting, self.experiment.seed(0), &curve.values);
+        }
+        results
+    }
+
+    /// Takes the values of consecutive seeds for each curve that has this setting and needs this seed next.
+    pub fn add(&mut self, setting: &TrialSetting, first_seed: u64, values: &[Option<u32>]) {
+        for curve in self.curves.iter_mut().filter(|curve| curve.setting == *setting) {
+            if self.experiment.seed(curve.values.len() as u32) == first_seed {
+                curve.values.extend(values);
+                curve.values.truncate(self.experiment.trials() as usize);
+            }
+        }
+    }
+
+    /// What is measured.
+    #[must_use]
+    pub fn experiment(&self) -> &Experiment {
+        &self.experiment
+    }
+
+    /// One for each setting.
+    #[must_use]
+    pub fn curves(&self) -> &[Curve] {
+        &self.curves
+    }
+
+    /// How many trials have been run, and how many there are.
+    #[must_use]
+    pub fn progress(&self) -> (usize, usize) {
+        let done = self.curves.iter().map(|curve| curve.values.len()).sum();
+        (done, self.curves.len() * self.experiment.trials() as usize)
+    }
+
+    /// Whether all trials have been run.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        let (done, all) = self.progress();
+        done == all
+    }
+
+    /// Runs a trial again, and records it.
+    #[must_use]
+    pub fn replay(&self, curve: usize, trial: u32) -> Option<TrialRun> {
+        self.curves.get(curve)?.setting.record(self.experiment.seed(trial))
+    }
+}

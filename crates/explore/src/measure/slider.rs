@@ -1,0 +1,41 @@
+//! A parameter whose value has a number that the user can move.
+
+use super::metric::Metric;
+use super::setting::find_parameter;
+use crate::i18n::{Said, say};
+use std::ops::RangeInclusive;
+
+/// The slider of an experiment, written as `election=150-{150..600}`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Slider {
+    /// The parameter's name.
+    pub name: &'static str,
+    /// The numbers that it can be at.
+    pub range: RangeInclusive<u32>,
+    /// The number that it is at.
+    pub at: u32,
+    /// The parameter's value before and after the number.
+    around: (String, String),
+}
+
+impl Slider {
+    pub(super) fn parse(metric: Metric, text: &str) -> Result<Slider, Said> {
+        let split = || {
+            let (name, value) = text.split_once(['=', ' '])?;
+            let (before, rest) = value.split_once('{')?;
+            let (range, after) = rest.split_once('}')?;
+            let (least, most) = range.split_once("..")?;
+            let range = least.trim().parse().ok()?..=most.trim().parse().ok()?;
+            let around = (before.trim_start_matches(['=', ' ']).into(), after.into());
+            (range.start() < range.end()).then_some((name, range, around))
+        };
+        let (name, range, around) = split().ok_or_else(|| say!("measure-slider-usage"))?;
+        Ok(Slider { name: find_parameter(metric, name.trim())?, at: *range.start(), range, around })
+    }
+
+    /// The parameter's value with the slider at this number.
+    pub(super) fn value(&self, at: u32) -> String {
+        format!("{}{at}{}", self.around.0, self.around.1)
+    }
+}

@@ -1,0 +1,3 @@
+//! Experiments. The searches of this crate are in `tests/storms`.
+
+mod measure;
