@@ -227,3 +227,11 @@ fn a_second_ctrl_c_ends_any_command_at_once() {
         }
     }
 }
+
+#[test]
+fn an_experiment_reports_the_runs_so_far() {
+    at_many_moments(&["measure", "commit", "--trials", "1000000", "--threads", "1", "--json"], |said| {
+        assert_eq!((said.code, said.err.as_str()), (130, ""), "{}", said.out);
+        !said.out.is_empty() && json(&said.out)["complete"] == false
+    });
+}

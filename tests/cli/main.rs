@@ -14,6 +14,7 @@ mod lesson;
 mod manual;
 mod marks;
 mod meanings;
+mod measure;
 mod open;
 mod power;
 mod states;

@@ -10,7 +10,7 @@ use wavetank::learn::lesson::TEXT_MAX;
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
 
 /// What `wavetank help TOPIC` prints.
-const TOPICS: [(&str, &str); 10] = [
+const TOPICS: [(&str, &str); 11] = [
     ("command-line", include_str!("../../../docs/command-line.md")),
     ("goals", include_str!("../../../docs/goals.md")),
     ("states", include_str!("../../../docs/states.md")),
@@ -19,6 +19,7 @@ const TOPICS: [(&str, &str); 10] = [
     ("formats", include_str!("../../../docs/formats.md")),
     ("foreign-files", include_str!("../../../docs/foreign-files.md")),
     ("campaigns", include_str!("../../../docs/campaigns.md")),
+    ("experiments", include_str!("../../../docs/experiments.md")),
     ("write-your-own", include_str!("../../../docs/write-your-own.md")),
     ("protocol", include_str!("../../../docs/protocol.md")),
 ];

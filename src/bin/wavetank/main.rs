@@ -13,6 +13,7 @@ mod input;
 mod interrupt;
 mod lesson;
 mod limits;
+mod measure;
 mod merge;
 mod new;
 mod open;
@@ -53,7 +54,7 @@ Exit codes:
 FILE can be `-` for standard input or output.
 
 `wavetank help TOPIC` prints a part of the manual: command-line, goals, states, lessons, teaching, formats, foreign-files,
-campaigns, write-your-own or protocol.";
+campaigns, experiments, write-your-own or protocol.";
 
 #[derive(Subcommand)]
 enum Command {
@@ -63,6 +64,8 @@ enum Command {
     Fuzz(fuzz::Arguments),
     /// Add up the shards of a fuzzing campaign, and shrink what was found
     Merge(merge::Arguments),
+    /// Compare settings over many runs: time to a new leader, time to commit, or availability
+    Measure(measure::Arguments),
     /// Find the shortest run that reaches a goal
     Search(search::Arguments),
     /// Find a run that leads to a state, or explain why none does
@@ -117,6 +120,7 @@ fn main() -> ExitCode {
         Command::Run(arguments) => run::run(&arguments),
         Command::Fuzz(arguments) => fuzz::fuzz(&arguments),
         Command::Merge(arguments) => merge::merge(&arguments),
+        Command::Measure(arguments) => measure::measure(&arguments),
         Command::Search(arguments) => search::search_for(&arguments),
         Command::Reach(arguments) => reach::reach(&arguments),
         Command::Sheet(arguments) => sheet::sheet(&arguments),

@@ -1,0 +1,78 @@
+//! `wavetank measure`.
+
+use super::{Said, ends, file, folder, wavetank};
+use serde_json::Value;
+use std::fs;
+use wavetank::timeline::Document;
+
+const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"];
+
+/// `tests/page/measure.test.mjs` holds the page to the same file.
+#[test]
+fn every_value_is_the_same_on_any_number_of_threads() {
+    let path = file("tests/golden/measure.csv");
+    for threads in ["1", "2", "7"] {
+        let Said { code, out, err } = wavetank(
+            &[
+                &["measure", "figure-16", "--set", "limit=1000", "--csv", "-", "--threads", threads],
+                &VARY[..],
+            ]
+            .concat(),
+        );
+        if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
+            fs::write(&path, &out).unwrap();
+        }
+        assert_eq!((code, out), (0, fs::read_to_string(&path).unwrap()));
+        assert!(err.contains("40 of 40 runs do not finish"), "{err}");
+    }
+}
+
+#[test]
+fn the_table_the_json_the_plot_and_the_worst_run_agree() {
+    let folder = folder("measure");
+    let [svg, run] = ["plot.svg", "worst.json"].map(|name| folder.join(name).display().to_string());
+    let commit =
+        ["measure", "commit", "--set", "fsync=2", "--vary", "latency=5,10ms", "--trials", "3", "--seed", "8"];
+    let table = ends(&[&commit[..], &["--svg", &svg, "--out", &run]].concat(), 0);
+    let row = table.lines().find(|line| line.starts_with("latency=10")).unwrap();
+    assert_eq!(Vec::from_iter(row.split_whitespace()).join(" "), "latency=10 42 ms 42 ms 42 ms 42 ms 10 0");
+    let json: Value = serde_json::from_str(&ends(&[&commit[..], &["--json"]].concat(), 0)).unwrap();
+    assert_eq!((&json["unit"], &json["settings"][0]["p99"]), (&"ms".into(), &22.into()));
+    assert!(fs::read_to_string(svg).unwrap().contains("within 22 ms; with 10 ms, within 42 ms."));
+    let document = Document::from_text(&fs::read_to_string(&run).unwrap()).unwrap();
+    assert_eq!(document.name, "10 ms, the worst run: 42 ms (seed 10)");
+    assert!(ends(&["run", &run], 0).contains("seed 10"));
+}
+
+#[test]
+fn a_wrong_request_is_refused_before_any_run() {
+    for (arguments, cause) in [
+        (&["failover", "--trials", "99999999999"][..], "use 1 to 1,000,000"),
+        (&["failover", "--set", "down=3"], "no majority is left"),
+        (&["fail"], "There is no experiment “fail”"),
+        (&["commit", "--csv", "-", "--json"], "two results would be written there"),
+        (&["commit", "--csv", "a", "--svg", "a"], "two results would be written there"),
+    ] {
+        let Said { code, out, err } = wavetank(&[&["measure"], arguments].concat());
+        assert!(code == 2 && out.is_empty() && err.contains(cause), "{arguments:?}: {err}");
+    }
+}
+
+#[test]
+fn the_manual_has_the_measured_figures() {
+    let manual = fs::read_to_string(file("docs/experiments.md")).unwrap();
+    for (preset, vary, row, statistic) in [
+        ("figure-16", "election=150-155", "150–155 ms, median", "median"),
+        ("figure-16", "election=150-200", "150–200 ms, worst", "worst"),
+        ("figure-16-scale", "timeout=12", "12–24 ms, mean", "mean"),
+        ("figure-16-scale", "timeout=12", "12–24 ms, worst", "worst"),
+        ("wan", "down=1", "one server down, mean", "mean"),
+        ("wan", "down=2", "two servers down, mean", "mean"),
+    ] {
+        let json: Value =
+            serde_json::from_str(&ends(&["measure", preset, "--vary", vary, "--json"], 0)).unwrap();
+        let cell = manual.lines().find(|line| line.contains(row)).unwrap().rsplit('|').nth(1).unwrap();
+        let written: f64 = cell.trim().trim_end_matches(" ms").parse().unwrap();
+        assert!((json["settings"][0][statistic].as_f64().unwrap() - written).abs() < 1.0, "{row}: {json}");
+    }
+}
