@@ -223,6 +223,7 @@ learn-group = { $group ->
     [safety] Safety
     [clients] Clients and reads
     [cluster] Running a cluster
+    [measure] What usually happens
    *[study] How much do you know?
 }
 learn-kept = Your progress stays in this browser, which may delete it after a long absence.

@@ -217,6 +217,7 @@ learn-group = { $group ->
     [safety] 安全性
     [clients] 客户端与读取
     [cluster] 运行集群
+    [measure] 通常会发生什么
    *[study] 你掌握了多少？
 }
 learn-kept = 你的进度只保存在此浏览器中，长时间不访问可能会被删除。

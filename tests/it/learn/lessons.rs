@@ -45,8 +45,11 @@ const COURSE: &[(&str, &[&str])] = &[
             "figure-7",
         ],
     ),
+    ("measure", &["timeouts", "more-servers", TUNING]),
     (STUDY, &["study-before", "study-after"]),
 ];
+/// A challenge without a par.
+const TUNING: &str = "continent";
 /// It has one way through each step.
 const TOUR: &str = "tour";
 /// Questions only: the topics of the study of 2014, before the course and after it.
@@ -94,6 +97,7 @@ fn bones(text: &str) -> Vec<&str> {
         {
             bones.push(line);
         } else if let Some((_, condition)) = line.rsplit_once(" :: ") {
+            bones.extend(line.get(..5).filter(|mark| mark.starts_with("- [")));
             bones.push(condition);
         } else if let Some(mark) = line.get(..5).filter(|mark| mark.starts_with("- [")) {
             bones.push(mark);
@@ -217,7 +221,11 @@ fn the_index_lists_every_lesson() {
         assert_eq!(files, known, "{language}");
         let row = |group: &str, name: &str| {
             let Lesson { title, minutes, source, par, .. } = lesson(language, name);
-            serde_json::json!({ "lesson": name, "group": group, "title": title, "minutes": minutes, "source": source, "par": par.map(|par| par.gestures) })
+            let mut row = serde_json::json!({ "lesson": name, "group": group, "title": title, "minutes": minutes, "source": source, "par": par.map(|par| par.gestures) });
+            if name == TUNING {
+                row["challenge"] = true.into();
+            }
+            row
         };
         let rows = COURSE.iter().flat_map(|(group, names)| names.iter().map(move |name| row(group, name)));
         let rows: Vec<String> = rows.map(|row| row.to_string()).collect();

@@ -13,5 +13,6 @@ mod generated;
 mod grade;
 mod kill_matrix;
 mod lessons;
+mod measured_lessons;
 mod pars;
 mod typed_lessons;

@@ -1,10 +1,11 @@
 //! Grades what learners hand in. **Nothing in a record is believed**: the simulator decides which answers are right, and each run is
 //! replayed to see whether it reaches its goals.
 
-use super::lesson::{AnswerKind, Flaw, Foul, Lesson, Presentation, Task, Watch};
+use super::lesson::{AnswerKind, Flaw, Foul, Lesson, MeasureStep, Presentation, ResultsCache, Task, Watch};
 use super::record::{Progress, Work};
 use crate::timeline::{RecordingError, Script};
 use serde::Serialize;
+use std::sync::{Mutex, PoisonError};
 
 /// The most events of a learner's run that are replayed.
 const EVENTS_MAX: u64 = 200_000;
@@ -18,6 +19,7 @@ pub struct Assignment {
     pub questions: Vec<(usize, usize)>,
     /// Each step that has goals, with its task.
     tasks: Vec<(usize, Task)>,
+    measured: Mutex<ResultsCache>,
 }
 
 /// What came of the goals of a step.
@@ -96,7 +98,7 @@ impl Assignment {
                 tasks.push((number, lesson.task(number)?));
             }
         }
-        Ok(Assignment { lesson, presentation, questions, tasks })
+        Ok(Assignment { lesson, presentation, questions, tasks, measured: Mutex::default() })
     }
 
     /// How the lesson's steps are answered, and what they earn.
@@ -109,8 +111,10 @@ impl Assignment {
     #[must_use]
     pub fn fits(&self, progress: &Progress) -> bool {
         let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
-        let begins =
-            |work: &Work| self.tasks.iter().any(|(step, task)| *step == work.step && task.begins(&work.run));
+        let begins = |work: &Work| {
+            let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
+            own.any(|(step, task)| self.presentation.steps[*step].measure.is_some() || task.begins(&work.run))
+        };
         progress.answers.iter().all(|(step, answer)| self.questions.contains(&(*step, answer.right)))
             && progress.reached.iter().all(|(step, goal)| *goal < goals(*step))
             && progress.works.iter().all(begins)
@@ -162,6 +166,9 @@ impl Assignment {
     }
 
     fn replay(&self, step: usize, goal: usize, task: &Task, work: &Work) -> Result<Outcome, RecordingError> {
+        if let Some(measure) = &self.presentation.steps[step].measure {
+            return Ok(self.measure(measure, work));
+        }
         let (mut run, mut script) = Script::begin(&work.run)?;
         if !task.begins(&work.run) {
             return Ok(Outcome::Elsewhere);
@@ -180,6 +187,20 @@ impl Assignment {
         }
         watch.follow(&run, u64::MAX);
         Ok(if watch.reached() == [true] { Outcome::Reached } else { Outcome::NotReached })
+    }
+
+    /// Runs an experiment again with the learner's number on its slider.
+    fn measure(&self, measure: &MeasureStep, work: &Work) -> Outcome {
+        let moved = measure
+            .experiment()
+            .map_err(|flaw| flaw.what)
+            .and_then(|it| it.with_slider_at(&work.from.to_string()));
+        let mut cache = self.measured.lock().unwrap_or_else(PoisonError::into_inner);
+        match moved.map(|experiment| measure.is_reached_by(cache.measure(&experiment))) {
+            Ok(true) => Outcome::Reached,
+            Ok(false) => Outcome::NotReached,
+            Err(why) => Outcome::Broken { why: why.into() },
+        }
     }
 
     /// How many predictions of a grade are right.

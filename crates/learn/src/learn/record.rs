@@ -29,9 +29,9 @@ pub struct Work {
     pub step: usize,
     /// The numbers of the goals, from 0.
     pub goals: Vec<usize>,
-    /// After how many events it was the learner's turn.
+    /// After how many events it was the learner's turn. For the goals of an experiment, the number that its slider was at.
     pub from: u64,
-    /// The run, up to the moment at which they were reached.
+    /// The run, up to the moment at which they were reached. For those of an experiment, its first trial.
     pub run: Arc<Recording>,
 }
 

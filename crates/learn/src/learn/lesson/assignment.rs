@@ -1,8 +1,10 @@
 //! The students' copy of a lesson: its text without right answers, reasons, solutions and comments.
 
+use super::judge::judge_runs;
 use super::markdown::{DIRECTIVES, fence, is_rule, item, keyword, normalised, numbered_item, stated};
+use super::parser::measured::split_condition;
 use super::parser::{goes_on, is_directive};
-use super::{Flaw, Lesson, Presentation, Step, judge_presented, parse_presented};
+use super::{Flaw, Lesson, Presentation, Step, parse_presented};
 use crate::i18n::say;
 
 /// The students' copy. It names the lesson's [`Presentation::students_version`], so that their work is graded against the lesson itself.
@@ -14,7 +16,7 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<Flaw>> {
     if presentation.is_assignment {
         return Ok(text.into());
     }
-    refuse(judge_presented(&lesson, &presentation))?;
+    refuse(judge_runs(&lesson, &presentation))?;
     let text = normalised(text);
     let mut lines: Vec<Option<String>> = text.lines().map(|line| Some(line.into())).collect();
     let ends = lesson.steps.iter().skip(1).map(|next| next.line).chain([lines.len() + 1]);
@@ -22,7 +24,8 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<Flaw>> {
         remove_explanation(step, end, &mut lines).map_err(|flaw| vec![flaw])?;
         remove_answers(step, end, &mut lines);
         let scripts = step.question.iter().flat_map(|it| &it.then).chain(&step.solutions).map(|it| it.line);
-        for first in scripts.chain(step.opening.as_ref().map(|it| it.line)) {
+        let own_block = shown.measure.as_ref().map(|it| it.block.0).filter(|line| *line >= step.line);
+        for first in scripts.chain(step.opening.as_ref().map(|it| it.line)).chain(own_block) {
             let is_comment = |line: &&mut Option<String>| {
                 line.as_deref().is_some_and(|it| it.trim_start().starts_with('#'))
             };
@@ -105,6 +108,7 @@ fn remove_answers(step: &Step, end: usize, lines: &mut [Option<String>]) {
         }
         if question.choices.iter().any(|choice| choice.line == number) {
             let choice = item(line).or(numbered_item(line)).unwrap_or(line);
+            let choice = split_condition(choice).map_or(choice, |(words, _)| words);
             let words =
                 stated(choice).map(|(words, _)| words).or(choice.rsplit_once("::").map(|(words, _)| words));
             *slot = Some(format!("- [ ] {}", words.unwrap_or(choice).trim()));
@@ -118,7 +122,7 @@ fn remove_answers(step: &Step, end: usize, lines: &mut [Option<String>]) {
 
 /// Why a step would not work in the copy, if it would not.
 fn depends(lesson: &Lesson, presentation: &Presentation, copy: &Lesson, at: usize) -> Option<Flaw> {
-    let step = &lesson.steps[at];
+    let step = Some(&lesson.steps[at]).filter(|_| presentation.steps[at].measure.is_none())?;
     let is_about_run = step.question.as_ref().is_some_and(|question| {
         question.then.is_some() || question.choices.iter().any(|it| matches!(it.right, super::Right::If(_)))
     });

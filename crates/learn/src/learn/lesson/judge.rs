@@ -1,6 +1,7 @@
 //! Whether a lesson does what it says: it is played in the engine from start to finish.
 
 use super::markdown::like_a_directive;
+use super::measure::judge_measured;
 use super::script::Script;
 use super::tools::acts_for;
 use super::{
@@ -29,9 +30,14 @@ pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
     )
 }
 
-/// As [`judge`], and goals that are not kept have to hold at once.
+/// As [`judge`]. Also, goals that are not kept have to hold at once, and experiments have to give what the lesson says.
 #[must_use]
 pub fn judge_presented(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
+    [judge_runs(lesson, presentation), judge_measured(lesson, presentation)].concat()
+}
+
+/// The same without the experiments, which can take seconds.
+pub(super) fn judge_runs(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
     let steps = 0..lesson.steps.len().min(presentation.steps.len());
     let mut flaws = presentation.doubtful_lines();
     for flaw in steps.flat_map(|at| judge_step(lesson, presentation, at).unwrap_or_else(|flaw| vec![flaw])) {
@@ -62,6 +68,9 @@ fn judge_step(lesson: &Lesson, presentation: &Presentation, at: usize) -> Result
     }
     flaws.extend(judge_rule(step, &run, from));
     flaws.extend(judge_question(lesson, presentation, at, &run));
+    if shown.measure.is_some() {
+        return Ok(flaws);
+    }
     let mut early = watch(step, &run);
     early.follow(&run, u64::MAX);
     for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {

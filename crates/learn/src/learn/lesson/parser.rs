@@ -1,11 +1,13 @@
 //! From the text of a lesson to the lesson, or to everything that is wrong with it.
 
 mod format_2;
+pub(super) mod measured;
 mod questions;
 
 use super::markdown::{
     self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item, stated,
 };
+use super::measure::MeasureStep;
 use super::presentation::{self, Picture, Presentation, StepPresentation};
 use super::script::{Move, Script, goal_flaw};
 use super::tools::TOOLS;
@@ -78,6 +80,7 @@ fn read(text: &str, lenient: bool, is_reachable: Reachability) -> Result<(Lesson
         assignment: None,
         start: Start::Empty,
         claims: Vec::new(),
+        measured: MeasureStep::default(),
         is_reachable,
         colon_lines: Vec::new(),
     };
@@ -116,6 +119,8 @@ struct Parser<'a> {
     start: Start,
     /// The lines of this step's answers that say whether Raft can reach that state, and what they say.
     claims: Vec<(usize, bool)>,
+    /// What this step has said about an experiment so far.
+    measured: MeasureStep,
     is_reachable: Reachability,
     colon_lines: Vec<(usize, String)>,
 }
@@ -219,6 +224,7 @@ impl<'a> Parser<'a> {
     /// A step is over.
     fn end(&mut self, mut step: Step, lesson: &mut Lesson) {
         self.end_question(&mut step);
+        self.end_measured(&step);
         self.end_in_format_2(&mut step);
         if step.prose.is_empty() {
             self.flaw(step.line, say!("lesson-empty-step"));
@@ -322,7 +328,15 @@ impl<'a> Parser<'a> {
                 self.flaw(self.line, say!("lesson-needs-format", word));
             }
             "goal" | "kept" => {
-                step.goals.extend(self.part(rest));
+                let part = match measured::split_condition(rest).filter(|_| self.presentation.is_some()) {
+                    // No run reaches this goal: only the experiment's results do.
+                    Some((words, condition)) => {
+                        self.measured.goals.push((self.line, condition.trim().into()));
+                        self.part(&format!("{words}:: leaders < 0"))
+                    }
+                    None => self.part(rest),
+                };
+                step.goals.extend(part);
                 self.shown.kept.push(word == "kept");
             }
             "show" | "point" | "values" | "do" | "slider" => self.directive_of_format_2(word, rest),
@@ -371,8 +385,14 @@ impl<'a> Parser<'a> {
     }
 
     fn choice(&mut self, rest: &str) -> Option<Choice> {
+        let measured = self.take_measured_answer(rest);
+        let rest = measured.unwrap_or(rest);
         let (text, right) = match (stated(rest), rest.rsplit_once("::")) {
             (Some((text, right)), _) => (text, Right::Stated(right)),
+            (None, _) if measured.is_some() => {
+                self.flaw(self.line, say!("measure-needs-mark"));
+                (rest, Right::Stated(false))
+            }
             (None, Some((text, claim))) if ["reachable", "impossible"].contains(&claim.trim()) => {
                 self.claims.push((self.line, claim.trim() == "reachable"));
                 (text, Right::Stated(false))
@@ -399,6 +419,9 @@ impl<'a> Parser<'a> {
             }
         }
         let name = name.to_lowercase();
+        if self.presentation.is_some() && self.take_measured_block(&name, begin, &lines, step) {
+            return;
+        }
         let plays = name == "play" && self.presentation.is_some();
         if !plays && is_for_readers(&name, &lines) {
             let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();

@@ -1,7 +1,7 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
 use super::tools::acts_for;
-use super::{AnswerKind, HIDDEN, Lesson, Move, NUMBER_MAX};
+use super::{AnswerKind, HIDDEN, Lesson, MeasureStep, Move, NUMBER_MAX};
 use crate::i18n::{Said, say};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::{Action, Digest};
@@ -58,6 +58,8 @@ pub struct StepPresentation {
     pub goal_points: Option<u32>,
     /// Its pictures.
     pub pictures: Vec<Picture>,
+    /// The experiment that it shows instead of a cluster.
+    pub measure: Option<MeasureStep>,
 }
 
 /// A picture among a step's paragraphs.
@@ -155,6 +157,14 @@ pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, 
             }
         }
         step.goals.iter().for_each(|part| add(&part.goal.to_string()));
+        if let Some(MeasureStep { block: (_, block), goals, .. }) = &shown.measure {
+            block
+                .lines()
+                .map(str::trim)
+                .filter(|it| !it.is_empty() && !it.starts_with('#'))
+                .for_each(&mut add);
+            goals.iter().for_each(|(_, condition)| add(condition));
+        }
     }
     digest.to_string().chars().take(8).collect()
 }
