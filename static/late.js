@@ -135,9 +135,9 @@ const fetchPart = async (index, compile, options) => {
 };
 
 /** Starts the page with as few parts as it needs. A worker has no use for less than all. */
-export default async ({ module_or_path: url }) => {
+export default async ({ module_or_path: url, parts: count }) => {
   const object = { ...imports(), late: { load: placeOrHalt } };
-  const parts = PARTS.slice(0, inPage ? needed() : PARTS.length).map((_, index) => fetchPart(index, compiled));
+  const parts = PARTS.slice(0, inPage ? needed() : count).map((_, index) => fetchPart(index, compiled));
   const [module, , ...modules] = await Promise.all([compiled(url), learn(WORDS), ...parts]);
   const instance = new WebAssembly.Instance(module, object);
   const { exports } = instance;
@@ -154,14 +154,17 @@ export default async ({ module_or_path: url }) => {
   begin(instance, module);
 };
 
+/** How many of PARTS there are up to the tools. The last one has experiments, which wait for it themselves. */
+const TOOLS = 3;
+
 /** How many of PARTS the page needs before it starts. */
 const needed = () => {
   const names = [...new URLSearchParams(location.search).keys()];
   // A teacher's lesson may need anything.
-  if (document.querySelector("[name=course-title]") || location.search.includes(".md")) return PARTS.length;
-  if (location.hash.length > 1 || names.some((name) => !/^(seed|servers|lesson|step)$/.test(name))) return PARTS.length;
+  if (document.querySelector("[name=course-title]") || location.search.includes(".md")) return TOOLS;
+  if (location.hash.length > 1 || names.some((name) => !/^(seed|servers|lesson|step)$/.test(name))) return TOOLS;
   try {
-    // The run that a tab goes on with may have anything in it.
+    // The run that a tab goes on with may have anything in it. Whoever returns has all parts in the cache.
     if (localStorage["wavetank.tools"] === "on" || sessionStorage["wavetank.tab"]) return PARTS.length;
     // The first part knows a theme, its own language, and what every visit leaves. Other projects may share the origin.
     if (Object.keys(localStorage).some((key) => /^wavetank\.(?!journal\.|(theme|language)$)/.test(key))) return 1;

@@ -20,7 +20,7 @@
 //! | `picture` | what is drawn, and how |
 //! | `panels` | panels and dialogs |
 //! | `export` | pictures and files to take along |
-//! | `screens` | Explore, Learn, Write your own, teaching and imports |
+//! | `screens` | Explore, Learn, Write your own, experiments, teaching and imports |
 //! | `page` | routing, keys, start |
 
 mod acts;

@@ -2,6 +2,7 @@
 // that varies is a median with its least and greatest.
 // node bench.mjs DIST [PART OF A NAME]
 
+import { measuring } from "./bench_measure.mjs";
 import { noteMemory, runs } from "./bench_runs.mjs";
 import { writing } from "./bench_write.mjs";
 import { launch, showPanel, started, tools } from "./lib.mjs";
@@ -26,6 +27,7 @@ const measurements = [
   ["diagram of 10,000 events, zoomed in, frames while panning and zooming", () => diagram({ zoom: 60 })],
   ["frames with the term tape of an hour in sight", tape],
   ...writing({ fresh, spread, quantile, traced, perFrame }),
+  ...measuring({ fresh, spread }),
   ...runs({ fresh, spread, quantile }),
 ];
 

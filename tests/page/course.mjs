@@ -27,6 +27,7 @@ export const steps = (lesson, language = "en") =>
     }));
 
 export const card = (page) => page.locator(".lesson");
+export const showsExperiment = (page) => page.locator(".lesson-plot:not([hidden])").count();
 export const atStep = (page, number) => page.locator(`.lesson[data-step="${number}"]`).waitFor();
 
 /**
@@ -54,6 +55,7 @@ export async function assertTaskInView(page) {
     ".lesson-body:not(:has(.because)) #lesson-text > :last-child",
     ".lesson :is(.because, .goals, .choice[aria-disabled=false], .actions button, .sorting button)",
     ".toolbox :is(button:not(.target), input)",
+    ".plot, .plot-slider",
     // There can be twenty links, so their list may scroll.
     ".targets, .target[data-server]",
     ".server[data-server] .body",
@@ -61,6 +63,7 @@ export async function assertTaskInView(page) {
   const needed = page.locator(selectors.join());
   const clipped = await needed.evaluateAll(listClipped);
   assert.deepEqual(clipped, [], `out of view in ${page.url()}`);
+  if (await showsExperiment(page)) return;
   assert.equal(await page.locator(".server[data-server] .body").count(), (await call(page, "state")).servers.length);
 }
 
@@ -190,6 +193,8 @@ export async function solve(page, { buttons }, way, check) {
     if (button) {
       await use(card(page).getByRole("button", { name: button.label, exact: true }));
       at += button.commands.length - 1;
+    } else if (word.startsWith("at=")) {
+      await page.getByRole("slider").fill(word.slice(3));
     } else if (word !== "until") {
       assert.ok(COMMANDS[word], `the card has nothing for "${way[at]}"`);
       await COMMANDS[word](page, ...rest);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LESSONS, answer, assertTaskInView, atStep, card, press, settle, solve, solved, steps, useKeyboard } from "./course.mjs";
+import { LESSONS, answer, assertTaskInView, atStep, card, press, settle, showsExperiment, solve, solved, steps, useKeyboard } from "./course.mjs";
 import { SIZES, harness, playUntil } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
@@ -20,7 +20,7 @@ for (const { input, size, language } of WAYS) {
     test(`${lesson} is solved by ${input}, at ${size.width} px in ${language}`, async (t) => {
       const page = await open(t, { size, touch: input === "touch", tools: false, query: `?lesson=${lesson}&lang=${language}`, frameMs: 0 });
       if (input === "keyboard") useKeyboard(page);
-      const checkPicture = () => settle(page).then(() => assertPictureIsClear(page));
+      const checkPicture = async () => (await showsExperiment(page)) || settle(page).then(() => assertPictureIsClear(page));
       const all = steps(lesson, language);
       for (const [n, step] of all.entries()) {
         await atStep(page, n + 1);

@@ -13,7 +13,7 @@ import { DETAILS, LATE, TOOLS, withhold } from "./withhold.mjs";
 const { open, server: serverAt } = harness({ newTabs: true });
 
 /** What the browser logs when a test refuses a part. */
-const REFUSED = [/(late|details|tools)-\w+\./, /Failed to load resource/];
+const REFUSED = [/(late|details|tools|measure)-\w+\./, /Failed to load resource/];
 
 /** An empty tab, for a site of the test's own. The harness's copy of the page never starts. */
 async function newTab(t) {
@@ -178,10 +178,10 @@ for (const [name, spoil] of Object.entries(without)) {
   });
 }
 
-test("the worker begins with all parts, and never stands still for one", async (t) => {
+test("the worker begins with the parts that its job needs, and never stands still for one", async (t) => {
   const page = await open(t);
   const parts = [];
-  page.on("request", (request) => /(late|details|tools)-\w+\.wasm/.test(request.url()) && parts.push(request.resourceType()));
+  page.on("request", (request) => /(late|details|tools|measure)-\w+\.wasm/.test(request.url()) && parts.push(request.resourceType()));
   const log = fileURLToPath(new URL("../foreign/ovsdb/healthy/a.db", import.meta.url));
   await page.locator("#open-files").setInputFiles(log);
   await page.locator(".foreign-tape").waitFor();
@@ -193,7 +193,7 @@ test("a part that comes twice is put in place once", async (t) => {
   // The last resort fetches it while it is on its way, and the others after it.
   const answers = await page.evaluate(() => window.wavetank.state().servers.length);
   assert.equal(answers, 5);
-  assert.equal(await state(page), "here");
+  assert.ok(await page.evaluate(() => window.wavetankLate.has(3)));
   assert.equal(await page.evaluate(() => window.wavetankLate.asked.length), 3);
   part.letGo((route) => route.continue());
   await page.waitForLoadState("networkidle");
@@ -371,7 +371,7 @@ const STARTS = [
   ["preferences", { "wavetank.shortcuts": "off" }, "?seed=7", ["late", "page"]],
   ["a lesson", {}, "?lesson=votes", ["late", "page"]],
   ["Chinese", {}, "?lang=zh", ["late", "page"]],
-  ["the tools open", { "wavetank.tools": "on" }, "?seed=7", ["details", "late", "page", "tools"]],
+  ["the tools open", { "wavetank.tools": "on" }, "?seed=7", ["details", "late", "measure", "page", "tools"]],
   ["an act in its address", {}, "?do=diagram", ["details", "late", "page", "tools"]],
 ];
 for (const [name, stored, query, parts] of STARTS) {

@@ -15,6 +15,7 @@ const GROUPS = {
   "learner's part": /^late[-.]/,
   details: /^details[-.]/,
   tools: /^(tools[-.]|offline\.js$)/,
+  experiments: /^measure[-.]/,
   "on demand": /^(worker[-.]|wavetank-run\.js$|formats\.md$|\w+\.rs$|language-|broken\/|figures\/|together\/|lessons\/|write[-/]|judge[_.]|fonts\/|[^/]*\.schema\.json$)/,
 };
 
@@ -52,7 +53,7 @@ export function inGroup(files, wanted) {
 }
 
 /** What a visitor waits for, and the last of GROUPS that it needs. */
-const WAITS = { firstLoad: "first load", firstUse: "learner's part", firstAnswer: "details", tools: "tools" };
+const WAITS = { firstLoad: "first load", firstUse: "learner's part", firstAnswer: "details", tools: "tools", experiments: "experiments" };
 
 /** The bytes of gzip from the start to the end of each wait, as [name, bytes]. */
 function weighWaits(files) {

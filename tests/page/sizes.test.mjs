@@ -11,7 +11,7 @@ const FILES = [
   { name: "fonts/inter.woff2", gzip: 40 },
   { name: "broken/one.json", gzip: 30 },
 ];
-const BOUNDS = { firstLoad: 510, firstUse: 1250, firstAnswer: 1260, tools: 1270 };
+const BOUNDS = { firstLoad: 510, firstUse: 1250, firstAnswer: 1260, tools: 1270, experiments: 1280 };
 
 test("each file belongs to the first load, to the typeface, to a later part, or to what is fetched on demand", () => {
   const groups = {
@@ -20,6 +20,7 @@ test("each file belongs to the first load, to the typeface, to a later part, or 
     "learner's part": ["late-0123456789abcdef.wasm", "late-0123456789abcdef.css"],
     details: ["details-0123456789abcdef.wasm"],
     tools: ["tools-0123456789abcdef.wasm", "tools-0123456789abcdef.ftl", "offline.js"],
+    experiments: ["measure-0123456789abcdef.wasm"],
     "on demand": ["write-0123456789abcdef/judge.js", "worker.js", "worker-0123456789abcdef.js", "language-zh-0123456789abcdef.ftl", "broken/one.json", "lessons/en/votes.md", "together/two.json", "fonts/OFL.txt", "wavetank.schema.json"],
   };
   for (const [wanted, names] of Object.entries(groups)) {

@@ -44,7 +44,7 @@ function readDataRanges(bytes) {
 
 /** Fills the data of later parts with garbage until they arrive. Code that reads it too early could take zeros for valid. */
 export function poisonLaterData(target) {
-  const later = readdirSync(DIST).filter((name) => /^(late|details|tools)-\w+\.wasm$/.test(name));
+  const later = readdirSync(DIST).filter((name) => /^(late|details|tools|measure)-\w+\.wasm$/.test(name));
   return target.addInitScript((ranges) => {
     const { Instance } = WebAssembly;
     WebAssembly.Instance = function (...values) {

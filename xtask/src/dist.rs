@@ -15,12 +15,16 @@ use std::process::Command;
 const RECORDS: &str =
     "-Clink-args=--emit-relocs -Clink-args=--table-base=23001 -Cstrip=none -Csymbol-mangling-version=v0";
 
+/// The data begins after the stack. This size puts it beyond 0x110000, where `char` ends: much code has that number, and the
+/// splitter would take it for the address of whatever lies there.
+const STACK: &str = "-Clink-args=-zstack-size=1118208";
+
 /// LLVM inlines a function that has one caller almost whatever its size, which would bring rare branches into the first load. With all
 /// other costs 50 times as high, that fixed bonus covers only small functions.
 const INLINING: &str = "-Cllvm-args=-inline-instr-cost=250 -Cllvm-args=-inline-call-penalty=1250 -Cllvm-args=-inline-threshold=250";
 
 /// The parts after the first, in order, as `wasm-split` names them.
-const LATER: [&str; 3] = ["late", "details", "tools"];
+const LATER: [&str; 4] = ["late", "details", "tools", "measure"];
 
 /// Builds dist/ and prints what is in it, with the bytes that go over the wire.
 pub fn dist(options: &Options) -> Outcome {
@@ -105,7 +109,7 @@ impl<'a> Work<'a> {
             "page",
         ]);
         build.args(setup::FOR_WASM);
-        run(setup::nameless(&mut build, &format!("{RECORDS} {INLINING}")))?;
+        run(setup::nameless(&mut build, &format!("{RECORDS} {STACK} {INLINING}")))?;
         let linked = project::target().join(WASM).join("page").join("page.wasm");
         copy(&linked, &self.path("linked.wasm"))?;
         let mut bind = command(self.tools.find("wasm-bindgen")?);

@@ -13,8 +13,10 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 pub const LEARNER: u8 = 1;
 /// The part with answers to *Why?*, details, examples and practice.
 pub const DETAILS: u8 = 2;
-/// The last part.
+/// The part with everything else but experiments.
 pub const TOOLS: u8 = 3;
+/// The last part: experiments, and checking and grading lessons, which may have to run some.
+pub const MEASURE: u8 = 4;
 
 // These throw where the page has no loader (`static/late.js`).
 #[wasm_bindgen(js_namespace = wavetankLate)]
@@ -86,13 +88,13 @@ pub async fn run<'a, const PART: u8, T>(work: impl Future<Output = T> + 'a) -> T
     call::<PART, Pin<Box<dyn Future<Output = T> + 'a>>, _>(|| Box::pin(work)).await
 }
 
-/// For callers that can't wait, such as scripts: blocks until all parts are there.
+/// For callers that can't wait, such as scripts: blocks until a part is there.
 ///
 /// # Errors
 /// If a part can't be fetched. Then `work` does not run.
-pub fn call_blocking<T>(work: impl FnOnce() -> T) -> Result<T, JsValue> {
-    if !is_loaded(TOOLS) {
-        load_now(TOOLS)?;
+pub fn call_blocking<const PART: u8, T>(work: impl FnOnce() -> T) -> Result<T, JsValue> {
+    if !is_loaded(PART) {
+        load_now(PART)?;
     }
-    Ok(call::<TOOLS, _, _>(work))
+    Ok(call::<PART, _, _>(work))
 }

@@ -6,7 +6,7 @@ use super::router::use_lesson_loader;
 use crate::i18n::say;
 use crate::ui::acts::{self, Scene};
 use crate::ui::browser::dom;
-use crate::ui::browser::gate::{DETAILS, TOOLS};
+use crate::ui::browser::gate::{DETAILS, MEASURE, TOOLS};
 use crate::ui::browser::late::{self, Late, Turn};
 use crate::ui::export::ExportDialog;
 use crate::ui::page::header::{Header, bare_header};
@@ -30,6 +30,7 @@ use crate::ui::runs::address;
 use crate::ui::screens::explore::ExploreScreen;
 use crate::ui::screens::import::ForeignDialog;
 use crate::ui::screens::learn::{CourseScreen, Flaws, LessonScreen};
+use crate::ui::screens::measure::MeasureScreen;
 use crate::ui::screens::teach::{GradesDialog, draw_course_map};
 use crate::ui::screens::write::Write;
 use crate::ui::setup::screen::Screen;
@@ -118,6 +119,7 @@ fn draw_screen(page: &Page, picture: &Html) -> Html {
         Screen::Explore | Screen::Import => html! { <ExploreScreen picture={picture.clone()} /> },
         Screen::Course | Screen::Teach => html! { <CourseScreen>{ draw_course_map() }</CourseScreen> },
         Screen::Write(_) => late::draw::<TOOLS>(|| html! { <Write /> }),
+        Screen::Measure(_) => late::draw::<MEASURE>(|| html! { <MeasureScreen /> }),
     }
 }
 

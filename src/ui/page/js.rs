@@ -24,7 +24,7 @@ pub fn install(page: &Page) -> Result<(), JsValue> {
     for name in METHODS {
         let page = page.clone();
         let method = Closure::<dyn Fn(JsValue, JsValue) -> Answer>::new(move |first, second| {
-            gate::call_blocking(|| call_method(&page.latest(), name, &first, &second))?
+            gate::call_blocking::<{ gate::TOOLS }, _>(|| call_method(&page.latest(), name, &first, &second))?
         });
         Reflect::set(&api, &name.into(), &method.into_js_value())?;
     }

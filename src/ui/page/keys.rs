@@ -97,6 +97,7 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     let chord = finds || name == "Ctrl Z" && !event.shift_key();
     let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
     if matches!(page.screen, Screen::Write(_))
+        || matches!(page.screen, Screen::Measure(_)) && !finds
         || modified && !chord
         || event.is_composing()
         || is_taken(event, finds, has_tabbed)

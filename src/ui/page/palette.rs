@@ -38,7 +38,9 @@ fn follow(tank: &Tank, page: &Page, goal: Goal) {
         }
         Goal::Act(act, on) => {
             // The map of the course would hide what happens to the run.
-            if page.screen == Screen::Course && !matches!(act.place, Place::Header | Place::Toolbar) {
+            if matches!(page.screen, Screen::Course | Screen::Measure(_))
+                && !matches!(act.place, Place::Header | Place::Toolbar)
+            {
                 page.show(Screen::Explore);
             }
             act.perform(&Scene { tank, page }, on);

@@ -25,8 +25,8 @@ use yew::Html;
 pub fn start() {
     language::begin();
     if web_sys::window().is_none() {
-        // A worker starts with all parts, so this fetches nothing and can't fail.
-        return gate::call_blocking(worker::serve).unwrap_or_default();
+        // A worker starts with the tools, so this fetches nothing and can't fail.
+        return gate::call_blocking::<TOOLS, _>(worker::serve).unwrap_or_default();
     }
     failure::watch_for_panics();
     Theme::named(prefs::read("theme").as_deref()).apply();

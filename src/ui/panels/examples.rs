@@ -11,10 +11,12 @@ use crate::timeline::Start;
 use crate::ui::acts;
 use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::panels::{rules_panel, shorthand};
-use crate::ui::pieces::context::use_tank;
+use crate::ui::pieces::context::{use_page, use_tank};
 use crate::ui::pieces::notices::report;
+use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::begin;
+use crate::ui::setup::screen::Screen;
 use crate::ui::tank::{RunAuthor, Tank, Tone};
 use crate::ui::words::clip;
 use library::{ELECTED_US, Example, GROUPS, Opens, SEED, at_sea, figure};
@@ -100,7 +102,7 @@ fn address_of(report: &str) -> String {
 /// The examples.
 #[component]
 pub fn Examples() -> Html {
-    let tank = use_tank();
+    let (tank, page) = (use_tank(), use_page());
     let pictures = use_pictures(&tank);
     let card = |(name, opens): &'static Example| {
         let tank = tank.clone();
@@ -131,8 +133,18 @@ pub fn Examples() -> Html {
                 <section key={*group}>
                     <h3>{ say!("panel-example-group", group = *group).into_html() }</h3>
                     <ul class="plain">{ for examples.iter().map(card) }</ul>
+                    if *group == "paper" { { draw_experiments(&page) } }
                 </section>
             }) }
         </div>
+    }
+}
+
+fn draw_experiments(page: &Page) -> Html {
+    let page = page.clone();
+    html! {
+        <button type="button" class="example" data-do="experiments" onclick={move |_: MouseEvent| page.show(Screen::first_experiment())}>
+            <b>{ say!("measure-example").into_html() }</b><span>{ say!("measure-about").into_html() }</span>
+        </button>
     }
 }

@@ -16,6 +16,7 @@ pub mod lamps;
 pub mod link_presets;
 pub mod members;
 pub mod options_panel;
+pub mod plot;
 pub mod questions;
 pub mod rules_panel;
 pub mod runs;

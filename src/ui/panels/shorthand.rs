@@ -109,6 +109,10 @@ pub fn state_note(tank: &Tank) -> Option<String> {
     source::starting_state(tank).filter(|text| tank.store::<ClosedNote>().read().0.as_ref() != Some(text))
 }
 
+pub fn close_state_note(tank: &Tank) {
+    tank.store::<ClosedNote>().update(|note| note.0 = source::starting_state(tank));
+}
+
 /// What there is to say of the state that the run begins with, until it is closed.
 #[component]
 pub fn StartState() -> Html {
@@ -117,8 +121,7 @@ pub fn StartState() -> Html {
     let has_sheet = *use_view(source::is_untouched);
     let Some(text) = (*note).clone() else { return html! {} };
     let objections = objections(&text);
-    let close =
-        move |_: MouseEvent| tank.store::<ClosedNote>().update(|note| note.0 = source::starting_state(&tank));
+    let close = move |_: MouseEvent| close_state_note(&tank);
     let way = match objections.is_empty() {
         true => html! { <Way state={text.clone()} /> },
         false => html! { <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p> },

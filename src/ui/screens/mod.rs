@@ -3,5 +3,6 @@
 pub mod explore;
 pub mod import;
 pub mod learn;
+pub mod measure;
 pub mod teach;
 pub mod write;

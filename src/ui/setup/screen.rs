@@ -18,6 +18,8 @@ pub enum Screen {
     Teach,
     /// Logs and histories of other systems, above Explore.
     Import,
+    /// An experiment, with its address after the `?`.
+    Measure(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,6 +64,8 @@ impl Screen {
         } else if find("lesson").is_some() {
             let url::Wanted { lesson, step, .. } = url::parse(query);
             Screen::Lesson(LessonLink { name: lesson.unwrap_or_default(), step, hash: String::new() })
+        } else if find("measure").is_some() {
+            Screen::Measure(query.trim_start_matches('?').into())
         } else if find("learn").is_some() || is_course_site && address.is_empty() {
             Screen::Course
         } else if find("grade").is_some() {
@@ -85,7 +89,13 @@ impl Screen {
             Screen::Write(Some(CodeLink { language, hash })) => format!("?write={language}{hash}"),
             Screen::Teach => "?grade".into(),
             Screen::Import => "?import".into(),
+            Screen::Measure(query) => format!("?{query}"),
         }
+    }
+
+    /// The plot of Figure 16.
+    pub fn first_experiment() -> Screen {
+        Screen::Measure("measure=figure-16".into())
     }
 
     pub fn is_lesson(&self) -> bool {
@@ -109,8 +119,9 @@ mod tests {
         };
         let code = Screen::Write(Some(CodeLink { language: "python".into(), hash: "#c1.ab".into() }));
         let plain = [Screen::Explore, Screen::Course, Screen::Write(None), Screen::Teach, Screen::Import];
+        let plot = Screen::Measure("measure=commit&vary=servers=3,5".into());
         for screen in
-            plain.into_iter().chain([code, lesson("第 1 周/a&write#.md", ""), lesson(SHARED, "#l1.ab")])
+            plain.into_iter().chain([code, plot, lesson("第 1 周/a&write#.md", ""), lesson(SHARED, "#l1.ab")])
         {
             for is_course_site in [false, true] {
                 let address = screen.address(is_course_site);

@@ -72,6 +72,10 @@ pub fn parse(query: &str) -> Wanted {
         .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
         .map(|(name, value)| (decode(name), decode(value)))
         .collect();
+    // The parameters of an experiment are its own.
+    if pairs.iter().any(|(name, _)| name == "measure") {
+        return wanted;
+    }
     // A preset first: what else is given changes it, wherever it stands.
     let (presets, rest): (Vec<_>, Vec<_>) = pairs.into_iter().partition(|(name, _)| name == "preset");
     for (name, value) in presets.into_iter().chain(rest) {
@@ -117,8 +121,8 @@ fn take_other(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String
         "step" => wanted.step = value.parse().map_err(|_| say!("panel-step-number").to_string())?,
         "embed" => wanted.embed = !matches!(value, "0" | "no" | "off"),
         "state" => {
-            // A page that opens with a state starts with all its parts.
-            let text = gate::call_blocking(|| notation::start_text_with_terms(value))
+            // A page that opens with a state starts with the tools.
+            let text = gate::call_blocking::<{ gate::TOOLS }, _>(|| notation::start_text_with_terms(value))
                 .unwrap_or_else(|_| value.into());
             *servers = notation::parse(&text)?.len() as u8;
             wanted.start = Start::State(text);

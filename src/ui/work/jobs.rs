@@ -4,17 +4,17 @@ use super::hunting::{self, Storms};
 use super::judge::judge;
 use super::news::{Found, News, Progress, Shrunk};
 use super::open::open;
-use super::teaching;
 use super::write::{self, Order};
+use super::{measuring, teaching};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::explore::{self, Bound, Bounds, Ended, Gesture, Grain, Model, Search, Target};
 use crate::export::Form;
 use crate::i18n::{Arg, Said, all, say};
-use crate::learn::lesson::{judge_presented, parse_presented};
 use crate::raft::Rules;
 use crate::sim::notation::{self, Pattern, Shorthand};
 use crate::timeline::{Caption, Recording, Run};
+use crate::ui::browser::gate::{self, MEASURE, TOOLS};
 use crate::ui::words::sentence;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
@@ -43,9 +43,16 @@ pub enum Job {
     Grade(String, String, Option<String>),
     /// The code of the servers in the files that come along.
     Servers,
+    /// Some trials of an experiment: its text, the index of a setting, and the first trial.
+    Measure(String, usize, u32),
 }
 
 impl Job {
+    /// The last part of the page that has code for it.
+    pub fn part(&self) -> u8 {
+        if matches!(self, Job::Lesson(_) | Job::Grade(..) | Job::Measure(..)) { MEASURE } else { TOOLS }
+    }
+
     /// Whether programs read what comes of it: that is in English, whatever the page speaks.
     #[must_use]
     pub fn is_for_programs(&self) -> bool {
@@ -143,15 +150,19 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
         Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Sheet(state) => teaching::sheet(&state),
-        Job::Grade(name, lesson, address) => teaching::grade(&name, &lesson, address.as_deref(), files, tell),
         Job::Servers => teaching::servers(files),
-        Job::Lesson(text) => {
-            let flaws = parse_presented(&text)
-                .map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
-            Ok(News::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))
+        Job::Grade(name, lesson, address) => {
+            in_last_part(|| teaching::grade(&name, &lesson, address.as_deref(), files, tell))
         }
+        Job::Lesson(text) => in_last_part(|| Ok(teaching::check(&text))),
+        Job::Measure(text, setting, first) => in_last_part(|| measuring::run_trials(&text, setting, first)),
     };
     tell(result.unwrap_or_else(News::Failed));
+}
+
+/// The worker has started with [`Job::part`], so this fetches nothing.
+fn in_last_part(work: impl FnOnce() -> Result<News, String>) -> Result<News, String> {
+    gate::call_blocking::<MEASURE, _>(work).map_err(|_| String::from(say!("run-no-worker")))?
 }
 
 /// The run that is searched from: at rest, since steps are made by hand.

@@ -5,6 +5,7 @@ pub mod hunting;
 pub mod jobs;
 mod judge;
 pub mod live;
+mod measuring;
 pub mod news;
 pub mod open;
 pub mod sandbox;

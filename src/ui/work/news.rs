@@ -49,6 +49,8 @@ pub enum News {
     Table(Vec<Vec<String>>, Vec<String>),
     /// The grades of a class.
     Graded(Box<GradeSheet>),
+    /// The values of some trials. The worker waits for the next job.
+    Measured(Vec<Option<u32>>),
     /// Nothing came of it.
     Failed(String),
 }
@@ -68,12 +70,19 @@ pub struct GradeSheet {
 }
 
 impl News {
-    /// Whether the job ends with this.
+    /// Whether the worker ends with this.
     pub fn is_result(&self) -> bool {
-        use News::{Hunting, Judging, Piece, Progress, Reading, Shrinking, Writing};
+        use News::{Hunting, Judging, Measured, Piece, Progress, Reading, Shrinking, Writing};
         !matches!(
             self,
-            Progress(_) | Shrinking(_) | Hunting(_) | Piece(_) | Writing { .. } | Judging(_) | Reading { .. }
+            Progress(_)
+                | Shrinking(_)
+                | Hunting(_)
+                | Piece(_)
+                | Writing { .. }
+                | Judging(_)
+                | Reading { .. }
+                | Measured(_)
         )
     }
 }

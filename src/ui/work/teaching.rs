@@ -1,10 +1,11 @@
-//! A teacher's jobs in the worker: an answer sheet, and the grades of a class.
+//! A teacher's jobs in the worker: an answer sheet, the check of a lesson, and the grades of a class.
 
 use super::news::{GradeSheet, News};
 use super::open::bytes_from;
 use crate::explore::sheet::AnswerSheet;
 use crate::grading::{ARCHIVE_MAX, Class, servers};
 use crate::i18n::{Said, say};
+use crate::learn::lesson::{judge_presented, parse_presented};
 use crate::sim::notation::Pattern;
 use std::cell::Cell;
 use web_sys::File;
@@ -16,6 +17,13 @@ pub fn sheet(state: &str) -> Result<News, String> {
     let steps = sheet.steps.iter().map(|step| pattern.with_labels(step)).collect();
     let rows = sheet.sections().map(|section| [vec![section.question.into()], section.answers].concat());
     Ok(News::Table(rows.into(), [vec![sheet.assumptions().into()], steps].concat()))
+}
+
+/// What is wrong with a lesson.
+pub fn check(text: &str) -> News {
+    let flaws =
+        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
+    News::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect())
 }
 
 /// Grades the files against a lesson.

@@ -22,9 +22,12 @@ const WORK: &str = "wavetankWork";
 
 /// Where there is no page: waits for jobs. See `static/worker.js`.
 pub fn serve() {
-    let work = Closure::<dyn Fn(String, String, Function, Array)>::new(
-        |job: String, words: String, post: Function, files: Array| {
-            i18n::speak(&words);
+    let work = Closure::<dyn Fn(String, Option<String>, Function, Array)>::new(
+        |job: String, words: Option<String>, post: Function, files: Array| {
+            // Later jobs come without words.
+            if let Some(words) = words {
+                i18n::speak(&words);
+            }
             let files: Vec<File> = files.iter().filter_map(|file| file.dyn_into().ok()).collect();
             let tell = |news: News| {
                 let text = serde_json::to_string(&news).unwrap_or_default();
@@ -77,6 +80,14 @@ impl WorkerHandle {
         });
         Some(WorkerHandle { worker, _listeners: [on_message, on_error] })
     }
+
+    /// Gives a worker that has not ended another job, which needs no later part than its first.
+    ///
+    /// # Errors
+    /// If the browser does not pass it on.
+    pub fn send(&self, job: &Job) -> Result<(), JsValue> {
+        self.worker.post_message(&pack(job, &[])?.into())
+    }
 }
 
 impl Drop for WorkerHandle {
@@ -90,15 +101,21 @@ fn spawn(job: &Job, files: &[File]) -> Result<Worker, JsValue> {
     options.set_type(WorkerType::Module);
     let file = meta("page-worker").unwrap_or_else(|_| FILE.to_owned());
     let worker = Worker::new_with_options(&address(&file)?, &options)?;
-    let message = Object::new();
+    let message = pack(job, files)?;
     let set = |name: &str, value: JsValue| Reflect::set(&message, &name.into(), &value);
     set("module", address(&meta("page-module")?)?.into())?;
     set("wasm", address(&meta("page-wasm")?)?.into())?;
+    set("parts", job.part().into())?;
     set("words", if job.is_for_programs() { String::new() } else { i18n::spoken() }.into())?;
-    set("job", serde_json::to_string(job).map_err(|why| why.to_string())?.into())?;
-    set("files", files.iter().collect::<Array>().into())?;
     worker.post_message(&message)?;
     Ok(worker)
+}
+
+fn pack(job: &Job, files: &[File]) -> Result<Object, JsValue> {
+    let (message, job) = (Object::new(), serde_json::to_string(job).map_err(|why| why.to_string())?);
+    Reflect::set(&message, &"job".into(), &job.into())?;
+    Reflect::set(&message, &"files".into(), &files.iter().collect::<Array>())?;
+    Ok(message)
 }
 
 /// A file's full address.

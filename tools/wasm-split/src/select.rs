@@ -9,7 +9,7 @@ use wasm_split::profile::Profile;
 use wasm_split::reach::find_reachable;
 
 /// The names of the parts, in order. A gate names a part by its index.
-pub const PARTS: [&str; 4] = ["first", "late", "details", "tools"];
+pub const PARTS: [&str; 5] = ["first", "late", "details", "tools", "measure"];
 
 /// How the name of a gate begins. The index of its part follows.
 const GATE: &str = "wavetank::ui::browser::gate::enter::<";

@@ -30,6 +30,9 @@ pub struct Row {
     pub minutes: u32,
     /// Of a challenge: the fewest gestures.
     pub par: Option<u32>,
+    /// Whether it is a challenge without a par.
+    #[serde(default)]
+    pub challenge: bool,
     /// In a teacher's course: the title of its chapter.
     pub chapter: Option<String>,
     /// The file in this language, if that is not `lesson`.
@@ -40,7 +43,7 @@ pub struct Row {
 
 impl Row {
     pub fn is_numbered(&self) -> bool {
-        self.par.is_none() && self.href.is_none() && self.group != STUDY
+        self.par.is_none() && !self.challenge && self.href.is_none() && self.group != STUDY
     }
 }
 
@@ -103,6 +106,7 @@ pub fn place(rows: &[Row], name: &str) -> Place {
     let Some(at) = rows.iter().position(|row| row.lesson == name) else { return Place::default() };
     let count = |rows: &[Row]| rows.iter().filter(|row| row.is_numbered()).count();
     Place {
+        is_challenge: rows[at].challenge,
         number: rows[at].is_numbered().then(|| (count(&rows[..=at]), count(rows))),
         next: rows[at + 1..]
             .iter()

@@ -12,6 +12,7 @@ use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::setup::screen::Screen;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
@@ -44,6 +45,7 @@ pub fn Lessons(props: &ChildrenProps) -> Html {
                     // Each kind of practice follows the chapter whose rules it needs.
                     if group == "log" { { practice(&page, open::SORT, say!("sort-begin")) } }
                     if group == "safety" { { practice(&page, open::QUIZ, say!("quiz-title")) } }
+                    if group == "measure" { { draw_experiments(&page) } }
                 </ul>
                 if group == STUDY { { study::results(&record) } }
             </section>
@@ -95,6 +97,8 @@ fn lesson(page: &Page, rows: &[Row], row: &Row, record: &Record) -> Html {
     if let Some(par) = row.par {
         let best = versions().filter_map(|one| one.best).min().map_or_else(|| "none".into(), Arg::from);
         about = format!("{} · {about} · {}", say!("learn-challenge"), say!("learn-par", par, best));
+    } else if row.challenge {
+        about = format!("{} · {about}", say!("learn-challenge"));
     }
     let mark = course::place(rows, &row.lesson).number.map(|(number, _)| number.to_string());
     let is_upcoming = course::upcoming(rows, record) == Some(row);
@@ -105,4 +109,15 @@ fn lesson(page: &Page, rows: &[Row], row: &Row, record: &Record) -> Html {
 fn practice(page: &Page, name: &str, title: Said) -> Html {
     let texts = [String::new(), title.into(), say!("learn-practice").into()];
     entry(page, name, classes!("optional"), "new", texts)
+}
+
+fn draw_experiments(page: &Page) -> Html {
+    let page = page.clone();
+    html! {
+        <li>
+            <button type="button" class="course-entry optional" data-do="experiments" onclick={move |_: MouseEvent| page.show(Screen::first_experiment())}>
+                <span class="course-mark" /><b>{ say!("measure-heading").into_html() }</b><span class="course-facts">{ say!("measure-about").into_html() }</span>
+            </button>
+        </li>
+    }
 }

@@ -1,6 +1,6 @@
 //! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
-use super::open::{Experiment, Found, QUIZ, SORT, is_address, is_endless};
+use super::open::{Found, LabExperiment, QUIZ, SORT, is_address, is_endless};
 use super::{course, library, pairs, store};
 use crate::i18n::say;
 use crate::learn::lesson::{Flaw, Par, Quiz, experiment, parse_built_in, parse_presented, question, sorting};
@@ -63,7 +63,7 @@ async fn generate(page: &Page, name: &str) -> Result<Found, String> {
         let (pair, recording) = pairs::find(recorded).await?;
         let par = Par { gestures: pair.par, proven: true };
         let lesson = experiment(&recording, &pair.rules, pair.property, None, Some(par));
-        let experiment = Some(Experiment { rules: pair.rules, recording });
+        let experiment = Some(LabExperiment { rules: pair.rules, recording });
         return Ok(Found { experiment, ..lesson.into() });
     }
     let recorded = name.strip_prefix(LAB).unwrap_or(name);
@@ -74,7 +74,7 @@ async fn generate(page: &Page, name: &str) -> Result<Found, String> {
     };
     let recording = rules_panel::recording(recorded).await?;
     let lesson = experiment(&recording, &[row.rule], property, Some(row.story()), par(recorded).await);
-    Ok(Found { experiment: Some(Experiment { rules: vec![row.rule], recording }), ..lesson.into() })
+    Ok(Found { experiment: Some(LabExperiment { rules: vec![row.rule], recording }), ..lesson.into() })
 }
 
 /// The text of a lesson: one that is kept here, one at an address on this site, or a built-in one.

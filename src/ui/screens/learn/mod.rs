@@ -10,6 +10,7 @@ mod laboratory;
 pub mod library;
 mod list;
 pub mod load;
+mod measured;
 pub mod open;
 mod pairs;
 mod paper;

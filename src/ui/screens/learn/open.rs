@@ -1,5 +1,6 @@
 //! The state of an open lesson: its step, and what the learner has done there.
 
+use crate::i18n::Said;
 use crate::learn::lesson::{
     Attempt, Evidence, Lesson, Presentation, Question, Sorting, Step, StepPresentation, Stuck, Task,
     unversioned,
@@ -19,7 +20,7 @@ pub const QUIZ: &str = "quiz";
 pub const SORT: &str = "sort";
 
 /// What an experiment of the laboratory has beside its lesson.
-pub struct Experiment {
+pub struct LabExperiment {
     /// The rules that are off.
     pub rules: Vec<Rule>,
     /// One way to violate the property.
@@ -39,7 +40,7 @@ pub struct Found {
     pub versioned: Option<String>,
     /// Where it stands, if it comes with the page.
     pub place: Option<Place>,
-    pub experiment: Option<Experiment>,
+    pub experiment: Option<LabExperiment>,
     /// Events to be put in order.
     pub sorting: Option<Rc<Sorting>>,
     /// Of a generated question: for each answer, the run that confirms or refutes it.
@@ -73,6 +74,7 @@ pub struct Place {
     pub number: Option<(usize, usize)>,
     /// The name and title of the next numbered lesson.
     pub next: Option<(String, String)>,
+    pub is_challenge: bool,
 }
 
 /// Follows the learner's run through a step.
@@ -113,6 +115,10 @@ pub struct Visit {
     /// How many events the run had when the step opened. The caption tells only what follows.
     pub since: u64,
     pub status: Status,
+    /// Where the learner has put the slider of the step's experiment.
+    pub slider_at: Option<String>,
+    /// The trial of that experiment that is being watched.
+    pub watched: Option<Said>,
 }
 
 /// A question that is over.

@@ -47,13 +47,14 @@ fn sheets(open: &Open) -> Html {
 fn one(open: &Open, at: usize, printed: &Printed) -> Html {
     let step = &open.lesson.steps[at];
     let is_several = open.presentation.steps[at].answer_kind == AnswerKind::Several;
+    let has_cluster = open.presentation.steps[at].measure.is_none();
     let items = |texts: Vec<&Text>| {
         texts.into_iter().map(|text| html! { <li>{ plain(text) }</li> }).collect::<Html>()
     };
     html! {
         <li>
             { paragraphs(open, at, |text| plain(text).into()) }
-            <table>{ for printed.servers.iter().map(|(server, terms)| html! {
+            <table>{ for printed.servers.iter().filter(|_| has_cluster).map(|(server, terms)| html! {
                 <tr><th>{ server }</th>{ for terms.iter().map(|term| html! { <td>{ term }</td> }) }</tr>
             }) }</table>
             if let Some(question) = &step.question {

@@ -93,11 +93,13 @@ pub fn demonstrate(page: &Page) {
     let title = say!("learn-solution");
     match (&open.experiment, open.step().solutions.first()) {
         (Some(experiment), _) => play(tank, tank.present_from(experiment.recording.clone(), title.into(), 0)),
+        // The plot moves its slider itself.
+        (None, Some(_)) if open.shown().measure.is_some() => tank.end_playback(),
         (None, Some(solution)) => show(tank, source::solution(&open, solution), &title),
         (None, None) => return,
     }
     store::update_lesson(page, |open| {
-        open.visit.shown = true;
+        (open.visit.shown, open.visit.slider_at, open.visit.watched) = (true, None, None);
         open.progress.looked |= open.is_challenge();
         tracking::offer_tools(tank, open);
     });

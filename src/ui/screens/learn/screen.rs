@@ -1,11 +1,12 @@
 //! The one layout of a lesson: its card beside its picture.
 
+use super::measured::LessonPlot;
 use super::open::Open;
 use super::paper::Paper;
 use super::sheet::Sheet;
 use super::{replay, source, store, tracking};
 use crate::ui::acts::{self, Kind};
-use crate::ui::browser::gate::TOOLS;
+use crate::ui::browser::gate::{MEASURE, TOOLS};
 use crate::ui::browser::late;
 use crate::ui::panels::caption::Caption;
 use crate::ui::picture::cluster::Picture;
@@ -50,13 +51,16 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let step = open.as_ref().map(|open| (Rc::as_ptr(&open.found), open.progress.step));
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));
     let Some(open) = open else { return Html::default() };
+    let has_plot = open.shown().measure.is_some();
+    let has_cluster = !has_plot || open.visit.watched.is_some();
     html! {
         <>
             <main class={classes!("layout", page.layout.class())} id="main">
                 <Sheet />
                 <div class="explore">
-                    <div class="scene"><Picture detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns))} /></div>
-                    if has_layer(&open, "captions") { <Caption since={(!has_captions).then_some(open.visit.since)} explains=false /> }
+                    <div class="plot-slot">if has_plot { { late::draw::<MEASURE>(|| html! { <LessonPlot /> }) } }</div>
+                    if has_cluster { <div class="scene"><Picture detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns))} /></div> }
+                    if has_cluster && has_layer(&open, "captions") { <Caption since={(!has_captions).then_some(open.visit.since)} explains=false /> }
                     <Notices />
                 </div>
                 { props.children.clone() }

@@ -31,11 +31,12 @@ pub fn Sheet() -> Html {
     let (happening, predicted) = *use_view(|tank| (is_happening(tank), replay::shows_prediction(tank)));
     use_focus(open.as_ref());
     let Some(open) = &open else { return html! {} };
-    let (step, watching) = (open.step(), happening && predicted);
+    // A trial of an experiment is no predicted event, and hides nothing.
+    let (step, watching) = (open.step(), happening && predicted && open.visit.watched.is_none());
     let is_task = open.asks().is_none() && !watching && !step.goals.is_empty();
     let is_end = open.is_last() && open.progress.step > 0 && step.question.is_none() && step.goals.is_empty();
     // A lesson in format 1 offers tools without a goal too.
-    let has_tools = is_task
+    let has_tools = is_task && open.shown().measure.is_none()
         || !open.presentation.is_format_2
             && open.asks().is_none()
             && !open.is_quiz()
@@ -90,7 +91,11 @@ fn header(open: &Open) -> Html {
     let (step, steps) = (open.progress.step + 1, open.lesson.steps.len());
     let kind = match open.place.as_ref().and_then(|place| place.number) {
         Some((number, lessons)) => Some(say!("learn-number", number, lessons)),
-        None => open.lesson.par.map(|_| say!("learn-challenge")),
+        None => {
+            let is_challenge =
+                open.lesson.par.is_some() || open.place.as_ref().is_some_and(|it| it.is_challenge);
+            is_challenge.then(|| say!("learn-challenge"))
+        }
     };
 
     html! {

@@ -62,13 +62,18 @@ pub fn next(page: &Page) {
     let Some(before) = lesson(page) else { return };
     let tank = &page.tank();
     // The explanation always follows a prediction, so this only ends the wait for it.
-    if before.visit.answer.is_some() && source::is_happening(tank) && replay::shows_prediction(tank) {
+    let has_run = before.shown().measure.is_none();
+    if has_run
+        && before.visit.answer.is_some()
+        && source::is_happening(tank)
+        && replay::shows_prediction(tank)
+    {
         return tank.seek(Target::End);
     }
     if before.is_quiz() {
         return page.open_lesson(before.name(), 0);
     }
-    let is_own = before.asks().is_none() && before.is_solved() && !before.visit.shown;
+    let is_own = has_run && before.asks().is_none() && before.is_solved() && !before.visit.shown;
     let is_own = is_own && !source::is_happening(tank) && tracking::is_watched(tank, &before);
     enter(page, before.progress.step + 1);
     let Some(open) = lesson(page) else { return };

@@ -25,6 +25,7 @@ pub fn begin(page: &Page, Handover { attempt, actions }: Handover) {
     store::update_lesson(page, |open| {
         open.tracker.replace(Some(AttemptTracker { attempt, moves: vec![actions], saved_at: None }));
         (open.visit.shown, open.visit.status) = (false, Status::default());
+        (open.visit.slider_at, open.visit.watched) = (None, None);
         offer_tools(&page.tank(), open);
     });
 }
@@ -81,9 +82,9 @@ fn show(tank: &Tank, recording: &Recording) {
 /// Looks at what has happened since.
 pub fn follow(page: &Page) {
     let tank = &page.tank();
-    let Some(open) =
-        store::lesson(page).filter(|open| open.asks().is_none() && !open.step().goals.is_empty())
-    else {
+    let Some(open) = store::lesson(page).filter(|open| {
+        open.asks().is_none() && !open.step().goals.is_empty() && open.shown().measure.is_none()
+    }) else {
         return;
     };
     let Some(mut tracked) = open.tracker.take() else { return };

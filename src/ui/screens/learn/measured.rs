@@ -1,0 +1,139 @@
+//! A step's experiment in the place of its cluster.
+
+use super::open::Open;
+use super::source::Clip;
+use super::{replay, store};
+use crate::explore::measure::{Results, TrialRun};
+use crate::i18n::{Said, say};
+use crate::learn::record::Work;
+use crate::ui::acts::{self, DoButton, On};
+use crate::ui::browser::dom;
+use crate::ui::browser::hooks::clone;
+use crate::ui::panels::plot::{PlotPanel, use_results};
+use crate::ui::pieces::button::page_button;
+use crate::ui::pieces::context::{use_page, use_store};
+use crate::ui::pieces::page::Page;
+use crate::ui::pieces::said::IntoHtml;
+use std::rc::Rc;
+use std::sync::Arc;
+use yew::prelude::*;
+
+/// The plot, or while one of its runs is watched, the way back to it.
+#[component]
+pub fn LessonPlot() -> Html {
+    let page = use_page();
+    let open = use_store(store::get(&page)).read().lesson.clone();
+    let visit = open.as_ref().map(|open| open.visit.clone()).unwrap_or_default();
+    let measure = open.as_ref().and_then(|open| open.shown().measure.clone());
+    let slider_at = open.as_ref().and_then(find_slider_position);
+    let experiment = use_memo((measure, slider_at), |(measure, slider_at)| {
+        let begun = measure.as_ref()?.experiment();
+        let moved = |at: &String| begun.as_ref().ok()?.with_slider_at(at).ok();
+        Some(slider_at.as_ref().and_then(moved).map_or(begun, Ok).map(Rc::new))
+    });
+    let is_asking = open.as_ref().is_some_and(|open| open.asks().is_some());
+    let results = use_results((*experiment).clone().and_then(Result::ok).filter(|_| !is_asking));
+    let complete = results.clone().filter(|results| results.is_complete());
+    use_effect_with(
+        complete,
+        clone!([page], move |results| results.iter().for_each(|it| tick_goals(&page, it))),
+    );
+    use_focus(visit.watched.is_some());
+    let on_slide = Callback::from(clone!([page], move |at| {
+        store::update_lesson(&page, |open| open.visit.slider_at = Some(at));
+    }));
+    let on_open = Callback::from(clone!([page], move |(run, point)| watch(&page, run, point)));
+    html! {
+        <>
+            <div class="lesson-plot" hidden={visit.watched.is_some()}>
+                if let Some(results) = results {
+                    <PlotPanel {results} {on_slide} {on_open} />
+                } else if let Some(Err(flaw)) = &*experiment {
+                    <p class="trouble" role="alert">{ say!("learn-unreadable", why = flaw.to_string()).into_html() }</p>
+                } else if let Some(Ok(experiment)) = &*experiment {
+                    { draw_waiting(&Results::new((**experiment).clone())) }
+                }
+            </div>
+            if let Some(point) = visit.watched {
+                <div class="plot-return">
+                    { page_button(&page, "plot-back", say!("measure-back"), "", return_to_plot) }
+                    <p>{ point.into_html() }</p>
+                    if let Some(act) = acts::named("play") { <DoButton {act} on={On::All} /> }
+                </div>
+            }
+        </>
+    }
+}
+
+/// The learner's number, the solution's, or in a step without goals the one that reached the goals of the step before.
+fn find_slider_position(open: &Open) -> Option<String> {
+    let measure = open.shown().measure.as_ref()?;
+    let solution = measure.solution().filter(|_| open.visit.shown).map(String::from);
+    let reached = || {
+        let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
+        open.presentation.steps[before].measure.as_ref().filter(|it| it.has_same_block(measure))?;
+        Some(open.progress.works.iter().rfind(|work| work.step == before)?.from.to_string())
+    };
+    open.visit.slider_at.clone().or(solution).or_else(reached)
+}
+
+/// What is going to be measured, while the learner predicts it.
+fn draw_waiting(results: &Results) -> Html {
+    html! {
+        <div class="plot-waiting">
+            <h3>{ results.title().into_html() }</h3>
+            <ul class="plain">
+                { for results.curves().iter().enumerate().map(|(n, curve)| html! { <li class={format!("curve-{n}")}>{ curve.label().into_html() }</li> }) }
+            </ul>
+            <p>{ say!("measure-predict-first").into_html() }</p>
+            <p class="plot-conditions">{ results.conditions() }</p>
+        </div>
+    }
+}
+
+/// The focus follows from the plot to its run, and back.
+#[hook]
+fn use_focus(is_watching: bool) {
+    let has_watched = use_mut_ref(|| false);
+    use_effect_with(is_watching, move |&is_watching| {
+        let has_lost_focus = gloo_utils::document().active_element().is_none_or(|it| it.tag_name() == "BODY");
+        if is_watching {
+            dom::focus(dom::query("[data-do=plot-back]"));
+        } else if *has_watched.borrow() && has_lost_focus {
+            dom::focus(dom::query(".plot"));
+        }
+        has_watched.replace(is_watching);
+    });
+}
+
+fn watch(page: &Page, TrialRun { recording, from, lasts_us, .. }: TrialRun, point: Said) {
+    store::update_lesson(page, |open| (open.visit.watched, open.visit.since) = (Some(point), from));
+    replay::play_clip(&page.tank(), Clip { recording, from, lasts_us });
+}
+
+fn return_to_plot(page: &Page) {
+    page.tank().end_playback();
+    page.tank().pause();
+    store::update_lesson(page, |open| open.visit.watched = None);
+}
+
+/// Stores the slider's number if it reaches the goals. Grading measures that again.
+fn tick_goals(page: &Page, results: &Results) {
+    let counts = |open: &Open| {
+        let is_reached = open.shown().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
+        is_reached && !open.visit.shown && !open.is_solved()
+    };
+    let Some(open) = store::lesson(page).filter(counts) else { return };
+    let trial = results.replay(results.curves().len() - 1, 0);
+    let Some((slider, trial)) = results.experiment().slider().zip(trial) else { return };
+    let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));
+    store::update_lesson(page, |open| {
+        open.progress.reached.extend(goals.iter().map(|goal| (step, *goal)));
+        open.progress.works.push(Work {
+            step,
+            goals,
+            from: slider.at.into(),
+            run: Arc::new(trial.recording),
+        });
+    });
+}

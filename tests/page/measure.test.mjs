@@ -1,0 +1,156 @@
+// Experiments: the plot, its runs, its files and its address. course.test.mjs takes their lessons.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { answer, atStep, card, press, solved } from "./course.mjs";
+import { SIZES, call, eventually, harness, playUntil, started, workersGone } from "./lib.mjs";
+
+const { open } = harness();
+
+const GOLDEN = "?measure=figure-16&limit=1000&vary=election=150-150,150-300&trials=40";
+/** A write takes four times the latency. */
+const EXACT = "?measure=commit&fsync=0&trials=20&vary=latency=5&slider=latency={1..50}&at=10";
+
+const complete = (page) => page.locator(".plot-panel[data-complete=true]").waitFor();
+const cell = (page, curve, statistic) => page.locator(`tr[data-curve="${curve}"] [data-statistic=${statistic}]`);
+const point = (page) => page.locator("#plot-point").textContent();
+
+async function openPlot(t, query, options = {}) {
+  const page = await open(t, { query, tools: false, ...options });
+  await complete(page);
+  return page;
+}
+
+async function save(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), page.locator(`[data-do=${name}]`).click()]);
+  return readFileSync(await download.path(), "utf8");
+}
+
+test("the page measures what the command line does, and saves it", async (t) => {
+  const page = await openPlot(t, GOLDEN);
+  assert.equal(await save(page, "plot-csv"), readFileSync(new URL("../golden/measure.csv", import.meta.url), "utf8"));
+  const svg = await save(page, "plot-svg");
+  const read = (text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror, .plot-label").textContent;
+  assert.equal(await page.evaluate(read, svg), "150–150 ms");
+  assert.match(await page.locator(".plot-finding").textContent(), /40 of 40 runs do not finish/);
+  await accessibleInBothThemes(page, "#main");
+});
+
+test("a point opens its run just before the crash, and Back returns to the same plot", async (t) => {
+  const page = await openPlot(t, "?measure=failover&vary=timeout=50,150&trials=100");
+  const box = await page.locator(".plot").boundingBox();
+  for (const [x, y] of [[0.2, 0.7], [0.9, 0.1]]) {
+    await page.mouse.move(box.x + x * box.width, box.y + y * box.height);
+    const [, shownMs, seed] = /: ([\d.]+) ms \(seed (\d+)\)/.exec(await point(page));
+    await page.mouse.click(box.x + x * box.width, box.y + y * box.height);
+    await page.locator(".server[data-server=S1]").waitFor();
+    assert.equal(await page.locator(".rail").textContent(), "", "no note on the start state");
+    assert.ok((await call(page, "state")).servers.every(({ up }) => up));
+    await call(page, "step");
+    const crashed = await call(page, "state");
+    assert.deepEqual([crashed.servers[0].up, crashed.seed], [false, seed]);
+    const isKnown = ({ servers }) => servers.slice(1).every(({ leader }) => leader && leader !== "S1" && leader === servers[1].leader);
+    let state = crashed;
+    while (!isKnown(state)) state = await call(page, "step").then(() => call(page, "state"));
+    assert.equal(Math.floor((state.nowUs - crashed.nowUs) / 1000), Math.floor(shownMs));
+    await page.goBack();
+    await complete(page);
+  }
+});
+
+test("the slider changes its curve and the address, which a reload and another language keep", async (t) => {
+  const page = await openPlot(t, EXACT, { realClock: true });
+  await page.getByRole("slider").fill("30");
+  await cell(page, "latency=30", "median").getByText("120 ms").waitFor();
+  await page.waitForURL(/at=30$/);
+  await page.locator("[data-do=language]").click();
+  await page.getByText("单向延迟", { exact: true }).waitFor();
+  await page.reload();
+  await started(page);
+  await complete(page);
+  assert.deepEqual(await page.locator("[data-statistic=p99]").allTextContents(), ["20 ms", "120 ms"]);
+});
+
+test("keys move along and between the curves, and open a run", async (t) => {
+  const page = await openPlot(t, EXACT);
+  const after = (key) => page.locator(".plot").press(key).then(() => point(page));
+  assert.equal(await after("ArrowLeft"), "10 ms, run 19 of 20: 40 ms (seed 19)");
+  assert.equal(await after("ArrowDown"), "5 ms, run 19 of 20: 20 ms (seed 19)");
+  assert.equal(await after("Home"), "5 ms, run 1 of 20: 20 ms (seed 1)");
+  await page.keyboard.press("Enter");
+  await page.getByText("5 ms, run 1 of 20: 20 ms (seed 1). Press Play").first().waitFor();
+});
+
+test("a long experiment fills in, stops, continues, and ends with its screen", async (t) => {
+  const page = await open(t, { query: "?measure=availability&trials=10000", tools: false });
+  const done = () => page.locator(".plot-progress progress").evaluate((bar) => bar.value);
+  await cell(page, "servers=5", "median").waitFor();
+  await page.getByRole("button", { name: "Stop" }).click();
+  const stopped = await done();
+  await page.locator("#plot-point").getByText("the worst run").waitFor();
+  assert.match(await save(page, "plot-svg"), /of 10,000 runs/);
+  await page.getByRole("button", { name: "Continue" }).click();
+  await eventually(async () => (await done()) > stopped + 100, "more runs");
+  await page.locator("[data-do=explore]").click();
+  await workersGone(page);
+});
+
+test("a wrong address names the cause, and its text can be mended", async (t) => {
+  const page = await open(t, { query: "?measure=commit&lost=<b>5</b>&trials=5", tools: false });
+  assert.match(await page.locator(".measure-form [role=alert]").textContent(), /no parameter “lost”. Did you mean “loss”/);
+  const submit = async (text) => {
+    await page.locator("#measure-text").fill(text);
+    await page.locator("[data-do=measure]").click();
+  };
+  await submit("commit\nloss=<b>5</b>");
+  await page.getByText("loss cannot be “<b>5</b>”").waitFor();
+  assert.equal(await page.locator("#measure-text").inputValue(), "commit\nloss=<b>5</b>");
+  await submit("commit\nvary servers 3, 5\ntrials 5");
+  await complete(page);
+  assert.equal(await page.locator(".plot-table tbody tr").count(), 2);
+  assert.equal(await page.locator(".measure-screen [role=alert]:visible").count(), 0);
+});
+
+test("Examples and Learn lead to the plot, which fits a phone and opens a run by touch", async (t) => {
+  const page = await open(t, { size: SIZES.phone, touch: true, tools: false });
+  for (const place of ["show-examples", "show-lessons"]) {
+    await page.locator(`[data-do=${place}]`).tap();
+    await page.locator("[data-do=experiments]").tap();
+    await page.locator(".plot-label").first().waitFor();
+  }
+  await page.getByRole("combobox").selectOption("cluster-size");
+  await cell(page, "servers=9", "worst").waitFor();
+  assert.ok(await page.locator("#main").evaluate((main) => main.scrollWidth <= main.clientWidth));
+  await page.locator(".plot").tap();
+  await page.locator(".server[data-server=S1]").waitFor();
+  await page.goBack();
+  assert.equal(await page.getByRole("combobox").inputValue(), "cluster-size");
+});
+
+test("a lesson measures after the prediction, plays a run, and counts only the learner's own number", async (t) => {
+  const page = await open(t, { query: "?lesson=timeouts&step=3", tools: false });
+  await page.locator(".plot-waiting").waitFor();
+  assert.equal(await page.locator(".plot").count(), 0);
+  await answer(page, 2);
+  await complete(page);
+  await press(page, "lesson-next");
+  await atStep(page, 4);
+  await press(page, "lesson-hint");
+  await press(page, "lesson-show");
+  await cell(page, "election=150-300", "median").waitFor();
+  await complete(page);
+  assert.equal(await card(page).locator("[data-solved=true]").count(), 0);
+  await press(page, "lesson-retry");
+  await page.getByRole("slider").fill("120");
+  await solved(page);
+  await accessibleInBothThemes(page, "#main");
+  await page.locator("[data-do=plot-watch]").click();
+  await playUntil(page, () => !window.wavetank.state().servers[0].up);
+  await page.locator("[data-do=plot-back]").press("Enter");
+  await eventually(() => page.evaluate(() => document.activeElement.matches(".plot")), "the plot has the focus");
+  await press(page, "lesson-next");
+  await atStep(page, 5);
+  assert.equal(await page.getByRole("slider").inputValue(), "120");
+});
