@@ -4,7 +4,7 @@ use crate::i18n::{Arg, Said, all, say};
 use crate::kv::{Command, Op};
 use crate::raft::{AppendOutcome, Body, Message, Payload, ReadMode, RoleName, SnapshotOutcome, Term};
 use crate::sim::options::Choice;
-use crate::sim::{Answer, Content, Fault, Outcome, Schedule, Server};
+use crate::sim::{World, Answer, Content, Fault, Outcome, Schedule, Server};
 use std::fmt::Display;
 
 /// A name and a value, as panels list them. Names of Raft's own fields stand as they are.
@@ -48,8 +48,16 @@ pub fn role_word(server: &Server) -> Said {
 
 /// The same, and whether it is paused.
 #[must_use]
-pub fn state_words(server: &Server) -> Said {
-    say!("panel-state-of", role = role_word(server), paused = server.paused)
+pub fn state_words(world: &World, server: &Server) -> Said {
+    let is_unknown = world.is_black_box() && server.up && !server.node.is_leader();
+    let role = if is_unknown { say!("stage-role", role = "unknown") } else { role_word(server) };
+    say!("panel-state-of", role, paused = server.paused)
+}
+
+/// An entry's term. No entry has term 0, which stands for an unknown one.
+#[must_use]
+pub fn entry_term_text(term: Term) -> String {
+    if term == Term(0) { "?".into() } else { term.to_string() }
 }
 
 fn role_name(server: &Server) -> &'static str {

@@ -86,19 +86,21 @@ fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Sai
 pub fn Lamps() -> Html {
     let page = use_page();
     let undecided = use_view(source::undecided);
-    let broken = use_view(source::broken);
+    let (broken, unchecked) = (use_view(source::broken), use_view(source::unchecked));
     let lamp = |(number, (name, properties)): (usize, &(&'static str, &'static [Property]))| {
         let fallen = properties.iter().find(|property| broken.contains(property));
         // A lamp for several properties names the one that was violated.
         let shown = fallen.filter(|_| properties.len() > 1);
         let shown = shown.map_or_else(|| lamp_name(name), |property| property.name().to_string());
         let unsure = *undecided > 0 && properties.contains(&Property::Linearizability);
+        let is_unchecked = unchecked.contains(&properties[0]);
         let (mark, state) = match fallen {
             Some(_) => ("✕", "broken"),
-            None if unsure => ("?", "undecided"),
+            None if unsure || is_unchecked => ("?", "undecided"),
             None => ("✓", "holds"),
         };
-        let title = hint(properties, fallen, unsure).to_string();
+        let title = if is_unchecked { say!("panel-not-checked", property = shown.clone()) } else { hint(properties, fallen, unsure) };
+        let title = title.to_string();
         let onclick =
             clone!([page], move |_: MouseEvent| page.dispatch(Change::Open(Open::Property(number))));
         html! {
@@ -118,7 +120,7 @@ pub fn Lamps() -> Html {
 pub fn PromiseDialog() -> Html {
     let page = use_page();
     let undecided = use_view(source::undecided);
-    let violations = use_view(source::violations);
+    let (violations, unchecked) = (use_view(source::violations), use_view(source::unchecked));
     let tank = use_tank();
     let stops = use_view(Tank::stops);
     let onchange = move |_: Event| tank.set_stops(!tank.stops());
@@ -131,17 +133,18 @@ pub fn PromiseDialog() -> Html {
             <div>{ for properties.iter().map(|property| {
                 let violation = violations.iter().find(|(violation, _)| violation.property == *property);
                 let unsure = if *property == Property::Linearizability { *undecided } else { 0 };
-                promise(*property, violation, unsure, &title, &on_close)
+                promise(*property, violation, (!unchecked.contains(property)).then_some(unsure), &title, &on_close)
             }) }</div>
             <label class="check"><input type="checkbox" name="stop" checked={*stops} {onchange} />{ say!("panel-stop") }</label>
         </Dialog>
     }
 }
 
+/// A property that is not checked has no number of `undecided` replies.
 fn promise(
     property: Property,
     violation: Option<&(Violation, Vec<String>)>,
-    undecided: u64,
+    undecided: Option<u64>,
     title: &str,
     on_done: &Callback<()>,
 ) -> Html {
@@ -156,8 +159,10 @@ fn promise(
                 }) }</dl>
                 <ul class="plain" aria-label={say!("panel-violated-by").to_string()}>{ for events.iter().enumerate().map(|(n, text)| html! { <li key={n}>{ text }</li> }) }</ul>
                 <Offers violation={violation.clone()} on_done={on_done.clone()} />
-            } else if undecided > 0 {
-                <p class="warning">{ say!("panel-undecided", replies = undecided).into_html() }</p>
+            } else if undecided.is_none() {
+                <p class="warning">{ say!("panel-not-checked", property = property.name()).into_html() }</p>
+            } else if let Some(replies @ 1..) = undecided {
+                <p class="warning">{ say!("panel-undecided", replies).into_html() }</p>
             } else {
                 <p class="holds">{ say!("panel-holds").into_html() }</p>
             }

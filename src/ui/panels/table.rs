@@ -87,7 +87,7 @@ pub fn StateTable() -> Html {
                     }) }
                 </table>
             </div>
-            <Shorthand />
+            if !tank.is_black_box() { <Shorthand /> }
             <h3>{ say!("panel-table-network").into_html() }</h3>
             if cuts.is_empty() { <p>{ say!("panel-table-no-cut").into_html() }</p> }
             <ul class="plain">{ for cuts.iter().map(|cut| html! { <li key={cut.to_string()}>{ cut.to_string() }</li> }) }</ul>

@@ -111,8 +111,8 @@ pub fn Logs(props: &LogsProps) -> Html {
         <section class="logs" aria-label={say!("log-title").to_string()}>
             <div ref={head} class="logs-head">
                 if titled {
-                    <h2>{ say!("log-title").into_html() }</h2>
-                    if extent.last > 0 { <span class="faint">{ say!("log-key").into_html() }</span> }
+                    <h2>{ if extent.is_black_box { say!("log-applied") } else { say!("log-title") }.into_html() }</h2>
+                    if extent.last > 0 && !extent.is_black_box { <span class="faint">{ say!("log-key").into_html() }</span> }
                 }
                 { for older }{ for newer }
                 if titled && has_values { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
@@ -129,7 +129,7 @@ pub fn Logs(props: &LogsProps) -> Html {
                         if has_values { { values_of(row, size, right + values, values) } }
                     </g>
                 }) }
-                if extent.last == 0 {
+                if extent.last == 0 && !extent.is_black_box {
                     <text key="empty" class="log-empty" x={(left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ say!("log-all-empty").into_html() }</text>
                 }
             </svg>

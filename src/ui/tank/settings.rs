@@ -17,6 +17,11 @@ impl Tank {
         self.with(|run| run.start().has_guests())
     }
 
+    /// Whether little is known of their state.
+    pub(crate) fn is_black_box(&self) -> bool {
+        self.with(|run| run.world().is_black_box())
+    }
+
     /// Whether the run is in manual mode, where time stands still.
     pub fn is_manual(&self) -> bool {
         self.with(|run| run.world().is_manual())

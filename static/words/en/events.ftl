@@ -432,9 +432,11 @@ event-guest-receives = { $server } receives { $from }'s { $what }
 event-guest-role = is now { $role ->
     [leader] leader
     [follower] a follower
+    [unknown] a non-leader
    *[candidate] a candidate
 } in term { $term }
 event-guest-entries = { $deed ->
+    [applies] applies
     [deletes] deletes
     [appends] appends
    *[commits] commits

@@ -788,6 +788,9 @@ panel-details-client = Client { $client }
 panel-details-entry = { $server }, index { $index }
 panel-details-event = Event { $number }
 panel-event-unknown = This event belongs to another run or another branch.
+panel-black-box = unknown: this run shows only terms, leaders and applied commands
+panel-entry-applied = { $server } has applied this command at index { $index }. Its term, and who else has it in its log, are unknown.
+panel-not-checked = { $property } is not checked, since too little is known of these servers.
 panel-entry-gone = This entry is not in the log at this moment.
 panel-no-server = This server does not exist at this moment.
 

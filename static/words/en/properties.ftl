@@ -93,6 +93,10 @@ property-snapshots-differ = { $same ->
     [yes] { $first } has applied the log up to { $index } twice, and its two snapshots differ.
    *[no] { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.
 }
+property-applied-other-command = { $same ->
+    [yes] At index { $index }, { $first } applied one command, and later another.
+   *[no] At index { $index }, { $first } and { $second } applied different commands.
+}
 property-applied-other = { $same ->
     [yes] At index { $index }, { $first } applied an entry of term { $one }, and later { $equal ->
         [yes] a different entry of the same term.

@@ -231,6 +231,7 @@ log-title = Logs
 log-index = index
 log-all = Logs of all servers
 log-all-empty = No entries yet. Write a value below.
+log-applied = Applied commands (the logs are unknown)
 log-key = filled = committed
 log-values = Values
 log-term = term

@@ -385,11 +385,13 @@ event-guest-input = { $input ->
 }
 event-guest-receives = { $server } 收到 { $from } 的{ $what }
 event-guest-role = 现在是任期 { $term } 的{ $role ->
+    [unknown] 非领导者
     [leader] 领导者
     [follower] 跟随者
    *[candidate] 候选人
 }
 event-guest-entries = { $deed ->
+    [applies] 应用
     [deletes] 删除
     [appends] 追加
    *[commits] 提交

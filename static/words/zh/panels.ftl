@@ -683,6 +683,9 @@ panel-details-client = 客户端 { $client }
 panel-details-entry = { $server }，索引 { $index }
 panel-details-event = 事件 { $number }
 panel-event-unknown = 此事件属于另一次运行或另一个分支。
+panel-black-box = 未知：本次运行只显示任期、领导者和已应用的命令
+panel-entry-applied = { $server } 已在索引 { $index } 处应用了这条命令。它的任期，以及还有谁的日志里有它，都未知。
+panel-not-checked = 对这些服务器了解太少，因此不检查{ $property }。
 panel-entry-gone = 此条目此刻不在日志中。
 panel-no-server = 此刻没有这台服务器。
 

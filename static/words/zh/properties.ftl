@@ -89,6 +89,10 @@ property-snapshots-differ = { $same ->
     [yes] { $first } 两次应用了到 { $index } 为止的日志，但两次的快照不同。
    *[no] { $first } 和 { $second } 都应用了到 { $index } 为止的日志，但它们的快照不同。
 }
+property-applied-other-command = { $same ->
+    [yes] 在索引 { $index } 处，{ $first } 先应用了一条命令，后来又应用了另一条。
+   *[no] 在索引 { $index } 处，{ $first } 和 { $second } 应用了不同的命令。
+}
 property-applied-other = { $same ->
     [yes] 在索引 { $index } 处，{ $first } 先应用了任期 { $one } 的条目，后来又应用了{ $equal ->
         [yes] 同一任期的另一个条目。

@@ -201,6 +201,7 @@ log-title = 日志
 log-index = 索引
 log-all = 所有服务器的日志
 log-all-empty = 还没有条目。请在下方写入一个值。
+log-applied = 已应用的命令（日志未知）
 log-key = 实心 = 已提交
 log-values = 值
 log-term = 任期

@@ -38,7 +38,9 @@ fn told(event: &Event) -> Option<Draft> {
         kind = news;
     };
     // The claim makes a new role news. Its cause is the one that Figure 4 has for such a step.
+    let is_black_box = event.is_black_box_step();
     let because = match (role, role != before.role, term > before.term) {
+        (RoleName::Follower, ..) if is_black_box => None,
         (RoleName::Candidate, _, true) => Some(Because::Timeout),
         (RoleName::Leader, true, _) => Some(Because::Votes),
         (RoleName::Follower, true, true) => Some(Because::HigherTerm { saw: term, own: before.term }),
@@ -48,6 +50,7 @@ fn told(event: &Event) -> Option<Draft> {
     if (role, term) != (before.role, before.term) {
         let role = match role {
             RoleName::Leader => "leader",
+            _ if is_black_box => "unknown",
             RoleName::Follower => "follower",
             _ => "candidate",
         };
@@ -62,7 +65,9 @@ fn told(event: &Event) -> Option<Draft> {
         ("appends", Kind::Replication, from, last_index),
         ("commits", Kind::Commit, before.commit.next(), commit),
     ] {
-        if from <= to {
+        // All that is known of a black box's log is what it applies.
+        if from <= to && (!is_black_box || deed == "appends") {
+            let deed = if is_black_box { "applies" } else { deed };
             add(news, say!("event-guest-entries", deed, entries = entries(from, to)));
         }
     }

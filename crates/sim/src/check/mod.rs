@@ -93,16 +93,13 @@ impl Checker {
     /// Looks at what a step has changed.
     pub fn look(&mut self, world: &World, step: &Stepped) {
         self.look_at_client(world, step);
-        // How soon a guest has to recover depends on timers that the options don't describe.
-        if let Some(finding) = self.liveness.look(world, step.acted)
-            && world.guest_seats().is_empty()
-        {
-            self.report(Property::Liveness, finding, step.event, world.now_us());
+        if let Some(finding) = self.liveness.look(world, step.acted) {
+            self.report(Property::Liveness, finding, step.event, world);
         }
         let Some((id, server)) = step.server.and_then(|id| Some((id, world.server(id)?))) else { return };
         self.looked += 1;
         if let Some(disordered) = order::disordered(server) {
-            self.report(Property::Order, order::judge(id, disordered), step.event, world.now_us());
+            self.report(Property::Order, order::judge(id, disordered), step.event, world);
         }
         let known = &mut self.known[id.slot()];
         if step.log_from.is_none()
@@ -153,7 +150,7 @@ impl Checker {
         self.linearizability.look_at_log(look);
         for (property, finding) in findings {
             if let Some(finding) = finding {
-                self.report(property, finding, event, world.now_us());
+                self.report(property, finding, event, world);
             }
         }
     }
@@ -162,14 +159,14 @@ impl Checker {
     fn look_at_client(&mut self, world: &World, step: &Stepped) {
         let client = step.client.and_then(|id| world.client(id));
         if let Some(finding) = client.and_then(|client| self.linearizability.look(client, step.event)) {
-            self.report(Property::Linearizability, finding, step.event, world.now_us());
+            self.report(Property::Linearizability, finding, step.event, world);
         }
     }
 
     /// The first time that a promise is broken is what counts: what follows is often only its echo.
-    fn report(&mut self, property: Property, finding: Finding, event: EventId, at_us: u64) {
-        if self.violations.iter().all(|violation| violation.property != property) {
-            self.violations.push(finding.dated(property, event, at_us));
+    fn report(&mut self, property: Property, finding: Finding, event: EventId, world: &World) {
+        if property.is_checked_in(world) && self.violations.iter().all(|violation| violation.property != property) {
+            self.violations.push(finding.dated(property, event, world.now_us()));
         }
     }
 

@@ -41,6 +41,18 @@ pub enum Property {
 }
 
 impl Property {
+    /// Whether enough is known of the world's servers to check it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_checked_in(self, world: &crate::sim::World) -> bool {
+        match self {
+            Property::ElectionSafety | Property::StateMachineSafety => true,
+            // How soon a guest has to recover depends on timers that the options don't describe.
+            Property::Liveness => world.guest_seats().is_empty(),
+            _ => !world.is_black_box(),
+        }
+    }
+
     /// All properties, Figure 3's first.
     pub const ALL: [Property; 13] = [
         Property::ElectionSafety,

@@ -6,7 +6,7 @@ use super::past::Past;
 use super::step_view::Look;
 use super::violation::{self, same};
 use crate::i18n::say;
-use crate::raft::{Entry, Index, MAX_SERVERS, ServerId};
+use crate::raft::{Entry, Index, MAX_SERVERS, ServerId, Term};
 use crate::sim::{Digest, EventId};
 
 /// Remembers what was applied at each index, and where first; and what each snapshot held.
@@ -95,6 +95,11 @@ impl Applied {
     fn differs(&self, index: Index, entry: &Entry, id: ServerId) -> Finding {
         let Applied { entry: first, by, event } = self;
         let (one, other) = (first.term, entry.term);
+        let finding = |sentence| Finding::new([*by, id], sentence).at(index).since([*event]);
+        // Only the entries of a black box have no term.
+        if one == Term(0) {
+            return finding(say!("property-applied-other-command", index, first = *by, second = id, same = *by == id));
+        }
         let sentence = say!(
             "property-applied-other",
             index,
@@ -105,8 +110,7 @@ impl Applied {
             same = *by == id,
             equal = one == other
         );
-        let finding = Finding::new([*by, id], sentence).at(index).since([*event]);
         let label = |server| say!("property-fact-applied", server);
-        finding.value(label(*by), violation::entry(first)).value(label(id), violation::entry(entry))
+        finding(sentence).value(label(*by), violation::entry(first)).value(label(id), violation::entry(entry))
     }
 }

@@ -51,11 +51,21 @@ pub struct Event {
 }
 
 impl Event {
+    /// The write that the step of a black box names. No run is long enough to have it.
+    pub(crate) const BLACK_BOX: Token = Token(u32::MAX as u64);
+
+    /// Whether a [black box](super::World::is_black_box) takes this step.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_black_box_step(&self) -> bool {
+        self.wrote == Some(Event::BLACK_BOX)
+    }
+
     /// Whether a guest takes this step. Such an event names the write 0, which no node of ours asks for.
     #[doc(hidden)]
     #[must_use]
     pub fn is_guest_step(&self) -> bool {
-        self.wrote == Some(Token(0))
+        self.wrote == Some(Token(0)) || self.is_black_box_step()
     }
 
     /// An event that has just begun.

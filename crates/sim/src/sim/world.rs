@@ -110,6 +110,7 @@ pub struct World {
     /// The servers whose code is not ours, and who answers for them.
     seats: ServerSet,
     guests: Option<Arc<dyn Guests>>,
+    is_black_box: bool,
     agenda: Agenda,
     network: Network,
     clients: Vec<Client>,
@@ -287,6 +288,7 @@ impl World {
             manual: false,
             servers: Vec::new(),
             seats: ServerSet::EMPTY,
+            is_black_box: false,
             guests: None,
             agenda: Agenda::new(),
             clients: vec![Client::new(ClientId(1), first), Client::new(ClientId(2), first)],

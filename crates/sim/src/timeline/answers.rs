@@ -1,7 +1,7 @@
 //! What guests answered in a run, so that the run can be replayed without their code.
 //!
-//! It is kept in the text of [`Start::State`]: a line `guests` with their numbers, a line with the cluster in
-//! shorthand, and a line of numbers for each step. Numbers keep the page's reader small.
+//! It is kept in the text of [`Start::State`]: a line `guests` with their numbers, and then 1 for black boxes, a line with
+//! the cluster in shorthand, and a line of numbers for each step. Numbers keep the page's reader small.
 
 use super::recording::Start;
 use crate::i18n::say;
@@ -74,12 +74,16 @@ pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
     let mut lines = text.lines();
     let mut reader = Reader { numbers: Vec::new(), commands: Vec::new() };
     let header = lines.next().and_then(|line| line.strip_prefix(HEADER));
-    let seats = header.and_then(|line| reader.line(line, Reader::servers)).ok_or_else(|| damaged(1))?;
+    let header = header.and_then(|line| reader.line(line, Reader::header));
+    let (seats, is_black_box) = header.ok_or_else(|| damaged(1))?;
     let mut world = World::in_state(setup, &notation::parse(lines.next().unwrap_or_default())?)?;
     if !seats.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
         return Err(damaged(2));
     }
     world.seat(seats, Arc::new(read(text).map_err(damaged)?));
+    if is_black_box {
+        world.hide_state();
+    }
     Ok(world)
 }
 
@@ -131,6 +135,10 @@ impl Reader {
             servers.insert(self.server()??);
         }
         Some(servers)
+    }
+
+    fn header(&mut self) -> Option<(ServerSet, bool)> {
+        Some((self.servers()?, self.numbers.pop_if(|flag| *flag == 1).is_some()))
     }
 
     fn hard(&mut self) -> Option<HardState> {
@@ -242,8 +250,20 @@ impl Answers {
     /// The start of a run in which the guests on `seats` give these answers.
     #[must_use]
     pub fn start(&self, seats: ServerSet, shorthand: &str) -> Start {
+        self.write(seats, false, shorthand)
+    }
+
+    /// The same for the guests of a world.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn start_in(&self, world: &World, shorthand: &str) -> Start {
+        self.write(world.guest_seats(), world.is_black_box(), shorthand)
+    }
+
+    fn write(&self, seats: ServerSet, is_black_box: bool, shorthand: &str) -> Start {
         let mut writer = Writer { text: HEADER.into(), commands: Vec::new() };
         writer.servers(seats);
+        writer.numbers(is_black_box.then_some(1));
         writer.end_line();
         writer.text += shorthand;
         writer.text.push('\n');

@@ -184,6 +184,7 @@ pub struct InForce {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tape {
     events: u64,
+    is_black_box: bool,
     /// What was committed from the start on.
     committed: Index,
     lanes: Vec<Row<Standing>>,
@@ -194,6 +195,13 @@ pub struct Tape {
 
 // To read.
 impl Tape {
+    /// Whether a server that does not lead has an unknown role.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_black_box(&self) -> bool {
+        self.is_black_box
+    }
+
     /// How many events it has noted.
     #[must_use]
     pub fn events(&self) -> u64 {
@@ -242,6 +250,7 @@ impl Tape {
     pub fn until(&self, events: u64) -> Tape {
         let lanes = self.lanes.iter().map(|lane| lane.until(events));
         Tape {
+            is_black_box: self.is_black_box,
             events: events.min(self.events),
             committed: self.committed,
             // Who joined later is the last: there is no gap.
@@ -276,6 +285,7 @@ impl Tape {
     pub fn begin(world: &World) -> Tape {
         let mut tape = Tape {
             events: 0,
+            is_black_box: world.is_black_box(),
             committed: world.servers().iter().map(|server| server.node.commit()).max().unwrap_or_default(),
             lanes: Vec::new(),
             cuts: Row::default(),

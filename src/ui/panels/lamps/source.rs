@@ -11,6 +11,11 @@ pub fn broken(tank: &Tank) -> Vec<Property> {
     tank.with(|run| run.violations().iter().map(|violation| violation.property).collect())
 }
 
+/// The properties for which too little is known of the servers.
+pub fn unchecked(tank: &Tank) -> Vec<Property> {
+    tank.with(|run| Property::ALL.iter().copied().filter(|it| !it.is_checked_in(run.world())).collect())
+}
+
 /// The number of replies to clients for which linearizability is undecided.
 pub fn undecided(tank: &Tank) -> u64 {
     tank.with(|run| run.checker().undecided())

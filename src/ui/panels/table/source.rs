@@ -4,13 +4,15 @@ use crate::i18n::{Arg, Said, say};
 use crate::raft::{Index, ServerId, Timer};
 use crate::sim::{Packet, PacketName, Server, World};
 use crate::ui::tank::Tank;
-use crate::ui::words::{clip, content_name, payload_text, state_words};
+use crate::ui::words::{clip, content_name, entry_term_text, payload_text, state_words};
 
 /// The most messages, and entries of each log, in the table.
 const ROWS_MAX: usize = 60;
 
 /// How many lines the table has for each server.
 const LINES: usize = 13;
+/// The line of lastApplied.
+const APPLIED_LINE: usize = 7;
 
 /// Everything in the table.
 #[derive(PartialEq)]
@@ -44,17 +46,18 @@ pub fn view(tank: &Tank) -> View {
         let world = run.world();
         let (messages, more) = messages(world);
         let leader = leader(world.servers()).map(|it| it.node.id());
-        View { rows: rows(world.servers()), leader, cuts: cuts(world), messages, more }
+        View { rows: rows(world), leader, cuts: cuts(world), messages, more }
     })
 }
 
-fn rows(servers: &[Server]) -> Vec<ServerRow> {
+fn rows(world: &World) -> Vec<ServerRow> {
+    let servers = world.servers();
     let row = |server: &Server| {
         let brief = server.brief();
         let some = |id: Option<ServerId>| id.map_or_else(|| Arg::from("–"), Arg::from);
         let timer = [Timer::Election, Timer::Heartbeat].into_iter().find_map(|timer| server.timer(timer));
         let id = server.node.id();
-        let state = Arg::from(state_words(server));
+        let state = Arg::from(state_words(world, server));
         if server.retired {
             let gone = std::iter::repeat_n(Arg::from("–"), LINES - 1);
             let cells = std::iter::once(state).chain(gone).collect();
@@ -67,8 +70,16 @@ fn rows(servers: &[Server]) -> Vec<ServerRow> {
         let entries = (first..=log.last_index().0).filter_map(|index| {
             let entry = log.get(Index(index))?;
             let (what, committed) = (clip(&payload_text(&entry.payload), 40), index <= brief.commit.0);
-            Some(say!("panel-table-entry", index, what, term = entry.term, committed))
+            Some(say!("panel-table-entry", index, what, term = entry_term_text(entry.term), committed))
         });
+        if world.is_black_box() {
+            let mut cells = vec![Arg::from("?"); LINES];
+            (cells[0], cells[APPLIED_LINE]) = (state, brief.applied.into());
+            if server.up {
+                cells[1] = brief.term.into();
+            }
+            return ServerRow { id, cells, entries: brief.last_index.0, log: entries.collect() };
+        }
         ServerRow {
             id,
             cells: vec![

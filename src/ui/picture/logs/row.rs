@@ -9,7 +9,7 @@ use crate::ui::picture::geometry::RowSize;
 use crate::ui::picture::text;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Selected;
-use crate::ui::words::term_class;
+use crate::ui::words::{entry_term_text, term_class};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -61,7 +61,7 @@ pub fn LogRow(props: &LogRowProps) -> Html {
 fn spoken(row: &Row) -> Said {
     let is_cut = row.cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
     let terms =
-        is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| it.term.to_string()));
+        is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| entry_term_text(it.term)));
     match terms.collect::<Vec<_>>().join(" ") {
         terms if terms.is_empty() => say!("log-spoken-empty", server = row.server()),
         terms => say!("log-spoken", server = row.server(), terms),
@@ -142,7 +142,7 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
     // A transform on each cell would cost the browser time in every frame.
     Some(html! {
         <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| Selected::Entry(id, index))}>
-            <title>{ say!("log-entry", server = row.server(), index, entry, term = cell.term, state).into_html() }</title>
+            <title>{ say!("log-entry", server = row.server(), index, entry, term = entry_term_text(cell.term), state).into_html() }</title>
             <rect class="cell-box" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx={radius.round().to_string()} />
             { cell_texts(cell, left, width, *size) }
         </g>
@@ -152,12 +152,12 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
 /// A cell's term, and its command if there is room.
 fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
     let (letters, x, y) = (size.letters(), left + width / 2.0, size.cell / 2.0);
-    let (before, term) = (term_room(cell, size), cell.term.to_string());
+    let (before, term) = (term_room(cell, size), entry_term_text(cell.term));
     let command = || text::shortened(&cell.text, (width - before - 8.0) / letters);
     let (upper, lower) = (y - 0.32 * letters, y + 0.85 * letters);
     match (size.cell >= TWO_LINES && width >= 40.0, cell.text.is_empty() || width < 40.0) {
         (true, false) => html! {
-            <>{ text_at("cell-term small", x, upper, say!("stage-term", term = cell.term).into()) }{ text_at("cell-text", x, lower, command()) }</>
+            <>{ text_at("cell-term small", x, upper, say!("stage-term", term).into()) }{ text_at("cell-text", x, lower, command()) }</>
         },
         (true, true) => html! {
             <>{ text_at("small", x, upper - 2.0, say!("log-term").into()) }{ text_at("cell-term large", x, lower + 0.15 * letters, term) }</>

@@ -33,7 +33,7 @@ pub fn extent(tank: &Tank) -> Extent {
             servers.iter().filter(|s| !s.retired).map(|s| s.node.log()).filter(|log| log.last_index().0 > 0);
         let last = logs.clone().map(|log| log.last_index().0).max().unwrap_or(0);
         let compacted = logs.map(|log| log.base_index().0).min().unwrap_or(0);
-        Extent { last, compacted, accused }
+        Extent { last, compacted, accused, is_black_box: run.world().is_black_box() }
     })
 }
 
@@ -118,6 +118,7 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
     let (accused, accused_index) = tank.accused().unwrap_or_default();
     tank.with_shown(|run| {
         let (world, servers) = (run.world(), run.world().servers());
+        let detailed = detailed && !world.is_black_box();
         let leader = leader(servers, selected).filter(|_| detailed);
         // Most logs have the same entries, and decoding a command is the costly part of a row.
         let mut texts: Vec<Option<(Payload, String)>> = Vec::new();

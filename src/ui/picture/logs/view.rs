@@ -136,6 +136,8 @@ pub struct Extent {
     pub compacted: u64,
     /// The index at which a property is violated.
     pub accused: Option<u64>,
+    /// Whether the rows show only what was applied.
+    pub is_black_box: bool,
 }
 
 /// Which part of the logs is drawn, and how.

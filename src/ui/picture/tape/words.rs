@@ -8,7 +8,7 @@ use crate::ui::picture::{in_a_row, role_key};
 use std::fmt::Display;
 
 /// What a server is, in words.
-fn standing_text(standing: Standing) -> Said {
+fn standing_text(tape: &Tape, standing: Standing) -> Said {
     let Standing { life, role, term } = standing;
     let life = match life {
         Life::Up => "up",
@@ -16,7 +16,8 @@ fn standing_text(standing: Standing) -> Said {
         Life::Down => "down",
         Life::Retired => "retired",
     };
-    say!("tape-standing", life, role = say!("stage-role", role = role_key(role)), term)
+    let role = if tape.is_black_box() && role != RoleName::Leader { "unknown" } else { role_key(role) };
+    say!("tape-standing", life, role = say!("stage-role", role), term)
 }
 
 /// A place on the tape.
@@ -105,7 +106,7 @@ pub fn tip<T: Display>(
         lane.and_then(|lane| Some((tape.lanes().get(lane)?, ServerId::first(servers).nth(lane)?)))
     {
         let now = at(lane, window.measure, place);
-        let standing = now.map(|now| say!("tape-server", server = id, standing = standing_text(now.what)));
+        let standing = now.map(|now| say!("tape-server", server = id, standing = standing_text(tape, now.what)));
         lines.push(standing.unwrap_or_else(|| say!("tape-server-to-come", server = id)).into());
         let cut = at(tape.cuts(), window.measure, place).map(|cuts| cut_off(&cuts.what, servers, id));
         lines.extend(cut.filter(|cut| !cut.is_empty()).map(|cut| say!("tape-cut-off", servers = cut).into()));

@@ -7,6 +7,7 @@ use crate::raft::{
     Effect, Index, Input, Leadership, Log, Mode, Payload, Progress, Role, RoleName, ServerId, ServerSet,
     Suffix, Token,
 };
+use crate::sim::Event;
 use std::sync::Arc;
 
 impl World {
@@ -21,6 +22,20 @@ impl World {
     #[must_use]
     pub fn guest_seats(&self) -> ServerSet {
         self.seats
+    }
+
+    /// Marks the guests as [black boxes](World::is_black_box).
+    #[doc(hidden)]
+    pub fn hide_state(&mut self) {
+        self.is_black_box = true;
+    }
+
+    /// Whether the guests report only their terms, whether they lead, and what they apply. A node's log then holds
+    /// the applied commands, with 0 for their unknown terms, and the rest of its state means nothing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_black_box(&self) -> bool {
+        self.is_black_box
     }
 
     /// Whether our code can say what all servers would do next.
@@ -44,7 +59,7 @@ impl World {
         let call = Call { world: self, server: id, input, id: draft.id, event: self.told.as_ref() };
         let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
         if let Some(told) = &mut self.told {
-            told.wrote = Some(Token(0));
+            told.wrote = Some(if self.is_black_box { Event::BLACK_BOX } else { Token(0) });
         }
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
             self.servers[id.slot()].paused = true;

@@ -46,10 +46,14 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
     let node = &server.node;
     let brief = server.brief();
     let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), Arg::from);
-    let mut lines: Vec<Line> = vec![line(say!("panel-line-state"), state_words(server))];
+    let mut lines: Vec<Line> = vec![line(say!("panel-line-state"), state_words(world, server))];
     let (mut kept, mut memory): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
-    // What it knew went with its disk.
-    if !server.retired {
+    if world.is_black_box() {
+        lines.extend(server.up.then(|| line(say!("panel-line-term"), brief.term)));
+        lines.push(line(say!("panel-table-applied"), brief.applied));
+        lines.push(line("votedFor, log, commitIndex", say!("panel-black-box")));
+    } else if !server.retired {
+        // What a retired server knew went with its disk.
         lines.push(line(say!("panel-line-believed"), some(brief.leader)));
         lines.extend(timer_lines(run, server));
         let disk = &server.disk.durable;
@@ -83,7 +87,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
         id: peer,
         progress: node
             .progress(peer)
-            .filter(|_| node.configuration().members().contains(peer))
+            .filter(|_| node.configuration().members().contains(peer) && !world.is_black_box())
             .map(|p| (p.next, p.matched, mode_text(server, peer, p.mode))),
         cut_to: cut(id, peer),
         cut_from: cut(peer, id),
