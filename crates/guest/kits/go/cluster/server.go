@@ -1,0 +1,99 @@
+package cluster
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+
+	"wavetank/lab/labrpc"
+	"wavetank/lab/protocol"
+	"wavetank/lab/sim"
+)
+
+// The course's tester calls GetState about this often.
+const testerInterval = 500 * time.Millisecond
+
+// A server is one life of a server, from a start to the next.
+type server struct {
+	*cluster
+	id        int
+	scheduler *sim.Scheduler
+	persister reflect.Value
+	raft      raft
+	made      sim.WaitGroup // done once Make has returned
+	handling  map[int]bool  // the requests that have no reply yet
+
+	state           *protocol.State
+	observing       bool
+	nextObservation time.Duration
+}
+
+func (c *cluster) start(id int, now time.Duration) {
+	s := &server{cluster: c, id: id, scheduler: sim.NewScheduler(id, now), handling: map[int]bool{}}
+	earlier := c.servers[id]
+	if earlier != nil {
+		earlier.scheduler.Crash()
+		c.answer.Abandoned = slices.Sorted(maps.Keys(earlier.handling))
+	}
+	c.servers[id] = s
+	s.made.Add(1)
+	s.scheduler.Go(func() {
+		if earlier == nil {
+			s.persister = c.solution.newPersister()
+		} else {
+			s.persister = copyPersister(earlier.persister)
+			// A Copy that saves is not the server's doing.
+			s.scheduler.TakeSave()
+		}
+		applyChannel := c.solution.newApplyChannel()
+		startService(s, applyChannel)
+		sim.Enter("Make", func() { s.raft = c.solution.newRaft(s.peers(), id, s.persister, applyChannel) })
+		s.made.Done()
+	})
+}
+
+func (s *server) peers() []*labrpc.ClientEnd {
+	peers := make([]*labrpc.ClientEnd, len(s.servers))
+	for to := range peers {
+		peers[to] = labrpc.NewClientEnd(func(method string, args, reply any) bool {
+			return s.call(to, method, args, reply)
+		})
+	}
+	return peers
+}
+
+// enter runs f, which calls the solution's method of this name, in a new goroutine.
+func (s *server) enter(method string, f func()) {
+	s.scheduler.Go(func() {
+		s.made.Wait()
+		sim.Enter(method, f)
+	})
+}
+
+// observe calls GetState, and returns nil if that blocks.
+func (s *server) observe(now time.Duration) *protocol.State {
+	if s.raft == nil || s.observing {
+		return nil
+	}
+	if now < s.nextObservation {
+		return s.state
+	}
+	s.observing = true
+	disturbed := s.scheduler.Observe(func() {
+		sim.Enter("GetState", func() {
+			term, isLeader := s.raft.GetState()
+			s.state = &protocol.State{Term: term, IsLeader: isLeader}
+		})
+		s.observing = false
+	})
+	// If GetState wakes a loop that then restarts its election timer, asking
+	// at every step would prevent elections.
+	if disturbed {
+		s.nextObservation = now + testerInterval
+	}
+	if s.observing {
+		return nil
+	}
+	return s.state
+}

@@ -1,0 +1,74 @@
+package cluster
+
+import (
+	"reflect"
+
+	"wavetank/lab/labrpc"
+)
+
+// A Solution holds the student's constructors. Their types differ between the
+// course's years, so they are called by reflection; the builder has checked them.
+type Solution struct {
+	Make          any
+	MakePersister any
+	Snapshots     bool
+}
+
+// raft is what the kit needs of every solution. The value behind it is the
+// student's own struct, which an observer of its state could reflect on.
+type raft interface {
+	GetState() (int, bool)
+	Start(command any) (int, int, bool)
+}
+
+type snapshotter interface {
+	Snapshot(index int, snapshot []byte)
+}
+
+type conditionalInstaller interface {
+	CondInstallSnapshot(term, index int, snapshot []byte) bool
+}
+
+type snapshotReader interface {
+	ReadSnapshot() []byte
+}
+
+func (s Solution) newPersister() reflect.Value {
+	return reflect.ValueOf(s.MakePersister).Call(nil)[0]
+}
+
+func copyPersister(persister reflect.Value) reflect.Value {
+	return persister.MethodByName("Copy").Call(nil)[0]
+}
+
+func (s Solution) newApplyChannel() reflect.Value {
+	message := reflect.TypeOf(s.Make).In(3).Elem()
+	return reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), 0)
+}
+
+func (s Solution) newRaft(peers []*labrpc.ClientEnd, me int, persister, applyChannel reflect.Value) raft {
+	args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(me), persister, applyChannel}
+	return reflect.ValueOf(s.Make).Call(args)[0].Interface().(raft)
+}
+
+// applyMessage holds the course's fields of an ApplyMsg.
+type applyMessage struct {
+	CommandValid  bool
+	Command       any
+	CommandIndex  int
+	SnapshotValid bool
+	Snapshot      []byte
+	SnapshotTerm  int
+	SnapshotIndex int
+}
+
+func readApplyMessage(value reflect.Value) (message applyMessage) {
+	target := reflect.ValueOf(&message).Elem()
+	for i := range target.NumField() {
+		field := value.FieldByName(target.Type().Field(i).Name)
+		if field.IsValid() && field.CanConvert(target.Field(i).Type()) {
+			target.Field(i).Set(field.Convert(target.Field(i).Type()))
+		}
+	}
+	return message
+}

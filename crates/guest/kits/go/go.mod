@@ -1,0 +1,3 @@
+module wavetank/lab
+
+go 1.23
