@@ -192,10 +192,14 @@ func isImportUsed(spec *ast.ImportSpec, used mentions) bool {
 	return used.names[name] || used.names[strings.TrimSuffix(name, "1")]
 }
 
-// blank keeps the line ends, and so the line numbers.
+// blank also takes a semicolon that follows. It keeps the line ends, and so the line numbers.
 func (s *solution) blank(f *sourceFile, from, to token.Pos) {
 	lines := s.fileSet.File(from)
-	for i := lines.Offset(from); i < lines.Offset(to); i++ {
+	end := lines.Offset(to)
+	if end < len(f.text) && f.text[end] == ';' {
+		end++
+	}
+	for i := lines.Offset(from); i < end; i++ {
 		if f.text[i] != '\n' {
 			f.text[i] = ' '
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-var saveMethod = regexp.MustCompile(`\.Persister\)\.(?i:save|persist|store|write|set|append)\w*$`)
+var saveMethod = regexp.MustCompile(`\.Persister\)\.(?i:\w*save|persist|store|write|set|append)\w*$`)
 
 func (r *rewriter) isSave(n *ast.FuncDecl) bool {
 	function, ok := r.info.Defs[n.Name].(*types.Func)
