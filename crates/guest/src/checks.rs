@@ -89,6 +89,8 @@ pub enum Cost {
     EarlyElection,
     NoSingleServer,
     Unproven,
+    Frozen,
+    NoHarmSeen,
 }
 
 impl Cost {
@@ -101,13 +103,13 @@ impl Cost {
         use Cost::*;
         match self {
             BrokenGuarantee => 0,
-            Crash | Untested | Unrepeatable => 1,
+            Crash | Frozen | Untested | Unrepeatable => 1,
             TwoLeaders | StaleLeader | LostWrite | LogsDiffer | WrongState | OffByOne | ForgottenPromise
             | WrongWinner | RefusalIgnored | EarlyApply | Miscounted | ErasedEntries | AppliedTwice
             | WrongCommands | StaleReply | BeforeLog | SafeAmongOwnKind => 2,
             NoLeader | LateLeader | Elections | NoProgress | Behind | SplitVotes | LateElection
             | LaterElection | SameRivals | EarlyElection | NoSingleServer | Unproven => 3,
-            Slow | Nothing | LikeLostMessage => 4,
+            Slow | Nothing | LikeLostMessage | NoHarmSeen => 4,
         }
     }
 }
@@ -234,6 +236,8 @@ checks! {
 
     Property Vote Figure3, BrokenGuarantee;
     HandlerFails Vote Handler, Crash;
+    Deadlock Vote Handler, Frozen;
+    RestoreSnapshot Storm Compaction, WrongState;
 
     CommitFallsByMin Follow Append5, Nothing;
     MatchIndexFalls Commit State, Slow;
@@ -242,6 +246,7 @@ checks! {
     HeartbeatOnElection Lead Leader1, EarlyElection;
     HeartbeatInterval Lead Leader1, EarlyElection;
     SingleServer Win Candidate2, NoSingleServer;
+    BusyLoop Vote Lab, Slow;
     Coverage Vote WriteYourOwn, Unproven;
 }
 

@@ -7,15 +7,15 @@ use crate::i18n::Arg;
 use crate::judge::Finding;
 use crate::picture::{self, Row};
 use crate::script;
-use crate::sim::Action;
+use crate::sim::{Action, EventId};
 use crate::step::{Hello, Input};
 use crate::timeline::{CAPTION_MAX, Caption, Document, Stamped};
-use crate::trial::Trial;
+use crate::trial::{GuestHost, Trial};
 use crate::words::say;
 use serde::{Deserialize, Serialize};
 
 /// Of a run in simulated time, only the last steps and faults are listed.
-const STEPS_SHOWN: usize = 4;
+pub const STEPS_SHOWN: usize = 4;
 const FAULTS_SHOWN: usize = 12;
 
 /// What is wrong, in words.
@@ -97,7 +97,7 @@ pub fn inputs(trial: &Trial) -> usize {
     trial.host().turns.iter().filter(|turn| !matches!(turn.input, Input::Start)).count()
 }
 
-fn at(at_us: u64, what: impl Into<Arg>) -> String {
+pub fn at(at_us: u64, what: impl Into<Arg>) -> String {
     say!("verdict-at", ms = at_us / 1000, what = what.into()).into()
 }
 
@@ -143,8 +143,8 @@ impl Failure {
             ),
         };
         let script: Vec<Line> = turns.iter().enumerate().map(line).collect();
-        let run = document(trial, &verdict, turns.iter().zip(&script));
-        let faults = if is_timed { faults(trial) } else { Vec::new() };
+        let run = document(trial, &verdict, turns.iter().map(|turn| turn.event).zip(&script));
+        let faults = if is_timed { faults(trial, |_| true) } else { Vec::new() };
         let (line, mut picture) = (turns.last().and_then(|turn| turn.line), picture::of(trial, finding));
         for row in &mut picture {
             row.lines = rename(std::mem::take(&mut row.lines));
@@ -192,9 +192,10 @@ impl Failure {
     }
 }
 
-fn faults(trial: &Trial) -> Vec<String> {
+/// The last actions of a run that `is_shown` accepts.
+pub fn faults<H: GuestHost>(trial: &Trial<H>, is_shown: impl Fn(&Action) -> bool) -> Vec<String> {
     let starts = trial.world.guest_seats().len() as usize;
-    let is_fault = |it: &&Stamped| !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_));
+    let is_fault = |it: &&Stamped| !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_)) && is_shown(&it.action);
     let line = |it: &Stamped| match &it.action {
         Action::Propose { server, .. } => at(it.when.at_us, say!("verdict-fault-command", server = *server)),
         action => at(it.when.at_us, phrase(action)),
@@ -208,20 +209,20 @@ fn faults(trial: &Trial) -> Vec<String> {
 }
 
 /// The script's steps and the verdict are the captions of the run.
-fn document<'a>(
-    trial: &Trial,
+pub fn document<'a, H: GuestHost>(
+    trial: &Trial<H>,
     verdict: &Verdict,
-    steps: impl Iterator<Item = (&'a Turn, &'a Line)>,
+    steps: impl Iterator<Item = (EventId, &'a Line)>,
 ) -> Option<Document> {
     let caption = |until, text: String| Caption { until, text: text.chars().take(CAPTION_MAX).collect() };
-    let step = |(turn, Line { input, printed, outcome }): (&Turn, &Line)| {
+    let step = |(event, Line { input, printed, outcome }): (EventId, &Line)| {
         let text = say!("verdict-caption-input", input = input.as_str()).to_string();
         let text = outcome
             .iter()
             .fold(text, |before, line| say!("verdict-caption-outcome", before, line = line.as_str()).into());
         let text =
             printed.lines().fold(text, |before, line| say!("verdict-caption-printed", before, line).into());
-        caption(turn.event.0 + 1, text)
+        caption(event.0 + 1, text)
     };
     let Verdict { sentence, source, cost, check, .. } = verdict.clone();
     let mut captions: Vec<Caption> = steps.map(step).collect();

@@ -1,22 +1,23 @@
 //! Between the world and a guest's program: it passes each input on, has the answer judged, and reports it.
 
+use crate::check::Violation;
 use crate::checks::{Check, Cost, Kind, Stage};
 use crate::codec::{Codec, Sender};
 use crate::guest::{Guest, PRINTED_MAX, describe_error};
 use crate::judge::{Context, Finding, judge};
 use crate::process::lock;
-use crate::raft::{self, Body, Durable, Index, Log, Message, ServerId, Suffix, Token, Write};
+use crate::raft::{self, Body, Durable, Index, Message, ServerId, Token, Write};
 use crate::script;
 use crate::seat::Seat;
-use crate::sim::guest::{Call, Guests, Report};
+use crate::sim::guest::{Call, Report};
 use crate::sim::{Content, Event, EventId, PacketName, Purpose, What, World, draw};
-use crate::step::{ELECTION, Hello, Input, Mail, State, Step, Uses, common_prefix};
+use crate::step::{ELECTION, Hello, Input, Mail, State, Step, Uses, suffix};
 use crate::timeline::answers::{Answer, Answers};
 use crate::timing::Timing;
+use crate::trial::GuestHost;
 use crate::words::say;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::fmt;
 use std::sync::{Arc, Mutex};
 
 const STEPS_MAX: usize = 100_000;
@@ -93,24 +94,60 @@ pub struct Host {
     pub tolerated: BTreeSet<Check>,
 }
 
-pub struct SharedHost(pub Mutex<Host>);
-
-impl fmt::Debug for SharedHost {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Host")
-    }
-}
-
-impl Guests for SharedHost {
-    fn step(&self, call: &Call) -> Option<Report> {
-        let host = &mut *lock(&self.0);
-        if host.finding.is_some() {
-            return None;
-        }
-        let report = host.step(call).map_err(|finding| host.finding = Some(finding)).ok()?;
+impl GuestHost for Host {
+    fn answer(&mut self, call: &Call) -> Option<Report> {
+        let report = self.step(call).map_err(|finding| self.finding = Some(finding)).ok()?;
         let at_us = call.world.now_us();
-        host.answers.0.push(Answer { event: call.id, at_us, server: call.server, report: report.clone() });
+        self.answers.0.push(Answer { event: call.id, at_us, server: call.server, report: report.clone() });
         Some(report)
+    }
+
+    fn record(&mut self, mut finding: Finding) {
+        finding.sentence = self.hello.naming.rename(&finding.sentence);
+        if finding.habit.is_some() && self.tolerance == Tolerance::Strict {
+            finding.kind = Kind::Error;
+        }
+        // Beside our own servers, this habit can violate a property.
+        self.is_unfinished |= finding.habit == Some(Cost::SafeAmongOwnKind);
+        match finding.kind {
+            Kind::Note if self.notes.iter().any(|note| note.check == finding.check) => {}
+            Kind::Note => self.notes.push(finding),
+            _ if self.tolerates_errors() => drop(self.tolerated.insert(finding.check)),
+            _ => drop(self.finding.get_or_insert(finding)),
+        }
+    }
+
+    /// Learns the names that the world gave to messages.
+    fn note(&mut self, event: &Event) {
+        let between_servers = event.sent.iter().filter(|name| name.to.server().is_some());
+        self.packets.extend(between_servers.copied().zip(self.leaving.drain(..)));
+        if let What::Delivered { message: name, content: Content::Raft(message) } = &event.what
+            && let Some(written) =
+                self.packets.get(&PacketName { copy: 0, ..*name }).filter(|_| message.is_request())
+        {
+            self.requests.insert(event.id, Arc::clone(&written.json));
+        }
+        if let Some(change) = &event.change {
+            self.committed = self.committed.max(change.after.commit);
+        }
+    }
+
+    fn note_violations(&mut self, violations: &[Violation], server: Option<ServerId>) {
+        if let Some(violation) = violations.first().filter(|_| !self.is_unfinished) {
+            self.finding.get_or_insert_with(|| Finding::of_violation(violation, server));
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.finding.is_some()
+    }
+
+    fn timing(&self) -> Timing {
+        self.timing
+    }
+
+    fn answers(&self) -> &Answers {
+        &self.answers
     }
 }
 
@@ -141,37 +178,6 @@ impl Host {
 
     pub fn tolerates_errors(&self) -> bool {
         self.tolerance == Tolerance::Errors
-    }
-
-    /// Takes a finding as a note, or as the end of the run.
-    pub fn record(&mut self, mut finding: Finding) {
-        finding.sentence = self.hello.naming.rename(&finding.sentence);
-        if finding.habit.is_some() && self.tolerance == Tolerance::Strict {
-            finding.kind = Kind::Error;
-        }
-        // Beside our own servers, this habit can violate a property.
-        self.is_unfinished |= finding.habit == Some(Cost::SafeAmongOwnKind);
-        match finding.kind {
-            Kind::Note if self.notes.iter().any(|note| note.check == finding.check) => {}
-            Kind::Note => self.notes.push(finding),
-            _ if self.tolerates_errors() => drop(self.tolerated.insert(finding.check)),
-            _ => drop(self.finding.get_or_insert(finding)),
-        }
-    }
-
-    /// Learns the names that the world gave to messages, once an event is over.
-    pub fn note(&mut self, event: &Event) {
-        let between_servers = event.sent.iter().filter(|name| name.to.server().is_some());
-        self.packets.extend(between_servers.copied().zip(self.leaving.drain(..)));
-        if let What::Delivered { message: name, content: Content::Raft(message) } = &event.what
-            && let Some(written) =
-                self.packets.get(&PacketName { copy: 0, ..*name }).filter(|_| message.is_request())
-        {
-            self.requests.insert(event.id, Arc::clone(&written.json));
-        }
-        if let Some(change) = &event.change {
-            self.committed = self.committed.max(change.after.commit);
-        }
     }
 
     fn step(&mut self, call: &Call) -> Result<Report, Finding> {
@@ -427,10 +433,4 @@ fn handler(input: &Input) -> &str {
         Input::Command(_) => "command",
         Input::Message(_) => "message",
     }
-}
-
-/// What turns one log into the other.
-fn suffix(old: &Log, new: &Log) -> Option<Suffix> {
-    let from = (old != new).then(|| common_prefix(old, new).next())?;
-    Some(Suffix { from, entries: new.slice(from, u64::MAX) })
 }

@@ -13,6 +13,8 @@ mod guest;
 mod host;
 pub mod jobs;
 mod judge;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod lab;
 mod language;
 mod naming;
 mod outcome;

@@ -8,7 +8,7 @@ use crate::raft::{Index, Payload, ServerId, Term};
 use crate::script::terms;
 use crate::sim::{Action, Server};
 use crate::step::common_prefix;
-use crate::trial::Trial;
+use crate::trial::{GuestHost, Trial};
 use crate::words::{say, with_hint};
 
 pub const SECOND_US: u64 = 1_000_000;
@@ -16,14 +16,18 @@ pub const SECOND_US: u64 = 1_000_000;
 /// About 20 election timeouts.
 const ELECTION_US: u64 = 5 * SECOND_US;
 /// A leader may spend a heartbeat to find each entry that a follower lacks, and another to send it.
-const ENTRY_US: u64 = 300_000;
+pub const ENTRY_US: u64 = 300_000;
 /// A leader can lose office to a late message of the trouble before.
 const LEADERS_MAX: usize = 6;
 
 /// Waits for a leader of a term after this one.
 pub fn elect(trial: &mut Trial, after: Term) -> Option<ServerId> {
+    elect_from(trial, after.next())
+}
+
+fn elect_from<H: GuestHost>(trial: &mut Trial<H>, least: Term) -> Option<ServerId> {
     let leader =
-        |trial: &Trial| trial.world.leader().filter(|it| it.node.term() > after).map(|it| it.node.id());
+        |trial: &Trial<H>| trial.world.leader().filter(|it| it.node.term() >= least).map(|it| it.node.id());
     let patience_us = trial.timing().long(ELECTION_US);
     if !trial.wait(patience_us, |trial| leader(trial).is_some()) {
         let latest = trial.world.servers().iter().map(|server| server.node.term()).max().unwrap_or_default();
@@ -35,10 +39,10 @@ pub fn elect(trial: &mut Trial, after: Term) -> Option<ServerId> {
 
 /// Waits until some leader reaches a goal in its term. `goal` says whether it did, and otherwise fails the run or
 /// lets the next leader try.
-fn with_a_leader(trial: &mut Trial, mut goal: impl FnMut(&mut Trial, ServerId) -> bool) -> Option<ServerId> {
+pub fn with_a_leader<H: GuestHost>(trial: &mut Trial<H>, mut goal: impl FnMut(&mut Trial<H>, ServerId) -> bool) -> Option<ServerId> {
     let mut last = None;
     for _ in 0..LEADERS_MAX {
-        last = Some(elect(trial, Term(0))?);
+        last = Some(elect_from(trial, Term(0))?);
         if last.is_some_and(|leader| goal(trial, leader)) {
             return last;
         }
@@ -49,16 +53,16 @@ fn with_a_leader(trial: &mut Trial, mut goal: impl FnMut(&mut Trial, ServerId) -
 }
 
 /// Waits while the leader is in office. Whether it still is afterwards.
-fn in_office(trial: &mut Trial, leader: ServerId, for_us: u64, mut done: impl FnMut(&Trial) -> bool) -> bool {
+pub fn in_office<H: GuestHost>(trial: &mut Trial<H>, leader: ServerId, for_us: u64, mut done: impl FnMut(&Trial<H>) -> bool) -> bool {
     let term = trial.server(leader).node.term();
     let leads =
-        |trial: &Trial| trial.server(leader).node.is_leader() && trial.server(leader).node.term() == term;
+        |trial: &Trial<H>| trial.server(leader).node.is_leader() && trial.server(leader).node.term() == term;
     trial.wait(for_us, |trial| !leads(trial) || done(trial));
     leads(trial) && !trial.is_over()
 }
 
 /// A leader has to keep office for several election timeouts.
-pub fn keep_leader(trial: &mut Trial) -> Option<ServerId> {
+pub fn keep_leader<H: GuestHost>(trial: &mut Trial<H>) -> Option<ServerId> {
     let for_us = trial.timing().long(2 * SECOND_US);
     with_a_leader(trial, |trial, leader| in_office(trial, leader, for_us, |_| false))
 }

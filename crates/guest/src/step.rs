@@ -2,7 +2,7 @@
 
 use crate::naming::Naming;
 use crate::raft::{
-    Body, Durable, HardState, Index, Log, Message, Payload, RoleName, ServerId, Term, TimerRange,
+    Body, Durable, HardState, Index, Log, Message, Payload, RoleName, ServerId, Suffix, Term, TimerRange,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -206,4 +206,10 @@ impl Step {
 /// The last index up to which two logs are equal.
 pub fn common_prefix(one: &Log, other: &Log) -> Index {
     Index(one.iter().zip(other.iter()).take_while(|(one, other)| one == other).count() as u64)
+}
+
+/// What turns one log into the other.
+pub fn suffix(old: &Log, new: &Log) -> Option<Suffix> {
+    let from = (old != new).then(|| common_prefix(old, new).next())?;
+    Some(Suffix { from, entries: new.slice(from, u64::MAX) })
 }

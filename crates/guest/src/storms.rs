@@ -8,7 +8,6 @@ use crate::recovery::{SECOND_US, replicate};
 use crate::sim::chaos::{self, calm, meddle};
 use crate::sim::{Action, Options, Seed, Setup, Workload};
 use crate::timeline::{Recording, Stamp, Stamped, Start};
-use crate::timing::Timing;
 use crate::trial::{Trial, empty};
 
 /// How long the faults of a storm last, at the paper's time scale.
@@ -37,29 +36,13 @@ fn finish(trial: &mut Trial, end_us: u64) -> Storm {
     let setup = trial.world.setup().clone();
     let actions = trial.actions.iter().skip(trial.world.guest_seats().len() as usize).cloned().collect();
     for action in calm(&trial.world) {
-        trial.act(stretch(action, trial.timing()));
+        trial.act(trial.timing().action(action));
     }
     // A run that goes on after errors looks only for violations.
     if !trial.host().tolerates_errors() {
         replicate(trial, true);
     }
     Storm(Recording { actions, end, ..Recording::new(setup, Start::Empty) })
-}
-
-/// Fits an action for the paper's time scale to the guest's.
-fn stretch(action: Action, timing: Timing) -> Action {
-    match action {
-        Action::SetLink { from, to, link } => Action::SetLink { from, to, link: timing.link(link) },
-        Action::SetOptions { options } => Action::SetOptions { options: timing.options(*options).into() },
-        action => action,
-    }
-}
-
-/// Actions of one instant follow each other at once, so the time alone says when to replay each.
-fn pass_to(trial: &mut Trial, at_us: u64) {
-    if at_us > trial.world.now_us() {
-        trial.pass(at_us - trial.world.now_us());
-    }
 }
 
 impl Storm {
@@ -78,7 +61,7 @@ impl Storm {
             ..Workload::default()
         }));
         for (at_us, action) in plan {
-            pass_to(&mut trial, timing.long(at_us));
+            trial.pass_to(timing.long(at_us));
             // Only our own server can be told to do these.
             if !matches!(action, Action::Send { .. } | Action::StepDown { .. }) {
                 let action = match action {
@@ -87,7 +70,7 @@ impl Storm {
                     }
                     action => action,
                 };
-                trial.act(stretch(action, timing));
+                trial.act(timing.action(action));
             }
             meddle(&trial.world).map(|action| trial.act(action));
         }
@@ -97,7 +80,7 @@ impl Storm {
     fn play(&self, examinee: Examinee) -> (Storm, Trial) {
         let mut trial = begin(examinee, &self.0.setup);
         for Stamped { when: Stamp { at_us, .. }, action } in &self.0.actions {
-            pass_to(&mut trial, *at_us);
+            trial.pass_to(*at_us);
             trial.act(action.clone());
         }
         (finish(&mut trial, self.0.end.at_us), trial)

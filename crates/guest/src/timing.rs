@@ -1,7 +1,7 @@
 //! A guest's time scale. The tests are written for the paper's, and are stretched to fit.
 
 use crate::raft::TimerRange;
-use crate::sim::{Link, Options};
+use crate::sim::{Action, Link, Options};
 
 /// The election timeouts of the paper (§5.2).
 const PAPER: TimerRange = TimerRange { min_us: 150_000, max_us: 300_000 };
@@ -41,6 +41,15 @@ impl Timing {
 
     pub fn link(self, link: Link) -> Link {
         Link { latency: self.short_range(link.latency), ..link }
+    }
+
+    /// Fits an action for the paper's time scale to the guest's.
+    pub fn action(self, action: Action) -> Action {
+        match action {
+            Action::SetLink { from, to, link } => Action::SetLink { from, to, link: self.link(link) },
+            Action::SetOptions { options } => Action::SetOptions { options: self.options(*options).into() },
+            action => action,
+        }
     }
 
     pub fn options(self, options: Options) -> Options {

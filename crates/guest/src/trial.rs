@@ -1,32 +1,64 @@
 //! One run with guests: a world, Raft's properties, and the host. It ends at the first finding.
 
-use crate::check::Checker;
+use crate::check::{Checker, Violation};
 use crate::checks::{Check, Kind};
-use crate::host::{Examinee, Host, SharedHost, Turn};
+use crate::host::{Examinee, Host, Turn};
 use crate::judge::Finding;
 use crate::process::lock;
 use crate::raft::{Guard, ServerId, ServerSet};
+use crate::sim::guest::{Call, Guests, Report};
 use crate::sim::notation::Shorthand;
 use crate::sim::{Action, Anyone, Audience, Event, Server, Setup, Stepped, World};
 use crate::step::Step;
+use crate::timeline::answers::Answers;
 use crate::timeline::{Recording, Stamp, Stamped, moment};
 use crate::timing::Timing;
-use crate::words::say;
+use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-pub struct Trial {
+/// Answers for the guests of a run, and keeps its findings.
+pub trait GuestHost: Send + 'static {
+    /// What a guest does with an input. Nothing, if that ends the run.
+    fn answer(&mut self, call: &Call) -> Option<Report>;
+    /// Learns of an event once it is over.
+    fn note(&mut self, event: &Event);
+    /// Learns of the violations so far, after a step of this server.
+    fn note_violations(&mut self, violations: &[Violation], server: Option<ServerId>);
+    /// Takes a finding as a note, or as the end of the run.
+    fn record(&mut self, finding: Finding);
+    fn is_over(&self) -> bool;
+    fn timing(&self) -> Timing;
+    fn answers(&self) -> &Answers;
+}
+
+pub struct Trial<H = Host> {
     pub world: World,
-    watcher: Watcher,
+    watcher: Watcher<H>,
     start: Vec<Shorthand>,
     pub actions: Vec<Stamped>,
 }
 
-struct Watcher {
-    checker: Checker,
-    host: Arc<SharedHost>,
+struct SharedHost<H>(Mutex<H>);
+
+impl<H> fmt::Debug for SharedHost<H> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Host")
+    }
 }
 
-impl Audience for Watcher {
+impl<H: GuestHost> Guests for SharedHost<H> {
+    fn step(&self, call: &Call) -> Option<Report> {
+        let host = &mut *lock(&self.0);
+        if host.is_over() { None } else { host.answer(call) }
+    }
+}
+
+struct Watcher<H> {
+    checker: Checker,
+    host: Arc<SharedHost<H>>,
+}
+
+impl<H: GuestHost> Audience for Watcher<H> {
     fn watches(&self) -> bool {
         true
     }
@@ -35,15 +67,7 @@ impl Audience for Watcher {
         let host = &mut *lock(&self.host.0);
         event.inspect(|event| host.note(event));
         self.checker.look(world, step);
-        if let Some(violation) = self.checker.violations().first().filter(|_| !host.is_unfinished) {
-            let sentence = say!(
-                "verdict-violated",
-                property = violation.property.name(),
-                what = violation.sentence.clone()
-            )
-            .into();
-            host.finding.get_or_insert(Finding::new(Check::Property, step.server, sentence));
-        }
+        host.note_violations(self.checker.violations(), step.server);
     }
 }
 
@@ -74,8 +98,26 @@ impl Trial {
         for state in start.iter_mut().filter(|state| seats.contains(state.server)) {
             (state.role, state.commit) = (None, Default::default());
         }
-        let mut world = World::in_state(setup, &start).expect("tests have 1 to 7 servers");
-        let host = Arc::new(SharedHost(Mutex::new(Host::new(examinee, start.len() as u8, committed))));
+        let world = World::in_state(setup, &start).expect("tests have 1 to 7 servers");
+        Trial::begin(Host::new(examinee, start.len() as u8, committed), world, start, seats, is_manual)
+    }
+
+    /// Whether a guest has acted on an election timeout in the last event.
+    pub fn has_timed_out(&self) -> bool {
+        let is_last = |turn: &&Turn| turn.event.0 + 1 == self.world.events();
+        self.host()
+            .turns
+            .last()
+            .filter(is_last)
+            .and_then(|turn| turn.step.as_ref())
+            .is_some_and(Step::times_out)
+    }
+}
+
+impl<H: GuestHost> Trial<H> {
+    /// Starts the guests on `seats`, in the world of that start.
+    pub fn begin(host: H, mut world: World, start: Vec<Shorthand>, seats: ServerSet, is_manual: bool) -> Trial<H> {
+        let host = Arc::new(SharedHost(Mutex::new(host)));
         world.seat(seats, Arc::clone(&host) as _);
         let watcher = Watcher { checker: Checker::new(&world), host };
         let mut trial = Trial { world, watcher, start, actions: Vec::new() };
@@ -88,12 +130,12 @@ impl Trial {
         trial
     }
 
-    pub fn host(&self) -> MutexGuard<'_, Host> {
+    pub fn host(&self) -> MutexGuard<'_, H> {
         lock(&self.watcher.host.0)
     }
 
     pub fn is_over(&self) -> bool {
-        self.host().finding.is_some()
+        self.host().is_over()
     }
 
     pub fn server(&self, id: ServerId) -> &Server {
@@ -106,18 +148,7 @@ impl Trial {
     }
 
     pub fn timing(&self) -> Timing {
-        self.host().timing
-    }
-
-    /// Whether a guest has acted on an election timeout in the last event.
-    pub fn has_timed_out(&self) -> bool {
-        let is_last = |turn: &&Turn| turn.event.0 + 1 == self.world.events();
-        self.host()
-            .turns
-            .last()
-            .filter(is_last)
-            .and_then(|turn| turn.step.as_ref())
-            .is_some_and(Step::times_out)
+        self.host().timing()
     }
 
     /// Whether the action did something.
@@ -155,7 +186,7 @@ impl Trial {
     }
 
     /// Lets time pass until the condition holds, but no longer than this. Whether it holds.
-    pub fn wait(&mut self, for_us: u64, mut holds: impl FnMut(&Trial) -> bool) -> bool {
+    pub fn wait(&mut self, for_us: u64, mut holds: impl FnMut(&Trial<H>) -> bool) -> bool {
         let until_us = self.world.now_us() + for_us;
         while !holds(self) {
             if !self.step(until_us) {
@@ -172,10 +203,17 @@ impl Trial {
         self.wait(for_us, |_| false);
     }
 
+    /// Actions of one instant follow each other at once, so the time alone says when to replay each.
+    pub fn pass_to(&mut self, at_us: u64) {
+        if at_us > self.world.now_us() {
+            self.pass(at_us - self.world.now_us());
+        }
+    }
+
     /// The run with the guests' answers. Time stands still at its end, since no further answer is known.
     pub fn recording(&self) -> Recording {
         let shorthand: Vec<String> = self.start.iter().map(Shorthand::to_string).collect();
-        let start = self.host().answers.start(self.world.guest_seats(), &shorthand.join(" / "));
+        let start = self.host().answers().start_in(&self.world, &shorthand.join(" / "));
         let (mut actions, end) = (self.actions.clone(), moment(&self.world));
         if !self.world.is_manual() {
             actions.push(Stamped { when: end, action: Action::Manual { on: true } });

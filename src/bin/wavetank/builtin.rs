@@ -10,7 +10,7 @@ use wavetank::learn::lesson::TEXT_MAX;
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
 
 /// What `wavetank help TOPIC` prints.
-const TOPICS: [(&str, &str); 11] = [
+const TOPICS: [(&str, &str); 12] = [
     ("command-line", include_str!("../../../docs/command-line.md")),
     ("goals", include_str!("../../../docs/goals.md")),
     ("states", include_str!("../../../docs/states.md")),
@@ -21,6 +21,7 @@ const TOPICS: [(&str, &str); 11] = [
     ("campaigns", include_str!("../../../docs/campaigns.md")),
     ("experiments", include_str!("../../../docs/experiments.md")),
     ("write-your-own", include_str!("../../../docs/write-your-own.md")),
+    ("go-lab", include_str!("../../../docs/go-lab.md")),
     ("protocol", include_str!("../../../docs/protocol.md")),
 ];
 

@@ -54,7 +54,7 @@ Exit codes:
 FILE can be `-` for standard input or output.
 
 `wavetank help TOPIC` prints a part of the manual: command-line, goals, states, lessons, teaching, formats, foreign-files,
-campaigns, experiments, write-your-own or protocol.";
+campaigns, experiments, write-your-own, go-lab or protocol.";
 
 #[derive(Subcommand)]
 enum Command {

@@ -2,6 +2,7 @@
 
 mod campaign;
 mod junit;
+mod lab;
 
 use crate::limits::count;
 use crate::output::{CameOut, End, Fail, Progress, complain, json_line, report, threads, write};
@@ -13,7 +14,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Mutex;
 use std::time::Duration;
-use wavetank_guest::{Launch, Outcome, Program, Stage, Suite, TrialKind};
+use wavetank_guest::{Launch, Outcome, Program, STORM_US, Stage, Suite, TrialKind};
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
@@ -56,14 +57,16 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR", requires = "seeds")]
     out_dir: Option<PathBuf>,
     /// Your server, such as: python3 server.py
-    #[arg(value_name = "PROGRAM", required = true, trailing_var_arg = true)]
+    #[arg(value_name = "PROGRAM", required_unless_present = "lab", trailing_var_arg = true)]
     program: Vec<OsString>,
+    #[command(flatten)]
+    lab: lab::LabArguments,
 }
 
 const AFTER: &str = "\
-Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started.
+Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started or the lab can't be built.
 `wavetank new python` writes a starter. `wavetank help write-your-own` is the guide, and `wavetank help protocol` is for
-other languages.";
+other languages. `wavetank help go-lab` describes --lab.";
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -87,6 +90,8 @@ struct StageResult {
     repeat: Option<String>,
     /// Where the failing run was written.
     file: Option<String>,
+    #[serde(flatten)]
+    lab: Option<lab::JudgedStorms>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
@@ -102,6 +107,9 @@ pub fn test(arguments: &Arguments) -> CameOut {
     if let Some(path) = arguments.junit.as_ref().filter(|path| path.is_file()) {
         write(path, "")?;
     }
+    if let Some(folder) = &arguments.lab.folder {
+        return lab::test(arguments, folder);
+    }
     let launch = Launch {
         words: arguments.program.clone(),
         limit: arguments.step_limit,
@@ -115,9 +123,15 @@ pub fn test(arguments: &Arguments) -> CameOut {
     };
     let suite = Suite::new(&start, arguments.step_limit, threads(arguments.threads));
     let suite = if arguments.strict { suite.strict() } else { suite };
-    match (&arguments.seeds, &arguments.out_dir) {
-        (Some(seeds), Some(folder)) => campaign::work(arguments, &suite, seeds, folder),
-        _ => stages(arguments, &suite),
+    let (Some(seeds), Some(folder)) = (&arguments.seeds, &arguments.out_dir) else {
+        return stages(arguments, &suite);
+    };
+    match suite.digest() {
+        Err(failure) if !interrupt::asked() => report(&failure.told()).map(|()| End::Not),
+        digest => {
+            let storm = |seed, shrinks| Ok(suite.storm(seed, shrinks));
+            campaign::work(arguments, digest.unwrap_or_default(), STORM_US, &storm, seeds, folder)
+        }
     }
 }
 
@@ -126,28 +140,28 @@ fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
     for stage in Stage::ALL.into_iter().filter(|stage| arguments.stage.is_none_or(|one| one == *stage as u8))
     {
         let is_first_failure = stages.iter().all(|done| done.status == Status::Passed);
-        let mut result = StageResult {
-            stage: stage as u8,
-            name: format!("{stage:?}"),
-            status: Status::Skipped,
-            outcome: Outcome::default(),
-            repeat: None,
-            file: None,
-        };
+        let mut result = StageResult::new(stage as u8, format!("{stage:?}"));
         if is_first_failure || arguments.keep_going {
             result.run(arguments, suite, stage, is_first_failure)?;
             if !arguments.json {
-                report(&result.told(stage, &stages, arguments.keep_going))?;
+                let (head, task) = (format!("Stage {}, {stage:?}", stage as u8), format!(" This stage adds {}.", stage.task()));
+                report(&result.told(&head, &task, &stages, arguments.keep_going))?;
             }
         }
         stages.push(result);
     }
+    let ending = if arguments.stage.is_none() { "\nAll seven stages pass. Each --seed gives other tests.\n" } else { "" };
+    finish(arguments, stages, ending)
+}
+
+/// Writes the reports. The text has the `ending` if all has passed.
+fn finish(arguments: &Arguments, stages: Vec<StageResult>, ending: &str) -> CameOut {
     let passed = stages.iter().all(|stage| stage.status == Status::Passed);
     let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
     if arguments.json {
         report(&json_line(&results))?;
-    } else if passed && arguments.stage.is_none() {
-        report("\nAll seven stages pass. Each --seed gives other tests.\n")?;
+    } else if passed {
+        report(ending)?;
     }
     if let Some(path) = &arguments.junit {
         write(path, &junit::report(&results))?;
@@ -156,9 +170,14 @@ fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
 }
 
 impl StageResult {
+    fn new(stage: u8, name: String) -> StageResult {
+        let (outcome, repeat, file, lab) = Default::default();
+        StageResult { stage, name, status: Status::Skipped, outcome, repeat, file, lab }
+    }
+
     fn run(&mut self, arguments: &Arguments, suite: &Suite, stage: Stage, saves: bool) -> Result<(), Fail> {
         let mut progress = Progress::new();
-        self.outcome = suite.stage(stage, arguments.seed.into(), &mut |kind, done, all| {
+        let outcome = suite.stage(stage, arguments.seed.into(), &mut |kind, done, all| {
             let what = match kind {
                 TrialKind::Drill => "drills",
                 TrialKind::Scene => "scenes",
@@ -170,21 +189,25 @@ impl StageResult {
         if interrupt::asked() {
             return Err(Fail::Interrupted(format!("stopped in stage {}.", self.stage)));
         }
+        self.conclude(outcome, arguments.repeat(stage), arguments, saves);
+        Ok(())
+    }
+
+    fn conclude(&mut self, outcome: Outcome, repeat: String, arguments: &Arguments, saves: bool) {
+        self.outcome = outcome;
         self.status = if self.outcome.failure.is_some() { Status::Failed } else { Status::Passed };
-        let Some(failure) = &self.outcome.failure else { return Ok(()) };
-        self.repeat = Some(arguments.repeat(stage));
+        let Some(failure) = &self.outcome.failure else { return };
+        self.repeat = Some(repeat);
         match failure.run.as_ref().filter(|_| saves).map(|run| write(&arguments.out, &run.to_json())) {
             Some(Ok(())) => self.file = Some(arguments.out.display().to_string()),
             // The verdict matters more than its file.
             Some(Err(Fail::Sentence(why))) => complain(&why),
             _ => {}
         }
-        Ok(())
     }
 
-    fn told(&self, stage: Stage, earlier: &[StageResult], tells_all: bool) -> String {
+    fn told(&self, head: &str, task: &str, earlier: &[StageResult], tells_all: bool) -> String {
         let Outcome { drills, scenes, storms, steps, notes, failure, .. } = &self.outcome;
-        let head = format!("Stage {}, {}", self.stage, self.name);
         let mut text = match failure {
             None => {
                 let runs = [(drills, "drill"), (scenes, "scene"), (storms, "storm"), (steps, "step")];
@@ -193,7 +216,7 @@ impl StageResult {
                 format!("{head}: passed ({})\n", runs.join(", "))
             }
             Some(failure) => {
-                format!("{head}: FAILED. This stage adds {}.\n\n{}\n", stage.task(), failure.told())
+                format!("{head}: FAILED.{task}\n\n{}\n", failure.told())
             }
         };
         for other in self.outcome.others.iter().filter(|_| tells_all) {
@@ -208,7 +231,8 @@ impl StageResult {
             );
         }
         text.extend(self.repeat.iter().map(|command| format!("Repeat: {command}\n")));
-        text.extend(self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page\n")));
+        let legend = if self.lab.is_some() { ", where S1 is your server 0" } else { "" };
+        text.extend(self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page{legend}\n")));
         text
     }
 }
@@ -222,11 +246,14 @@ impl Arguments {
         if self.strict {
             command += " --strict";
         }
-        if self.step_limit != Duration::from_secs(2) {
-            command += &format!(" --step-limit {}ms", self.step_limit.as_millis());
-        }
+        command += &self.write_step_limit();
         let words: Vec<String> = self.program.iter().map(|word| quoted(&word.to_string_lossy())).collect();
         format!("{command} -- {}", words.join(" "))
+    }
+
+    fn write_step_limit(&self) -> String {
+        let is_default = self.step_limit == Duration::from_secs(2);
+        if is_default { String::new() } else { format!(" --step-limit {}ms", self.step_limit.as_millis()) }
     }
 }
 

@@ -339,6 +339,8 @@ verdict-source = { $source ->
     [LeaderState] Figure 2, State, volatile state on leaders
     [Refusals] Figure 2, step 1 and 2 of both RPCs
     [TermField] Figure 2, the field term of each message
+    [Compaction] §7
+    [Lab] `wavetank help go-lab`
     [Figure3] Figure 3
     [AppendOnly] Figure 3, Leader Append-Only
     [Figure4] Figure 4
@@ -386,6 +388,8 @@ verdict-cost = { $cost ->
     [SameRivals] Two servers with nearly the same timeout can split the vote many times in a row.
     [EarlyElection] A follower can time out although the leader is healthy, which costs an election.
     [NoSingleServer] A cluster of one does nothing. Larger ones are not affected.
+    [Frozen] The server does nothing more until it is restarted.
+    [NoHarmSeen] This departs from Figure 2, but did no harm in these runs.
     [Unproven] A mistake there would go unnoticed.
    *[other] { $cost }
 }
@@ -479,6 +483,9 @@ verdict-rule = { $check ->
     [heartbeatOnElection] A new leader sends every server a heartbeat at once.
     [heartbeatInterval] Heartbeats follow each other sooner than the shortest election timeout.
     [singleServer] A single server is its own majority, so it elects itself and commits without any reply.
+    [deadlock] No goroutine may wait for a lock for ever.
+    [restoreSnapshot] A snapshot that is applied holds the state at its index.
+    [busyLoop] A loop that waits has to sleep or block.
     [coverage] A stage passes only if its tests have brought the server into each situation that they need.
    *[other] { $check }
 }

@@ -339,6 +339,8 @@ verdict-source = { $source ->
     [LeaderState] Figure 2，状态，领导者的易失状态
     [Refusals] Figure 2，两种 RPC 的第 1、2 步
     [TermField] Figure 2，每条消息的 term 字段
+    [Compaction] §7
+    [Lab] `wavetank help go-lab`
     [Figure3] Figure 3
     [AppendOnly] Figure 3，领导者只追加
     [Figure4] Figure 4
@@ -386,6 +388,8 @@ verdict-cost = { $cost ->
     [SameRivals] 超时几乎相同的两台服务器可能连续多次瓜分选票。
     [EarlyElection] 领导者正常时跟随者也可能超时，从而多出一次选举。
     [NoSingleServer] 只有一台服务器的集群什么也做不了。更大的集群不受影响。
+    [Frozen] 重启之前，这台服务器不会再做任何事。
+    [NoHarmSeen] 这偏离了 Figure 2，但在这些运行中没有造成危害。
     [Unproven] 那里的错误不会被发现。
    *[other] { $cost }
 }
@@ -479,6 +483,9 @@ verdict-rule = { $check ->
     [heartbeatOnElection] 新领导者立即向每台服务器发送心跳。
     [heartbeatInterval] 心跳的间隔要短于最短的选举超时。
     [singleServer] 单台服务器自己就是多数派，所以它不需要任何回复就能当选和提交。
+    [deadlock] 任何 goroutine 都不能永远等待一把锁。
+    [restoreSnapshot] 被应用的快照必须是其索引处的状态。
+    [busyLoop] 用于等待的循环必须休眠或阻塞。
     [coverage] 只有测试让服务器经历了所需的每种情形，这个阶段才算通过。
    *[other] { $check }
 }

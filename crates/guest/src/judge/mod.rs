@@ -16,6 +16,7 @@ mod voter;
 
 pub use follower::allowed_log;
 
+use crate::check::Violation;
 use crate::checks::{Check, Cost, Kind};
 use crate::i18n::{Arg, Said};
 use crate::naming::Naming;
@@ -41,6 +42,11 @@ pub struct Finding {
 impl Finding {
     pub fn new(check: Check, server: impl Into<Option<ServerId>>, sentence: String) -> Finding {
         Finding { check, kind: Kind::Error, sentence, doubt: 0, server: server.into(), habit: None }
+    }
+
+    pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> Finding {
+        let (property, what) = (violation.property.name(), violation.sentence.clone());
+        Finding::new(Check::Property, server, say!("verdict-violated", property, what).into())
     }
 
     pub fn into_habit(self, cost: Cost) -> Finding {
@@ -88,7 +94,7 @@ pub struct TermLedger {
     /// The leader that it has heard from.
     leader: Option<ServerId>,
     /// Up to here its log is known to match that leader's.
-    verified: Index,
+    pub verified: Index,
     /// Up to here each follower has confirmed its log.
     acknowledged: BTreeMap<ServerId, Index>,
     /// The followers whose last reply was a refusal.

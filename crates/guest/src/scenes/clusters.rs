@@ -10,7 +10,7 @@ use crate::process::lock;
 use crate::raft::{Body, ServerId, ServerSet, Term, TimerRange};
 use crate::recovery::{SECOND_US, elect, keep_leader, replicate};
 use crate::sim::{Action, Link, Workload};
-use crate::trial::Trial;
+use crate::trial::{GuestHost, Trial};
 use crate::words::say;
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use crate::judge::Finding;
 use crate::raft::{ServerId, Term, Timer};
 use crate::recovery::elect;
 use crate::sim::{Action, Link};
-use crate::trial::Trial;
+use crate::trial::{GuestHost, Trial};
 use crate::words::say;
 
 /// How many of its longest timeouts a server is watched for. One that sleeps and then looks at a flag needs two.

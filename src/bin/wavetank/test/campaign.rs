@@ -11,24 +11,25 @@ use std::path::Path;
 use std::time::Duration;
 use wavetank::explore::{Ending, Plan, for_seeds};
 use wavetank::raft::Rules;
-use wavetank::sim::Seed;
+use wavetank::sim::{Digest, Seed};
 use wavetank::timeline::SEMANTICS;
-use wavetank_guest::{Outcome, STORM_US, Suite};
+use wavetank_guest::Outcome;
 
 const SAVE_EVERY: Duration = Duration::from_secs(10);
 
-pub fn work(arguments: &Arguments, suite: &Suite, seeds: &Range<u64>, folder: &Path) -> CameOut {
-    let digest = match suite.digest() {
-        _ if interrupt::asked() => return Err(Fail::Interrupted("stopped before the first storm.".into())),
-        Ok(digest) => digest.to_string(),
-        Err(failure) => return report(&failure.told()).map(|()| End::Not),
-    };
+/// Plays the storm of a seed, and shrinks its failure if asked to.
+type PlayStorm<'a> = &'a (dyn Fn(u64, bool) -> Result<Outcome, String> + Sync);
+
+pub fn work(arguments: &Arguments, digest: Digest, length_us: u64, storm: PlayStorm, seeds: &Range<u64>, folder: &Path) -> CameOut {
+    if interrupt::asked() {
+        return Err(Fail::Interrupted("stopped before the first storm.".into()));
+    }
     let recipe = Recipe {
         wavetank: env!("CARGO_PKG_VERSION").into(),
         semantics: SEMANTICS,
-        digest,
+        digest: digest.to_string(),
         plan: Plan::Figure2,
-        length_us: STORM_US,
+        length_us,
         ending: Ending::Healed,
         servers: None,
         off: Rules::ALL_ON,
@@ -49,17 +50,25 @@ pub fn work(arguments: &Arguments, suite: &Suite, seeds: &Range<u64>, folder: &P
         for_seeds(
             left,
             threads(arguments.threads),
-            |seed| suite.storm(seed, false),
-            |seed, mut outcome| {
+            |seed| storm(seed, false),
+            |seed, outcome| {
                 // `merge` runs no code, so the first failure of each check is made short here.
                 let is_known = |check: &str| {
                     desk.shard.sums.finds.iter().any(|find| find.what == What::Guest(check.into()))
                 };
-                if outcome.failure.as_ref().is_some_and(|failure| !is_known(&failure.verdict.check)) {
-                    outcome = suite.storm(seed, true);
-                }
+                let outcome = outcome.and_then(|outcome| match &outcome.failure {
+                    Some(failure) if !is_known(&failure.verdict.check) => storm(seed, true),
+                    _ => Ok(outcome),
+                });
                 // A guest that Ctrl-C has ended is not at fault.
-                !interrupt::asked() && desk.take(sums(seed, outcome), SAVE_EVERY)
+                !interrupt::asked()
+                    && match outcome {
+                        Ok(outcome) => desk.take(sums(seed, outcome), SAVE_EVERY),
+                        Err(why) => {
+                            desk.trouble = Some(Fail::Sentence(why));
+                            false
+                        }
+                    }
             },
         );
         desk.trouble.take().map_or(Ok(()), Err)?;

@@ -52,33 +52,16 @@ func (c *cluster) fields(payload reflect.Value, isReply bool) map[string]any {
 			fields[rule.name] = plain(value)
 		}
 	}
-	if entries := c.entries(payload); entries != nil && !isReply {
+	if entries, ok := c.entries(payload); ok && !isReply {
 		fields["entries"] = entries
 	}
 	return fields
 }
 
-// entries returns nil unless the term and command of every entry can be found.
-func (c *cluster) entries(payload reflect.Value) []protocol.Entry {
-	list := findField(payload, "entries", "logentries", "logs")
-	if list.Kind() != reflect.Slice || list.Type().Elem().Kind() == reflect.Uint8 {
-		return nil
-	}
-	entries := make([]protocol.Entry, list.Len())
-	for i := range entries {
-		term := findField(list.Index(i), "term", "logterm", "entryterm", "commandterm")
-		command := findCommand(list.Index(i))
-		if !isInteger(term) || !command.IsValid() {
-			return nil
-		}
-		entries[i] = protocol.Entry{Term: plain(term), Command: c.knownCommand(command.Interface())}
-	}
-	return entries
-}
-
-// findCommand returns the only field of an entry that can hold any value.
-func findCommand(entry reflect.Value) reflect.Value {
-	return onlyField(entry, func(f field) bool { return f.kind == reflect.Interface })
+// entries returns false unless the term and command of every entry can be found.
+func (c *cluster) entries(payload reflect.Value) ([]protocol.Entry, bool) {
+	list := onlyField(payload, func(f field) bool { return f.kind == reflect.Slice && isLogType(f.typ) })
+	return c.readEntries(list, 0)
 }
 
 // couldBePreVote looks for any sign that a request is not the paper's plain one.
@@ -98,6 +81,7 @@ func couldBePreVote(method string, request reflect.Value) bool {
 type field struct {
 	name      string // normalised
 	kind      reflect.Kind
+	typ       reflect.Type
 	index     []int
 	isVariant bool // its name suggests that it tells kinds of request apart
 }
@@ -106,6 +90,8 @@ var (
 	fieldsByType = map[reflect.Type][]field{}
 	normaliser   = strings.NewReplacer("_", "", "idx", "index")
 )
+
+func normalise(name string) string { return normaliser.Replace(strings.ToLower(name)) }
 
 func exportedFields(value reflect.Value) []field {
 	value = reflect.Indirect(value)
@@ -117,8 +103,8 @@ func exportedFields(value reflect.Value) []field {
 		for _, f := range reflect.VisibleFields(value.Type()) {
 			// gob leaves out an embedded struct whose type is not exported.
 			if f.IsExported() && value.Type().Field(f.Index[0]).IsExported() {
-				name := normaliser.Replace(strings.ToLower(f.Name))
-				fields = append(fields, field{name, f.Type.Kind(), f.Index, variantField.MatchString(name)})
+				name := normalise(f.Name)
+				fields = append(fields, field{name, f.Type.Kind(), f.Type, f.Index, variantField.MatchString(name)})
 			}
 		}
 		fieldsByType[value.Type()] = fields

@@ -101,9 +101,7 @@ func (s *server) receive(m *message) {
 		m.call.succeed(payload)
 		return
 	}
-	s.handling[m.id] = true
 	s.handle(m.call, payload, func(reply reflect.Value) {
-		delete(s.handling, m.id)
 		s.send(&message{to: m.call.caller.id, call: m.call, isReply: true, payload: reply}, protocol.Message{Answers: m.id})
 	})
 }

@@ -19,6 +19,7 @@ type cluster struct {
 	messages []*message   // by id, less one
 	commands map[int]bool // all that were given to Start
 	answer   protocol.Answer
+	reader   *memoryReader
 }
 
 // Serve answers the "run" that started this process, and every line up to the next one.
@@ -109,6 +110,7 @@ func (c *cluster) step(input protocol.Input) {
 	c.answer.WakeUs = s.scheduler.NextTimer().Microseconds()
 	c.answer.Saved = s.scheduler.TakeSave()
 	c.answer.Busy = s.scheduler.TakeBusyLoop()
+	s.reportMemory()
 }
 
 func (c *cluster) inspect(s *server) {

@@ -1,9 +1,7 @@
 package cluster
 
 import (
-	"maps"
 	"reflect"
-	"slices"
 	"time"
 
 	"wavetank/lab/labrpc"
@@ -22,19 +20,19 @@ type server struct {
 	persister reflect.Value
 	raft      raft
 	made      sim.WaitGroup // done once Make has returned
-	handling  map[int]bool  // the requests that have no reply yet
 
 	state           *protocol.State
 	observing       bool
 	nextObservation time.Duration
+
+	memory, disk *protocol.Memory // as last reported
 }
 
 func (c *cluster) start(id int, now time.Duration) {
-	s := &server{cluster: c, id: id, scheduler: sim.NewScheduler(id, now), handling: map[int]bool{}}
+	s := &server{cluster: c, id: id, scheduler: sim.NewScheduler(id, now)}
 	earlier := c.servers[id]
 	if earlier != nil {
 		earlier.scheduler.Crash()
-		c.answer.Abandoned = slices.Sorted(maps.Keys(earlier.handling))
 	}
 	c.servers[id] = s
 	s.made.Add(1)

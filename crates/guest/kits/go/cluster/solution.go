@@ -14,8 +14,7 @@ type Solution struct {
 	Snapshots     bool
 }
 
-// raft is what the kit needs of every solution. The value behind it is the
-// student's own struct, which an observer of its state could reflect on.
+// raft is what the kit needs of every solution. The value behind it is the student's own struct.
 type raft interface {
 	GetState() (int, bool)
 	Start(command any) (int, int, bool)

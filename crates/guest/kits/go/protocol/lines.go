@@ -9,6 +9,10 @@ type Input struct {
 	Seed          uint64 `json:"seed"`
 	SnapshotEvery int    `json:"snapshotEvery"`
 	SlowReader    bool   `json:"slowReader"`
+	ReadsMemory   bool   `json:"readsMemory"`
+	ReadsDisk     bool   `json:"readsDisk"`
+	// The paths of fields that the kit does not find by their names.
+	Fields map[string]string `json:"fields"`
 
 	To      int   `json:"to"`
 	NowUs   int64 `json:"nowUs"`
@@ -25,15 +29,17 @@ type Hello struct {
 
 // An Answer is the answer to any other input.
 type Answer struct {
-	State     *State    `json:"state,omitempty"`
-	WakeUs    int64     `json:"wakeUs,omitempty"`
-	Sent      []Message `json:"sent,omitempty"`
-	Applied   []any     `json:"applied,omitempty"` // each a Command or a Restore
-	Abandoned []int     `json:"abandoned,omitempty"`
-	Saved     string    `json:"saved,omitempty"`
-	Busy      string    `json:"busy,omitempty"`
-	Deadlock  *Deadlock `json:"deadlock,omitempty"`
-	Error     *Error    `json:"error,omitempty"`
+	State    *State    `json:"state,omitempty"`
+	WakeUs   int64     `json:"wakeUs,omitempty"`
+	Sent     []Message `json:"sent,omitempty"`
+	Applied  []any     `json:"applied,omitempty"` // each a Command or a Restore
+	Saved    string    `json:"saved,omitempty"`
+	Busy     string    `json:"busy,omitempty"`
+	Memory   *Memory   `json:"memory,omitempty"`
+	Disk     *Memory   `json:"disk,omitempty"`
+	Missing  []string  `json:"missing,omitempty"` // the fields of a Memory that were not found
+	Deadlock *Deadlock `json:"deadlock,omitempty"`
+	Error    *Error    `json:"error,omitempty"`
 }
 
 // State is what GetState returned.
@@ -53,10 +59,21 @@ type Message struct {
 	Flags   bool           `json:"flags,omitempty"` // the request could be a pre-vote
 }
 
-// An Entry is a log entry in a request.
+// Memory is the paper's state. Its log is the first Kept entries of the last report, and then Entries.
+type Memory struct {
+	CurrentTerm int64   `json:"currentTerm"`
+	VotedFor    int64   `json:"votedFor"`
+	CommitIndex int64   `json:"commitIndex"`
+	NextIndex   []int64 `json:"nextIndex,omitempty"`
+	MatchIndex  []int64 `json:"matchIndex,omitempty"`
+	Kept        int     `json:"kept"`
+	Entries     []Entry `json:"entries,omitempty"`
+}
+
+// An Entry is a log entry. Its command is 0 if it was not given to Start.
 type Entry struct {
-	Term    any  `json:"term"`
-	Command *int `json:"command"`
+	Term    int64 `json:"term"`
+	Command int   `json:"command"`
 }
 
 // A Command reports that the service read a command from applyCh.

@@ -5,6 +5,7 @@ package sim
 
 import (
 	"maps"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -88,6 +89,19 @@ func (s *Scheduler) Observe(f func()) (disturbed bool) {
 	})
 	s.run()
 	return s.armed != armed
+}
+
+// RunAlone runs f on a new server, which crashes as soon as f returns or blocks.
+func RunAlone(f func()) {
+	s := &Scheduler{random: rand.New(rand.NewPCG(0, 0)), switchOneIn: math.MaxInt, origin: epoch, live: map[uint64]*goroutine{}}
+	done := false
+	s.Go(func() {
+		f()
+		done = true
+	})
+	for !done && s.runOne() {
+	}
+	s.Crash()
 }
 
 // Crash ends all goroutines. They are never resumed, so no deferred function runs.

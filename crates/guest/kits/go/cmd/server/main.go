@@ -50,6 +50,8 @@ func runWorker(run, pending []byte) []byte {
 	}
 	var stderr bytes.Buffer
 	worker := exec.Command(filepath.Join(filepath.Dir(self), "worker"+filepath.Ext(self)))
+	// Files that the solution writes must not land in the student's folders.
+	worker.Dir = filepath.Dir(self)
 	worker.Stdin = os.Stdin
 	worker.Stdout = os.Stdout
 	worker.Stderr = &stderr

@@ -1,0 +1,111 @@
+//! What the servers send on `applyCh`: the same commands, in order, whoever sends them.
+
+use super::kit::ApplyMessage;
+use super::messages::{command_payload, empty_disk, unsigned};
+use crate::checks::{Check, Cost};
+use crate::judge::Finding;
+use crate::raft::{Entry, Index, Log, ServerId, Term};
+
+/// The first command that was applied at each index, from 1, and by whom.
+pub struct AppliedCommands {
+    first: Vec<(Option<u64>, ServerId)>,
+    services: Vec<Service>,
+}
+
+/// The reader of one server's `applyCh`.
+#[derive(Clone)]
+struct Service {
+    /// The last index that it has read since its start. A snapshot may move it back.
+    last: u64,
+    /// The highest index that it has read in any life.
+    highest: u64,
+    /// Its commands since its start, as the log of a black box.
+    log: Log,
+}
+
+fn describe(command: Option<u64>) -> String {
+    command.map_or_else(|| "a value that Start never got".into(), |number| format!("command {number}"))
+}
+
+impl AppliedCommands {
+    pub fn new(servers: u8) -> AppliedCommands {
+        let service = Service { last: 0, highest: 0, log: empty_disk(servers).log };
+        AppliedCommands { first: Vec::new(), services: vec![service; servers.into()] }
+    }
+
+    pub fn restart(&mut self, server: ServerId) {
+        let service = &mut self.services[server.slot()];
+        service.last = 0;
+        service.log.truncate_after(Index(0));
+    }
+
+    pub fn log(&self, server: ServerId) -> Log {
+        self.services[server.slot()].log.clone()
+    }
+
+    pub fn last_index(&self, server: ServerId) -> Index {
+        Index(self.services[server.slot()].last)
+    }
+
+    /// The first index at which any server has applied a command of at least this number.
+    pub fn find_from(&self, number: u64) -> Option<Index> {
+        let position = self.first.iter().position(|(command, _)| *command >= Some(number))?;
+        Some(Index(position as u64 + 1))
+    }
+
+    /// Notes a message, and says what is wrong with it.
+    pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<Finding> {
+        let (index, at) = (unsigned(message.index), &message.at);
+        let sends = if at.is_empty() { format!("{server} restarts with") } else { format!("At {at}, {server} applies") };
+        match &message.restore {
+            Some(commands) => self.restore(server, index, commands.as_deref(), &sends),
+            // Some solutions apply their placeholder, which the course's tester accepts.
+            None if index == 0 && message.command.is_none() => None,
+            None => self.apply(server, index, message.command, &sends),
+        }
+    }
+
+    fn restore(&mut self, server: ServerId, index: u64, commands: Option<&[Option<u64>]>, sends: &str) -> Option<Finding> {
+        let wrong = |what: String| Some(Finding::new(Check::RestoreSnapshot, server, format!("{sends} a snapshot {what}")));
+        let Some(commands) = commands else { return wrong("whose bytes no call of Snapshot has given".into()) };
+        if commands.len() as u64 != index {
+            return wrong(format!("with SnapshotIndex {index}, but its bytes are the state at index {}", commands.len()));
+        }
+        self.advance(server, index);
+        None
+    }
+
+    fn apply(&mut self, server: ServerId, index: u64, command: Option<u64>, sends: &str) -> Option<Finding> {
+        let Service { last, highest, .. } = self.services[server.slot()];
+        let finding = |check, what: String| Finding::new(check, server, format!("{sends} {what}"));
+        // A server that saves lastApplied goes on from there after a restart.
+        let may_follow = if last == 0 { highest } else { last };
+        if index == 0 || index > may_follow + 1 {
+            return Some(finding(Check::ApplyInOrder, format!("index {index}, but the next index is {}", last + 1)));
+        }
+        match self.first.get(index as usize - 1).copied() {
+            None => self.first.push((command, server)),
+            Some((first, by)) if first != command => {
+                self.advance(server, index - 1);
+                let log = &mut self.services[server.slot()].log;
+                log.truncate_after(Index(index - 1));
+                log.extend(&[Entry { term: Term(0), payload: command_payload(command) }]);
+                let what = format!("{} at index {index}, where {by} applied {}", describe(command), describe(first));
+                let mut finding = finding(Check::Property, what);
+                finding.sentence.insert_str(0, "State Machine Safety is violated. ");
+                return Some(finding);
+            }
+            Some(_) => {}
+        }
+        self.advance(server, index.max(last));
+        (index <= last).then(|| finding(Check::ApplyOnce, format!("index {index} again")).into_habit(Cost::NoHarmSeen))
+    }
+
+    fn advance(&mut self, server: ServerId, index: u64) {
+        let service = &mut self.services[server.slot()];
+        (service.last, service.highest) = (index, service.highest.max(index));
+        let new = self.first.get(service.log.last_index().0 as usize..index as usize).unwrap_or_default();
+        let entry = |(command, _): &(Option<u64>, _)| Entry { term: Term(0), payload: command_payload(*command) };
+        service.log.extend(&new.iter().map(entry).collect::<Vec<_>>());
+    }
+}

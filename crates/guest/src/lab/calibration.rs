@@ -1,0 +1,94 @@
+//! What the storms need to know of a solution: its time scale, and whether the judge of steps can follow it.
+
+use super::host::LabExaminee;
+use super::kit::{Kit, KitInput, RunSettings};
+use super::messages::command_number;
+use super::part::LabPart;
+use super::recovery::replicate;
+use super::storm::{LabTrial, begin, isolate};
+use crate::checks::Check;
+use crate::raft::{ServerId, TimerRange};
+use crate::recovery::{SECOND_US, keep_leader};
+use crate::sim::{Action, Options, Setup};
+use crate::timing::Timing;
+
+/// The probe ends after so many elections, or at this time.
+const ELECTIONS: usize = 16;
+const PROBE_US: u64 = 40 * SECOND_US;
+const PROBE_STEP_US: u64 = 20_000;
+
+/// Without any fault, these are likelier to come from a field that means something else than from a mistake.
+const MISREADINGS: [Check; 12] = [
+    Check::RecordVote,
+    Check::VoteForSelf,
+    Check::QuorumOfAll,
+    Check::DropStaleReplies,
+    Check::OnlyLeaderSends,
+    Check::DescribeLastEntry,
+    Check::DescribePreviousEntry,
+    Check::SendOwnEntries,
+    Check::AppendNewEntries,
+    Check::ResetMatchIndex,
+    Check::MatchFromRequest,
+    Check::CommitAfterQuorum,
+];
+
+/// Measures how often a server that hears nobody begins an election.
+pub fn measure_timing(kit: &mut Kit) -> Timing {
+    let (mut rises, mut requests) = (Vec::new(), Vec::new());
+    let (mut term, mut lost, mut input) = (None, Vec::new(), KitInput::Start);
+    // If the solution fails here, it fails in the first storm too, and that reports it.
+    let server = ServerId::new(1).filter(|_| kit.begin_run(&RunSettings { servers: 3, ..RunSettings::default() }).is_ok());
+    for now_us in (0..PROBE_US).step_by(PROBE_STEP_US as usize) {
+        let Some(Ok(answer)) = server.map(|server| kit.step(server, input, now_us, &lost)) else { break };
+        let now = answer.state.map(|state| state.term).or(term);
+        rises.extend((term.is_some() && now > term).then_some(now_us));
+        requests.extend(answer.sent.first().map(|_| now_us));
+        (term, lost, input) = (now, answer.sent.iter().map(|message| message.id).collect(), KitInput::Wake);
+        if rises.len() > ELECTIONS {
+            break;
+        }
+    }
+    // With pre-votes, the term of such a server never rises.
+    let times = if rises.len() > 1 { rises } else { requests };
+    let mut gaps: Vec<u64> = times.windows(2).map(|pair| pair[1] - pair[0]).collect();
+    gaps.sort_unstable();
+    let (Some(shortest), Some(longest)) = (gaps.first(), gaps.get(gaps.len() * 3 / 4)) else { return Timing::PAPER };
+    Timing::new(TimerRange { min_us: Timing::PAPER.shortest_us.max(*shortest), max_us: *longest }, true)
+}
+
+/// Why the judge of steps can't follow the solution, by a calm run with a change of leader.
+pub fn find_obstacle(examinee: LabExaminee) -> Option<String> {
+    let options = examinee.timing.options(Options::default());
+    let mut trial = begin(examinee, &Setup { options, ..Setup::new(3, 0) });
+    for _ in 0..2 {
+        if examinee.part >= LabPart::B {
+            replicate(&mut trial);
+        }
+        let Some(leader) = keep_leader(&mut trial) else { break };
+        if let Some(why) = compare_with_applied(&trial) {
+            return trial.host().findings.obstacle.clone().or(Some(why));
+        }
+        trial.act(isolate(&trial.world, leader));
+        trial.pass(examinee.timing.long(SECOND_US));
+        trial.act(Action::Heal);
+    }
+    let findings = &trial.host().findings;
+    let misread = findings.broken.iter().chain(&findings.notes).find(|it| MISREADINGS.contains(&it.finding.check));
+    let why = misread.map(|it| format!("its fields may not mean what they do in Figure 2: {}", it.finding.sentence));
+    findings.obstacle.clone().or(why)
+}
+
+/// At rest, each log has to hold the applied commands up to its commitIndex.
+fn compare_with_applied(trial: &LabTrial) -> Option<String> {
+    let host = trial.host();
+    host.seats.iter().find_map(|(server, seat)| {
+        let (state, applied) = (seat.state(), host.applied.log(*server));
+        let commands = |log: &crate::raft::Log| log.iter().map(|entry| command_number(&entry.payload)).collect::<Vec<_>>();
+        let (field, is_right) = match commands(&state.log).starts_with(&commands(&applied)) {
+            true => ("commitIndex", state.commit >= applied.last_index() && state.commit <= state.log.last_index()),
+            false => ("log", false),
+        };
+        (!is_right).then(|| format!("its {field} does not fit what it applies. Name the field with --field {field}=PATH"))
+    })
+}

@@ -1,0 +1,274 @@
+//! Between the world and the kit: it passes each input on, has the answer checked, and reports it.
+
+use super::applied::AppliedCommands;
+use super::calls::OpenCalls;
+use super::findings::{LabFinding, RunFindings};
+use super::kit::{Kit, KitAnswer, KitError, KitInput, LockWait, RunSettings};
+use super::memory::Elections;
+use super::messages::{command_number, command_payload, unsigned};
+use super::part::LabPart;
+use super::seat::LabSeat;
+use crate::check::{Property, Violation};
+use crate::checks::{Check, Cost};
+use crate::judge::Finding;
+use crate::process::lock;
+use crate::raft::{self, Index, ServerId, Timer, TimerRange};
+use crate::sim::guest::{Call, Report};
+use crate::sim::{Event, EventId, Setup, What};
+use crate::step::{Effect, Input, Step};
+use crate::timeline::answers::{Answer, Answers};
+use crate::timing::Timing;
+use crate::trial::GuestHost;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+
+/// A run ends after this many steps. A correct solution takes a few thousand.
+const STEPS_MAX: u64 = 1_000_000;
+/// At the paper's time scale, a server is woken at most this often. Its timers still fire at their own times.
+const WAKE_MIN_US: u64 = 8000;
+/// A server without timers is woken too, to learn of calls that have failed.
+const WAKE_MAX_US: u64 = 200_000;
+/// The world's timer that stands for all of a server's.
+const WAKE: Timer = Timer::Quorum;
+
+/// Whom a run tests, and how.
+#[derive(Clone, Copy)]
+pub struct LabExaminee<'a> {
+    pub kit: &'a Arc<Mutex<Kit>>,
+    pub part: LabPart,
+    pub timing: Timing,
+    /// Where the solution keeps its state, if the judge of steps is asked. Otherwise it is a black box.
+    pub fields: Option<&'a BTreeMap<String, String>>,
+    /// A broken rule that ends the run. It goes on after the others, to see what comes of them.
+    pub stops_at: Option<Check>,
+    /// Whether the steps are kept, for a report.
+    pub records: bool,
+}
+
+/// A step that did something.
+pub struct LabTurn {
+    pub event: EventId,
+    pub step: Step,
+    /// The student's lines that took part, such as "saves at raft.go:131".
+    pub lines: Vec<String>,
+}
+
+pub struct LabHost {
+    kit: Arc<Mutex<Kit>>,
+    timing: Timing,
+    pub is_black_box: bool,
+    saves: bool,
+    records: bool,
+    pub seats: BTreeMap<ServerId, LabSeat>,
+    calls: OpenCalls,
+    elections: Elections,
+    pub applied: AppliedCommands,
+    /// The highest index that any server has committed.
+    committed: Index,
+    pub steps: u64,
+    pub findings: RunFindings,
+    pub turns: Vec<LabTurn>,
+    answers: Answers,
+}
+
+impl LabHost {
+    pub fn new(examinee: LabExaminee, setup: &Setup) -> LabHost {
+        let LabExaminee { kit, part, timing, fields, stops_at, records } = examinee;
+        let (seed, saves, compacts) = (setup.seed.0, part >= LabPart::C, part == LabPart::D);
+        let settings = RunSettings {
+            servers: setup.servers,
+            seed,
+            snapshot_every: if compacts { 2 + seed % 9 } else { 0 },
+            slow_reader: compacts && seed % 4 < 2,
+            reads_memory: fields.is_some(),
+            reads_disk: saves,
+            fields: fields.cloned().unwrap_or_default(),
+        };
+        let mut host = LabHost {
+            kit: Arc::clone(kit),
+            timing,
+            is_black_box: fields.is_none(),
+            saves,
+            records,
+            seats: BTreeMap::new(),
+            calls: OpenCalls::default(),
+            elections: Elections::default(),
+            applied: AppliedCommands::new(setup.servers),
+            committed: Index(0),
+            steps: 0,
+            findings: RunFindings::new(stops_at),
+            turns: Vec::new(),
+            answers: Answers::default(),
+        };
+        if let Err(error) = lock(kit).begin_run(&settings) {
+            host.fail(None, "The package fails as it is initialised", error);
+        }
+        host
+    }
+
+    /// The longest wait for a lock on a running server.
+    pub fn inspect(&self, server: ServerId) -> Option<LockWait> {
+        lock(&self.kit).step(server, KitInput::Inspect, 0, &[]).ok()?.deadlock
+    }
+
+    fn fail(&mut self, server: Option<ServerId>, sentence: &str, error: KitError) {
+        let finding = Finding::new(error.check, server, sentence.into());
+        self.findings.add(LabFinding { quote: error.quote, ..self.findings.date(finding) });
+    }
+
+    fn read_input(&self, call: &Call) -> Option<KitInput> {
+        Some(match (call.input, call.event.map(|event| &event.what)) {
+            (raft::Input::Started, _) => KitInput::Start,
+            (raft::Input::Proposed(payloads), _) => KitInput::Command(command_number(payloads.first()?)?),
+            (_, Some(What::Delivered { message, .. })) => KitInput::Message(self.calls.find(*message)?),
+            _ => KitInput::Wake,
+        })
+    }
+
+    /// Gives a server one input, and returns the messages that it sends.
+    fn take_step(&mut self, call: &Call, seat: &mut LabSeat, input: KitInput) -> Option<Vec<u64>> {
+        let (server, at_us) = (call.server, call.world.now_us());
+        self.steps += 1;
+        let answer = lock(&self.kit).step(server, input, at_us, &self.calls.take_lost(server));
+        let mut answer = answer
+            .map_err(|error| {
+                let verb = if error.check == Check::HandlerFails { "panics" } else { "can't be tested further" };
+                self.fail(Some(server), &format!("{server} {verb}"), error);
+            })
+            .ok()?;
+        let received = if let KitInput::Message(id) = input { self.calls.deliver(id) } else { None };
+        let sent = self.calls.send(server, seat.term(&answer), std::mem::take(&mut answer.sent));
+        let mails: Vec<_> = sent.iter().filter_map(|id| Some(self.calls.get(*id)?.mail.clone())).collect();
+        let input = match (input, received.clone()) {
+            (KitInput::Start, _) => Input::Start,
+            (KitInput::Command(number), _) => Input::Command(command_payload(Some(number))),
+            (_, Some(mail)) => Input::Message(mail),
+            _ => Input::Timer(String::new()),
+        };
+        let mut step = seat.step(input, &mut answer, mails, at_us, &mut self.elections);
+        step.effects.extend(answer.applied.iter().map(|it| Effect::Apply(Index(unsigned(it.index)))));
+        if !self.is_black_box {
+            self.judge(call, seat, &step, &answer);
+        }
+        self.check_applied(server, &answer);
+        if self.records && (!step.effects.is_empty() || !step.keeps_state()) {
+            let lines = self.list_lines(&sent, &answer);
+            self.turns.push(LabTurn { event: call.id, step, lines });
+        }
+        Some(sent)
+    }
+
+    fn judge(&mut self, call: &Call, seat: &mut LabSeat, step: &Step, answer: &KitAnswer) {
+        if let Some(why) = seat.find_obstacle(answer, step, self.calls.is_handling(step.server)) {
+            self.findings.obstacle.get_or_insert(why);
+        }
+        if let Some(method) = self.calls.unknown_method.take() {
+            self.findings.obstacle.get_or_insert(format!("{method} lacks some of the fields that Figure 2 has"));
+        }
+        // What one server does unseen spoils what the judge knows of the others.
+        if self.findings.obstacle.is_none() {
+            let servers = call.world.servers().len() as u8;
+            for finding in seat.judge(step, servers, self.saves, self.committed, &self.elections) {
+                self.record(finding);
+            }
+        }
+        self.committed = self.committed.max(step.after.commit.min(step.after.log.last_index()));
+    }
+
+    fn check_applied(&mut self, server: ServerId, answer: &KitAnswer) {
+        for message in &answer.applied {
+            if let Some(finding) = self.applied.add(server, message) {
+                self.findings.end_unless_note(finding);
+            }
+            if self.is_over() {
+                return;
+            }
+        }
+        if let Some(at) = &answer.busy {
+            let sentence = format!("The loop at {at} spins without sleeping or blocking");
+            self.record(Finding::new(Check::BusyLoop, server, sentence).into_habit(Cost::Slow));
+        }
+    }
+
+    fn list_lines(&self, sent: &[u64], answer: &KitAnswer) -> Vec<String> {
+        let requests = sent.iter().filter_map(|id| self.calls.get(*id)).filter(|it| it.caller == it.mail.message.from);
+        let mut lines: Vec<String> = requests.map(|it| format!("calls at {}", it.at)).collect();
+        lines.extend(answer.saved.iter().map(|at| format!("saves at {at}")));
+        lines.extend(answer.applied.iter().filter(|it| !it.at.is_empty()).map(|it| format!("applies at {}", it.at)));
+        lines.dedup();
+        lines
+    }
+
+    /// When to wake a server next, unless the world's timer is set for that already.
+    fn set_timer(&self, seat: &mut LabSeat, now_us: u64) -> Option<raft::Effect> {
+        let latest_us = seat.woken_us + self.timing.long(WAKE_MAX_US);
+        let due_us = seat.due_us.unwrap_or(latest_us).min(latest_us);
+        let due_us = due_us.max(seat.woken_us + self.timing.short(WAKE_MIN_US)).max(now_us + 1);
+        let length_us = due_us - now_us;
+        (seat.timer_us.replace(due_us) != Some(due_us))
+            .then_some(raft::Effect::SetTimer(WAKE, TimerRange { min_us: length_us, max_us: length_us }))
+    }
+}
+
+impl GuestHost for LabHost {
+    fn answer(&mut self, call: &Call) -> Option<Report> {
+        let (server, now_us, input) = (call.server, call.world.now_us(), self.read_input(call)?);
+        self.findings.now = (call.id, now_us);
+        if self.steps >= STEPS_MAX {
+            let sentence = format!("The servers send messages without end: the run has taken {STEPS_MAX} steps");
+            self.record(Finding::new(Check::Protocol, server, sentence));
+            return None;
+        }
+        let earlier = self.seats.remove(&server).filter(|_| input != KitInput::Start);
+        let mut seat = earlier.unwrap_or_else(|| {
+            self.applied.restart(server);
+            LabSeat::new(server, call.world.servers().len() as u8, self.is_black_box)
+        });
+        if matches!(input, KitInput::Start | KitInput::Wake) {
+            (seat.woken_us, seat.timer_us) = (now_us, None);
+        }
+        // The judge needs what timers do apart from what an input does.
+        let is_behind = input != KitInput::Wake && seat.due_us.is_some_and(|due_us| due_us <= now_us);
+        let mut sent = Vec::new();
+        for input in [KitInput::Wake, input].into_iter().skip(usize::from(self.is_black_box || !is_behind)) {
+            if !self.is_over() {
+                sent.extend(self.take_step(call, &mut seat, input)?);
+            }
+        }
+        let mut report = seat.report(&call.world.servers()[server.slot()], &self.applied, self.saves, &self.elections);
+        report.effects.extend(self.set_timer(&mut seat, now_us));
+        report.effects.extend(self.calls.leave(sent).into_iter().map(|message| raft::Effect::Send(message, None)));
+        self.seats.insert(server, seat);
+        if self.records {
+            self.answers.0.push(Answer { event: call.id, at_us: now_us, server, report: report.clone() });
+        }
+        Some(report)
+    }
+
+    fn note(&mut self, event: &Event) {
+        self.calls.note(event);
+    }
+
+    /// The other properties rest on fields that the solution may use in its own way.
+    fn note_violations(&mut self, violations: &[Violation], server: Option<ServerId>) {
+        if let Some(violation) = violations.iter().find(|it| it.property == Property::ElectionSafety) {
+            self.record(Finding::of_violation(violation, server));
+        }
+    }
+
+    fn record(&mut self, finding: Finding) {
+        self.findings.add(self.findings.date(finding));
+    }
+
+    fn is_over(&self) -> bool {
+        self.findings.end.is_some()
+    }
+
+    fn timing(&self) -> Timing {
+        self.timing
+    }
+
+    fn answers(&self) -> &Answers {
+        &self.answers
+    }
+}

@@ -1,0 +1,193 @@
+//! The lines of the Go kit (`kits/go/protocol/lines.go`).
+
+use crate::checks::Check;
+use crate::codec::excerpt;
+use crate::guest::PRINTED_MAX;
+use crate::process::Program;
+use crate::raft::ServerId;
+use serde::{Deserialize, Deserializer, Serialize};
+use serde_json::{Map, Value};
+use std::collections::BTreeMap;
+
+/// The fields of the paper's state whose place in the solution can be given.
+pub const STATE_FIELDS: [&str; 6] = ["currentTerm", "votedFor", "log", "commitIndex", "nextIndex", "matchIndex"];
+
+/// A built solution that is running.
+pub struct Kit {
+    program: Box<dyn Program>,
+    /// Whether it has ended, or is out of step.
+    pub is_broken: bool,
+}
+
+/// Why the kit has no answer.
+#[derive(Clone, Debug)]
+pub struct KitError {
+    pub check: Check,
+    /// Go's words or the student's, with their lines.
+    pub quote: String,
+}
+
+#[derive(Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RunSettings {
+    pub servers: u8,
+    pub seed: u64,
+    pub snapshot_every: u64,
+    pub slow_reader: bool,
+    pub reads_memory: bool,
+    pub reads_disk: bool,
+    pub fields: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KitInput {
+    Start,
+    Wake,
+    Message(u64),
+    Command(u64),
+    Inspect,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct KitAnswer {
+    pub snapshots: bool,
+    /// Nothing while `GetState` is blocked.
+    pub state: Option<PublicState>,
+    pub wake_us: Option<u64>,
+    pub sent: Vec<KitMessage>,
+    pub applied: Vec<ApplyMessage>,
+    /// The line that saved.
+    pub saved: Option<String>,
+    /// The line of a busy loop.
+    pub busy: Option<String>,
+    pub memory: Option<MemoryChange>,
+    pub disk: Option<MemoryChange>,
+    pub missing: Vec<String>,
+    pub deadlock: Option<LockWait>,
+    error: Option<Panic>,
+}
+
+/// What `GetState` returns.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct PublicState {
+    pub term: i64,
+    pub is_leader: bool,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct KitMessage {
+    pub id: u64,
+    pub to: u8,
+    /// The request, if this is a reply.
+    pub answers: Option<u64>,
+    pub method: String,
+    pub at: String,
+    /// Those of the paper's fields that the kit has recognised.
+    pub fields: Map<String, Value>,
+    /// Whether the request could be a pre-vote.
+    pub flags: bool,
+}
+
+/// What the service has read from `applyCh`. A command is its number, or nothing if `Start` never got it.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct ApplyMessage {
+    pub index: i64,
+    pub command: Option<u64>,
+    /// Present for a snapshot: its commands, unless its bytes are not the service's.
+    #[serde(deserialize_with = "read_present")]
+    pub restore: Option<Option<Vec<Option<u64>>>>,
+    pub at: String,
+}
+
+fn read_present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<Option<T>, D::Error> {
+    T::deserialize(from).map(Some)
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct MemoryChange {
+    pub current_term: i64,
+    pub voted_for: i64,
+    pub commit_index: i64,
+    pub next_index: Vec<i64>,
+    pub match_index: Vec<i64>,
+    /// How many entries of the last report come before `entries`.
+    pub kept: u64,
+    pub entries: Vec<KitEntry>,
+}
+
+/// Its command is 0 if `Start` never got it.
+#[derive(Clone, Copy, Debug, Deserialize)]
+pub struct KitEntry {
+    pub term: i64,
+    pub command: u64,
+}
+
+/// The longest wait for a lock.
+#[derive(Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LockWait {
+    pub since_us: u64,
+    pub lines: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Panic {
+    kind: String,
+    text: String,
+    trace: Vec<String>,
+}
+
+impl Kit {
+    pub fn new(program: Box<dyn Program>) -> Kit {
+        Kit { program, is_broken: false }
+    }
+
+    pub fn greet(&mut self) -> Result<KitAnswer, KitError> {
+        self.ask(r#"{"in":"hello"}"#)
+    }
+
+    pub fn begin_run(&mut self, settings: &RunSettings) -> Result<KitAnswer, KitError> {
+        let mut line = serde_json::json!(settings);
+        line["in"] = "run".into();
+        self.ask(&line.to_string())
+    }
+
+    /// Gives a server an input. `lost` are the messages of its calls that will never arrive.
+    pub fn step(
+        &mut self,
+        server: ServerId,
+        input: KitInput,
+        now_us: u64,
+        lost: &[u64],
+    ) -> Result<KitAnswer, KitError> {
+        let (kind, id, command) = match input {
+            KitInput::Start => ("start", 0, 0),
+            KitInput::Wake => ("wake", 0, 0),
+            KitInput::Message(id) => ("message", id, 0),
+            KitInput::Command(number) => ("command", 0, number),
+            KitInput::Inspect => ("inspect", 0, 0),
+        };
+        let to = server.slot();
+        self.ask(&format!(
+            r#"{{"in":"{kind}","to":{to},"nowUs":{now_us},"id":{id},"command":{command},"lost":{lost:?}}}"#
+        ))
+    }
+
+    fn ask(&mut self, line: &str) -> Result<KitAnswer, KitError> {
+        let unusable = |quote| KitError { check: Check::Protocol, quote };
+        self.is_broken = true;
+        let text = self.program.ask(line).map_err(|what| unusable(format!("The program {what}")))?;
+        let mut answer: KitAnswer = serde_json::from_str(&text)
+            .map_err(|why| unusable(format!("The program wrote `{}` ({why})", excerpt(&text))))?;
+        self.is_broken = false;
+        let Some(Panic { kind, text, trace }) = answer.error.take() else { return Ok(answer) };
+        let lines = [text.chars().take(PRINTED_MAX).collect()].into_iter().chain(trace);
+        let check = if kind == "panic" { Check::HandlerFails } else { Check::Protocol };
+        Err(KitError { check, quote: lines.collect::<Vec<_>>().join("\n") })
+    }
+}

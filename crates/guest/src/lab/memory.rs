@@ -1,0 +1,101 @@
+//! A server's state in the judge's terms, from its fields and from what it has told others.
+
+use super::kit::MemoryChange;
+use super::messages::{empty_disk, read_entry, unsigned};
+use crate::raft::{Body, Durable, HardState, Index, Log, Message, RoleName, ServerId, Term};
+use crate::step::State;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The fields of a server or of its disk, as the kit last read them.
+pub struct Memory {
+    pub fields: MemoryChange,
+    pub log: Log,
+}
+
+impl Memory {
+    pub fn new(servers: u8) -> Memory {
+        Memory { fields: MemoryChange::default(), log: empty_disk(servers).log }
+    }
+
+    pub fn update(&mut self, change: MemoryChange) {
+        self.log.truncate_after(Index(change.kept).min(self.log.last_index()));
+        self.log.extend(&change.entries.iter().map(read_entry).collect::<Vec<_>>());
+        self.fields = change;
+    }
+
+    pub fn term(&self) -> Term {
+        Term(unsigned(self.fields.current_term))
+    }
+
+    fn vote(&self) -> Option<ServerId> {
+        ServerId::new(u8::try_from(self.fields.voted_for.checked_add(1)?).ok()?)
+    }
+}
+
+/// What the messages of a run show of its elections. Solutions name their roles in any way, and keep all sorts of
+/// things in votedFor, so neither is taken on trust.
+#[derive(Default)]
+pub struct Elections {
+    /// Each voter's term and candidate.
+    votes: BTreeSet<(ServerId, Term, ServerId)>,
+    leaders: BTreeSet<(Term, ServerId)>,
+}
+
+impl Elections {
+    pub fn note_leader(&mut self, term: Term, leader: ServerId) {
+        self.leaders.insert((term, leader));
+    }
+
+    pub fn has_led(&self, term: Term, server: ServerId) -> bool {
+        self.leaders.contains(&(term, server))
+    }
+
+    pub fn note_sent(&mut self, message: &Message) {
+        match message.body {
+            Body::RequestVote { .. } => self.note_candidate(message.term, message.from),
+            Body::RequestVoteReply { asked, granted: true } => drop(self.votes.insert((message.from, asked, message.to))),
+            _ => {}
+        }
+    }
+
+    pub fn note_candidate(&mut self, term: Term, candidate: ServerId) {
+        self.votes.insert((candidate, term, candidate));
+    }
+
+    /// The vote that a server has cast in its term, as far as its memory still shows it.
+    fn read_vote(&self, voter: ServerId, memory: &Memory) -> Option<ServerId> {
+        let (term, noted) = (memory.term(), memory.vote()?);
+        let has_voted = |candidate: &ServerId| self.votes.contains(&(voter, term, *candidate));
+        // Some note the term's leader as their vote, which keeps them from voting again.
+        let replaced = || ServerId::first(crate::raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted));
+        Some(noted).filter(has_voted).or_else(replaced)
+    }
+
+    pub fn read_disk(&self, server: ServerId, disk: &Memory) -> Durable {
+        let hard = HardState { term: disk.term(), voted_for: self.read_vote(server, disk) };
+        Durable { hard, log: disk.log.clone(), snapshot: None, torn: None }
+    }
+
+    pub fn read_state(&self, server: ServerId, role: RoleName, memory: &Memory) -> State {
+        let of_peers = |indexes: &[i64]| -> BTreeMap<ServerId, i64> {
+            let all = ServerId::first(indexes.len() as u8).zip(indexes.iter().copied());
+            all.filter(|(peer, _)| *peer != server && role == RoleName::Leader).collect()
+        };
+        State {
+            role,
+            term: memory.term(),
+            vote: self.read_vote(server, memory),
+            log: memory.log.clone(),
+            commit: Index(unsigned(memory.fields.commit_index)),
+            leader: None,
+            next: of_peers(&memory.fields.next_index),
+            matched: of_peers(&memory.fields.match_index),
+        }
+    }
+
+    /// Whether a server has begun a term of its own, even if its requests are still to come.
+    pub fn stands(server: ServerId, memory: &Memory, before: Term, received: Option<&Message>) -> bool {
+        let is_told = received.is_some_and(|message| message.term == memory.term() && !message.is_unknown());
+        memory.term() > before && !is_told && memory.vote() == Some(server)
+    }
+}

@@ -1,0 +1,116 @@
+//! The solution's commands and messages in the world's terms.
+
+use super::kit::{KitEntry, KitMessage};
+use crate::kv::{Command, Op};
+use crate::raft::{AppendOutcome, Body, Configuration, Durable, Entry, Index, Message, Payload, Round, ServerId, Term};
+use crate::step::Mail;
+use serde::Deserialize;
+use serde_json::{Map, Value};
+use std::sync::Arc;
+
+/// A command is a number, as in the course's tests.
+pub fn command_op(number: u64) -> Op {
+    Op::Submit { text: number.to_string() }
+}
+
+pub fn command_payload(number: Option<u64>) -> Payload {
+    let encode = |number| Command { client: 0, serial: 0, session: false, op: command_op(number) }.encode();
+    number.map_or(Payload::Noop, |number| Payload::Command(encode(number)))
+}
+
+pub fn command_number(payload: &Payload) -> Option<u64> {
+    let Payload::Command(bytes) = payload else { return None };
+    Command::decode(bytes)?.op.to_string().parse().ok()
+}
+
+pub fn empty_disk(servers: u8) -> Durable {
+    Durable::new(Configuration::of_first(servers))
+}
+
+/// Some solutions write -1 where the paper has 0.
+pub fn unsigned(number: i64) -> u64 {
+    number.try_into().unwrap_or(0)
+}
+
+pub fn read_entry(entry: &KitEntry) -> Entry {
+    let payload = command_payload(Some(entry.command).filter(|number| *number > 0));
+    Entry { term: Term(unsigned(entry.term)), payload }
+}
+
+/// A message that a server has sent.
+pub struct SentMessage {
+    pub mail: Mail,
+    /// Who waits for the call's outcome.
+    pub caller: ServerId,
+    /// The line of the call.
+    pub at: String,
+    /// Whether it may be a pre-vote, which the judge need not understand.
+    pub is_flagged: bool,
+}
+
+impl SentMessage {
+    /// `own_term` stands in for a term that the kit can't find.
+    pub fn read(sent: KitMessage, from: ServerId, to: ServerId, own_term: Term, request: Option<&SentMessage>) -> Self {
+        let KitMessage { method, at, mut fields, flags, .. } = sent;
+        let term = read_number(&fields, "term").map(Term);
+        let is_vote = method.to_lowercase().contains("vote");
+        let body = term.and_then(|_| match request {
+            Some(request) => read_reply(&fields, &request.mail.message),
+            None if is_vote && flags => None,
+            None if is_vote => read_vote_request(&fields),
+            None => read_append_request(&fields),
+        });
+        let kind = match body {
+            Some(Body::RequestVote { .. } | Body::RequestVoteReply { .. }) => "RequestVote",
+            Some(_) => "AppendEntries",
+            None => &method,
+        };
+        fields.insert("type".into(), [kind, if request.is_some() { "Reply" } else { "" }].concat().into());
+        let message = Message { from, to, term: term.unwrap_or(own_term), body: body.unwrap_or(Body::UNKNOWN) };
+        SentMessage {
+            mail: Mail { message, json: Arc::new(fields.into()), earlier: None },
+            caller: request.map_or(from, |request| request.caller),
+            at: request.map_or(at, |request| request.at.clone()),
+            is_flagged: request.map_or(is_vote && flags, |request| request.is_flagged),
+        }
+    }
+}
+
+fn read_number(fields: &Map<String, Value>, name: &str) -> Option<u64> {
+    fields.get(name)?.as_i64().map(unsigned)
+}
+
+/// An entry's place. The placeholder at index 0 may have any term.
+fn read_place(fields: &Map<String, Value>, index: &str, term: &str) -> Option<(Index, Term)> {
+    let (index, term) = (read_number(fields, index)?, read_number(fields, term)?);
+    Some((Index(index), Term(if index == 0 { 0 } else { term })))
+}
+
+fn read_vote_request(fields: &Map<String, Value>) -> Option<Body> {
+    let (last_index, last_term) = read_place(fields, "lastLogIndex", "lastLogTerm")?;
+    Some(Body::RequestVote { last_index, last_term, transfer: false })
+}
+
+fn read_append_request(fields: &Map<String, Value>) -> Option<Body> {
+    let (prev_index, prev_term) = read_place(fields, "prevLogIndex", "prevLogTerm")?;
+    let entries = Vec::<KitEntry>::deserialize(fields.get("entries")?).ok()?.iter().map(read_entry).collect();
+    let leader_commit = Index(read_number(fields, "leaderCommit")?);
+    Some(Body::AppendEntries { prev_index, prev_term, entries, leader_commit, round: Round(0) })
+}
+
+fn read_reply(fields: &Map<String, Value>, request: &Message) -> Option<Body> {
+    let (asked, flag) = (request.term, |name| fields.get(name)?.as_bool());
+    match &request.body {
+        Body::RequestVote { .. } => Some(Body::RequestVoteReply { asked, granted: flag("voteGranted")? }),
+        Body::AppendEntries { prev_index, entries, .. } => {
+            let outcome = match () {
+                () if flag("success")? => AppendOutcome::Success,
+                () if read_number(fields, "term")? > asked.0 => AppendOutcome::Stale,
+                () => AppendOutcome::Mismatch { hint: None },
+            };
+            let (prev_index, count) = (*prev_index, entries.len() as u64);
+            Some(Body::AppendEntriesReply { asked, prev_index, count, outcome, round: Round(0) })
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,25 @@
+//! Tests a solution of MIT's Go lab (`docs/go-lab.md`), which the kit in `kits/go` runs in virtual time.
+//!
+//! All servers are the student's, and their messages stay in the kit. So a *black box* needs no names of fields: it
+//! shows only its term, whether it leads, and what it applies. Where the kit can read a server's memory, the judge
+//! of steps is asked too.
+
+mod applied;
+mod calibration;
+mod calls;
+mod findings;
+mod host;
+mod kit;
+mod memory;
+mod messages;
+mod part;
+mod recovery;
+mod report;
+mod seat;
+mod severity;
+mod storm;
+mod suite;
+
+pub use kit::STATE_FIELDS;
+pub use part::LabPart;
+pub use suite::{LabOutcome, LabSuite};

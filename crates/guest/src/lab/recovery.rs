@@ -1,0 +1,81 @@
+//! What a solution has to achieve on a healthy network, and the deadlock that may keep it from that.
+
+use super::findings::LabFinding;
+use super::part::LabPart;
+use super::storm::{LabTrial, propose};
+use crate::checks::{Check, Kind};
+use crate::judge::Finding;
+use crate::raft::ServerId;
+use crate::recovery::{ENTRY_US, SECOND_US, in_office, keep_leader, with_a_leader};
+use crate::sim::Action;
+
+// These times are for the paper's scale.
+/// How often a command is given again, as the course's tester does.
+const RETRY_US: u64 = SECOND_US;
+/// A wait for a lock that lasts this long on a healthy network is a deadlock.
+const DEADLOCK_US: u64 = 4 * SECOND_US;
+
+pub fn recover(trial: &mut LabTrial, part: LabPart) {
+    if trial.is_over() {
+        return;
+    }
+    if part == LabPart::A {
+        keep_leader(trial);
+    } else {
+        replicate(trial);
+    }
+    let stall = trial.host().findings.end.take_if(|end| end.finding.kind == Kind::Stall);
+    find_deadlock(trial);
+    stall.into_iter().for_each(|stall| trial.host().findings.add(stall));
+}
+
+/// A new command has to be applied on all servers.
+pub fn replicate(trial: &mut LabTrial) {
+    with_a_leader(trial, |trial, leader| {
+        let timing = trial.timing();
+        let commands = trial.actions.iter().filter(|it| matches!(it.action, Action::Propose { .. })).count();
+        let patience_us = timing.long(5 * SECOND_US) + timing.short(ENTRY_US) * commands as u64;
+        let first = propose(trial, leader);
+        for _ in 0..patience_us.div_ceil(timing.long(RETRY_US)) {
+            let stayed = in_office(trial, leader, timing.long(RETRY_US), |trial| list_behind(trial, first).is_empty());
+            if !stayed || list_behind(trial, first).is_empty() {
+                return stayed;
+            }
+            propose(trial, leader);
+        }
+        let (behind, seconds) = (list_behind(trial, first), patience_us.div_ceil(SECOND_US));
+        let server = if behind.contains(&leader) { leader } else { behind.first().copied().unwrap_or(leader) };
+        let last = trial.host().applied.last_index(server);
+        let sentence = format!(
+            "{server} has not applied command {first} or a later one within {seconds} s on a healthy network. \
+             The leader is {leader}, and the last index that {server} applied is {last}"
+        );
+        trial.fail(Kind::Stall, Check::ApplyCommitted, server, sentence);
+        false
+    });
+}
+
+/// The servers that have applied no command from this number on.
+fn list_behind(trial: &LabTrial, first: u64) -> Vec<ServerId> {
+    let host = trial.host();
+    let index = host.applied.find_from(first);
+    trial.world.ids().filter(|id| index.is_none_or(|index| host.applied.last_index(*id) < index)).collect()
+}
+
+fn find_deadlock(trial: &mut LabTrial) {
+    let list_waits = |trial: &LabTrial| -> Vec<_> {
+        let running = trial.world.ids().filter(|_| !trial.is_over());
+        running.filter_map(|id| Some((id, trial.host().inspect(id)?))).collect()
+    };
+    let earlier = list_waits(trial);
+    if earlier.is_empty() {
+        return;
+    }
+    trial.pass(trial.timing().long(DEADLOCK_US));
+    if let Some((server, wait)) = list_waits(trial).into_iter().find(|wait| earlier.contains(wait)) {
+        let sentence = format!("{server} has been deadlocked since {} ms", wait.since_us / 1000);
+        let findings = &mut trial.host().findings;
+        let found = findings.date(Finding::new(Check::Deadlock, server, sentence));
+        findings.add(LabFinding { quote: wait.lines.join("\n"), ..found });
+    }
+}

@@ -1,0 +1,193 @@
+//! One server of a solution since its start: its steps for the judge, and its state for the world.
+
+use super::applied::AppliedCommands;
+use super::kit::{KitAnswer, PublicState};
+use super::memory::{Elections, Memory};
+use super::messages::{empty_disk, unsigned};
+use super::severity::JudgedStep;
+use crate::checks::Check;
+use crate::judge::{Context, Finding, Ledger, judge};
+use crate::raft::{self, Body, Durable, HardState, Index, RoleName, ServerId, Term, Token, Write};
+use crate::sim::Server;
+use crate::sim::guest::Report;
+use crate::step::{Effect, Input, Mail, State, Step, suffix};
+
+pub struct LabSeat {
+    server: ServerId,
+    is_black_box: bool,
+    public: PublicState,
+    memory: Memory,
+    disk: Memory,
+    state: State,
+    ledger: Ledger,
+    steps: u64,
+    /// The last term in which it has asked for votes.
+    candidacy: Option<Term>,
+    /// The last term whose leader it has heard, and that leader.
+    heard: Option<(Term, ServerId)>,
+    /// The line that saved last.
+    saved_at: Option<String>,
+    /// When its next timer is due, when it was last woken, and for when the world's timer is set.
+    pub due_us: Option<u64>,
+    pub woken_us: u64,
+    pub timer_us: Option<u64>,
+}
+
+impl LabSeat {
+    pub fn new(server: ServerId, servers: u8, is_black_box: bool) -> LabSeat {
+        LabSeat {
+            server,
+            is_black_box,
+            public: PublicState::default(),
+            memory: Memory::new(servers),
+            disk: Memory::new(servers),
+            state: State::from_disk(&empty_disk(servers)),
+            ledger: Ledger::default(),
+            steps: 0,
+            candidacy: None,
+            heard: None,
+            saved_at: None,
+            due_us: None,
+            woken_us: 0,
+            timer_us: None,
+        }
+    }
+
+    pub fn state(&self) -> &State {
+        &self.state
+    }
+
+    /// Its term after an answer.
+    pub fn term(&self, answer: &KitAnswer) -> Term {
+        Term(unsigned(answer.state.unwrap_or(self.public).term))
+    }
+
+    /// Takes over an answer.
+    pub fn step(&mut self, input: Input, answer: &mut KitAnswer, sent: Vec<Mail>, at_us: u64, elections: &mut Elections) -> Step {
+        let (server, term) = (self.server, self.term(answer));
+        let received = if let Input::Message(mail) = &input { Some(&mail.message) } else { None };
+        self.steps += 1;
+        self.due_us = answer.wake_us;
+        self.public = answer.state.unwrap_or(self.public);
+        self.saved_at = answer.saved.clone().or(self.saved_at.take());
+        answer.memory.take().into_iter().for_each(|change| self.memory.update(change));
+        sent.iter().for_each(|mail| elections.note_sent(&mail.message));
+        let asks = |mail: &Mail| matches!(mail.message.body, Body::RequestVote { .. }) && mail.message.term == term;
+        let stands = self.steps > 1 && Elections::stands(server, &self.memory, self.state.term, received);
+        if stands || sent.iter().any(asks) {
+            self.candidacy = Some(term);
+            elections.note_candidate(term, server);
+        }
+        if let Some(message) = received.filter(|it| matches!(it.body, Body::AppendEntries { .. }) && it.term == term) {
+            self.heard = Some((term, message.from));
+        }
+        if self.public.is_leader {
+            self.candidacy = None;
+            elections.note_leader(term, server);
+        }
+        let disk = elections.read_disk(server, &self.disk);
+        answer.disk.take().into_iter().for_each(|change| self.disk.update(change));
+        let save = answer.saved.is_some().then(|| Effect::Save(elections.read_disk(server, &self.disk)));
+        let effects = save.into_iter().chain(sent.into_iter().map(Effect::Send)).collect();
+        let after = self.read_state(term, elections);
+        let before = std::mem::replace(&mut self.state, after.clone());
+        Step { server, number: self.steps, at_us, input, before, after, disk, effects }
+    }
+
+    fn read_state(&self, term: Term, elections: &Elections) -> State {
+        let role = match () {
+            () if self.public.is_leader => RoleName::Leader,
+            () if self.candidacy == Some(term) && !self.is_black_box => RoleName::Candidate,
+            () => RoleName::Follower,
+        };
+        State { term, ..elections.read_state(self.server, role, &self.memory) }
+    }
+
+    /// Why the judge can't follow this step.
+    pub fn find_obstacle(&self, answer: &KitAnswer, step: &Step, is_handling: bool) -> Option<String> {
+        let is_late = matches!(step.input, Input::Message(_)) && is_handling;
+        Some(match answer.missing.first() {
+            Some(field) => format!("its field for {field} was not found. Name it with --field {field}=PATH"),
+            None if answer.state.is_none() => "it holds its lock while it waits".into(),
+            None if is_late => "a handler waits before it replies".into(),
+            None if self.public.term < 0 => "its terms begin below 0".into(),
+            None if self.public.term != self.memory.fields.current_term => {
+                "GetState's term is not that of the field. Name the field with --field currentTerm=PATH".into()
+            }
+            None => return None,
+        })
+    }
+
+    /// The findings of a step that count in the lab.
+    pub fn judge(&mut self, step: &Step, servers: u8, saves: bool, committed: Index, elections: &Elections) -> Vec<Finding> {
+        // What a server starts with is what the kit takes for its disk.
+        if matches!(step.input, Input::Start) {
+            return Vec::new();
+        }
+        // A goroutine may send or repeat a request long after it was made.
+        let is_old = |mail: &Mail| mail.message.is_request() && mail.message.term != step.after.term;
+        let mut step = step.clone();
+        step.effects.retain(|effect| match effect {
+            Effect::Send(mail) => !is_old(mail),
+            effect => matches!(effect, Effect::Save(_)),
+        });
+        let (uses, naming) = Default::default();
+        let context =
+            Context { servers, uses, naming, polls: true, patience_us: None, is_from_own_kind: true, saves, committed };
+        let judged = JudgedStep { step: &step, confirmed: self.ledger.term.verified, elections };
+        let findings = judge(&step, context, &mut self.ledger).into_iter().filter_map(|it| judged.weigh(it));
+        let findings = findings.chain(find_unsaved_win(&step).filter(|_| saves));
+        findings.map(|finding| self.add_save_line(finding)).collect()
+    }
+
+    fn add_save_line(&self, mut finding: Finding) -> Finding {
+        if matches!(finding.check, Check::TermSurvivesCrash | Check::VoteSurvivesCrash | Check::LogSurvivesCrash) {
+            finding.sentence += &match &self.saved_at {
+                Some(at) => format!(". It last saved at {at}, and Make does not get this back from that state"),
+                None => ". It has saved nothing since it started".into(),
+            };
+        }
+        finding
+    }
+
+    /// Its state, as a change to what the world has.
+    pub fn report(&self, mirror: &Server, applied: &AppliedCommands, saves: bool, elections: &Elections) -> Report {
+        let (state, server) = (&self.state, self.server);
+        let leader = self.heard.filter(|(term, _)| *term == state.term && !self.is_black_box).map(|(_, leader)| leader);
+        let log = if self.is_black_box { applied.log(server) } else { state.log.clone() };
+        let applied = if self.is_black_box { log.last_index() } else { applied.last_index(server).min(log.last_index()) };
+        let mut effects: Vec<_> = (mirror.applied.0 + 1..=applied.0).map(|index| raft::Effect::Apply(Index(index))).collect();
+        // Until the part with crashes, all is saved for the solution.
+        let disk = match saves {
+            true => elections.read_disk(server, &self.disk),
+            false => Durable { hard: state.hard(), log: state.log.clone(), snapshot: None, torn: None },
+        };
+        let written = suffix(&mirror.disk.durable.log, &disk.log);
+        if !self.is_black_box && (written.is_some() || disk.hard != mirror.disk.durable.hard) {
+            effects.push(raft::Effect::Persist(Write { token: Token(0), hard: Some(disk.hard), snapshot: None, log: written }));
+        }
+        let progress = |peer| {
+            let index = |indexes: &std::collections::BTreeMap<ServerId, i64>| indexes.get(&peer).map(|it| Index(unsigned(*it)));
+            (index(&state.next).unwrap_or_default(), index(&state.matched).unwrap_or(self.ledger.acknowledged(peer)))
+        };
+        let peers = if state.leads() && !self.is_black_box { mirror.node.configuration().voters } else { Default::default() };
+        Report {
+            role: if leader.is_some() && !state.leads() { RoleName::Follower } else { state.role },
+            hard: HardState { term: state.term, voted_for: state.vote },
+            leader,
+            granted: self.ledger.term.votes.iter().copied().chain(state.vote).collect(),
+            commit: state.commit.max(applied),
+            log: suffix(mirror.node.log(), &log),
+            progress: peers.iter().map(progress).collect(),
+            effects,
+        }
+    }
+}
+
+/// A candidate's own vote counts once it wins, so by then it has to be saved.
+fn find_unsaved_win(step: &Step) -> Option<Finding> {
+    let (server, term) = (step.server, step.after.term);
+    let sentence = || format!("{server} became leader of term {term} without having saved its vote for itself");
+    let is_saved = step.disk_after().hard == HardState { term, voted_for: Some(server) };
+    (step.wins() && !is_saved).then(|| Finding::new(Check::VoteSurvivesCrash, server, sentence()))
+}

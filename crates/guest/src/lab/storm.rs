@@ -1,0 +1,166 @@
+//! Storms for a solution: the random faults of `wavetank fuzz` that labrpc has too, and the recovery after them.
+
+use super::host::{LabExaminee, LabHost};
+use super::messages::command_op;
+use super::part::LabPart;
+use super::recovery::recover;
+use crate::checks::Check;
+use crate::explore::shrink_with;
+use crate::kv::Op;
+use crate::raft::{ServerId, ServerSet};
+use crate::recovery::SECOND_US;
+use crate::sim::chaos::{self, calm, meddle};
+use crate::sim::notation::Shorthand;
+use crate::sim::{Action, Link, Options, Purpose, Seed, Setup, World, draw, within};
+use crate::timeline::{Recording, Stamp, Stamped, Start};
+use crate::trial::{Trial, empty};
+
+pub type LabTrial = Trial<LabHost>;
+
+/// How long the faults of a storm last, at the paper's time scale.
+pub const STORM_US: u64 = 5 * SECOND_US;
+/// Between the planned faults, the storm looks this often at who leads.
+const TICK_US: u64 = 40_000;
+/// Shrinking ends after this many steps of the solution, which is a few seconds.
+const SHRINK_STEPS_MAX: u64 = 150_000;
+/// The first command, as in the course's tests.
+const FIRST_COMMAND: u64 = 101;
+
+/// The trouble of a storm, without the servers' start and without the calm at its end.
+#[derive(Clone, Debug)]
+pub struct LabStorm(Recording);
+
+pub fn begin(examinee: LabExaminee, setup: &Setup) -> LabTrial {
+    let start: Vec<Shorthand> = empty(setup.servers).into_iter().map(|it| Shorthand { role: None, ..it }).collect();
+    let mut world = World::in_state(setup, &start).expect("storms have 3 to 5 servers");
+    if examinee.fields.is_none() {
+        world.hide_state();
+    }
+    Trial::begin(LabHost::new(examinee, setup), world, start, ServerSet::first(setup.servers), false)
+}
+
+/// Calls `Start` with a command that the run has not had yet, and returns its number.
+pub fn propose(trial: &mut LabTrial, server: ServerId) -> u64 {
+    let earlier = trial.actions.iter().filter(|it| matches!(it.action, Action::Propose { .. })).count();
+    let number = FIRST_COMMAND + earlier as u64;
+    trial.act(Action::Propose { server, op: command_op(number) });
+    number
+}
+
+/// Ends the trouble at that time, and says what it was until then or until a finding.
+fn finish(trial: &mut LabTrial, part: LabPart, end_us: u64) -> LabStorm {
+    trial.pass_to(end_us);
+    let end = Stamp { at_us: trial.world.now_us(), k: 0 };
+    let setup = trial.world.setup().clone();
+    let actions = trial.actions.iter().skip(setup.servers.into()).cloned().collect();
+    for action in calm(&trial.world) {
+        trial.act(trial.timing().action(action));
+    }
+    recover(trial, part);
+    LabStorm(Recording { actions, end, ..Recording::new(setup, Start::Empty) })
+}
+
+/// labrpc delivers no message twice.
+fn without_duplicates(link: Link) -> Link {
+    Link { duplicate_ppm: 0, ..link }
+}
+
+pub fn isolate(world: &World, server: ServerId) -> Action {
+    Action::Partition { groups: vec![world.ids().filter(|other| *other != server).collect()] }
+}
+
+/// A planned action as far as a part of the lab has it.
+fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
+    Some(match action {
+        Action::Crash { server } if part < LabPart::C => isolate(world, server),
+        Action::Restart { .. } if part < LabPart::C => Action::Heal,
+        Action::SetOptions { options } => Action::SetLink { from: None, to: None, link: without_duplicates(options.link) },
+        Action::SetLink { from, to, link } => Action::SetLink { from, to, link: without_duplicates(link) },
+        Action::Submit { .. } | Action::Propose { .. } | Action::Duplicate { .. } => return None,
+        // Only our own server can be told to do these.
+        Action::Fire { .. } | Action::Send { .. } | Action::StepDown { .. } => return None,
+        action => action,
+    })
+}
+
+/// Gives leaders commands and ends their terms, since a solution's own timeouts bring few elections.
+fn tick(trial: &mut LabTrial, part: LabPart) {
+    let (seed, now_us) = (trial.world.setup().seed, trial.world.now_us());
+    // A subject that no link has, so these are not the world's draws.
+    let pick = |at_us, k, count: u64| within(draw(seed, Purpose::Latency, 1 << 17, at_us, k), 0, count - 1);
+    // Each storm has its own odds.
+    let happens = |k, odds: &[u64]| pick(now_us, k, odds[pick(0, k, odds.len() as u64) as usize]) == 0;
+    let leaders: Vec<ServerId> =
+        trial.world.servers().iter().filter(|it| it.up && it.node.is_leader()).map(|it| it.node.id()).collect();
+    for (k, leader) in (10..).zip(&leaders) {
+        if part >= LabPart::B && happens(k, &[2, 3, 8]) {
+            propose(trial, *leader);
+        }
+    }
+    let newest = trial.world.leader().map(|it| it.node.id());
+    let anyone = trial.world.ids().nth(pick(now_us, 0, trial.world.servers().len() as u64) as usize);
+    if let Some(leader) = newest.filter(|_| happens(1, &[3, 8, 30])) {
+        let action = isolate(&trial.world, leader);
+        trial.act(Action::Heal);
+        trial.act(action);
+    }
+    if let Some(server) = anyone.filter(|_| part >= LabPart::C && happens(2, &[3, 10, 100])) {
+        trial.act(Action::Crash { server });
+        trial.act(Action::Restart { server });
+    }
+    if happens(3, &[1, 2, 10]) {
+        meddle(&trial.world).and_then(|action| adapt(action, part, &trial.world)).map(|action| trial.act(action));
+    }
+}
+
+impl LabStorm {
+    pub fn draw(examinee: LabExaminee, seed: u64) -> (LabStorm, LabTrial) {
+        let (timing, part) = (examinee.timing, examinee.part);
+        let (setup, plan) = chaos::plan(Seed(seed), [3, 5, 3, 4, 3][(seed % 5) as usize], STORM_US);
+        let options = timing.options(Options { link: without_duplicates(setup.options.link), ..Options::default() });
+        let mut trial = begin(examinee, &Setup { options, ..setup });
+        let mut plan = plan.into_iter().peekable();
+        for tick_us in (1..=STORM_US / TICK_US).map(|nth| nth * TICK_US) {
+            while let Some((at_us, action)) = plan.next_if(|(at_us, _)| *at_us <= tick_us) {
+                trial.pass_to(timing.long(at_us));
+                adapt(action, part, &trial.world).map(|action| trial.act(timing.action(action)));
+            }
+            trial.pass_to(timing.long(tick_us));
+            tick(&mut trial, part);
+        }
+        (finish(&mut trial, part, timing.long(STORM_US)), trial)
+    }
+
+    fn play(&self, examinee: LabExaminee) -> (LabStorm, LabTrial) {
+        let mut trial = begin(examinee, &self.0.setup);
+        for Stamped { when, action } in &self.0.actions {
+            trial.pass_to(when.at_us);
+            match action {
+                Action::Propose { server, .. } => drop(propose(&mut trial, *server)),
+                action => drop(trial.act(action.clone())),
+            }
+        }
+        (finish(&mut trial, examinee.part, self.0.end.at_us), trial)
+    }
+
+    pub fn replay(&self, examinee: LabExaminee) -> LabTrial {
+        self.play(examinee).1
+    }
+
+    /// A shorter storm that ends with a finding of this check.
+    pub fn shrink(self, examinee: LabExaminee, check: Check) -> LabStorm {
+        let mut steps = 0;
+        let mut attempt = |simpler: &Recording, _: &Recording, _| {
+            let is_other_command = |it: &Stamped| matches!(&it.action, Action::Propose { op: Op::Put { .. }, .. });
+            if simpler.setup.servers < 3 || simpler.actions.iter().any(is_other_command) {
+                return (None, true);
+            }
+            let (LabStorm(played), trial) = LabStorm(simpler.clone()).play(examinee);
+            let host = trial.host();
+            steps += host.steps + 100;
+            let fails = host.findings.end.as_ref().is_some_and(|end| end.finding.check == check);
+            (fails.then_some(played), steps < SHRINK_STEPS_MAX)
+        };
+        LabStorm(shrink_with(self.0, u32::MAX, &mut attempt).recording)
+    }
+}

@@ -1,0 +1,192 @@
+//! The storms of a part, on all cores, with a result that does not depend on how many there are.
+
+use super::calibration::{find_obstacle, measure_timing};
+use super::findings::{LabFinding, RunFindings};
+use super::host::LabExaminee;
+use super::kit::Kit;
+use super::part::LabPart;
+use super::report::{renumber, write_failure, write_verdict};
+use super::storm::{LabStorm, STORM_US};
+use crate::checks::Check;
+use crate::explore::for_seeds;
+use crate::failure::Failure;
+use crate::judge::Finding;
+use crate::outcome::Outcome;
+use crate::process::{Program, lock};
+use crate::sim::Digest;
+use crate::timing::Timing;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::{Arc, Mutex};
+
+type StartProgram<'a> = &'a (dyn Fn() -> Result<Box<dyn Program>, String> + Sync);
+
+/// The tests of one built solution.
+pub struct LabSuite<'a> {
+    start: StartProgram<'a>,
+    threads: usize,
+    fields: BTreeMap<String, String>,
+    timing: Timing,
+    has_snapshots: bool,
+    /// For each part so far, why it is tested as a black box, if it is.
+    obstacles: Mutex<BTreeMap<LabPart, Option<String>>>,
+    idle: Mutex<Vec<Arc<Mutex<Kit>>>>,
+}
+
+/// What the storms of a part came to.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct LabOutcome {
+    /// The counts and the verdicts.
+    pub outcome: Outcome,
+    /// The storm of the failure.
+    pub storm: Option<u64>,
+    /// How many storms the judge of steps followed to their end.
+    pub judged: u64,
+    /// Why it did not follow the others.
+    pub obstacle: Option<String>,
+}
+
+/// What is kept of a storm.
+struct PlayedStorm {
+    findings: RunFindings,
+    steps: u64,
+    simulated_us: u64,
+}
+
+impl<'a> LabSuite<'a> {
+    /// How many storms a part has.
+    pub const STORMS: u64 = 100;
+    /// How long their faults last, at the paper's time scale.
+    pub const STORM_US: u64 = STORM_US;
+
+    /// Tests the programs that `start` gives. `fields` has the paths of state fields with unusual names.
+    ///
+    /// # Errors
+    /// A sentence, if the program does not start.
+    pub fn new(start: StartProgram<'a>, fields: BTreeMap<String, String>, threads: usize) -> Result<LabSuite<'a>, String> {
+        let mut kit = Kit::new(start()?);
+        let has_snapshots = kit.greet().map_err(|error| error.quote)?.snapshots;
+        let (timing, obstacles, idle) = (measure_timing(&mut kit), Mutex::default(), Mutex::default());
+        Ok(LabSuite { start, threads, fields, timing, has_snapshots, obstacles, idle })
+    }
+
+    /// Whether the solution has the interface that part D needs.
+    #[must_use]
+    pub fn has_snapshots(&self) -> bool {
+        self.has_snapshots
+    }
+
+    /// Lends a program that is in working order.
+    fn with_kit<T>(&self, part: LabPart, is_judged: bool, work: impl FnOnce(LabExaminee) -> T) -> Result<T, String> {
+        let idle = lock(&self.idle).pop();
+        let kit = idle.map_or_else(|| (self.start)().map(|program| Arc::new(Mutex::new(Kit::new(program)))), Ok)?;
+        let (timing, fields) = (self.timing, is_judged.then_some(&self.fields));
+        let result = work(LabExaminee { kit: &kit, part, timing, fields, stops_at: None, records: false });
+        if !lock(&kit).is_broken {
+            lock(&self.idle).push(kit);
+        }
+        Ok(result)
+    }
+
+    fn find_obstacle(&self, part: LabPart) -> Result<Option<String>, String> {
+        let mut obstacles = lock(&self.obstacles);
+        let obstacle = match obstacles.get(&part) {
+            Some(known) => known.clone(),
+            None if part == LabPart::D => Some("the judge of steps has no rules for snapshots".into()),
+            None => self.with_kit(part, true, find_obstacle)?,
+        };
+        Ok(obstacles.entry(part).or_insert(obstacle).clone())
+    }
+
+    /// Plays storms up to the first that a cluster does not survive. Until then, a broken rule may still show its cost.
+    /// `progress` is told how many are done, and says whether to go on. With `shrinks`, a failure is made short.
+    ///
+    /// # Errors
+    /// A sentence, if the program does not start.
+    pub fn test(
+        &self,
+        part: LabPart,
+        storms: Range<u64>,
+        shrinks: bool,
+        progress: &mut (dyn FnMut(u64) -> bool + Send),
+    ) -> Result<LabOutcome, String> {
+        let obstacle = self.find_obstacle(part)?;
+        let is_judged = obstacle.is_none();
+        let mut result = LabOutcome { obstacle, ..LabOutcome::default() };
+        let (mut errors, mut notes, mut trouble) = (Vec::<(u64, LabFinding)>::new(), Vec::<LabFinding>::new(), None);
+        let play = |seed| {
+            self.with_kit(part, is_judged, |examinee| {
+                let trial = LabStorm::draw(examinee, seed).1;
+                let host = trial.host();
+                PlayedStorm { findings: host.findings.clone(), steps: host.steps, simulated_us: trial.world.now_us() }
+            })
+        };
+        for_seeds(storms.clone(), self.threads.min((storms.end - storms.start) as usize), play, |seed, played| {
+            let Ok(PlayedStorm { findings, steps, simulated_us }) = played.map_err(|why| trouble = Some(why)) else {
+                return false;
+            };
+            let outcome = &mut result.outcome;
+            (outcome.storms, outcome.steps) = (outcome.storms + 1, outcome.steps + steps);
+            outcome.simulated_us += simulated_us;
+            result.judged += u64::from(is_judged && findings.obstacle.is_none());
+            result.obstacle = result.obstacle.take().or(findings.obstacle.clone());
+            for error in findings.errors() {
+                if errors.iter().all(|(_, known)| known.finding.check != error.finding.check) {
+                    errors.push((seed, error.clone()));
+                }
+            }
+            for note in findings.notes {
+                if notes.iter().all(|known| known.finding.check != note.finding.check) {
+                    notes.push(note);
+                }
+            }
+            progress(outcome.storms) && findings.end.is_none()
+        });
+        trouble.map_or(Ok(()), Err)?;
+        errors.sort_by_key(|(_, error)| error.rank());
+        result.obstacle = result.obstacle.as_deref().map(renumber);
+        result.outcome.notes = notes.iter().map(write_verdict).collect();
+        result.outcome.others = errors.iter().skip(1).map(|(_, error)| write_verdict(error)).collect();
+        if let Some((seed, worst)) = errors.first().filter(|_| progress(result.outcome.storms)) {
+            result.storm = Some(*seed);
+            result.outcome.failure = Some(self.with_kit(part, is_judged, |it| show(it, *seed, worst, shrinks))?);
+        }
+        Ok(result)
+    }
+
+    /// Tells one solution from another, by what it does in a few storms.
+    ///
+    /// # Errors
+    /// A sentence, if the program does not start.
+    pub fn digest(&self, part: LabPart) -> Result<Digest, String> {
+        let (mut digest, is_judged) = (Digest::default(), self.find_obstacle(part)?.is_none());
+        for seed in 0..4 {
+            let record = |it: LabExaminee| LabStorm::draw(LabExaminee { records: true, ..it }, seed).1.recording();
+            digest.bytes(self.with_kit(part, is_judged, record)?.to_json().as_bytes());
+        }
+        Ok(digest)
+    }
+}
+
+/// Plays a failing storm again, up to its finding, for the report.
+fn show(examinee: LabExaminee, seed: u64, known: &LabFinding, shrinks: bool) -> Failure {
+    let (check, test) = (known.finding.check, format!("storm {seed}"));
+    if check == Check::Protocol {
+        return Failure { verdict: write_verdict(known), test, ..Failure::without_run(&known.finding) };
+    }
+    let examinee = LabExaminee { stops_at: Some(check), ..examinee };
+    let storm = LabStorm::draw(examinee, seed).0;
+    let storm = if shrinks { storm.shrink(examinee, check) } else { storm };
+    let trial = storm.replay(LabExaminee { records: true, ..examinee });
+    let end = trial.host().findings.end.clone().filter(|end| end.finding.check == check);
+    let Some(end) = end else {
+        let sentence = format!(
+            "The same storm went another way the second time. The solution may read files, addresses or other things \
+             from outside. The first time: {}",
+            write_verdict(known).sentence
+        );
+        return Failure { test, ..Failure::without_run(&Finding::new(Check::Deterministic, None, sentence)) };
+    };
+    write_failure(&trial, &end, test)
+}

@@ -1,0 +1,53 @@
+//! Builds a solution with the Go kit, in a folder of its own.
+
+use crate::output::Fail;
+use include_dir::{Dir, include_dir};
+use std::ffi::OsString;
+use std::io::ErrorKind;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use tempfile::TempDir;
+
+static KIT: Dir = include_dir!("$CARGO_MANIFEST_DIR/crates/guest/kits/go");
+
+/// No download, and no setting of the student's that is meant for their own module.
+const GO_SETTINGS: [(&str, &str); 6] = [
+    ("GOPROXY", "off"),
+    ("GOTOOLCHAIN", "local"),
+    ("GOWORK", "off"),
+    ("GO111MODULE", "on"),
+    ("GOFLAGS", "-buildvcs=false"),
+    ("CGO_ENABLED", "0"),
+];
+
+/// Dropping it removes the folder.
+pub struct BuiltSolution(TempDir);
+
+impl BuiltSolution {
+    pub fn build(solution: &Path) -> Result<BuiltSolution, Fail> {
+        let no_room = |why| Fail::Sentence(format!("a temporary folder can't be written ({why})."));
+        let folder = tempfile::Builder::new().prefix("wavetank-lab-").tempdir().map_err(no_room)?;
+        let kit = folder.path().join("kit");
+        std::fs::create_dir(&kit).and_then(|()| KIT.extract(&kit)).map_err(no_room)?;
+        let solution = std::path::absolute(solution).map_err(|why| crate::output::about(solution, why))?;
+        let mut go = Command::new("go");
+        go.args(["run", "-trimpath", "./cmd/build"]).arg(solution).arg(folder.path());
+        let output = go.current_dir(kit).envs(GO_SETTINGS).stdin(Stdio::null()).output().map_err(|why| {
+            Fail::Sentence(match why.kind() {
+                ErrorKind::NotFound => "--lab needs Go 1.23 or later, but `go` is not on the PATH. See https://go.dev/dl.".into(),
+                _ => format!("`go` can't be started ({why})."),
+            })
+        })?;
+        if !output.status.success() {
+            // `go run` adds a line with the builder's status.
+            let text = String::from_utf8_lossy(&output.stderr);
+            return Err(Fail::Sentence(text.trim_end().trim_end_matches("exit status 1").trim_end().into()));
+        }
+        Ok(BuiltSolution(folder))
+    }
+
+    /// The program that speaks the kit's lines.
+    pub fn program(&self) -> OsString {
+        self.0.path().join(format!("server{}", std::env::consts::EXE_SUFFIX)).into()
+    }
+}
