@@ -4,7 +4,7 @@ use crate::i18n::{Arg, Said, all, say};
 use crate::kv::{Command, Op};
 use crate::raft::{AppendOutcome, Body, Message, Payload, ReadMode, RoleName, SnapshotOutcome, Term};
 use crate::sim::options::Choice;
-use crate::sim::{World, Answer, Content, Fault, Outcome, Schedule, Server};
+use crate::sim::{Answer, Content, Fault, Outcome, Schedule, Server, World};
 use std::fmt::Display;
 
 /// A name and a value, as panels list them. Names of Raft's own fields stand as they are.

@@ -10,6 +10,7 @@ mod guests;
 mod installed;
 #[cfg(target_os = "linux")]
 mod interrupts;
+mod lab;
 mod lesson;
 mod manual;
 mod marks;

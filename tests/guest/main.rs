@@ -2,6 +2,8 @@
 
 mod fairness;
 mod foreign;
+#[cfg(unix)]
+mod lab;
 mod live;
 mod own;
 mod patches;

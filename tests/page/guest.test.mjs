@@ -7,6 +7,7 @@ import { call, harness, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 const FILE = fileURLToPath(new URL("../golden/guest.wavetank.json", import.meta.url));
+const BLACK_BOX = fileURLToPath(new URL("../golden/black_box.wavetank.json", import.meta.url));
 
 const logLength = async (page) => (await call(page, "state")).servers[0].log.length;
 
@@ -27,4 +28,19 @@ test("a guest's run has its verdict, story and rewind, and can't be changed", as
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 4);
   await showPanel(page, "Story");
   await caption(/It deletes entries 5–6/);
+});
+
+test("of a lab's black boxes, only terms, leaders and applied commands are shown as known", async (t) => {
+  const page = await open(t, { query: "?seed=1" });
+  await page.locator("header input[type=file]").setInputFiles(BLACK_BOX);
+  const shown = (text) => page.getByText(text).filter({ visible: true }).first().waitFor();
+  await shown(/S1 applies command 103 at index 1, where S2 has applied command 101/);
+  assert.match(await page.locator(".server[data-server=S3]").getAttribute("aria-label"), /role unknown/);
+  assert.match(await page.locator(".cell title").first().textContent(), /103, term \?/);
+  assert.deepEqual(await page.locator(".lamp-mark").allTextContents(), ["✓", "?", "?", "?", "✕", "?", "?", "?"]);
+  await showPanel(page, "Story");
+  await shown(/It applies entry 1/);
+  await page.locator(".server[data-server=S3]").click();
+  await shown(/unknown: this run shows only terms/);
+  assert.doesNotMatch(await page.locator("#details").textContent(), /follower|Presumed leader/);
 });

@@ -13,7 +13,7 @@ pub fn check(options: &Options) -> Outcome {
         setup::components()?;
         setup::wasm_target()?;
     }
-    let checks: [Part; 16] = [
+    let checks: [Part; 17] = [
         ("versions agree", versions_agree),
         ("lock files", locks),
         ("layers", layers::check),
@@ -27,6 +27,7 @@ pub fn check(options: &Options) -> Outcome {
         ("javascript types", || javascript("types")),
         ("python lint", python_lint),
         ("python types", python_types),
+        ("go lint", go_lint),
         ("clippy, native", clippy_native),
         ("clippy, wasm32", clippy_wasm),
         ("docs", docs),
@@ -109,6 +110,14 @@ fn python_types() -> Outcome {
     let sources = ["crates/guest/kits", "static/write/host.py"];
     let mut mypy = command(setup::from_pypi("mypy", "2.5.0")?);
     run(mypy.args(["--strict", "--cache-dir"]).arg(project::target().join("mypy")).args(sources))
+}
+
+fn go_lint() -> Outcome {
+    let modules = [setup::GO_KIT, "tests/lab/src"];
+    match output(command(setup::go()?.join("gofmt")).arg("-l").args(modules)).as_deref() {
+        Some("") => modules.into_iter().try_for_each(|module| run(&mut setup::go_command("vet", module)?)),
+        files => Err(format!("run `gofmt -w` on {}.", files.unwrap_or("the Go files"))),
+    }
 }
 
 /// Runs a script of tools/lint.

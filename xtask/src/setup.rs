@@ -297,6 +297,35 @@ pub fn on_path(program: &Path) -> Option<PathBuf> {
     find(&program.to_string_lossy(), &env::split_paths(&usual).collect::<Vec<_>>())
 }
 
+/// The Go kit, which is a module of its own.
+pub const GO_KIT: &str = "crates/guest/kits/go";
+
+/// The folder with `go` and `gofmt`: those on the PATH, or else conda-forge's.
+pub fn go() -> Outcome<PathBuf> {
+    let installed = on_path(Path::new("go")).filter(|_| on_path(Path::new("gofmt")).is_some());
+    match installed.as_deref().and_then(Path::parent) {
+        Some(folder) => Ok(folder.into()),
+        None => conda("go", &["go-nocgo=1.26"])
+            .map(|folder| folder.join("bin"))
+            .map_err(|why| format!("install Go 1.23 or later, or else: {why}")),
+    }
+}
+
+/// Lets a command and its children find Go.
+pub fn add_go(command: &mut Command) -> Outcome<&mut Command> {
+    let usual = env::var_os("PATH").unwrap_or_default();
+    let path = env::join_paths([go()?].into_iter().chain(env::split_paths(&usual)));
+    Ok(command.env("PATH", path.map_err(|why| format!("Go's folder can't be put on the PATH: {why}."))?))
+}
+
+/// A Go command in one of the project's modules. With `-trimpath`, it shares what `--lab` has compiled.
+pub fn go_command(verb: &str, module: &str) -> Outcome<Command> {
+    let mut go = command(go()?.join("go"));
+    go.args([verb, "-trimpath", "./..."]).current_dir(project::root().join(module)).env("CGO_ENABLED", "0");
+    add_go(&mut go)?;
+    Ok(go)
+}
+
 /// A folder below target/tools/ with packages of conda-forge, whose programs are in its `bin`.
 pub fn conda(name: &str, packages: &[&str]) -> Outcome<PathBuf> {
     let folder = project::tools().join(name);

@@ -91,6 +91,7 @@ pub enum Cost {
     Unproven,
     Frozen,
     NoHarmSeen,
+    BusyCore,
 }
 
 impl Cost {
@@ -109,7 +110,7 @@ impl Cost {
             | WrongCommands | StaleReply | BeforeLog | SafeAmongOwnKind => 2,
             NoLeader | LateLeader | Elections | NoProgress | Behind | SplitVotes | LateElection
             | LaterElection | SameRivals | EarlyElection | NoSingleServer | Unproven => 3,
-            Slow | Nothing | LikeLostMessage | NoHarmSeen => 4,
+            Slow | Nothing | LikeLostMessage | NoHarmSeen | BusyCore => 4,
         }
     }
 }
@@ -246,7 +247,7 @@ checks! {
     HeartbeatOnElection Lead Leader1, EarlyElection;
     HeartbeatInterval Lead Leader1, EarlyElection;
     SingleServer Win Candidate2, NoSingleServer;
-    BusyLoop Vote Lab, Slow;
+    BusyLoop Vote Lab, BusyCore;
     Coverage Vote WriteYourOwn, Unproven;
 }
 

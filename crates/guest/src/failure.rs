@@ -195,7 +195,9 @@ impl Failure {
 /// The last actions of a run that `is_shown` accepts.
 pub fn faults<H: GuestHost>(trial: &Trial<H>, is_shown: impl Fn(&Action) -> bool) -> Vec<String> {
     let starts = trial.world.guest_seats().len() as usize;
-    let is_fault = |it: &&Stamped| !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_)) && is_shown(&it.action);
+    let is_fault = |it: &&Stamped| {
+        !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_)) && is_shown(&it.action)
+    };
     let line = |it: &Stamped| match &it.action {
         Action::Propose { server, .. } => at(it.when.at_us, say!("verdict-fault-command", server = *server)),
         action => at(it.when.at_us, phrase(action)),

@@ -39,7 +39,10 @@ fn elect_from<H: GuestHost>(trial: &mut Trial<H>, least: Term) -> Option<ServerI
 
 /// Waits until some leader reaches a goal in its term. `goal` says whether it did, and otherwise fails the run or
 /// lets the next leader try.
-pub fn with_a_leader<H: GuestHost>(trial: &mut Trial<H>, mut goal: impl FnMut(&mut Trial<H>, ServerId) -> bool) -> Option<ServerId> {
+pub fn with_a_leader<H: GuestHost>(
+    trial: &mut Trial<H>,
+    mut goal: impl FnMut(&mut Trial<H>, ServerId) -> bool,
+) -> Option<ServerId> {
     let mut last = None;
     for _ in 0..LEADERS_MAX {
         last = Some(elect_from(trial, Term(0))?);
@@ -53,7 +56,12 @@ pub fn with_a_leader<H: GuestHost>(trial: &mut Trial<H>, mut goal: impl FnMut(&m
 }
 
 /// Waits while the leader is in office. Whether it still is afterwards.
-pub fn in_office<H: GuestHost>(trial: &mut Trial<H>, leader: ServerId, for_us: u64, mut done: impl FnMut(&Trial<H>) -> bool) -> bool {
+pub fn in_office<H: GuestHost>(
+    trial: &mut Trial<H>,
+    leader: ServerId,
+    for_us: u64,
+    mut done: impl FnMut(&Trial<H>) -> bool,
+) -> bool {
     let term = trial.server(leader).node.term();
     let leads =
         |trial: &Trial<H>| trial.server(leader).node.is_leader() && trial.server(leader).node.term() == term;

@@ -93,7 +93,7 @@ impl Storm {
     pub fn shrink(self, examinee: Examinee, check: Check) -> Storm {
         let mut steps = 0;
         let mut attempt = |simpler: &Recording, _: &Recording, _| {
-            if simpler.setup.servers < 3 {
+            if simpler.setup.servers < 3 || simpler.setup.check().is_err() {
                 return (None, true);
             }
             let (Storm(played), trial) = Storm(simpler.clone()).play(examinee);

@@ -116,7 +116,13 @@ impl Trial {
 
 impl<H: GuestHost> Trial<H> {
     /// Starts the guests on `seats`, in the world of that start.
-    pub fn begin(host: H, mut world: World, start: Vec<Shorthand>, seats: ServerSet, is_manual: bool) -> Trial<H> {
+    pub fn begin(
+        host: H,
+        mut world: World,
+        start: Vec<Shorthand>,
+        seats: ServerSet,
+        is_manual: bool,
+    ) -> Trial<H> {
         let host = Arc::new(SharedHost(Mutex::new(host)));
         world.seat(seats, Arc::clone(&host) as _);
         let watcher = Watcher { checker: Checker::new(&world), host };

@@ -144,13 +144,20 @@ fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
         if is_first_failure || arguments.keep_going {
             result.run(arguments, suite, stage, is_first_failure)?;
             if !arguments.json {
-                let (head, task) = (format!("Stage {}, {stage:?}", stage as u8), format!(" This stage adds {}.", stage.task()));
+                let (head, task) = (
+                    format!("Stage {}, {stage:?}", stage as u8),
+                    format!(" This stage adds {}.", stage.task()),
+                );
                 report(&result.told(&head, &task, &stages, arguments.keep_going))?;
             }
         }
         stages.push(result);
     }
-    let ending = if arguments.stage.is_none() { "\nAll seven stages pass. Each --seed gives other tests.\n" } else { "" };
+    let ending = if arguments.stage.is_none() {
+        "\nAll seven stages pass. Each --seed gives other tests.\n"
+    } else {
+        ""
+    };
     finish(arguments, stages, ending)
 }
 
@@ -232,7 +239,9 @@ impl StageResult {
         }
         text.extend(self.repeat.iter().map(|command| format!("Repeat: {command}\n")));
         let legend = if self.lab.is_some() { ", where S1 is your server 0" } else { "" };
-        text.extend(self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page{legend}\n")));
+        text.extend(
+            self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page{legend}\n")),
+        );
         text
     }
 }

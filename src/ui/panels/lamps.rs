@@ -99,7 +99,11 @@ pub fn Lamps() -> Html {
             None if unsure || is_unchecked => ("?", "undecided"),
             None => ("✓", "holds"),
         };
-        let title = if is_unchecked { say!("panel-not-checked", property = shown.clone()) } else { hint(properties, fallen, unsure) };
+        let title = if is_unchecked {
+            say!("panel-not-checked", property = shown.clone())
+        } else {
+            hint(properties, fallen, unsure)
+        };
         let title = title.to_string();
         let onclick =
             clone!([page], move |_: MouseEvent| page.dispatch(Change::Open(Open::Property(number))));

@@ -388,6 +388,7 @@ verdict-cost = { $cost ->
     [SameRivals] Two servers with nearly the same timeout can split the vote many times in a row.
     [EarlyElection] A follower can time out although the leader is healthy, which costs an election.
     [NoSingleServer] A cluster of one does nothing. Larger ones are not affected.
+    [BusyCore] It keeps a processor core busy, which can make the course's tests time out.
     [Frozen] The server does nothing more until it is restarted.
     [NoHarmSeen] This departs from Figure 2, but did no harm in these runs.
     [Unproven] A mistake there would go unnoticed.

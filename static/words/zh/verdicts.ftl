@@ -388,6 +388,7 @@ verdict-cost = { $cost ->
     [SameRivals] 超时几乎相同的两台服务器可能连续多次瓜分选票。
     [EarlyElection] 领导者正常时跟随者也可能超时，从而多出一次选举。
     [NoSingleServer] 只有一台服务器的集群什么也做不了。更大的集群不受影响。
+    [BusyCore] 它会占满一个处理器核心，可能使课程的测试超时。
     [Frozen] 重启之前，这台服务器不会再做任何事。
     [NoHarmSeen] 这偏离了 Figure 2，但在这些运行中没有造成危害。
     [Unproven] 那里的错误不会被发现。

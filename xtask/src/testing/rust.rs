@@ -32,12 +32,24 @@ fn select_quick_packages() -> impl Iterator<Item = &'static str> {
 pub fn slow(selection: Selection) -> Outcome<Tally> {
     let mut modules = prepare_native(selection)?;
     modules.args(select_quick_packages()).args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
+    setup::add_go(&mut modules)?;
     // With `--package`, the engine would get other features and be built again.
     let mut storms = prepare_native(selection)?;
     storms.args(NATIVE).args(["--test", STORMS]).args(selection.filter);
     let mut standalone = prepare_native(selection)?;
     standalone.args(STANDALONE.map(|name| format!("--package={name}"))).args(selection.filter);
-    [modules, storms, standalone].iter_mut().map(run_rust).sum()
+    let rust: Outcome<Tally> = [modules, storms, standalone].iter_mut().map(run_rust).sum();
+    Ok([rust?, go_kit(selection)?].into_iter().sum())
+}
+
+/// The Go kit's own tests, which count as one.
+fn go_kit(selection: Selection) -> Outcome<Tally> {
+    if selection.filter.is_some_and(|filter| !setup::GO_KIT.contains(filter)) {
+        return Ok(Tally::default());
+    }
+    let mut test = setup::go_command("test", setup::GO_KIT)?;
+    println!("xtask: {}", line(&test));
+    watch(test.arg("-count=1"), |_| ()).map(Tally::of)
 }
 
 fn prepare_native(selection: Selection) -> Outcome<Command> {

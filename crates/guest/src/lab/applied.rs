@@ -56,20 +56,37 @@ impl AppliedCommands {
     /// Notes a message, and says what is wrong with it.
     pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<Finding> {
         let (index, at) = (unsigned(message.index), &message.at);
-        let sends = if at.is_empty() { format!("{server} restarts with") } else { format!("At {at}, {server} applies") };
+        let sends = if at.is_empty() {
+            format!("{server} restarts with")
+        } else {
+            format!("At {at}, {server} applies")
+        };
         match &message.restore {
+            // Some solutions apply their placeholder, or an empty snapshot in its place. Neither tells a service anything.
+            _ if index == 0 && message.command.is_none() => None,
             Some(commands) => self.restore(server, index, commands.as_deref(), &sends),
-            // Some solutions apply their placeholder, which the course's tester accepts.
-            None if index == 0 && message.command.is_none() => None,
             None => self.apply(server, index, message.command, &sends),
         }
     }
 
-    fn restore(&mut self, server: ServerId, index: u64, commands: Option<&[Option<u64>]>, sends: &str) -> Option<Finding> {
-        let wrong = |what: String| Some(Finding::new(Check::RestoreSnapshot, server, format!("{sends} a snapshot {what}")));
-        let Some(commands) = commands else { return wrong("whose bytes no call of Snapshot has given".into()) };
+    fn restore(
+        &mut self,
+        server: ServerId,
+        index: u64,
+        commands: Option<&[Option<u64>]>,
+        sends: &str,
+    ) -> Option<Finding> {
+        let wrong = |what: String| {
+            Some(Finding::new(Check::RestoreSnapshot, server, format!("{sends} a snapshot {what}")))
+        };
+        let Some(commands) = commands else {
+            return wrong("whose bytes no call of Snapshot has given".into());
+        };
         if commands.len() as u64 != index {
-            return wrong(format!("with SnapshotIndex {index}, but its bytes are the state at index {}", commands.len()));
+            return wrong(format!(
+                "with SnapshotIndex {index}, but its bytes are the state at index {}",
+                commands.len()
+            ));
         }
         self.advance(server, index);
         None
@@ -81,7 +98,10 @@ impl AppliedCommands {
         // A server that saves lastApplied goes on from there after a restart.
         let may_follow = if last == 0 { highest } else { last };
         if index == 0 || index > may_follow + 1 {
-            return Some(finding(Check::ApplyInOrder, format!("index {index}, but the next index is {}", last + 1)));
+            return Some(finding(
+                Check::ApplyInOrder,
+                format!("index {index}, but the next index is {}", last + 1),
+            ));
         }
         match self.first.get(index as usize - 1).copied() {
             None => self.first.push((command, server)),
@@ -90,7 +110,12 @@ impl AppliedCommands {
                 let log = &mut self.services[server.slot()].log;
                 log.truncate_after(Index(index - 1));
                 log.extend(&[Entry { term: Term(0), payload: command_payload(command) }]);
-                let what = format!("{} at index {index}, where {by} applied {}", describe(command), describe(first));
+                let earlier = if by == server { "it had".into() } else { format!("{by} has") };
+                let what = format!(
+                    "{} at index {index}, where {earlier} applied {}",
+                    describe(command),
+                    describe(first)
+                );
                 let mut finding = finding(Check::Property, what);
                 finding.sentence.insert_str(0, "State Machine Safety is violated. ");
                 return Some(finding);
@@ -98,14 +123,16 @@ impl AppliedCommands {
             Some(_) => {}
         }
         self.advance(server, index.max(last));
-        (index <= last).then(|| finding(Check::ApplyOnce, format!("index {index} again")).into_habit(Cost::NoHarmSeen))
+        (index <= last)
+            .then(|| finding(Check::ApplyOnce, format!("index {index} again")).into_habit(Cost::NoHarmSeen))
     }
 
     fn advance(&mut self, server: ServerId, index: u64) {
         let service = &mut self.services[server.slot()];
         (service.last, service.highest) = (index, service.highest.max(index));
         let new = self.first.get(service.log.last_index().0 as usize..index as usize).unwrap_or_default();
-        let entry = |(command, _): &(Option<u64>, _)| Entry { term: Term(0), payload: command_payload(*command) };
+        let entry =
+            |(command, _): &(Option<u64>, _)| Entry { term: Term(0), payload: command_payload(*command) };
         service.log.extend(&new.iter().map(entry).collect::<Vec<_>>());
     }
 }

@@ -18,9 +18,8 @@ const PROBE_US: u64 = 40 * SECOND_US;
 const PROBE_STEP_US: u64 = 20_000;
 
 /// Without any fault, these are likelier to come from a field that means something else than from a mistake.
-const MISREADINGS: [Check; 12] = [
+const MISREADINGS: [Check; 11] = [
     Check::RecordVote,
-    Check::VoteForSelf,
     Check::QuorumOfAll,
     Check::DropStaleReplies,
     Check::OnlyLeaderSends,
@@ -38,7 +37,8 @@ pub fn measure_timing(kit: &mut Kit) -> Timing {
     let (mut rises, mut requests) = (Vec::new(), Vec::new());
     let (mut term, mut lost, mut input) = (None, Vec::new(), KitInput::Start);
     // If the solution fails here, it fails in the first storm too, and that reports it.
-    let server = ServerId::new(1).filter(|_| kit.begin_run(&RunSettings { servers: 3, ..RunSettings::default() }).is_ok());
+    let server = ServerId::new(1)
+        .filter(|_| kit.begin_run(&RunSettings { servers: 3, ..RunSettings::default() }).is_ok());
     for now_us in (0..PROBE_US).step_by(PROBE_STEP_US as usize) {
         let Some(Ok(answer)) = server.map(|server| kit.step(server, input, now_us, &lost)) else { break };
         let now = answer.state.map(|state| state.term).or(term);
@@ -53,8 +53,12 @@ pub fn measure_timing(kit: &mut Kit) -> Timing {
     let times = if rises.len() > 1 { rises } else { requests };
     let mut gaps: Vec<u64> = times.windows(2).map(|pair| pair[1] - pair[0]).collect();
     gaps.sort_unstable();
-    let (Some(shortest), Some(longest)) = (gaps.first(), gaps.get(gaps.len() * 3 / 4)) else { return Timing::PAPER };
-    Timing::new(TimerRange { min_us: Timing::PAPER.shortest_us.max(*shortest), max_us: *longest }, true)
+    let (Some(shortest), Some(longest)) = (gaps.first(), gaps.get(gaps.len() * 3 / 4)) else {
+        return Timing::PAPER;
+    };
+    // A candidate may retry sooner than a follower times out.
+    let max_us = times[0].max(*longest);
+    Timing::new(TimerRange { min_us: Timing::PAPER.shortest_us.max(*shortest), max_us }, true)
 }
 
 /// Why the judge of steps can't follow the solution, by a calm run with a change of leader.
@@ -74,8 +78,10 @@ pub fn find_obstacle(examinee: LabExaminee) -> Option<String> {
         trial.act(Action::Heal);
     }
     let findings = &trial.host().findings;
-    let misread = findings.broken.iter().chain(&findings.notes).find(|it| MISREADINGS.contains(&it.finding.check));
-    let why = misread.map(|it| format!("its fields may not mean what they do in Figure 2: {}", it.finding.sentence));
+    let misread =
+        findings.broken.iter().chain(&findings.notes).find(|it| MISREADINGS.contains(&it.finding.check));
+    let why = misread
+        .map(|it| format!("its fields may not mean what they do in Figure 2: {}", it.finding.sentence));
     findings.obstacle.clone().or(why)
 }
 
@@ -84,11 +90,18 @@ fn compare_with_applied(trial: &LabTrial) -> Option<String> {
     let host = trial.host();
     host.seats.iter().find_map(|(server, seat)| {
         let (state, applied) = (seat.state(), host.applied.log(*server));
-        let commands = |log: &crate::raft::Log| log.iter().map(|entry| command_number(&entry.payload)).collect::<Vec<_>>();
+        let commands = |log: &crate::raft::Log| {
+            log.iter().map(|entry| command_number(&entry.payload)).collect::<Vec<_>>()
+        };
         let (field, is_right) = match commands(&state.log).starts_with(&commands(&applied)) {
-            true => ("commitIndex", state.commit >= applied.last_index() && state.commit <= state.log.last_index()),
+            true => (
+                "commitIndex",
+                state.commit >= applied.last_index() && state.commit <= state.log.last_index(),
+            ),
             false => ("log", false),
         };
-        (!is_right).then(|| format!("its {field} does not fit what it applies. Name the field with --field {field}=PATH"))
+        (!is_right).then(|| {
+            format!("its {field} does not fit what it applies. Name the field with --field {field}=PATH")
+        })
     })
 }

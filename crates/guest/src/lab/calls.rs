@@ -14,8 +14,8 @@ pub struct OpenCalls {
     packets: HashMap<PacketName, u64>,
     /// The messages of the event under way, which the world has not named yet.
     leaving: Vec<u64>,
-    /// The messages that a server has, but has not dealt with. Its crash loses them.
-    waiting: BTreeMap<u64, ServerId>,
+    /// The requests whose handlers have not returned, and their servers. A crash loses them.
+    handling: BTreeMap<u64, ServerId>,
     lost: BTreeMap<ServerId, Vec<u64>>,
     /// The last message that the judge can't read.
     pub unknown_method: Option<String>,
@@ -32,21 +32,20 @@ impl OpenCalls {
 
     /// Whether a handler of this server has not returned.
     pub fn is_handling(&self, server: ServerId) -> bool {
-        self.waiting.iter().any(|(id, at)| *at == server && !self.packets.values().any(|other| other == id))
+        self.handling.values().any(|at| *at == server)
     }
 
     pub fn take_lost(&mut self, caller: ServerId) -> Vec<u64> {
         self.lost.remove(&caller).unwrap_or_default()
     }
 
+    /// The message, unless it is a reply that nobody waits for.
     pub fn deliver(&mut self, id: u64) -> Option<Mail> {
-        self.packets.retain(|_, other| *other != id);
         let SentMessage { mail, caller, .. } = self.messages.get(&id)?;
         if *caller == mail.message.to {
-            self.waiting.remove(&id);
-            return self.messages.remove(&id).map(|reply| reply.mail);
+            return self.messages.remove(&id).filter(|reply| reply.is_awaited).map(|reply| reply.mail);
         }
-        self.waiting.insert(id, mail.message.to);
+        self.handling.insert(id, mail.message.to);
         Some(mail.clone())
     }
 
@@ -55,7 +54,7 @@ impl OpenCalls {
         let mut add = |message: KitMessage| {
             let (id, to) = (message.id, ServerId::new(message.to.checked_add(1)?)?);
             let request = message.answers.and_then(|request| {
-                self.waiting.remove(&request);
+                self.handling.remove(&request);
                 self.messages.remove(&request)
             });
             let message = SentMessage::read(message, from, to, term, request.as_ref());
@@ -77,20 +76,23 @@ impl OpenCalls {
     pub fn note(&mut self, event: &Event) {
         self.packets.extend(event.sent.iter().copied().zip(self.leaving.drain(..)));
         match &event.what {
-            What::Dropped { message, .. } | What::Acted { action: Action::Drop { message }, refused: None } => {
+            What::Dropped { message, .. }
+            | What::Acted { action: Action::Drop { message }, refused: None } => {
                 self.packets.remove(message).into_iter().for_each(|id| self.lose(id));
             }
-            What::Queued { message, .. } => self.waiting.extend(self.find(*message).zip(message.to.server())),
+            What::Delivered { message, .. } => self.packets.retain(|name, _| name != message),
             What::Acted { action: Action::Crash { server }, refused: None } => {
-                let held: Vec<u64> = self.waiting.iter().filter(|(_, at)| *at == server).map(|(id, _)| *id).collect();
+                let held: Vec<u64> =
+                    self.handling.iter().filter(|(_, at)| *at == server).map(|(id, _)| *id).collect();
                 held.into_iter().for_each(|id| self.lose(id));
+                self.messages.values_mut().for_each(|it| it.is_awaited &= it.caller != *server);
             }
             _ => {}
         }
     }
 
     fn lose(&mut self, id: u64) {
-        self.waiting.remove(&id);
+        self.handling.remove(&id);
         if let Some(message) = self.messages.remove(&id) {
             self.lost.entry(message.caller).or_default().push(id);
         }

@@ -132,7 +132,8 @@ impl LabHost {
         let answer = lock(&self.kit).step(server, input, at_us, &self.calls.take_lost(server));
         let mut answer = answer
             .map_err(|error| {
-                let verb = if error.check == Check::HandlerFails { "panics" } else { "can't be tested further" };
+                let verb =
+                    if error.check == Check::HandlerFails { "panics" } else { "can't be tested further" };
                 self.fail(Some(server), &format!("{server} {verb}"), error);
             })
             .ok()?;
@@ -146,12 +147,13 @@ impl LabHost {
             _ => Input::Timer(String::new()),
         };
         let mut step = seat.step(input, &mut answer, mails, at_us, &mut self.elections);
-        step.effects.extend(answer.applied.iter().map(|it| Effect::Apply(Index(unsigned(it.index)))));
+        let commands = answer.applied.iter().filter(|it| it.restore.is_none());
+        step.effects.extend(commands.map(|it| Effect::Apply(Index(unsigned(it.index)))));
         if !self.is_black_box {
             self.judge(call, seat, &step, &answer);
         }
         self.check_applied(server, &answer);
-        if self.records && (!step.effects.is_empty() || !step.keeps_state()) {
+        if self.records && (!step.effects.is_empty() || !step.keeps_state() || !answer.applied.is_empty()) {
             let lines = self.list_lines(&sent, &answer);
             self.turns.push(LabTurn { event: call.id, step, lines });
         }
@@ -163,7 +165,9 @@ impl LabHost {
             self.findings.obstacle.get_or_insert(why);
         }
         if let Some(method) = self.calls.unknown_method.take() {
-            self.findings.obstacle.get_or_insert(format!("{method} lacks some of the fields that Figure 2 has"));
+            self.findings
+                .obstacle
+                .get_or_insert(format!("{method} lacks some of the fields that Figure 2 has"));
         }
         // What one server does unseen spoils what the judge knows of the others.
         if self.findings.obstacle.is_none() {
@@ -186,15 +190,19 @@ impl LabHost {
         }
         if let Some(at) = &answer.busy {
             let sentence = format!("The loop at {at} spins without sleeping or blocking");
-            self.record(Finding::new(Check::BusyLoop, server, sentence).into_habit(Cost::Slow));
+            self.record(Finding::new(Check::BusyLoop, server, sentence).into_habit(Cost::BusyCore));
         }
     }
 
     fn list_lines(&self, sent: &[u64], answer: &KitAnswer) -> Vec<String> {
-        let requests = sent.iter().filter_map(|id| self.calls.get(*id)).filter(|it| it.caller == it.mail.message.from);
+        let requests =
+            sent.iter().filter_map(|id| self.calls.get(*id)).filter(|it| it.caller == it.mail.message.from);
         let mut lines: Vec<String> = requests.map(|it| format!("calls at {}", it.at)).collect();
         lines.extend(answer.saved.iter().map(|at| format!("saves at {at}")));
-        lines.extend(answer.applied.iter().filter(|it| !it.at.is_empty()).map(|it| format!("applies at {}", it.at)));
+        lines.extend(answer.applied.iter().filter(|it| !it.at.is_empty()).map(|it| match it.restore {
+            Some(_) => format!("applies the snapshot of index {} at {}", it.index, it.at),
+            None => format!("applies at {}", it.at),
+        }));
         lines.dedup();
         lines
     }
@@ -215,7 +223,8 @@ impl GuestHost for LabHost {
         let (server, now_us, input) = (call.server, call.world.now_us(), self.read_input(call)?);
         self.findings.now = (call.id, now_us);
         if self.steps >= STEPS_MAX {
-            let sentence = format!("The servers send messages without end: the run has taken {STEPS_MAX} steps");
+            let sentence =
+                format!("The servers send messages without end: the run has taken {STEPS_MAX} steps");
             self.record(Finding::new(Check::Protocol, server, sentence));
             return None;
         }
@@ -235,9 +244,12 @@ impl GuestHost for LabHost {
                 sent.extend(self.take_step(call, &mut seat, input)?);
             }
         }
-        let mut report = seat.report(&call.world.servers()[server.slot()], &self.applied, self.saves, &self.elections);
+        let mut report =
+            seat.report(&call.world.servers()[server.slot()], &self.applied, self.saves, &self.elections);
         report.effects.extend(self.set_timer(&mut seat, now_us));
-        report.effects.extend(self.calls.leave(sent).into_iter().map(|message| raft::Effect::Send(message, None)));
+        report
+            .effects
+            .extend(self.calls.leave(sent).into_iter().map(|message| raft::Effect::Send(message, None)));
         self.seats.insert(server, seat);
         if self.records {
             self.answers.0.push(Answer { event: call.id, at_us: now_us, server, report: report.clone() });

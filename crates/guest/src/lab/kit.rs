@@ -10,7 +10,8 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
 /// The fields of the paper's state whose place in the solution can be given.
-pub const STATE_FIELDS: [&str; 6] = ["currentTerm", "votedFor", "log", "commitIndex", "nextIndex", "matchIndex"];
+pub const STATE_FIELDS: [&str; 6] =
+    ["currentTerm", "votedFor", "log", "commitIndex", "nextIndex", "matchIndex"];
 
 /// A built solution that is running.
 pub struct Kit {

@@ -53,7 +53,9 @@ impl Elections {
     pub fn note_sent(&mut self, message: &Message) {
         match message.body {
             Body::RequestVote { .. } => self.note_candidate(message.term, message.from),
-            Body::RequestVoteReply { asked, granted: true } => drop(self.votes.insert((message.from, asked, message.to))),
+            Body::RequestVoteReply { asked, granted: true } => {
+                self.votes.insert((message.from, asked, message.to));
+            }
             _ => {}
         }
     }
@@ -67,7 +69,9 @@ impl Elections {
         let (term, noted) = (memory.term(), memory.vote()?);
         let has_voted = |candidate: &ServerId| self.votes.contains(&(voter, term, *candidate));
         // Some note the term's leader as their vote, which keeps them from voting again.
-        let replaced = || ServerId::first(crate::raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted));
+        let replaced = || {
+            ServerId::first(crate::raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted))
+        };
         Some(noted).filter(has_voted).or_else(replaced)
     }
 

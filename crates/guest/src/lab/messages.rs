@@ -2,7 +2,9 @@
 
 use super::kit::{KitEntry, KitMessage};
 use crate::kv::{Command, Op};
-use crate::raft::{AppendOutcome, Body, Configuration, Durable, Entry, Index, Message, Payload, Round, ServerId, Term};
+use crate::raft::{
+    AppendOutcome, Body, Configuration, Durable, Entry, Index, Message, Payload, Round, ServerId, Term,
+};
 use crate::step::Mail;
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -42,6 +44,8 @@ pub struct SentMessage {
     pub mail: Mail,
     /// Who waits for the call's outcome.
     pub caller: ServerId,
+    /// False once the caller has crashed.
+    pub is_awaited: bool,
     /// The line of the call.
     pub at: String,
     /// Whether it may be a pre-vote, which the judge need not understand.
@@ -50,7 +54,13 @@ pub struct SentMessage {
 
 impl SentMessage {
     /// `own_term` stands in for a term that the kit can't find.
-    pub fn read(sent: KitMessage, from: ServerId, to: ServerId, own_term: Term, request: Option<&SentMessage>) -> Self {
+    pub fn read(
+        sent: KitMessage,
+        from: ServerId,
+        to: ServerId,
+        own_term: Term,
+        request: Option<&SentMessage>,
+    ) -> Self {
         let KitMessage { method, at, mut fields, flags, .. } = sent;
         let term = read_number(&fields, "term").map(Term);
         let is_vote = method.to_lowercase().contains("vote");
@@ -66,10 +76,12 @@ impl SentMessage {
             None => &method,
         };
         fields.insert("type".into(), [kind, if request.is_some() { "Reply" } else { "" }].concat().into());
-        let message = Message { from, to, term: term.unwrap_or(own_term), body: body.unwrap_or(Body::UNKNOWN) };
+        let message =
+            Message { from, to, term: term.unwrap_or(own_term), body: body.unwrap_or(Body::UNKNOWN) };
         SentMessage {
             mail: Mail { message, json: Arc::new(fields.into()), earlier: None },
             caller: request.map_or(from, |request| request.caller),
+            is_awaited: request.is_none_or(|request| request.is_awaited),
             at: request.map_or(at, |request| request.at.clone()),
             is_flagged: request.map_or(is_vote && flags, |request| request.is_flagged),
         }

@@ -37,14 +37,16 @@ pub fn replicate(trial: &mut LabTrial) {
         let patience_us = timing.long(5 * SECOND_US) + timing.short(ENTRY_US) * commands as u64;
         let first = propose(trial, leader);
         for _ in 0..patience_us.div_ceil(timing.long(RETRY_US)) {
-            let stayed = in_office(trial, leader, timing.long(RETRY_US), |trial| list_behind(trial, first).is_empty());
+            let stayed =
+                in_office(trial, leader, timing.long(RETRY_US), |trial| list_behind(trial, first).is_empty());
             if !stayed || list_behind(trial, first).is_empty() {
                 return stayed;
             }
             propose(trial, leader);
         }
         let (behind, seconds) = (list_behind(trial, first), patience_us.div_ceil(SECOND_US));
-        let server = if behind.contains(&leader) { leader } else { behind.first().copied().unwrap_or(leader) };
+        let server =
+            if behind.contains(&leader) { leader } else { behind.first().copied().unwrap_or(leader) };
         let last = trial.host().applied.last_index(server);
         let sentence = format!(
             "{server} has not applied command {first} or a later one within {seconds} s on a healthy network. \

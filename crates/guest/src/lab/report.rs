@@ -15,7 +15,11 @@ pub fn renumber(text: &str) -> String {
     let mut renumbered = String::new();
     for word in text.split_inclusive(|letter: char| !letter.is_alphanumeric() && !"_.".contains(letter)) {
         let name = word.trim_end_matches(|letter: char| !letter.is_alphanumeric());
-        match name.strip_prefix('S').and_then(|number| number.parse::<u8>().ok()).filter(|it| (1..=9).contains(it)) {
+        match name
+            .strip_prefix('S')
+            .and_then(|number| number.parse::<u8>().ok())
+            .filter(|it| (1..=9).contains(it))
+        {
             Some(number) => {
                 let begins_sentence = renumbered.is_empty() || renumbered.ends_with(". ");
                 let server = if begins_sentence { "Server" } else { "server" };
@@ -44,7 +48,8 @@ pub fn write_verdict(found: &LabFinding) -> Verdict {
 pub fn write_failure(trial: &LabTrial, end: &LabFinding, test: String) -> Failure {
     let host = trial.host();
     let cause = find_cause(&host, end);
-    let earlier = cause.map(|it| format!("\nEarlier, at {} ms: {}", it.at_us / 1000, Verdict::of(&it.finding).sentence));
+    let earlier = cause
+        .map(|it| format!("\nEarlier, at {} ms: {}", it.at_us / 1000, Verdict::of(&it.finding).sentence));
     let turns = choose_turns(&host, end, cause);
     let script: Vec<Line> = turns.iter().map(|turn| write_line(&host, turn)).collect();
     let (events, inputs): (Vec<_>, _) = (turns.iter().map(|turn| turn.event).collect(), host.turns.len());
@@ -56,9 +61,18 @@ pub fn write_failure(trial: &LabTrial, end: &LabFinding, test: String) -> Failur
     let mut verdict = write_verdict(end);
     verdict.sentence.extend(earlier.as_deref().map(renumber));
     let rename = |lines: &[String]| lines.iter().map(|line| renumber(line)).collect();
-    let script = script.into_iter().map(|it| Line { input: renumber(&it.input), outcome: rename(&it.outcome), ..it });
+    let script =
+        script.into_iter().map(|it| Line { input: renumber(&it.input), outcome: rename(&it.outcome), ..it });
     let faults = rename(&faults(trial, |action| !matches!(action, Action::Propose { .. })));
-    Failure { verdict, test, inputs, faults, script: script.collect(), run, ..Failure::without_run(&end.finding) }
+    Failure {
+        verdict,
+        test,
+        inputs,
+        faults,
+        script: script.collect(),
+        run,
+        ..Failure::without_run(&end.finding)
+    }
 }
 
 /// The broken rule that a violated property or a stall most likely comes from.
@@ -73,7 +87,11 @@ fn choose_turns<'a>(host: &'a LabHost, end: &LabFinding, cause: Option<&LabFindi
     let is_accused = |turn: &&LabTurn| end.finding.server.is_none_or(|server| turn.step.server == server);
     let mut turns: Vec<&LabTurn> = host.turns.iter().rev().filter(is_accused).take(STEPS_SHOWN).collect();
     let first = turns.last().map(|turn| turn.event);
-    turns.extend(cause.filter(|it| Some(it.event) < first).and_then(|it| host.turns.iter().rfind(|turn| turn.event == it.event)));
+    turns.extend(
+        cause
+            .filter(|it| Some(it.event) < first)
+            .and_then(|it| host.turns.iter().rfind(|turn| turn.event == it.event)),
+    );
     turns.reverse();
     turns
 }
@@ -82,7 +100,9 @@ fn write_line(host: &LabHost, LabTurn { step, lines, .. }: &LabTurn) -> Line {
     let server = step.server;
     let input = match &step.input {
         Input::Timer(_) => format!("{server} wakes up"),
-        Input::Command(payload) => format!("{server} gets Start({})", command_number(payload).unwrap_or_default()),
+        Input::Command(payload) => {
+            format!("{server} gets Start({})", command_number(payload).unwrap_or_default())
+        }
         input => script::input(server, input).to_string(),
     };
     // The student's lines say more than the judge's word for a save.
@@ -91,8 +111,8 @@ fn write_line(host: &LabHost, LabTurn { step, lines, .. }: &LabTurn) -> Line {
     let mut outcome = lines.clone();
     if host.is_black_box {
         outcome.extend(script::deeds(step));
-        let role = if step.after.leads() { "leader" } else { "not leader" };
-        outcome.extend((!step.keeps_state()).then(|| format!("is now {role} in term {}", step.after.term)));
+        let role = if step.after.leads() { "leader" } else { "a non-leader" };
+        outcome.extend((!step.keeps_state()).then(|| format!("is {role} in term {}", step.after.term)));
     } else if !step.effects.is_empty() || !step.keeps_state() {
         outcome.extend(script::outcome(step, false));
     }

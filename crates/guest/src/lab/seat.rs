@@ -63,7 +63,14 @@ impl LabSeat {
     }
 
     /// Takes over an answer.
-    pub fn step(&mut self, input: Input, answer: &mut KitAnswer, sent: Vec<Mail>, at_us: u64, elections: &mut Elections) -> Step {
+    pub fn step(
+        &mut self,
+        input: Input,
+        answer: &mut KitAnswer,
+        sent: Vec<Mail>,
+        at_us: u64,
+        elections: &mut Elections,
+    ) -> Step {
         let (server, term) = (self.server, self.term(answer));
         let received = if let Input::Message(mail) = &input { Some(&mail.message) } else { None };
         self.steps += 1;
@@ -72,13 +79,16 @@ impl LabSeat {
         self.saved_at = answer.saved.clone().or(self.saved_at.take());
         answer.memory.take().into_iter().for_each(|change| self.memory.update(change));
         sent.iter().for_each(|mail| elections.note_sent(&mail.message));
-        let asks = |mail: &Mail| matches!(mail.message.body, Body::RequestVote { .. }) && mail.message.term == term;
+        let asks =
+            |mail: &Mail| matches!(mail.message.body, Body::RequestVote { .. }) && mail.message.term == term;
         let stands = self.steps > 1 && Elections::stands(server, &self.memory, self.state.term, received);
         if stands || sent.iter().any(asks) {
             self.candidacy = Some(term);
             elections.note_candidate(term, server);
         }
-        if let Some(message) = received.filter(|it| matches!(it.body, Body::AppendEntries { .. }) && it.term == term) {
+        if let Some(message) =
+            received.filter(|it| matches!(it.body, Body::AppendEntries { .. }) && it.term == term)
+        {
             self.heard = Some((term, message.from));
         }
         if self.public.is_leader {
@@ -107,19 +117,27 @@ impl LabSeat {
     pub fn find_obstacle(&self, answer: &KitAnswer, step: &Step, is_handling: bool) -> Option<String> {
         let is_late = matches!(step.input, Input::Message(_)) && is_handling;
         Some(match answer.missing.first() {
-            Some(field) => format!("its field for {field} was not found. Name it with --field {field}=PATH"),
+            Some(field) => format!("no field of it fits {field}. Name one with --field {field}=PATH"),
             None if answer.state.is_none() => "it holds its lock while it waits".into(),
             None if is_late => "a handler waits before it replies".into(),
             None if self.public.term < 0 => "its terms begin below 0".into(),
             None if self.public.term != self.memory.fields.current_term => {
-                "GetState's term is not that of the field. Name the field with --field currentTerm=PATH".into()
+                "GetState's term is not that of the field. Name the field with --field currentTerm=PATH"
+                    .into()
             }
             None => return None,
         })
     }
 
     /// The findings of a step that count in the lab.
-    pub fn judge(&mut self, step: &Step, servers: u8, saves: bool, committed: Index, elections: &Elections) -> Vec<Finding> {
+    pub fn judge(
+        &mut self,
+        step: &Step,
+        servers: u8,
+        saves: bool,
+        committed: Index,
+        elections: &Elections,
+    ) -> Vec<Finding> {
         // What a server starts with is what the kit takes for its disk.
         if matches!(step.input, Input::Start) {
             return Vec::new();
@@ -132,8 +150,16 @@ impl LabSeat {
             effect => matches!(effect, Effect::Save(_)),
         });
         let (uses, naming) = Default::default();
-        let context =
-            Context { servers, uses, naming, polls: true, patience_us: None, is_from_own_kind: true, saves, committed };
+        let context = Context {
+            servers,
+            uses,
+            naming,
+            polls: true,
+            patience_us: None,
+            is_from_own_kind: true,
+            saves,
+            committed,
+        };
         let judged = JudgedStep { step: &step, confirmed: self.ledger.term.verified, elections };
         let findings = judge(&step, context, &mut self.ledger).into_iter().filter_map(|it| judged.weigh(it));
         let findings = findings.chain(find_unsaved_win(&step).filter(|_| saves));
@@ -141,9 +167,14 @@ impl LabSeat {
     }
 
     fn add_save_line(&self, mut finding: Finding) -> Finding {
-        if matches!(finding.check, Check::TermSurvivesCrash | Check::VoteSurvivesCrash | Check::LogSurvivesCrash) {
+        if matches!(
+            finding.check,
+            Check::TermSurvivesCrash | Check::VoteSurvivesCrash | Check::LogSurvivesCrash
+        ) {
             finding.sentence += &match &self.saved_at {
-                Some(at) => format!(". It last saved at {at}, and Make does not get this back from that state"),
+                Some(at) => format!(
+                    ". It is not in the state that it last saved, at {at}, or Make does not read it back"
+                ),
                 None => ". It has saved nothing since it started".into(),
             };
         }
@@ -151,12 +182,26 @@ impl LabSeat {
     }
 
     /// Its state, as a change to what the world has.
-    pub fn report(&self, mirror: &Server, applied: &AppliedCommands, saves: bool, elections: &Elections) -> Report {
+    pub fn report(
+        &self,
+        mirror: &Server,
+        applied: &AppliedCommands,
+        saves: bool,
+        elections: &Elections,
+    ) -> Report {
         let (state, server) = (&self.state, self.server);
-        let leader = self.heard.filter(|(term, _)| *term == state.term && !self.is_black_box).map(|(_, leader)| leader);
+        let leader = self
+            .heard
+            .filter(|(term, _)| *term == state.term && !self.is_black_box)
+            .map(|(_, leader)| leader);
         let log = if self.is_black_box { applied.log(server) } else { state.log.clone() };
-        let applied = if self.is_black_box { log.last_index() } else { applied.last_index(server).min(log.last_index()) };
-        let mut effects: Vec<_> = (mirror.applied.0 + 1..=applied.0).map(|index| raft::Effect::Apply(Index(index))).collect();
+        let applied = if self.is_black_box {
+            log.last_index()
+        } else {
+            applied.last_index(server).min(log.last_index())
+        };
+        let mut effects: Vec<_> =
+            (mirror.applied.0 + 1..=applied.0).map(|index| raft::Effect::Apply(Index(index))).collect();
         // Until the part with crashes, all is saved for the solution.
         let disk = match saves {
             true => elections.read_disk(server, &self.disk),
@@ -164,13 +209,27 @@ impl LabSeat {
         };
         let written = suffix(&mirror.disk.durable.log, &disk.log);
         if !self.is_black_box && (written.is_some() || disk.hard != mirror.disk.durable.hard) {
-            effects.push(raft::Effect::Persist(Write { token: Token(0), hard: Some(disk.hard), snapshot: None, log: written }));
+            effects.push(raft::Effect::Persist(Write {
+                token: Token(0),
+                hard: Some(disk.hard),
+                snapshot: None,
+                log: written,
+            }));
         }
         let progress = |peer| {
-            let index = |indexes: &std::collections::BTreeMap<ServerId, i64>| indexes.get(&peer).map(|it| Index(unsigned(*it)));
-            (index(&state.next).unwrap_or_default(), index(&state.matched).unwrap_or(self.ledger.acknowledged(peer)))
+            let index = |indexes: &std::collections::BTreeMap<ServerId, i64>| {
+                indexes.get(&peer).map(|it| Index(unsigned(*it)))
+            };
+            (
+                index(&state.next).unwrap_or_default(),
+                index(&state.matched).unwrap_or(self.ledger.acknowledged(peer)),
+            )
         };
-        let peers = if state.leads() && !self.is_black_box { mirror.node.configuration().voters } else { Default::default() };
+        let peers = if state.leads() && !self.is_black_box {
+            mirror.node.configuration().voters
+        } else {
+            Default::default()
+        };
         Report {
             role: if leader.is_some() && !state.leads() { RoleName::Follower } else { state.role },
             hard: HardState { term: state.term, voted_for: state.vote },
@@ -187,7 +246,8 @@ impl LabSeat {
 /// A candidate's own vote counts once it wins, so by then it has to be saved.
 fn find_unsaved_win(step: &Step) -> Option<Finding> {
     let (server, term) = (step.server, step.after.term);
-    let sentence = || format!("{server} became leader of term {term} without having saved its vote for itself");
+    let sentence =
+        || format!("{server} became leader of term {term} without having saved its vote for itself");
     let is_saved = step.disk_after().hard == HardState { term, voted_for: Some(server) };
     (step.wins() && !is_saved).then(|| Finding::new(Check::VoteSurvivesCrash, server, sentence()))
 }

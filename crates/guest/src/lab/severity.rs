@@ -19,8 +19,10 @@ pub struct JudgedStep<'a> {
 
 impl JudgedStep<'_> {
     /// The finding as an error or a note, or nothing if it can't be trusted.
-    pub fn weigh(&self, finding: Finding) -> Option<Finding> {
+    pub fn weigh(&self, mut finding: Finding) -> Option<Finding> {
         let step = self.step;
+        // A wrong majority explains such a win too, and only drills could tell the two apart.
+        finding.doubt += 2 * usize::from(finding.check == Check::CountOnlyGranted);
         let is_error = match finding.check {
             Check::TermNeverFalls
             | Check::QuorumOfAll
@@ -39,14 +41,20 @@ impl JudgedStep<'_> {
                 self.grants().then_some(true)?
             }
             // A vote for the term's leader decides nothing.
-            Check::OneVotePerTerm => !step.received().is_some_and(|it| self.elections.has_led(it.term, it.from)),
+            Check::OneVotePerTerm => {
+                !step.received().is_some_and(|it| self.elections.has_led(it.term, it.from))
+            }
             // A candidate that gives up may take back its own vote.
             Check::VoteKeptWithinTerm => step.before.vote != Some(step.server) || step.before.leads(),
             Check::TermSurvivesCrash | Check::VoteSurvivesCrash => self.grants() || self.confirms_entries(),
             Check::LogSurvivesCrash => self.confirms_entries(),
-            Check::OnlyLeaderSends => (!self.elections.has_led(step.after.term, step.server)).then_some(true)?,
+            Check::OnlyLeaderSends => {
+                (!self.elections.has_led(step.after.term, step.server)).then_some(true)?
+            }
             Check::OnlyLeaderAppends => matches!(step.input, Input::Command(_)).then_some(true)?,
-            Check::DescribePreviousEntry | Check::SendOwnEntries => step.sent().any(|it| carries_entries(&it.message)).then_some(true)?,
+            Check::DescribePreviousEntry | Check::SendOwnEntries => {
+                step.sent().any(|it| carries_entries(&it.message)).then_some(true)?
+            }
             Check::RefuseStaleAppend => step.before.log != step.after.log,
             Check::PrevLogIndex
             | Check::PrevLogTerm
@@ -65,7 +73,11 @@ impl JudgedStep<'_> {
             | Check::DescribeLastEntry => false,
             _ => return None,
         };
-        Some(if is_error && finding.kind == Kind::Error { finding } else { finding.into_habit(Cost::NoHarmSeen) })
+        Some(if is_error && finding.kind == Kind::Error {
+            finding
+        } else {
+            finding.into_habit(Cost::NoHarmSeen)
+        })
     }
 
     fn grants(&self) -> bool {
@@ -74,13 +86,17 @@ impl JudgedStep<'_> {
 
     fn confirms_entries(&self) -> bool {
         self.step.sent().any(|mail| {
-            matches!(mail.message.body, Body::AppendEntriesReply { outcome: AppendOutcome::Success, count: 1.., .. })
+            matches!(
+                mail.message.body,
+                Body::AppendEntriesReply { outcome: AppendOutcome::Success, count: 1.., .. }
+            )
         })
     }
 
     /// Whether it confirms entries that its log does not have in that place.
     fn confirms_falsely(&self) -> bool {
-        let Some(Body::AppendEntries { prev_index, prev_term, entries, .. }) = self.step.received().map(|it| &it.body)
+        let Some(Body::AppendEntries { prev_index, prev_term, entries, .. }) =
+            self.step.received().map(|it| &it.body)
         else {
             return false;
         };

@@ -6,12 +6,13 @@ use super::part::LabPart;
 use super::recovery::recover;
 use crate::checks::Check;
 use crate::explore::shrink_with;
-use crate::kv::Op;
 use crate::raft::{ServerId, ServerSet};
 use crate::recovery::SECOND_US;
 use crate::sim::chaos::{self, calm, meddle};
 use crate::sim::notation::Shorthand;
-use crate::sim::{Action, Link, Options, Purpose, Seed, Setup, World, draw, within};
+use crate::sim::{
+    Action, Content, Link, Options, Packet, PacketName, Purpose, Seed, Setup, World, draw, within,
+};
 use crate::timeline::{Recording, Stamp, Stamped, Start};
 use crate::trial::{Trial, empty};
 
@@ -22,7 +23,7 @@ pub const STORM_US: u64 = 5 * SECOND_US;
 /// Between the planned faults, the storm looks this often at who leads.
 const TICK_US: u64 = 40_000;
 /// Shrinking ends after this many steps of the solution, which is a few seconds.
-const SHRINK_STEPS_MAX: u64 = 150_000;
+const SHRINK_STEPS_MAX: u64 = 60_000;
 /// The first command, as in the course's tests.
 const FIRST_COMMAND: u64 = 101;
 
@@ -31,7 +32,8 @@ const FIRST_COMMAND: u64 = 101;
 pub struct LabStorm(Recording);
 
 pub fn begin(examinee: LabExaminee, setup: &Setup) -> LabTrial {
-    let start: Vec<Shorthand> = empty(setup.servers).into_iter().map(|it| Shorthand { role: None, ..it }).collect();
+    let start: Vec<Shorthand> =
+        empty(setup.servers).into_iter().map(|it| Shorthand { role: None, ..it }).collect();
     let mut world = World::in_state(setup, &start).expect("storms have 3 to 5 servers");
     if examinee.fields.is_none() {
         world.hide_state();
@@ -74,7 +76,9 @@ fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
     Some(match action {
         Action::Crash { server } if part < LabPart::C => isolate(world, server),
         Action::Restart { .. } if part < LabPart::C => Action::Heal,
-        Action::SetOptions { options } => Action::SetLink { from: None, to: None, link: without_duplicates(options.link) },
+        Action::SetOptions { options } => {
+            Action::SetLink { from: None, to: None, link: without_duplicates(options.link) }
+        }
         Action::SetLink { from, to, link } => Action::SetLink { from, to, link: without_duplicates(link) },
         Action::Submit { .. } | Action::Propose { .. } | Action::Duplicate { .. } => return None,
         // Only our own server can be told to do these.
@@ -90,26 +94,76 @@ fn tick(trial: &mut LabTrial, part: LabPart) {
     let pick = |at_us, k, count: u64| within(draw(seed, Purpose::Latency, 1 << 17, at_us, k), 0, count - 1);
     // Each storm has its own odds.
     let happens = |k, odds: &[u64]| pick(now_us, k, odds[pick(0, k, odds.len() as u64) as usize]) == 0;
-    let leaders: Vec<ServerId> =
-        trial.world.servers().iter().filter(|it| it.up && it.node.is_leader()).map(|it| it.node.id()).collect();
+    // Snapshots need leaders that last, and followers that fall behind.
+    let compacts = part == LabPart::D;
+    let leaders: Vec<ServerId> = trial
+        .world
+        .servers()
+        .iter()
+        .filter(|it| it.up && it.node.is_leader())
+        .map(|it| it.node.id())
+        .collect();
     for (k, leader) in (10..).zip(&leaders) {
-        if part >= LabPart::B && happens(k, &[2, 3, 8]) {
+        if part >= LabPart::B && happens(k, if compacts { &[1, 2] } else { &[2, 3, 8] }) {
             propose(trial, *leader);
         }
     }
     let newest = trial.world.leader().map(|it| it.node.id());
     let anyone = trial.world.ids().nth(pick(now_us, 0, trial.world.servers().len() as u64) as usize);
-    if let Some(leader) = newest.filter(|_| happens(1, &[3, 8, 30])) {
-        let action = isolate(&trial.world, leader);
-        trial.act(Action::Heal);
-        trial.act(action);
+    if let Some(leader) = newest.filter(|_| happens(1, if compacts { &[8, 30, 100] } else { &[3, 8, 30] })) {
+        depose(trial, leader, happens(4, &[2]));
     }
-    if let Some(server) = anyone.filter(|_| part >= LabPart::C && happens(2, &[3, 10, 100])) {
+    if let Some(server) =
+        anyone.filter(|_| part >= LabPart::C && happens(2, if compacts { &[10, 100] } else { &[3, 10, 100] }))
+    {
         trial.act(Action::Crash { server });
         trial.act(Action::Restart { server });
     }
+    if let Some(server) = anyone.filter(|_| compacts && happens(5, &[5, 15])) {
+        isolate_only(trial, server);
+    }
     if happens(3, &[1, 2, 10]) {
-        meddle(&trial.world).and_then(|action| adapt(action, part, &trial.world)).map(|action| trial.act(action));
+        meddle(&trial.world)
+            .and_then(|action| adapt(action, part, &trial.world))
+            .map(|action| trial.act(action));
+    }
+}
+
+/// Cuts a leader off. With `holds`, a reply to it waits until it leads again.
+fn depose(trial: &mut LabTrial, leader: ServerId, holds: bool) {
+    let find_reply = |trial: &LabTrial| {
+        let mut packets = trial.world.network().packets();
+        packets.find(|it| it.name.to.server() == Some(leader) && !it.held).map(|it| it.name)
+    };
+    if holds && trial.wait(trial.timing().long(TICK_US) / 2, |trial| find_reply(trial).is_some()) {
+        // A replay acts only once an instant is over.
+        trial.pass(1);
+        find_reply(trial).map(|message| trial.act(Action::Hold { message }));
+    }
+    isolate_only(trial, leader);
+}
+
+fn isolate_only(trial: &mut LabTrial, server: ServerId) {
+    trial.act(Action::Heal);
+    trial.act(isolate(&trial.world, server));
+}
+
+/// A message to the leader that was held in one of its earlier terms.
+fn find_stale(trial: &LabTrial) -> Option<PacketName> {
+    let leader = &trial.world.leader()?.node;
+    let is_stale = |it: &&Packet| matches!(&it.content, Content::Raft(it) if it.to == leader.id() && it.term < leader.term());
+    trial.world.network().packets().filter(|it| it.held).filter(is_stale).map(|it| it.name).min()
+}
+
+/// Lets time pass. A new leader gets its stale messages at once, before it has heard from its followers.
+fn pass_to(trial: &mut LabTrial, at_us: u64) {
+    while at_us > trial.world.now_us()
+        && trial.wait(at_us - trial.world.now_us(), |trial| find_stale(trial).is_some())
+    {
+        trial.pass(1);
+        if !find_stale(trial).is_some_and(|message| trial.act(Action::Deliver { message })) {
+            return trial.pass_to(at_us);
+        }
     }
 }
 
@@ -117,15 +171,16 @@ impl LabStorm {
     pub fn draw(examinee: LabExaminee, seed: u64) -> (LabStorm, LabTrial) {
         let (timing, part) = (examinee.timing, examinee.part);
         let (setup, plan) = chaos::plan(Seed(seed), [3, 5, 3, 4, 3][(seed % 5) as usize], STORM_US);
-        let options = timing.options(Options { link: without_duplicates(setup.options.link), ..Options::default() });
+        let options =
+            timing.options(Options { link: without_duplicates(setup.options.link), ..Options::default() });
         let mut trial = begin(examinee, &Setup { options, ..setup });
         let mut plan = plan.into_iter().peekable();
         for tick_us in (1..=STORM_US / TICK_US).map(|nth| nth * TICK_US) {
             while let Some((at_us, action)) = plan.next_if(|(at_us, _)| *at_us <= tick_us) {
-                trial.pass_to(timing.long(at_us));
+                pass_to(&mut trial, timing.long(at_us));
                 adapt(action, part, &trial.world).map(|action| trial.act(timing.action(action)));
             }
-            trial.pass_to(timing.long(tick_us));
+            pass_to(&mut trial, timing.long(tick_us));
             tick(&mut trial, part);
         }
         (finish(&mut trial, part, timing.long(STORM_US)), trial)
@@ -150,9 +205,10 @@ impl LabStorm {
     /// A shorter storm that ends with a finding of this check.
     pub fn shrink(self, examinee: LabExaminee, check: Check) -> LabStorm {
         let mut steps = 0;
-        let mut attempt = |simpler: &Recording, _: &Recording, _| {
-            let is_other_command = |it: &Stamped| matches!(&it.action, Action::Propose { op: Op::Put { .. }, .. });
-            if simpler.setup.servers < 3 || simpler.actions.iter().any(is_other_command) {
+        let mut attempt = |simpler: &Recording, best: &Recording, _| {
+            // Replays are too slow for plainer options and rounder times.
+            let size = |it: &Recording| (it.setup.servers, it.actions.len());
+            if simpler.setup.servers < 3 || size(simpler) >= size(best) {
                 return (None, true);
             }
             let (LabStorm(played), trial) = LabStorm(simpler.clone()).play(examinee);

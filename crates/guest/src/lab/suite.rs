@@ -64,7 +64,11 @@ impl<'a> LabSuite<'a> {
     ///
     /// # Errors
     /// A sentence, if the program does not start.
-    pub fn new(start: StartProgram<'a>, fields: BTreeMap<String, String>, threads: usize) -> Result<LabSuite<'a>, String> {
+    pub fn new(
+        start: StartProgram<'a>,
+        fields: BTreeMap<String, String>,
+        threads: usize,
+    ) -> Result<LabSuite<'a>, String> {
         let mut kit = Kit::new(start()?);
         let has_snapshots = kit.greet().map_err(|error| error.quote)?.snapshots;
         let (timing, obstacles, idle) = (measure_timing(&mut kit), Mutex::default(), Mutex::default());
@@ -78,9 +82,15 @@ impl<'a> LabSuite<'a> {
     }
 
     /// Lends a program that is in working order.
-    fn with_kit<T>(&self, part: LabPart, is_judged: bool, work: impl FnOnce(LabExaminee) -> T) -> Result<T, String> {
+    fn with_kit<T>(
+        &self,
+        part: LabPart,
+        is_judged: bool,
+        work: impl FnOnce(LabExaminee) -> T,
+    ) -> Result<T, String> {
         let idle = lock(&self.idle).pop();
-        let kit = idle.map_or_else(|| (self.start)().map(|program| Arc::new(Mutex::new(Kit::new(program)))), Ok)?;
+        let kit =
+            idle.map_or_else(|| (self.start)().map(|program| Arc::new(Mutex::new(Kit::new(program)))), Ok)?;
         let (timing, fields) = (self.timing, is_judged.then_some(&self.fields));
         let result = work(LabExaminee { kit: &kit, part, timing, fields, stops_at: None, records: false });
         if !lock(&kit).is_broken {
@@ -114,43 +124,60 @@ impl<'a> LabSuite<'a> {
         let obstacle = self.find_obstacle(part)?;
         let is_judged = obstacle.is_none();
         let mut result = LabOutcome { obstacle, ..LabOutcome::default() };
-        let (mut errors, mut notes, mut trouble) = (Vec::<(u64, LabFinding)>::new(), Vec::<LabFinding>::new(), None);
+        let (mut errors, mut notes, mut trouble) =
+            (Vec::<(u64, LabFinding)>::new(), Vec::<LabFinding>::new(), None);
         let play = |seed| {
             self.with_kit(part, is_judged, |examinee| {
                 let trial = LabStorm::draw(examinee, seed).1;
                 let host = trial.host();
-                PlayedStorm { findings: host.findings.clone(), steps: host.steps, simulated_us: trial.world.now_us() }
+                PlayedStorm {
+                    findings: host.findings.clone(),
+                    steps: host.steps,
+                    simulated_us: trial.world.now_us(),
+                }
             })
         };
-        for_seeds(storms.clone(), self.threads.min((storms.end - storms.start) as usize), play, |seed, played| {
-            let Ok(PlayedStorm { findings, steps, simulated_us }) = played.map_err(|why| trouble = Some(why)) else {
-                return false;
-            };
-            let outcome = &mut result.outcome;
-            (outcome.storms, outcome.steps) = (outcome.storms + 1, outcome.steps + steps);
-            outcome.simulated_us += simulated_us;
-            result.judged += u64::from(is_judged && findings.obstacle.is_none());
-            result.obstacle = result.obstacle.take().or(findings.obstacle.clone());
-            for error in findings.errors() {
-                if errors.iter().all(|(_, known)| known.finding.check != error.finding.check) {
-                    errors.push((seed, error.clone()));
+        for_seeds(
+            storms.clone(),
+            self.threads.min((storms.end - storms.start) as usize),
+            play,
+            |seed, played| {
+                let Ok(PlayedStorm { findings, steps, simulated_us }) =
+                    played.map_err(|why| trouble = Some(why))
+                else {
+                    return false;
+                };
+                let outcome = &mut result.outcome;
+                (outcome.storms, outcome.steps) = (outcome.storms + 1, outcome.steps + steps);
+                outcome.simulated_us += simulated_us;
+                result.judged += u64::from(is_judged && findings.obstacle.is_none());
+                result.obstacle = result.obstacle.take().or(findings.obstacle.clone());
+                for error in findings.errors() {
+                    errors.retain(|(_, known)| {
+                        known.finding.check != error.finding.check
+                            || known.finding.doubt <= error.finding.doubt
+                    });
+                    if errors.iter().all(|(_, known)| known.finding.check != error.finding.check) {
+                        errors.push((seed, error.clone()));
+                    }
                 }
-            }
-            for note in findings.notes {
-                if notes.iter().all(|known| known.finding.check != note.finding.check) {
-                    notes.push(note);
+                for note in findings.notes {
+                    if notes.iter().all(|known| known.finding.check != note.finding.check) {
+                        notes.push(note);
+                    }
                 }
-            }
-            progress(outcome.storms) && findings.end.is_none()
-        });
+                progress(outcome.storms) && findings.end.is_none()
+            },
+        );
         trouble.map_or(Ok(()), Err)?;
-        errors.sort_by_key(|(_, error)| error.rank());
+        errors.sort_by_key(|(_, error)| (error.rank(), error.finding.doubt));
         result.obstacle = result.obstacle.as_deref().map(renumber);
         result.outcome.notes = notes.iter().map(write_verdict).collect();
         result.outcome.others = errors.iter().skip(1).map(|(_, error)| write_verdict(error)).collect();
         if let Some((seed, worst)) = errors.first().filter(|_| progress(result.outcome.storms)) {
             result.storm = Some(*seed);
-            result.outcome.failure = Some(self.with_kit(part, is_judged, |it| show(it, *seed, worst, shrinks))?);
+            result.outcome.failure =
+                Some(self.with_kit(part, is_judged, |it| show(it, *seed, worst, shrinks))?);
         }
         Ok(result)
     }
@@ -162,7 +189,8 @@ impl<'a> LabSuite<'a> {
     pub fn digest(&self, part: LabPart) -> Result<Digest, String> {
         let (mut digest, is_judged) = (Digest::default(), self.find_obstacle(part)?.is_none());
         for seed in 0..4 {
-            let record = |it: LabExaminee| LabStorm::draw(LabExaminee { records: true, ..it }, seed).1.recording();
+            let record =
+                |it: LabExaminee| LabStorm::draw(LabExaminee { records: true, ..it }, seed).1.recording();
             digest.bytes(self.with_kit(part, is_judged, record)?.to_json().as_bytes());
         }
         Ok(digest)

@@ -165,7 +165,9 @@ impl Checker {
 
     /// The first time that a promise is broken is what counts: what follows is often only its echo.
     fn report(&mut self, property: Property, finding: Finding, event: EventId, world: &World) {
-        if property.is_checked_in(world) && self.violations.iter().all(|violation| violation.property != property) {
+        if property.is_checked_in(world)
+            && self.violations.iter().all(|violation| violation.property != property)
+        {
             self.violations.push(finding.dated(property, event, world.now_us()));
         }
     }

@@ -98,7 +98,13 @@ impl Applied {
         let finding = |sentence| Finding::new([*by, id], sentence).at(index).since([*event]);
         // Only the entries of a black box have no term.
         if one == Term(0) {
-            return finding(say!("property-applied-other-command", index, first = *by, second = id, same = *by == id));
+            return finding(say!(
+                "property-applied-other-command",
+                index,
+                first = *by,
+                second = id,
+                same = *by == id
+            ));
         }
         let sentence = say!(
             "property-applied-other",

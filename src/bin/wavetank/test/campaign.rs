@@ -20,7 +20,14 @@ const SAVE_EVERY: Duration = Duration::from_secs(10);
 /// Plays the storm of a seed, and shrinks its failure if asked to.
 type PlayStorm<'a> = &'a (dyn Fn(u64, bool) -> Result<Outcome, String> + Sync);
 
-pub fn work(arguments: &Arguments, digest: Digest, length_us: u64, storm: PlayStorm, seeds: &Range<u64>, folder: &Path) -> CameOut {
+pub fn work(
+    arguments: &Arguments,
+    digest: Digest,
+    length_us: u64,
+    storm: PlayStorm,
+    seeds: &Range<u64>,
+    folder: &Path,
+) -> CameOut {
     if interrupt::asked() {
         return Err(Fail::Interrupted("stopped before the first storm.".into()));
     }

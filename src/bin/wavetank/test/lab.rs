@@ -36,7 +36,8 @@ fn read_part(text: &str) -> Result<LabPart, String> {
 
 fn read_field(text: &str) -> Result<(String, String), String> {
     let field = text.split_once('=').filter(|(name, path)| STATE_FIELDS.contains(name) && !path.is_empty());
-    let (name, path) = field.ok_or(format!("use NAME=PATH, where NAME is one of {}", STATE_FIELDS.join(", ")))?;
+    let (name, path) =
+        field.ok_or(format!("use NAME=PATH, where NAME is one of {}", STATE_FIELDS.join(", ")))?;
     Ok((name.into(), path.strip_prefix("rf.").unwrap_or(path).into()))
 }
 
@@ -71,7 +72,8 @@ const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapsh
 
 fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabPart) -> CameOut {
     let first = u64::from(arguments.seed) * LabSuite::STORMS;
-    let storms = arguments.lab.storm.map_or(first..first + LabSuite::STORMS, |storm| storm..storm.saturating_add(1));
+    let storms =
+        arguments.lab.storm.map_or(first..first + LabSuite::STORMS, |storm| storm..storm.saturating_add(1));
     let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
     let (mut results, mut told): (Vec<StageResult>, _) = (Vec::new(), None);
     for part in LabPart::ALL.into_iter().filter(is_wanted) {
@@ -126,7 +128,15 @@ fn explain_obstacle(result: &StageResult, part: LabPart, told: &mut Option<Strin
 }
 
 fn write_repeat(arguments: &Arguments, folder: &Path, part: LabPart, storm: u64) -> String {
-    let fields: String = arguments.lab.field.iter().map(|(name, path)| format!(" --field {}", quoted(&format!("{name}={path}")))).collect();
+    let fields: String = arguments
+        .lab
+        .field
+        .iter()
+        .map(|(name, path)| format!(" --field {}", quoted(&format!("{name}={path}"))))
+        .collect();
     let folder = quoted(&folder.to_string_lossy());
-    format!("wavetank test --lab {folder} --part {part:?} --storm {storm}{fields}{}", arguments.write_step_limit())
+    format!(
+        "wavetank test --lab {folder} --part {part:?} --storm {storm}{fields}{}",
+        arguments.write_step_limit()
+    )
 }

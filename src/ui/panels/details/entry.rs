@@ -30,7 +30,9 @@ pub fn EntryDetails(props: &EntryProps) -> Html {
         Some(source::entry(&tank, id, index, (**spread)?))
     });
     match &*told {
-        Some(_) if tank.is_black_box() => html! { <p>{ say!("panel-entry-applied", server = id, index).into_html() }</p> },
+        Some(_) if tank.is_black_box() => {
+            html! { <p>{ say!("panel-entry-applied", server = id, index).into_html() }</p> }
+        }
         Some((answer, lines)) => html! {
             <>{ answered(answer) }{ lines_html(lines) }{ list(about_entry(id, index)) }</>
         },

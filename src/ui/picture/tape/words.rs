@@ -106,7 +106,8 @@ pub fn tip<T: Display>(
         lane.and_then(|lane| Some((tape.lanes().get(lane)?, ServerId::first(servers).nth(lane)?)))
     {
         let now = at(lane, window.measure, place);
-        let standing = now.map(|now| say!("tape-server", server = id, standing = standing_text(tape, now.what)));
+        let standing =
+            now.map(|now| say!("tape-server", server = id, standing = standing_text(tape, now.what)));
         lines.push(standing.unwrap_or_else(|| say!("tape-server-to-come", server = id)).into());
         let cut = at(tape.cuts(), window.measure, place).map(|cuts| cut_off(&cuts.what, servers, id));
         lines.extend(cut.filter(|cut| !cut.is_empty()).map(|cut| say!("tape-cut-off", servers = cut).into()));

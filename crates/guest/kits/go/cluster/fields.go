@@ -61,7 +61,19 @@ func (c *cluster) fields(payload reflect.Value, isReply bool) map[string]any {
 // entries returns false unless the term and command of every entry can be found.
 func (c *cluster) entries(payload reflect.Value) ([]protocol.Entry, bool) {
 	list := onlyField(payload, func(f field) bool { return f.kind == reflect.Slice && isLogType(f.typ) })
-	return c.readEntries(list, 0)
+	if list.IsValid() {
+		return c.readEntries(list, 0)
+	}
+	// Some requests have room for just one entry.
+	term := findField(payload, "commandterm", "entryterm")
+	command := onlyField(payload, func(f field) bool { return f.kind == reflect.Interface })
+	if !isInteger(term) || !command.IsValid() {
+		return nil, false
+	}
+	if command.IsNil() {
+		return []protocol.Entry{}, true
+	}
+	return []protocol.Entry{{Term: readNumber(term), Command: c.commandIn(command)}}, true
 }
 
 // couldBePreVote looks for any sign that a request is not the paper's plain one.

@@ -34,7 +34,12 @@ func startService(s *server, applyChannel reflect.Value) {
 func (v *service) read(applyChannel reflect.Value) {
 	for {
 		if process.Run.SlowReader && v.scheduler.OneIn(4) {
-			sim.Sleep(v.scheduler.Between(time.Millisecond, 60*time.Millisecond))
+			longest := 60 * time.Millisecond
+			// Long enough for a snapshot to arrive meanwhile.
+			if v.scheduler.OneIn(4) {
+				longest = 2 * time.Second
+			}
+			sim.Sleep(v.scheduler.Between(time.Millisecond, longest))
 		}
 		value, at, ok := sim.ReceiveValue(applyChannel)
 		if !ok {

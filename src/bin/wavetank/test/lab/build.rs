@@ -34,7 +34,9 @@ impl BuiltSolution {
         go.args(["run", "-trimpath", "./cmd/build"]).arg(solution).arg(folder.path());
         let output = go.current_dir(kit).envs(GO_SETTINGS).stdin(Stdio::null()).output().map_err(|why| {
             Fail::Sentence(match why.kind() {
-                ErrorKind::NotFound => "--lab needs Go 1.23 or later, but `go` is not on the PATH. See https://go.dev/dl.".into(),
+                ErrorKind::NotFound => {
+                    "--lab needs Go 1.23 or later, but `go` is not on the PATH. See https://go.dev/dl.".into()
+                }
                 _ => format!("`go` can't be started ({why})."),
             })
         })?;

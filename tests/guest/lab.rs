@@ -1,0 +1,138 @@
+//! The Go lab's fixture (`tests/lab`) with each of its bugs and habits. These need Go on the PATH.
+
+mod slow {
+    use crate::{Start, is_long, process};
+    use std::collections::BTreeMap;
+    use std::ffi::OsString;
+    use std::ops::Range;
+    use std::path::Path;
+    use std::process::Command;
+    use std::sync::LazyLock;
+    use wavetank::timeline::Run;
+    use wavetank_guest::Failure;
+    use wavetank_guest::lab::{LabOutcome, LabPart, LabSuite};
+
+    const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
+    static SERVER: LazyLock<OsString> = LazyLock::new(|| {
+        let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("lab");
+        let mut go = Command::new("go");
+        go.args(["run", "-trimpath", "./cmd/build"]).arg(Path::new(ROOT).join("tests/lab")).arg(&out);
+        let built = go.current_dir(Path::new(ROOT).join("crates/guest/kits/go")).status();
+        assert!(built.expect("Go is on the PATH").success());
+        out.join("server").into()
+    });
+
+    fn with_suite<T>(variant: &str, fields: &[(&str, &str)], work: impl FnOnce(&LabSuite) -> T) -> T {
+        let start: Start = &process(&["env".into(), format!("LAB_VARIANT={variant}").into(), SERVER.clone()]);
+        let fields: BTreeMap<_, _> =
+            fields.iter().map(|(name, path)| (name.to_string(), path.to_string())).collect();
+        work(&LabSuite::new(start, fields, 1).unwrap())
+    }
+
+    fn test(suite: &LabSuite, part: LabPart, storms: Range<u64>) -> LabOutcome {
+        suite.test(part, storms, false, &mut |_| true).unwrap()
+    }
+
+    fn find_failure(suite: &LabSuite, part: LabPart) -> Option<Failure> {
+        (0..LabSuite::STORMS).find_map(|storm| test(suite, part, storm..storm + 1).outcome.failure)
+    }
+
+    /// The name, the first part and the expected checks of each variant of a kind.
+    fn variants(kind: &str) -> Vec<(&'static str, LabPart, Vec<&'static str>)> {
+        let read = |line: &'static str| {
+            let words: Vec<&str> = line.split(' ').collect();
+            let part = LabPart::ALL.into_iter().find(|part| format!("{part:?}") == words[2]).unwrap();
+            (words[1] == kind).then(|| (words[0], part, words[3].split('|').collect()))
+        };
+        let all: Vec<_> = include_str!("../lab/variants.txt").lines().filter_map(read).collect();
+        assert!(all.len() > 10);
+        all
+    }
+
+    fn find_marked_line(variant: &str) -> Option<String> {
+        std::fs::read_dir(Path::new(ROOT).join("tests/lab/src/raft")).unwrap().find_map(|file| {
+            let file = file.unwrap();
+            let text = std::fs::read_to_string(file.path()).unwrap();
+            let line = text.lines().position(|line| line.ends_with(&format!("// variant: {variant}")))?;
+            Some(format!("{}:{}", file.file_name().display(), line + 1))
+        })
+    }
+
+    #[test]
+    fn each_bug_is_named_in_its_part_and_its_run_replays() {
+        for (name, part, checks) in variants("bug") {
+            let failure = with_suite(name, &[], |suite| find_failure(suite, part));
+            let Some(Failure { verdict, run, .. }) = failure else { panic!("{name} is not found") };
+            assert!(checks.contains(&verdict.check.as_str()), "{name}: {verdict:?}");
+            assert!(
+                find_marked_line(name).is_none_or(|line| verdict.sentence.contains(&line)),
+                "{name}: {verdict:?}"
+            );
+            let recording = run.unwrap().branches.remove(0).recording;
+            let replayed = Run::replay(&recording).unwrap();
+            // A server without a recorded answer is paused for good.
+            let silent = replayed.world().servers().iter().filter(|server| server.paused).count();
+            let pauses = recording
+                .actions
+                .iter()
+                .filter(|it| matches!(it.action, wavetank::sim::Action::Pause { .. }));
+            assert!(silent <= pauses.count() + usize::from(verdict.check == "handlerFails"), "{name}");
+        }
+    }
+
+    #[test]
+    fn no_habit_is_an_error() {
+        let correct = ("", LabPart::A, vec!["-"]);
+        for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
+            let storms = if is_long() { 0..LabSuite::STORMS } else { nth..nth + 1 };
+            with_suite(name, &[], |suite| {
+                for part in LabPart::ALL.into_iter().filter(|part| *part >= first) {
+                    let LabOutcome { outcome, obstacle, .. } = test(suite, part, storms.clone());
+                    assert_eq!(outcome.failure.map(|failure| failure.told()), None, "{name} in {part:?}");
+                    assert!(outcome.steps > 500);
+                    let is_black_box = part == LabPart::D || name == "termStartsAtMinusOne";
+                    assert_eq!(obstacle.is_some(), is_black_box, "{name} in {part:?}: {obstacle:?}");
+                    let is_noted = |check: &&str| outcome.notes.iter().any(|note| note.check == **check);
+                    assert!(notes == ["-"] || notes.iter().all(is_noted), "{name}: {:?}", outcome.notes);
+                }
+            });
+        }
+    }
+
+    #[test]
+    fn a_black_box_still_shows_two_leaders_and_different_commands() {
+        for (name, part, property) in [
+            ("voteClearedInTerm", LabPart::A, "Election Safety"),
+            ("logNotSaved", LabPart::C, "State Machine Safety"),
+        ] {
+            let failure = with_suite(name, &[("log", "nowhere")], |suite| find_failure(suite, part)).unwrap();
+            assert!(failure.verdict.sentence.starts_with(property), "{}", failure.told());
+            let run = Run::replay(&failure.run.unwrap().branches.remove(0).recording).unwrap();
+            assert!(run.world().is_black_box());
+            assert_eq!(
+                Vec::from_iter(run.violations().iter().map(|it| it.property.name().to_string())),
+                [property]
+            );
+        }
+    }
+
+    #[test]
+    fn a_field_that_means_something_else_leads_to_no_accusation() {
+        for (field, path, why) in [
+            ("commitIndex", "base", "its commitIndex does not fit"),
+            ("currentTerm", "votes", "GetState's term"),
+            ("votedFor", "base", "may not mean what they do"),
+            ("matchIndex", "nextIndex", "may not mean what they do"),
+            ("log", "snapshot", "no field of it fits log"),
+        ] {
+            let tested = with_suite("", &[(field, path)], |suite| test(suite, LabPart::B, 0..1));
+            assert_eq!((tested.judged, tested.outcome.failure), (0, None), "{field}");
+            assert!(
+                tested.obstacle.as_ref().is_some_and(|it| it.contains(why)),
+                "{field}: {:?}",
+                tested.obstacle
+            );
+        }
+    }
+}
