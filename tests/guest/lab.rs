@@ -91,7 +91,8 @@ mod slow {
                     let LabOutcome { outcome, obstacle, .. } = test(suite, part, storms.clone());
                     assert_eq!(outcome.failure.map(|failure| failure.told()), None, "{name} in {part:?}");
                     assert!(outcome.steps > 500);
-                    let is_black_box = part == LabPart::D || name == "termStartsAtMinusOne";
+                    let is_black_box =
+                        part == LabPart::D || ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
                     assert_eq!(obstacle.is_some(), is_black_box, "{name} in {part:?}: {obstacle:?}");
                     let is_noted = |check: &&str| outcome.notes.iter().any(|note| note.check == **check);
                     assert!(notes == ["-"] || notes.iter().all(is_noted), "{name}: {:?}", outcome.notes);

@@ -48,12 +48,12 @@ test("a point opens its run just before the crash, and Back returns to the same 
     await page.locator(".server[data-server=S1]").waitFor();
     assert.equal(await page.locator(".rail").textContent(), "", "no note on the start state");
     assert.ok((await call(page, "state")).servers.every(({ up }) => up));
-    await call(page, "step");
+    await call(page, "do", "step");
     const crashed = await call(page, "state");
     assert.deepEqual([crashed.servers[0].up, crashed.seed], [false, seed]);
     const isKnown = ({ servers }) => servers.slice(1).every(({ leader }) => leader && leader !== "S1" && leader === servers[1].leader);
     let state = crashed;
-    while (!isKnown(state)) state = await call(page, "step").then(() => call(page, "state"));
+    while (!isKnown(state)) state = await call(page, "do", "step").then(() => call(page, "state"));
     assert.equal(Math.floor((state.nowUs - crashed.nowUs) / 1000), Math.floor(shownMs));
     await page.goBack();
     await complete(page);

@@ -53,8 +53,9 @@ pub enum KitInput {
 #[serde(default, rename_all = "camelCase")]
 pub struct KitAnswer {
     pub snapshots: bool,
-    /// Nothing while `GetState` is blocked.
     pub state: Option<PublicState>,
+    /// Whether `GetState` waits, so that `state` is from an earlier call.
+    pub is_blocked: bool,
     pub wake_us: Option<u64>,
     pub sent: Vec<KitMessage>,
     pub applied: Vec<ApplyMessage>,

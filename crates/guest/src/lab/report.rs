@@ -75,11 +75,10 @@ pub fn write_failure(trial: &LabTrial, end: &LabFinding, test: String) -> Failur
     }
 }
 
-/// The broken rule that a violated property or a stall most likely comes from.
+/// The last broken rule before a violated property or a stall, which is its likeliest cause.
 fn find_cause<'a>(host: &'a LabHost, end: &LabFinding) -> Option<&'a LabFinding> {
     let needs_cause = end.finding.check == Check::Property || end.finding.kind == Kind::Stall;
-    // A run is shrunk to what its end needs, so the first broken rule is seldom by chance.
-    host.findings.broken.first().filter(|_| needs_cause)
+    host.findings.broken.last().filter(|_| needs_cause)
 }
 
 /// The step of the cause, and the last steps of the accused server.

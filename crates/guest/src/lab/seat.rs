@@ -5,7 +5,7 @@ use super::kit::{KitAnswer, PublicState};
 use super::memory::{Elections, Memory};
 use super::messages::{empty_disk, unsigned};
 use super::severity::JudgedStep;
-use crate::checks::Check;
+use crate::checks::{Check, Kind};
 use crate::judge::{Context, Finding, Ledger, judge};
 use crate::raft::{self, Body, Durable, HardState, Index, RoleName, ServerId, Term, Token, Write};
 use crate::sim::Server;
@@ -118,7 +118,7 @@ impl LabSeat {
         let is_late = matches!(step.input, Input::Message(_)) && is_handling;
         Some(match answer.missing.first() {
             Some(field) => format!("no field of it fits {field}. Name one with --field {field}=PATH"),
-            None if answer.state.is_none() => "it holds its lock while it waits".into(),
+            None if answer.is_blocked || answer.state.is_none() => "it holds its lock while it waits".into(),
             None if is_late => "a handler waits before it replies".into(),
             None if self.public.term < 0 => "its terms begin below 0".into(),
             None if self.public.term != self.memory.fields.current_term => {
@@ -163,7 +163,10 @@ impl LabSeat {
         let judged = JudgedStep { step: &step, confirmed: self.ledger.term.verified, elections };
         let findings = judge(&step, context, &mut self.ledger).into_iter().filter_map(|it| judged.weigh(it));
         let findings = findings.chain(find_unsaved_win(&step).filter(|_| saves));
-        findings.map(|finding| self.add_save_line(finding)).collect()
+        // The judge lists causes before their consequences.
+        let (mut errors, notes): (Vec<_>, Vec<_>) = findings.partition(|finding| finding.kind == Kind::Error);
+        errors.truncate(1);
+        errors.into_iter().chain(notes).map(|finding| self.add_save_line(finding)).collect()
     }
 
     fn add_save_line(&self, mut finding: Finding) -> Finding {

@@ -28,10 +28,7 @@ impl JudgedStep<'_> {
             | Check::QuorumOfAll
             | Check::CountOnlyGranted
             | Check::CountVotesOnce
-            | Check::DropStaleReplies
             | Check::LeaderAppendOnly
-            | Check::ResetMatchIndex
-            | Check::MatchFromRequest
             | Check::CommitAfterQuorum
             | Check::CommitOnlyCurrentTerm
             | Check::LeaderCountsSelfWhenDurable
@@ -40,6 +37,11 @@ impl JudgedStep<'_> {
             Check::RecordVote | Check::LogUpToDate | Check::LastTermFirst | Check::LengthBreaksTies => {
                 self.grants().then_some(true)?
             }
+            // The judge repeats a wrong matchIndex in every step.
+            Check::ResetMatchIndex | Check::MatchFromRequest | Check::DropStaleReplies => {
+                (step.wins() || step.before.matched != step.after.matched).then_some(true)?
+            }
+            Check::StepDownOnHigherTerm => step.after.leads().then_some(true)?,
             // A vote for the term's leader decides nothing.
             Check::OneVotePerTerm => {
                 !step.received().is_some_and(|it| self.elections.has_led(it.term, it.from))

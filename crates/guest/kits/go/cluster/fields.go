@@ -18,8 +18,8 @@ type fieldRule struct {
 
 var requestRules = []fieldRule{
 	{"term", false, []string{"currentterm", "curterm", "candidateterm", "leaderterm"}},
-	{"lastLogIndex", false, []string{"candidatelastlogindex"}},
-	{"lastLogTerm", false, []string{"candidatelastlogterm"}},
+	{"lastLogIndex", false, []string{"candidatelastlogindex", "lastindex"}},
+	{"lastLogTerm", false, []string{"candidatelastlogterm", "lastterm"}},
 	{"prevLogIndex", false, []string{"prelogindex", "previouslogindex", "previndex"}},
 	{"prevLogTerm", false, []string{"prelogterm", "previouslogterm", "prevterm"}},
 	{"leaderCommit", false, []string{"leadercommitindex", "leadercommitted", "leadercommited"}},

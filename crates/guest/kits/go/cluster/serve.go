@@ -106,7 +106,9 @@ func (c *cluster) step(input protocol.Input) {
 		s.enter("Start", func() { s.raft.Start(input.Command) })
 	}
 	s.scheduler.Settle()
-	c.answer.State = s.observe(now)
+	s.observe(now)
+	// A leader that is nearly always inside its lock must still be seen to lead.
+	c.answer.State, c.answer.IsBlocked = s.state, s.observing
 	c.answer.WakeUs = s.scheduler.NextTimer().Microseconds()
 	c.answer.Saved = s.scheduler.TakeSave()
 	c.answer.Busy = s.scheduler.TakeBusyLoop()

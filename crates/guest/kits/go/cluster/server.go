@@ -69,13 +69,10 @@ func (s *server) enter(method string, f func()) {
 	})
 }
 
-// observe calls GetState, and returns nil if that blocks.
-func (s *server) observe(now time.Duration) *protocol.State {
-	if s.raft == nil || s.observing {
-		return nil
-	}
-	if now < s.nextObservation {
-		return s.state
+// observe calls GetState, unless the last call is still blocked.
+func (s *server) observe(now time.Duration) {
+	if s.raft == nil || s.observing || now < s.nextObservation {
+		return
 	}
 	s.observing = true
 	disturbed := s.scheduler.Observe(func() {
@@ -90,8 +87,4 @@ func (s *server) observe(now time.Duration) *protocol.State {
 	if disturbed {
 		s.nextObservation = now + testerInterval
 	}
-	if s.observing {
-		return nil
-	}
-	return s.state
 }

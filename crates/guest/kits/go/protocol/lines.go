@@ -29,17 +29,18 @@ type Hello struct {
 
 // An Answer is the answer to any other input.
 type Answer struct {
-	State    *State    `json:"state,omitempty"`
-	WakeUs   int64     `json:"wakeUs,omitempty"`
-	Sent     []Message `json:"sent,omitempty"`
-	Applied  []any     `json:"applied,omitempty"` // each a Command or a Restore
-	Saved    string    `json:"saved,omitempty"`
-	Busy     string    `json:"busy,omitempty"`
-	Memory   *Memory   `json:"memory,omitempty"`
-	Disk     *Memory   `json:"disk,omitempty"`
-	Missing  []string  `json:"missing,omitempty"` // the fields of a Memory that were not found
-	Deadlock *Deadlock `json:"deadlock,omitempty"`
-	Error    *Error    `json:"error,omitempty"`
+	State     *State    `json:"state,omitempty"`
+	IsBlocked bool      `json:"isBlocked,omitempty"` // GetState waits, so State is from an earlier call
+	WakeUs    int64     `json:"wakeUs,omitempty"`
+	Sent      []Message `json:"sent,omitempty"`
+	Applied   []any     `json:"applied,omitempty"` // each a Command or a Restore
+	Saved     string    `json:"saved,omitempty"`
+	Busy      string    `json:"busy,omitempty"`
+	Memory    *Memory   `json:"memory,omitempty"`
+	Disk      *Memory   `json:"disk,omitempty"`
+	Missing   []string  `json:"missing,omitempty"` // the fields of a Memory that were not found
+	Deadlock  *Deadlock `json:"deadlock,omitempty"`
+	Error     *Error    `json:"error,omitempty"`
 }
 
 // State is what GetState returned.
