@@ -5,15 +5,18 @@ const complete = (page) => page.locator(".plot-panel[data-complete=true]").waitF
 /** Runs in the page. Moves the slider, and returns the milliseconds until the frame with its first curve, and until all runs are done. */
 async function slide(at) {
   const until = async (selector) => {
-    while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
+    while (!document.querySelector(selector)) {
+      if (performance.now() - start > 20_000) throw new Error(`the slider at ${at} led to no ${selector}`);
+      await new Promise(requestAnimationFrame);
+    }
     return performance.now() - start;
   };
   const slider = document.querySelector(".plot-slider input");
   const start = performance.now();
   slider.value = at;
   slider.dispatchEvent(new Event("input", { bubbles: true }));
-  await until("[data-complete=false]");
-  return [await until(".plot-table tbody tr:last-child button"), await until("[data-complete=true]")];
+  const curve = `.plot-table tr:last-child[data-curve*="${at}"] button`;
+  return [await until(curve), await until(`[data-complete=true] ${curve}`)];
 }
 
 export function measuring({ fresh, spread }) {
@@ -32,8 +35,8 @@ export function measuring({ fresh, spread }) {
       return [`with the start of the worker: ${Math.round(performance.now() - start)} ms`];
     }, "?measure=failover&trials=6000");
   return [
-    ["Experiments: the slider of Figure 16", () => slides("?measure=figure-16", [200, 250, 350, 400, 450])],
-    ["Experiments: the slider of the challenge", () => slides("?measure=continent", [200, 300, 400, 500, 600])],
+    ["Experiments: the slider of Figure 16", () => slides("?measure=figure-16", [220, 250, 350, 400, 450])],
+    ["Experiments: the slider of the challenge", () => slides("?measure=continent", [210, 310, 410, 510, 610])],
     ["Experiments: 6,000 failovers at 150–300 ms", anew],
   ];
 }

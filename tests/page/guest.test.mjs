@@ -37,6 +37,7 @@ test("of a lab's black boxes, only terms, leaders and applied commands are shown
   await shown(/S1 applies command 103 at index 1, where S2 has applied command 101/);
   assert.match(await page.locator(".server[data-server=S3]").getAttribute("aria-label"), /role unknown/);
   assert.match(await page.locator(".cell title").first().textContent(), /103, term \?/);
+  assert.equal(await page.locator(".cell.accused .cell-text:visible").count(), 2);
   assert.deepEqual(await page.locator(".lamps .lamp-mark").allTextContents(), ["✓", "?", "?", "?", "✕", "?", "?", "?"]);
   await showPanel(page, "Story");
   await shown(/It applies entry 1/);
