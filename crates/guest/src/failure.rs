@@ -2,6 +2,7 @@
 
 use crate::checks::{Check, Kind};
 use crate::explain::phrase;
+use crate::guest_host::GuestHost;
 use crate::host::Turn;
 use crate::i18n::Arg;
 use crate::judge::Finding;
@@ -10,7 +11,7 @@ use crate::script;
 use crate::sim::{Action, EventId};
 use crate::step::{Hello, Input};
 use crate::timeline::{CAPTION_MAX, Caption, Document, Stamped};
-use crate::trial::{GuestHost, Trial};
+use crate::trial::Trial;
 use crate::words::say;
 use serde::{Deserialize, Serialize};
 

@@ -4,6 +4,7 @@ use crate::check::Violation;
 use crate::checks::{Check, Cost, Kind, Stage};
 use crate::codec::{Codec, Sender};
 use crate::guest::{Guest, PRINTED_MAX, describe_error};
+use crate::guest_host::GuestHost;
 use crate::judge::{Context, Finding, judge};
 use crate::process::lock;
 use crate::raft::{self, Body, Durable, Index, Message, ServerId, Token, Write};
@@ -14,7 +15,6 @@ use crate::sim::{Content, Event, EventId, PacketName, Purpose, What, World, draw
 use crate::step::{ELECTION, Hello, Input, Mail, State, Step, Uses, suffix};
 use crate::timeline::answers::{Answer, Answers};
 use crate::timing::Timing;
-use crate::trial::GuestHost;
 use crate::words::say;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};

@@ -10,6 +10,7 @@ mod coverage;
 mod drills;
 mod failure;
 mod guest;
+mod guest_host;
 mod host;
 pub mod jobs;
 mod judge;

@@ -2,13 +2,14 @@
 //! it only waits for conditions.
 
 use crate::checks::{Check, Kind};
+use crate::guest_host::GuestHost;
 use crate::i18n::{Said, all};
 use crate::kv::Op;
 use crate::raft::{Index, Payload, ServerId, Term};
 use crate::script::terms;
 use crate::sim::{Action, Server};
 use crate::step::common_prefix;
-use crate::trial::{GuestHost, Trial};
+use crate::trial::Trial;
 use crate::words::{say, with_hint};
 
 pub const SECOND_US: u64 = 1_000_000;

@@ -1,7 +1,8 @@
 //! One run with guests: a world, Raft's properties, and the host. It ends at the first finding.
 
-use crate::check::{Checker, Violation};
+use crate::check::Checker;
 use crate::checks::{Check, Kind};
+use crate::guest_host::GuestHost;
 use crate::host::{Examinee, Host, Turn};
 use crate::judge::Finding;
 use crate::process::lock;
@@ -10,26 +11,10 @@ use crate::sim::guest::{Call, Guests, Report};
 use crate::sim::notation::Shorthand;
 use crate::sim::{Action, Anyone, Audience, Event, Server, Setup, Stepped, World};
 use crate::step::Step;
-use crate::timeline::answers::Answers;
 use crate::timeline::{Recording, Stamp, Stamped, moment};
 use crate::timing::Timing;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
-
-/// Answers for the guests of a run, and keeps its findings.
-pub trait GuestHost: Send + 'static {
-    /// What a guest does with an input. Nothing, if that ends the run.
-    fn answer(&mut self, call: &Call) -> Option<Report>;
-    /// Learns of an event once it is over.
-    fn note(&mut self, event: &Event);
-    /// Learns of the violations so far, after a step of this server.
-    fn note_violations(&mut self, violations: &[Violation], server: Option<ServerId>);
-    /// Takes a finding as a note, or as the end of the run.
-    fn record(&mut self, finding: Finding);
-    fn is_over(&self) -> bool;
-    fn timing(&self) -> Timing;
-    fn answers(&self) -> &Answers;
-}
 
 pub struct Trial<H = Host> {
     pub world: World,

@@ -182,7 +182,7 @@ mod tests {
     fn an_undecided_property_is_not_said_to_hold() {
         let property = Property::Linearizability;
         assert_eq!(hint(&[property], None, true).to_string(), "Linearizability is undecided");
-        let section = format!("{:?}", promise(property, None, 2, "", &Callback::noop()));
+        let section = format!("{:?}", promise(property, None, Some(2), "", &Callback::noop()));
         assert!(section.contains("Undecided: 2 replies to clients allowed too many orders"), "{section}");
         assert!(!section.contains(&say!("panel-holds").to_string()), "{section}");
     }

@@ -5,7 +5,7 @@ use super::kit::{Kit, KitInput, RunSettings};
 use super::messages::command_number;
 use super::part::LabPart;
 use super::recovery::replicate;
-use super::storm::{LabTrial, begin, isolate};
+use super::trial::{LabTrial, begin, isolate};
 use crate::checks::Check;
 use crate::raft::{ServerId, TimerRange};
 use crate::recovery::{SECOND_US, keep_leader};

@@ -10,6 +10,7 @@ use super::part::LabPart;
 use super::seat::LabSeat;
 use crate::check::{Property, Violation};
 use crate::checks::{Check, Cost};
+use crate::guest_host::GuestHost;
 use crate::judge::Finding;
 use crate::process::lock;
 use crate::raft::{self, Index, ServerId, Timer, TimerRange};
@@ -18,7 +19,6 @@ use crate::sim::{Event, EventId, Setup, What};
 use crate::step::{Effect, Input, Step};
 use crate::timeline::answers::{Answer, Answers};
 use crate::timing::Timing;
-use crate::trial::GuestHost;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 

@@ -19,6 +19,7 @@ mod seat;
 mod severity;
 mod storm;
 mod suite;
+mod trial;
 
 pub use kit::STATE_FIELDS;
 pub use part::LabPart;

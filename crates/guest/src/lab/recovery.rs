@@ -2,7 +2,7 @@
 
 use super::findings::LabFinding;
 use super::part::LabPart;
-use super::storm::{LabTrial, propose};
+use super::trial::{LabTrial, propose};
 use crate::checks::{Check, Kind};
 use crate::judge::Finding;
 use crate::raft::ServerId;

@@ -3,7 +3,7 @@
 use super::findings::LabFinding;
 use super::host::{LabHost, LabTurn};
 use super::messages::command_number;
-use super::storm::LabTrial;
+use super::trial::LabTrial;
 use crate::checks::{Check, Kind};
 use crate::failure::{Failure, Line, STEPS_SHOWN, Verdict, at, document, faults};
 use crate::script;

@@ -1,22 +1,18 @@
 //! Storms for a solution: the random faults of `wavetank fuzz` that labrpc has too, and the recovery after them.
 
-use super::host::{LabExaminee, LabHost};
-use super::messages::command_op;
+use super::host::LabExaminee;
 use super::part::LabPart;
 use super::recovery::recover;
+use super::trial::{LabTrial, begin, isolate, propose};
 use crate::checks::Check;
 use crate::explore::shrink_with;
-use crate::raft::{ServerId, ServerSet};
+use crate::raft::ServerId;
 use crate::recovery::SECOND_US;
 use crate::sim::chaos::{self, calm, meddle};
-use crate::sim::notation::Shorthand;
 use crate::sim::{
     Action, Content, Link, Options, Packet, PacketName, Purpose, Seed, Setup, World, draw, within,
 };
 use crate::timeline::{Recording, Stamp, Stamped, Start};
-use crate::trial::{Trial, empty};
-
-pub type LabTrial = Trial<LabHost>;
 
 /// How long the faults of a storm last, at the paper's time scale.
 pub const STORM_US: u64 = 5 * SECOND_US;
@@ -24,30 +20,10 @@ pub const STORM_US: u64 = 5 * SECOND_US;
 const TICK_US: u64 = 40_000;
 /// Shrinking ends after this many steps of the solution, which is a few seconds.
 const SHRINK_STEPS_MAX: u64 = 60_000;
-/// The first command, as in the course's tests.
-const FIRST_COMMAND: u64 = 101;
 
 /// The trouble of a storm, without the servers' start and without the calm at its end.
 #[derive(Clone, Debug)]
 pub struct LabStorm(Recording);
-
-pub fn begin(examinee: LabExaminee, setup: &Setup) -> LabTrial {
-    let start: Vec<Shorthand> =
-        empty(setup.servers).into_iter().map(|it| Shorthand { role: None, ..it }).collect();
-    let mut world = World::in_state(setup, &start).expect("storms have 3 to 5 servers");
-    if examinee.fields.is_none() {
-        world.hide_state();
-    }
-    Trial::begin(LabHost::new(examinee, setup), world, start, ServerSet::first(setup.servers), false)
-}
-
-/// Calls `Start` with a command that the run has not had yet, and returns its number.
-pub fn propose(trial: &mut LabTrial, server: ServerId) -> u64 {
-    let earlier = trial.actions.iter().filter(|it| matches!(it.action, Action::Propose { .. })).count();
-    let number = FIRST_COMMAND + earlier as u64;
-    trial.act(Action::Propose { server, op: command_op(number) });
-    number
-}
 
 /// Ends the trouble at that time, and says what it was until then or until a finding.
 fn finish(trial: &mut LabTrial, part: LabPart, end_us: u64) -> LabStorm {
@@ -65,10 +41,6 @@ fn finish(trial: &mut LabTrial, part: LabPart, end_us: u64) -> LabStorm {
 /// labrpc delivers no message twice.
 fn without_duplicates(link: Link) -> Link {
     Link { duplicate_ppm: 0, ..link }
-}
-
-pub fn isolate(world: &World, server: ServerId) -> Action {
-    Action::Partition { groups: vec![world.ids().filter(|other| *other != server).collect()] }
 }
 
 /// A planned action as far as a part of the lab has it.

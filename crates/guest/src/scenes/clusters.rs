@@ -3,6 +3,7 @@
 use super::start::{guests, mixed, sole_candidate, state};
 use crate::checks::{Check, Cost, Stage};
 use crate::failure::Verdict;
+use crate::guest_host::GuestHost;
 use crate::host::Examinee;
 use crate::judge::Finding;
 use crate::kv::Op;
@@ -10,7 +11,7 @@ use crate::process::lock;
 use crate::raft::{Body, ServerId, ServerSet, Term, TimerRange};
 use crate::recovery::{SECOND_US, elect, keep_leader, replicate};
 use crate::sim::{Action, Link, Workload};
-use crate::trial::{GuestHost, Trial};
+use crate::trial::Trial;
 use crate::words::say;
 use std::collections::BTreeMap;
 

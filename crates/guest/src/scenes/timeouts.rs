@@ -2,12 +2,13 @@
 
 use super::start::{guests, sole_candidate, state};
 use crate::checks::{Check, Cost, Kind, Stage};
+use crate::guest_host::GuestHost;
 use crate::host::Examinee;
 use crate::judge::Finding;
 use crate::raft::{ServerId, Term, Timer};
 use crate::recovery::elect;
 use crate::sim::{Action, Link};
-use crate::trial::{GuestHost, Trial};
+use crate::trial::Trial;
 use crate::words::say;
 
 /// How many of its longest timeouts a server is watched for. One that sleeps and then looks at a flag needs two.

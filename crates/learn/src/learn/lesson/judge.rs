@@ -1,7 +1,7 @@
 //! Whether a lesson does what it says: it is played in the engine from start to finish.
 
 use super::markdown::like_a_directive;
-use super::measure::judge_measured;
+use super::measure::ResultsCache;
 use super::script::Script;
 use super::tools::acts_for;
 use super::{
@@ -176,4 +176,16 @@ fn judge_tools(step: &Step, solution: &Script, flaws: &mut Vec<Flaw>) {
             flaws.push(Flaw { line: *line, what });
         }
     }
+}
+
+/// Runs a lesson's experiments. A students' copy has nothing to compare them with.
+fn judge_measured(lesson: &Lesson, presentation: &super::Presentation) -> Vec<Flaw> {
+    let mut cache = ResultsCache::default();
+    let judge = |(step, shown): (&super::Step, &super::StepPresentation)| match shown.measure.as_ref()? {
+        measure if presentation.is_assignment => measure.experiment().err(),
+        measure => measure.judge(step, &mut cache).err(),
+    };
+    let mut flaws: Vec<Flaw> = lesson.steps.iter().zip(&presentation.steps).filter_map(judge).collect();
+    flaws.dedup();
+    flaws
 }

@@ -2,7 +2,7 @@
 //!
 //! The parser only keeps their lines. So the page needs the code of experiments only when it shows one.
 
-use super::{Flaw, Lesson, Presentation, Right, Step};
+use super::{Flaw, Right, Step};
 use crate::explore::measure::{Experiment, MeasuredClaim, Results};
 use crate::explore::threads;
 use crate::i18n::{Said, say};
@@ -60,7 +60,7 @@ impl MeasureStep {
     }
 
     /// The first answer that is marked wrongly, solution that misses the goals, or other number that reaches them.
-    fn judge(&self, step: &Step, cache: &mut ResultsCache) -> Result<(), Flaw> {
+    pub(super) fn judge(&self, step: &Step, cache: &mut ResultsCache) -> Result<(), Flaw> {
         let experiment = self.experiment()?;
         let read =
             |(line, text): &NumberedText| MeasuredClaim::parse(text, &experiment).map_err(at_line(*line));
@@ -115,16 +115,4 @@ impl ResultsCache {
         });
         &self.0[index]
     }
-}
-
-/// Runs a lesson's experiments. A students' copy has nothing to compare them with.
-pub(super) fn judge_measured(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
-    let mut cache = ResultsCache::default();
-    let judge = |(step, shown): (&Step, &super::StepPresentation)| match shown.measure.as_ref()? {
-        measure if presentation.is_assignment => measure.experiment().err(),
-        measure => measure.judge(step, &mut cache).err(),
-    };
-    let mut flaws: Vec<Flaw> = lesson.steps.iter().zip(&presentation.steps).filter_map(judge).collect();
-    flaws.dedup();
-    flaws
 }
