@@ -1,6 +1,7 @@
 //! `wavetank test --lab`. The module `slow` needs Go on the PATH.
 
 use super::{Said, command, file, folder, said, wavetank};
+use wavetank::timeline::{Document, Stamp};
 
 #[test]
 fn without_go_it_says_so() {
@@ -19,6 +20,18 @@ fn wrong_options_are_refused_before_anything_is_built() {
         let Said { code, err, .. } = wavetank(&[&["test"], arguments].concat());
         assert!(code == 2 && err.contains(cause), "{arguments:?}: {err}");
     }
+}
+
+#[test]
+fn a_run_of_black_boxes_claims_only_what_was_checked() {
+    let mut document = Document::from_text(include_str!("../golden/black_box.wavetank.json")).unwrap();
+    let recording = &mut document.branches[0].recording;
+    recording.actions.retain(|it| it.when.at_us < 1_000_000);
+    recording.end = Stamp { at_us: 1_000_000, k: 0 };
+    let path = folder("lab-black-box").join("run.json");
+    std::fs::write(&path, recording.to_json()).unwrap();
+    let Said { code, out, .. } = wavetank(&["run", path.to_str().unwrap()]);
+    assert!(code == 0 && out.contains("Too little is known to check the others"), "{out}");
 }
 
 mod slow {

@@ -189,7 +189,12 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
         let _ = writeln!(text, "Digest {}.", told.digest);
     }
     if checker.violations().is_empty() {
-        text.push_str("All properties held.\n");
+        text.push_str(match world.is_black_box() {
+            true => {
+                "Election Safety and State Machine Safety held. Too little is known to check the others.\n"
+            }
+            false => "All properties held.\n",
+        });
     }
     for (number, violation) in checker.violations().iter().enumerate() {
         text.push_str(&broken(violation, seen.get(number).map_or(&[], Vec::as_slice)));

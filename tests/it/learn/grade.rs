@@ -52,13 +52,13 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
     let mut exports = 0;
     for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
-        let lesson = parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
-        let assignment = Assignment::new(lesson.clone()).unwrap();
+        let (lesson, presentation) = parse_presented(&std::fs::read_to_string(&path).unwrap()).unwrap();
+        let assignment = Assignment::presented(lesson.clone(), presentation).unwrap();
         for (place, number) in assignment.tasks().enumerate() {
             let (step, mut begun) = (&lesson.steps[number], lesson.opening(number).unwrap());
             step.happen(&mut begun).unwrap();
-            let mut verdict = |run: Recording| {
-                let (goals, from) = ((0..step.goals.len()).collect(), begun.world().events());
+            let mut verdict_from = |run: Recording, from: u64| {
+                let goals = (0..step.goals.len()).collect();
                 let works = vec![Work { step: number, goals, from, run: Arc::new(run) }];
                 let record =
                     Record { lessons: vec![Progress { works, ..Progress::default() }], ..Record::default() };
@@ -68,6 +68,17 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
                     .tasks
                     .remove(place)
             };
+            // The work on an experiment is the number on its slider.
+            if let Some(measure) = &assignment.presentation().steps[number].measure {
+                let solution = measure.solution().unwrap().parse().unwrap();
+                assert_eq!(verdict_from(begun.recording(), solution), Outcome::Reached, "{path:?}");
+                assert!(
+                    matches!(verdict_from(begun.recording(), 1 << 30), Outcome::Broken { .. }),
+                    "{path:?}"
+                );
+                continue;
+            }
+            let mut verdict = |run| verdict_from(run, begun.world().events());
             assert_eq!(verdict(begun.recording()), Outcome::NotReached, "{path:?}: cut short");
             for solution in &step.solutions {
                 let (mut run, at) = (begun.clone(), (&path, solution.line));

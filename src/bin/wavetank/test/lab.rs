@@ -22,6 +22,7 @@ pub struct LabArguments {
     part: Option<LabPart>,
     /// Play only this storm of --part
     #[arg(long, value_name = "N", requires = "part", conflicts_with_all = ["seed", "seeds"])]
+    #[arg(value_parser = clap::value_parser!(u64).range(..u64::MAX))]
     storm: Option<u64>,
     /// Say where a field of Figure 2 is, as in log=store.entries; can be repeated
     #[arg(long, value_name = "NAME=PATH", value_parser = read_field, requires = "lab", conflicts_with = "program")]
@@ -72,8 +73,7 @@ const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapsh
 
 fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabPart) -> CameOut {
     let first = u64::from(arguments.seed) * LabSuite::STORMS;
-    let storms =
-        arguments.lab.storm.map_or(first..first + LabSuite::STORMS, |storm| storm..storm.saturating_add(1));
+    let storms = arguments.lab.storm.map_or(first..first + LabSuite::STORMS, |storm| storm..storm + 1);
     let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
     let (mut results, mut told): (Vec<StageResult>, _) = (Vec::new(), None);
     for part in LabPart::ALL.into_iter().filter(is_wanted) {
