@@ -29,6 +29,7 @@ pub const ALWAYS_FIRST: &[&str] = &[
     // Addresses in memory, which also seed hash tables.
     "dlmalloc::",
     "hashbrown::raw::RawTableInner",
+    "hashbrown::map::equivalent_key",
     // The digits of positions and digests.
     "core::num::flt2dec::",
     "core::num::bignum::",
