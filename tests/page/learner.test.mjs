@@ -101,7 +101,9 @@ test("every lesson opens and explains its first answer with the learner's part a
   const { page, late } = await openWithheld(t, { query: "?lesson=votes" });
   late.letGo();
   await card(page).waitFor();
-  for (const { lesson } of LESSONS) {
+  // That notice stays until the part comes, so these lessons are taken last.
+  const isMeasured = ({ group }) => Number(group === "measure");
+  for (const { lesson, group } of LESSONS.toSorted((one, other) => isMeasured(one) - isMeasured(other))) {
     await click(page, "show-lessons");
     await page.locator(`[data-lesson="${lesson}"]`).click();
     await page.locator(".course-map").waitFor({ state: "detached" });
@@ -113,7 +115,8 @@ test("every lesson opens and explains its first answer with the learner's part a
       await press(page, "lesson-next");
     }
     await assertNeverBlocked(page);
-    assert.equal(await page.locator("#late").count(), 0, lesson);
+    // Only the plot of an experiment says that it waits for its part.
+    assert.equal(await page.locator("#late").count(), isMeasured({ group }), lesson);
   }
 });
 
