@@ -134,7 +134,7 @@ const fetchPart = async (index, compile, options) => {
   return module;
 };
 
-/** Starts the page with as few parts as it needs. A worker has no use for less than all. */
+/** Starts the page with as few parts as it needs, or a worker with `parts` of them. */
 export default async ({ module_or_path: url, parts: count }) => {
   const object = { ...imports(), late: { load: placeOrHalt } };
   const parts = PARTS.slice(0, inPage ? needed() : count).map((_, index) => fetchPart(index, compiled));
@@ -164,7 +164,7 @@ const needed = () => {
   if (document.querySelector("[name=course-title]") || location.search.includes(".md")) return TOOLS;
   if (location.hash.length > 1 || names.some((name) => !/^(seed|servers|lesson|step)$/.test(name))) return TOOLS;
   try {
-    // The run that a tab goes on with may have anything in it. Whoever returns has all parts in the cache.
+    // A restored run may need any part. A returning visitor has them all in the cache.
     if (localStorage["wavetank.tools"] === "on" || sessionStorage["wavetank.tab"]) return PARTS.length;
     // The first part knows a theme, its own language, and what every visit leaves. Other projects may share the origin.
     if (Object.keys(localStorage).some((key) => /^wavetank\.(?!journal\.|(theme|language)$)/.test(key))) return 1;

@@ -12,7 +12,7 @@ use crate::recovery::{SECOND_US, keep_leader};
 use crate::sim::{Action, Options, Setup};
 use crate::timing::Timing;
 
-/// The probe ends after so many elections, or at this time.
+/// The probe ends after `ELECTIONS` elections, or at `PROBE_US`.
 const ELECTIONS: usize = 16;
 const PROBE_US: u64 = 40 * SECOND_US;
 const PROBE_STEP_US: u64 = 20_000;

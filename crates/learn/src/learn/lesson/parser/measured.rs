@@ -50,7 +50,7 @@ impl Parser<'_> {
         true
     }
 
-    /// A step that has nothing to do with a cluster goes on with the experiment of the step before.
+    /// A step without commands or tools keeps the previous step's experiment.
     pub(super) fn end_measured(&mut self, step: &Step) {
         let mut own = std::mem::take(&mut self.measured);
         let lines = [&own.answers, &own.goals, &own.solutions, &own.wrong].into_iter().flatten();
