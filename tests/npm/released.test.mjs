@@ -25,6 +25,10 @@ function assertPasses(interpreter, client, checks) {
   assert.equal(status, 0, stderr);
 }
 
+test("the frozen client of release 702f7203 passes with the command line and the package", () => {
+  assertPasses("python3", "702f7203/check", 30);
+});
+
 test("the frozen client of release 8aef54b2 passes with the command line", () => {
   assertPasses("python3", "8aef54b2/check", 20);
 });
