@@ -62,7 +62,7 @@ export async function launch(flags = []) {
  * in each test as `const page = await open(t, options)`.
  *
  * Options: `query` ("?seed=7" unless given; "" draws a seed), `size` (of SIZES), `theme`, `reducedMotion`, `touch`, `base` (a
- * sub-path to serve from), `stands` (the page may stand still for a later part), `prepare(page, context)` before the page loads, `expected` (patterns of
+ * sub-path to serve from), `prepare(page, context)` before the page loads, `expected` (patterns of
  * console errors and failed requests that this test provokes), `kept` (the page may be kept for a visit without a
  * network; otherwise each request can be seen), `javaScript: false`, `tools: false` for the first screen without the tools, and `ready: false` not to wait until the page has
  * started.
@@ -126,9 +126,6 @@ async function openPage(t, tabs, server, options) {
   const troubles = watch(page, server.url, options.expected ?? [], watching.signal);
   const close = async () => {
     if (watching.signal.aborted) return;
-    // The tests of late.test.mjs hold that this does not happen; a machine that is very busy can still bring it about.
-    const asked = await page.evaluate(() => window.wavetankLate?.asked.length ?? 0).catch(() => 0);
-    if (asked && !options.stands) t.diagnostic(`the page stood still for a later part ${asked} times`);
     watching.abort();
     context.off("console", recordMessage);
     await tabs.release(tab, server.url);
@@ -156,7 +153,7 @@ async function openPage(t, tabs, server, options) {
   return page;
 }
 
-/** Loads the page with a stepped clock, which stands still until the page is whole. */
+/** Loads the page with a stepped clock, which stands still until the page has started. */
 async function loadStepped(page, url, { tools = true, playing = false, frameMs = 1000 / 60 }) {
   await page.addInitScript(`(${installClock})(${frameMs}); (${fixSeeds})();`);
   const firstLoad = await page.addInitScript((tools) => {
@@ -164,7 +161,7 @@ async function loadStepped(page, url, { tools = true, playing = false, frameMs =
     window.name = "";
     window.testClock.frameMs = 0;
     try {
-      // The page then starts with all its parts and is laid out once.
+      // The page is then laid out only once.
       if (tools) localStorage.setItem("wavetank.tools", "on");
     } catch {
       // Without a storage, `openTools` opens them.
@@ -173,7 +170,7 @@ async function loadStepped(page, url, { tools = true, playing = false, frameMs =
   await page.goto(url.href);
   await firstLoad.dispose();
   // `waitForFunction` would first load 300 kB of Playwright into the page.
-  await page.evaluate(`window.testClock.waitUntil(${isWhole})`);
+  await page.evaluate(`window.testClock.waitUntil(${isMounted})`);
   const isNewRun = !url.hash && !["lesson", "show", "state", "write"].some((name) => url.searchParams.has(name));
   await page.evaluate(([pauses, frameMs]) => {
     if (pauses) window.wavetank.pause();
@@ -268,26 +265,20 @@ export async function eventually(question, what) {
   }
 }
 
-const isWhole = () =>
-  document.querySelector("#app > *") &&
-  !document.querySelector("#boot, .boot-top, .boot-rest, [data-drawing]") &&
-  (window.wavetankLate?.state ?? "here") === "here";
+const isMounted = () => document.querySelector("#app > *") && !document.querySelector("#boot, .boot-top, .boot-rest");
 
-/** Waits until the page runs, and all of it is there: what it showed while loading is gone. */
+/** Waits until the page has replaced what it showed while loading. */
+export async function mounted(page) {
+  await page.waitForFunction(isMounted);
+}
+
+/** Waits until the page is mounted and drawn. */
 export async function started(page) {
-  await page.waitForFunction(isWhole);
+  await mounted(page);
   await drawn(page);
 }
 
-/** Waits until the page runs, with its later parts or without. */
-export async function mounted(page) {
-  await page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector("#boot, .boot-top, .boot-rest"));
-}
-
-/**
- * Waits until a cluster runs: the virtual time in the page has moved twice. Looks at the clock alone, since
- * `window.wavetank` may be code that has yet to come.
- */
+/** Waits until a cluster runs: the virtual time in the page has moved twice. */
 export async function running(page) {
   await page.waitForFunction(() => {
     const clock = document.querySelector(".clock output")?.textContent;
@@ -324,7 +315,7 @@ export function watch(page, url, expected = [], signal = null) {
     if (isLeaving && request.resourceType() === "fetch" && request.failure()?.errorText === "net::ERR_ABORTED") return;
     const failed = `failed: ${request.url()} ${request.failure()?.errorText}`;
     // A worker or sandbox that is ended early takes with it what it was fetching; a page that is left does as well.
-    if (!/\/((page|late|details|tools|words|worker)-\w+\.\w+|write-\w+\/\S+) net::ERR_ABORTED/.test(failed)) note(failed);
+    if (!/\/((page|words|worker)[\w-]*\.\w+|write[\w-]*\/\S+) net::ERR_ABORTED/.test(failed)) note(failed);
   });
   on("request", (request) => {
     const address = new URL(request.url());
@@ -356,6 +347,12 @@ export async function playUntil(page, question, argument) {
   await drawn(page);
 }
 
+/** Changes the size of the window, and waits until the page has adapted. */
+export async function resize(page, size) {
+  await page.setViewportSize(size);
+  await drawn(page);
+}
+
 /** Gives the page the frames and timeouts of so many real milliseconds at once. */
 export async function skipTime(page, ms) {
   await page.evaluate((ms) => window.testClock.skip(ms), ms);
@@ -369,6 +366,9 @@ export function workersGone(page) {
 
 /** Skips a test that only `cargo xtask test --long` runs. */
 export const UNLESS_LONG = !process.env.WAVETANK_LONG && "only with WAVETANK_LONG";
+
+/** The cases that every run takes, and in `--long` the extra ones too. */
+export const withLong = (cases, extra) => (UNLESS_LONG ? cases : [...cases, ...extra]);
 
 /** Has the feed tell every event, and not only what matters. */
 export async function everything(page) {
