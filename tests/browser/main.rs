@@ -23,6 +23,5 @@ wasm_bindgen_test_configure!(run_in_browser);
 /// Node would run most of these as well, and prove less.
 #[wasm_bindgen_test]
 fn these_tests_run_in_a_browser() {
-    let window = web_sys::window().expect("a browser has a window");
-    assert!(window.navigator().user_agent().expect("and names itself").contains("Mozilla"));
+    assert_eq!(js_sys::Reflect::has(&js_sys::global(), &"document".into()), Ok(true));
 }

@@ -5,16 +5,11 @@ use super::offered::allow;
 use crate::console::{Line, Shell};
 use crate::i18n::say;
 use crate::sim::{Action, EventId, Refusal};
-use crate::ui::browser::gate::{self, LEARNER};
 use crate::ui::tank::{Tank, Tone};
 
 /// Why an action would do nothing now; nothing if it would do something.
 #[must_use]
 pub fn refusal(tank: &Tank, action: &Action) -> Option<Refusal> {
-    // Input waits for the learner's part, so the first load can do without the checks and their words.
-    if !gate::is_loaded(LEARNER) {
-        return None;
-    }
     tank.look(|timeline| {
         let world = timeline.run().world();
         if let Err(refusal) = timeline.check_guests(action) {

@@ -6,9 +6,7 @@ use crate::i18n::say;
 use crate::questions::latest;
 use crate::sim::{EventId, Setup};
 use crate::timeline::Start;
-use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::browser::{files, language};
-use crate::ui::pieces::context::dispatch_with_tools;
 use crate::ui::pieces::page_state::{Arrangement, Change, EXAMPLES, Layout, Open, RULES, SEARCH};
 use crate::ui::runs::begin;
 use crate::ui::tank::Selected;
@@ -70,12 +68,7 @@ pub const ROWS: &[Do] = &[
             }
         },
     ),
-    shortcut(
-        "console",
-        "/",
-        || say!("act-console-key"),
-        |scene, _| dispatch_with_tools(scene.page, Change::Console),
-    ),
+    shortcut("console", "/", || say!("act-console-key"), |scene, _| scene.page.dispatch(Change::Console)),
     Do {
         name: "show-examples",
         label: Text::Is(|| say!("page-tab", name = "examples")),
@@ -114,8 +107,7 @@ pub const ROWS: &[Do] = &[
             (!has_news).then(|| say!("act-nothing-happened"))
         },
         does: Does::This(|scene, _| {
-            let tank = scene.tank.clone();
-            gate::spawn::<DETAILS>(move || tank.select(tank.with(latest).map(Selected::Question)));
+            scene.tank.select(scene.tank.with(latest).map(Selected::Question));
         }),
         ..ROW
     },
@@ -164,10 +156,7 @@ pub const ROWS: &[Do] = &[
             if scene.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
         }),
         pressed: Some(|scene| scene.page.tools),
-        does: Does::This(|scene, _| match scene.page.tools {
-            true => scene.page.dispatch(Change::Tools(false)),
-            false => dispatch_with_tools(scene.page, Change::Tools(true)),
-        }),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tools(!scene.page.tools))),
         ..HEADER
     },
     Do {

@@ -57,3 +57,9 @@ pub fn computed_style(element: &Element) -> impl Fn(&str) -> String + use<> {
     let style = gloo_utils::window().get_computed_style(element).ok().flatten();
     move |name| style.as_ref().and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
 }
+
+/// The content of a `<meta>` element of the page.
+#[must_use]
+pub fn read_meta(name: &str) -> Option<String> {
+    query(&format!("meta[name=\"{name}\"]"))?.get_attribute("content")
+}

@@ -1,7 +1,6 @@
 //! Files that lie beside the page, fetched when somebody wants them.
 
 use crate::i18n::say;
-use crate::ui::browser::late;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -12,11 +11,18 @@ use web_sys::Response;
 /// A sentence, when it can't be fetched.
 pub async fn text(path: &str) -> Result<String, String> {
     fetched(path).await.map_err(|why| {
-        late::missing();
+        report_missing();
         let why =
             why.as_string().or_else(|| why.dyn_into::<js_sys::Error>().ok().map(|e| e.message().into()));
         say!("page-not-fetched", file = path, why = why.unwrap_or_default()).into()
     })
+}
+
+/// Tells `static/boot.js` that a file did not arrive. It checks whether a new version has replaced this one.
+pub fn report_missing() {
+    if let Ok(event) = web_sys::Event::new("wavetank-missing") {
+        let _ = gloo_utils::window().dispatch_event(&event);
+    }
 }
 
 /// The address of a file whose path may have any letters.

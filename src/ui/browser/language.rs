@@ -1,10 +1,9 @@
 //! The page's language. `static/boot.js` chooses it before the page starts: by the address, by what the person chose before,
 //! by the browser's languages.
 //!
-//! The published page has no words in its module (`crates/base/src/i18n`). The loader fetches the English ones with the two halves and puts them
-//! into `wavetankWords`, a list that this empties; the catalogue of another language is one file, fetched when it is chosen.
+//! The module has no messages in it. Each language is one file, fetched when it is chosen.
 
-use super::dom;
+use super::{dom, fetch, files};
 use crate::i18n::{self, say};
 use std::cell::Cell;
 
@@ -17,12 +16,14 @@ pub struct Language {
     pub name: &'static str,
 }
 
-/// All languages; English, which the program always has, comes first. `static/boot.js` has the same codes.
-pub const LANGUAGES: [Language; 2] =
-    [Language { code: "en", name: "EN" }, Language { code: "zh", name: "中文" }];
+/// All languages. `static/boot.js` has the same codes.
+pub const LANGUAGES: [Language; 2] = [ENGLISH, Language { code: "zh", name: "中文" }];
+
+/// The language of programs, and the one that the judge has built in.
+pub const ENGLISH: Language = Language { code: "en", name: "EN" };
 
 thread_local! {
-    static SPOKEN: Cell<&'static Language> = const { Cell::new(&LANGUAGES[0]) };
+    static SPOKEN: Cell<&'static Language> = const { Cell::new(&ENGLISH) };
 }
 
 impl Language {
@@ -38,6 +39,12 @@ impl Language {
         SPOKEN.get()
     }
 
+    /// The name of the `<meta>` element with the address of its messages.
+    #[must_use]
+    pub fn meta_name(&self) -> String {
+        format!("words-{}", self.code)
+    }
+
     /// The language after this one, around.
     #[must_use]
     pub fn next(&self) -> &'static Language {
@@ -46,19 +53,11 @@ impl Language {
     }
 }
 
-/// Has messages that are not known looked for among what the loader has fetched.
+/// Takes over the language that `static/boot.js` has chosen and fetched.
 pub fn begin() {
-    // `tests/page/lib.mjs` collects these lines.
-    i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
-    #[cfg(feature = "external-catalog")]
-    i18n::source(fetched);
-}
-
-/// The language that the page is to start in, if its words have to be fetched first.
-#[must_use]
-pub fn wanted() -> Option<&'static Language> {
-    let code = dom::root()?.get_attribute("lang")?;
-    Language::named(&code).filter(|language| *language != Language::spoken())
+    let code = gloo_utils::document_element().get_attribute("lang").unwrap_or_default();
+    let catalogue = files::get(&js_sys::global(), "wavetankWords").as_string().unwrap_or_default();
+    apply(Language::named(&code).unwrap_or(&ENGLISH), &catalogue);
 }
 
 /// Speaks a language from now on, if its words arrive.
@@ -66,41 +65,23 @@ pub fn wanted() -> Option<&'static Language> {
 /// # Errors
 /// A sentence, in the language that is spoken still.
 pub async fn speak(language: &'static Language) -> Result<(), String> {
-    let catalogue = if *language == LANGUAGES[0] { Ok(String::new()) } else { catalogue(language).await };
-    let arrived = catalogue.map(|catalogue| {
-        i18n::speak(&catalogue);
-        SPOKEN.set(language);
-    });
-    if let Some(root) = dom::root() {
-        dom::set_attribute(&root, "lang", Language::spoken().code);
+    let catalogue = fetch::text(&dom::read_meta(&language.meta_name()).unwrap_or_default()).await;
+    apply(language, &catalogue.map_err(|why| say!("page-no-language", language = language.name, why))?);
+    Ok(())
+}
+
+fn apply(language: &'static Language, catalogue: &str) {
+    i18n::speak(catalogue);
+    SPOKEN.set(language);
+    dom::set_attribute(&gloo_utils::document_element(), "lang", language.code);
+    // A course keeps its own title.
+    if dom::read_meta("course-title").is_none() {
         gloo_utils::document().set_title(&say!("page-title").to_string());
     }
-    arrived.map_err(|why| say!("page-no-language", language = language.name, why).into())
 }
 
-/// The words of a language: a file whose name the page's head knows.
-#[cfg(feature = "external-catalog")]
-async fn catalogue(language: &Language) -> Result<String, String> {
-    let meta = format!("meta[name=\"words-{}\"]", language.code);
-    let element = dom::root().and_then(|root| dom::find::<web_sys::Element>(&root, &meta));
-    let file = element.and_then(|element| element.get_attribute("content")).unwrap_or_default();
-    super::fetch::text(&file).await
-}
-
-/// While somebody works on the page, its module has all languages.
-#[cfg(not(feature = "external-catalog"))]
-async fn catalogue(_: &Language) -> Result<String, String> {
-    Ok(i18n::CHINESE.join("\n"))
-}
-
-/// What has come since the last time.
-#[cfg(feature = "external-catalog")]
-fn fetched() -> Option<String> {
-    use wasm_bindgen::JsCast;
-    let list = js_sys::Reflect::get(&js_sys::global(), &"wavetankWords".into()).ok()?;
-    let list = list.dyn_into::<js_sys::Array>().ok()?;
-    let files: Vec<String> = std::iter::from_fn(|| (list.length() > 0).then(|| list.shift()))
-        .filter_map(|file| file.as_string())
-        .collect();
-    (!files.is_empty()).then(|| files.join("\n"))
+/// The current messages, for a program that has English built in.
+#[must_use]
+pub fn copy_translation() -> String {
+    if *Language::spoken() == ENGLISH { String::new() } else { i18n::spoken() }
 }

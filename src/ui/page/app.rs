@@ -6,10 +6,8 @@ use super::router::use_lesson_loader;
 use crate::i18n::say;
 use crate::ui::acts::{self, Scene};
 use crate::ui::browser::dom;
-use crate::ui::browser::gate::{DETAILS, MEASURE, TOOLS};
-use crate::ui::browser::late::{self, Late, Turn};
 use crate::ui::export::ExportDialog;
-use crate::ui::page::header::{Header, bare_header};
+use crate::ui::page::header::Header;
 use crate::ui::page::keys::{KeysDialog, use_keys};
 use crate::ui::page::pointed::Pointed;
 use crate::ui::page::show::{self, Show};
@@ -45,8 +43,6 @@ pub struct AppProps {
     pub page: Page,
     /// What the address asks for; nothing where a run goes on.
     pub wanted: Option<Wanted>,
-    /// The picture from `index.html`, which stands in for the stage until its turn.
-    pub picture: Html,
 }
 
 /// Does what the address asks for, once.
@@ -87,7 +83,6 @@ fn use_language(page: &Page) -> &'static str {
     code
 }
 
-/// A dialog is there only while it is open: nothing of it has to be loaded before.
 fn dialog(open: Open) -> Html {
     match open {
         Open::Setup => html! { <SetupDialog /> },
@@ -103,7 +98,7 @@ fn dialog(open: Open) -> Html {
     }
 }
 
-fn draw_screen(page: &Page, picture: &Html) -> Html {
+fn draw_screen(page: &Page) -> Html {
     let is_whole = page.layout == Layout::Workbench;
     match &page.screen {
         // The lesson in the first address is on its way.
@@ -115,19 +110,19 @@ fn draw_screen(page: &Page, picture: &Html) -> Html {
         Screen::Lesson(_) => {
             html! { <LessonScreen>if !is_whole { { show::exit(page.layout) } }</LessonScreen> }
         }
-        _ if !is_whole => late::draw::<DETAILS>(|| html! { <Show /> }),
-        Screen::Explore | Screen::Import => html! { <ExploreScreen picture={picture.clone()} /> },
+        _ if !is_whole => html! { <Show /> },
+        Screen::Explore | Screen::Import => html! { <ExploreScreen /> },
         Screen::Course | Screen::Teach => html! { <CourseScreen>{ draw_course_map() }</CourseScreen> },
-        Screen::Write(_) => late::draw::<TOOLS>(|| html! { <Write /> }),
-        Screen::Measure(_) => late::draw::<MEASURE>(|| html! { <MeasureScreen /> }),
+        Screen::Write(_) => html! { <Write /> },
+        Screen::Measure(_) => html! { <MeasureScreen /> },
     }
 }
 
 fn draw_dialog(page: &Page) -> Html {
     match (page.open, &page.screen) {
-        (Some(open), _) => late::draw::<TOOLS>(move || dialog(open)),
-        (_, Screen::Teach) => late::draw::<TOOLS>(|| html! { <GradesDialog /> }),
-        (_, Screen::Import) => late::draw::<TOOLS>(|| html! { <ForeignDialog /> }),
+        (Some(open), _) => dialog(open),
+        (_, Screen::Teach) => html! { <GradesDialog /> },
+        (_, Screen::Import) => html! { <ForeignDialog /> },
         _ => Html::default(),
     }
 }
@@ -149,14 +144,14 @@ pub fn App(props: &AppProps) -> Html {
     html! {
         <ContextProvider<Tank> key={format!("{language}{}", page.layout.class().unwrap_or_default())} context={tank}>
         <ContextProvider<Page> context={page.clone()}>
-            if is_whole { <Late turn={Turn::Soon} meanwhile={bare_header()}><Header /></Late> }
-            <Late>{ late::draw_quietly::<TOOLS>(|| html! { <Flaws /> }) }</Late>
-            { draw_screen(&page, &props.picture) }
+            if is_whole { <Header /> }
+            <Flaws />
+            { draw_screen(&page) }
             // An empty component remembers its next sibling until it renders again, and Yew panics if it inserts before one that
             // has gone. So the screen is followed by an element that stays, and another layout has another key.
             <div class="dialog-slot">if is_whole { { draw_dialog(&page) } }</div>
-            <Late><Pointed /><Toolbars /></Late>
-            if is_whole { <Late>{ late::draw_quietly::<TOOLS>(|| html! { <PrintedLink /> }) }</Late> }
+            <Pointed /><Toolbars />
+            if is_whole { <PrintedLink /> }
             if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop").into_html() }</div> }
         </ContextProvider<Page>>
         </ContextProvider<Tank>>

@@ -3,7 +3,6 @@
 use super::files::open_files;
 use crate::ui::browser::events::listen;
 use crate::ui::browser::files;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::pieces::page::Page;
 use gloo_utils::document;
 use wasm_bindgen_futures::spawn_local;
@@ -17,7 +16,7 @@ pub fn use_drop(page: &Page) -> bool {
     let setter = is_over.setter();
     let page = page.clone();
     use_effect_with((), move |()| {
-        spawn_local(follow_pickers(page.clone()));
+        follow_pickers(page.clone());
         let handle = move |event: &DragEvent| {
             let Some(data) = event.data_transfer() else { return };
             match event.type_().as_str() {
@@ -31,7 +30,7 @@ pub fn use_drop(page: &Page) -> bool {
                         event.prevent_default();
                         let page = page.clone();
                         let files = files::dropped(&data);
-                        spawn_local(gate::run::<TOOLS, _>(async move { open_files(&page, files.await) }));
+                        spawn_local(async move { open_files(&page, files.await) });
                     }
                 }
                 "dragleave" if event.related_target().is_none() => setter.set(false),
@@ -45,9 +44,7 @@ pub fn use_drop(page: &Page) -> bool {
     *is_over
 }
 
-async fn follow_pickers(page: Page) {
-    // No dialog has a picker before then, and other inputs must not wait for this code.
-    gate::wait_for(gate::LEARNER).await;
+fn follow_pickers(page: Page) {
     let open = move |event: &Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>()
             && input.has_attribute("data-opens")

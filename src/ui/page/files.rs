@@ -7,7 +7,6 @@ use crate::import::{self, history::is_history};
 use crate::learn::own::is_lesson;
 use crate::timeline::Document;
 use crate::ui::browser::files;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::panels::runs;
 use crate::ui::pieces::page::Page;
 use crate::ui::pieces::page_state::{Layout, Open};
@@ -71,7 +70,7 @@ fn route(screen: &Screen, kinds: &[FileKind]) -> FileRoute {
 
 pub fn open_files(page: &Page, files: Vec<File>) {
     let page = page.clone();
-    spawn_local(gate::run::<TOOLS, _>(async move {
+    spawn_local(async move {
         let mut kinds = Vec::new();
         for file in &files {
             let kind = classify(&file.name(), &read_head(file).await.unwrap_or_default());
@@ -87,7 +86,7 @@ pub fn open_files(page: &Page, files: Vec<File>) {
             FileRoute::Grading => teach::open_class(&page, files).await,
             FileRoute::ByKind => open_by_kind(&page, files, kinds).await,
         }
-    }));
+    });
 }
 
 async fn read_head(file: &File) -> Option<Vec<u8>> {

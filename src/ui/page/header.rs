@@ -4,9 +4,7 @@ use crate::i18n::say;
 use crate::ui::acts::{self, FILES_ID, Place};
 use crate::ui::browser::dom;
 use crate::ui::browser::files;
-use crate::ui::browser::gate::TOOLS;
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::late::{self, Late};
 use crate::ui::page::status::{Live, Status};
 use crate::ui::panels::broken::EarlierRun;
 use crate::ui::panels::members::ClusterTools;
@@ -43,11 +41,6 @@ const SKIPS: [(&str, &str); 2] = [
     ("controls", "[data-do=play]"),
 ];
 
-/// The top of the page as index.html has it, without buttons.
-pub fn bare_header() -> Html {
-    html! { <header class="top boot-top"><div class="top-row"><h1 class="brand">{ "Wavetank" }</h1></div></header> }
-}
-
 /// The places of the page, the buttons beside them, and the way into the course.
 #[component]
 fn Navigation() -> Html {
@@ -72,7 +65,7 @@ fn Navigation() -> Html {
                 if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ acts::draw_at(Place::Header) }</div> }
             </nav>
             if explores && has_guests {
-                { late::draw::<TOOLS>(|| html! { <Seats /> }) }
+                <Seats />
             } else if !in_lesson && !writes {
                 if explores { <RulesOff /> }
                 { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course::continue_course) }
@@ -105,9 +98,9 @@ pub fn Header() -> Html {
                 <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| dom::focus(dom::query(selector))}>{ say!("page-skip", to).into_html() }</button>
             }) }
             <div class="top-row"><h1 class="brand">{ "Wavetank" }</h1><Navigation /></div>
-            if page.tools { { late::draw::<TOOLS>(toolbar) } }
+            if page.tools { { toolbar() } }
             <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
-            <Late><Live key={u8::from(page.screen.is_lesson())} /></Late>
+            <Live key={u8::from(page.screen.is_lesson())} />
         </header>
     }
 }

@@ -7,7 +7,6 @@ use crate::raft::Unobserved;
 use crate::sim::{Anyone, Options, Setup, World};
 use crate::timeline::{RUN_US_MAX, Run, State};
 use crate::ui::acts::{self, Scene};
-use crate::ui::browser::gate;
 use crate::ui::pieces::page::Page;
 use crate::ui::tank::{SPEED_MAX, SPEED_MIN, Tank};
 use js_sys::{Object, Reflect};
@@ -24,7 +23,7 @@ pub fn install(page: &Page) -> Result<(), JsValue> {
     for name in METHODS {
         let page = page.clone();
         let method = Closure::<dyn Fn(JsValue, JsValue) -> Answer>::new(move |first, second| {
-            gate::call_blocking::<{ gate::TOOLS }, _>(|| call_method(&page.latest(), name, &first, &second))?
+            call_method(&page.latest(), name, &first, &second)
         });
         Reflect::set(&api, &name.into(), &method.into_js_value())?;
     }

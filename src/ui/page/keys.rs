@@ -5,7 +5,6 @@ use crate::raft::ServerId;
 use crate::ui::acts::{self, Scene};
 use crate::ui::browser::dom;
 use crate::ui::browser::events::listen;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::browser::hooks::clone;
 use crate::ui::pieces::context::{use_page, use_tank};
 use crate::ui::pieces::dialog::page_dialog;
@@ -76,15 +75,10 @@ fn go_on_outside(page: &Page, name: &str) -> bool {
     outside.is_some_and(|outside| outside.post_message(&way.into(), "*").is_ok())
 }
 
-/// Types a key into the write field, if there is one. Keys that waited for the page's code arrive here even after the first has
-/// moved the focus, and the browser types none of them.
+/// Types a key into the write field, if there is one.
 fn type_into_field(key: &str) -> Option<()> {
     let field: HtmlInputElement = dom::query(".ask input")?.unchecked_into();
-    let has_focus = field.matches(":focus").ok()?;
-    if key == "Enter" && has_focus {
-        return field.form()?.request_submit().ok();
-    }
-    let is_text = key.chars().count() == 1 && (has_focus || !BASIC_KEYS.contains(&key));
+    let is_text = key.chars().count() == 1 && !BASIC_KEYS.contains(&key);
     is_text.then(|| field.set_value(&(field.value() + key)))?;
     field.focus().ok()
 }
@@ -102,13 +96,6 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
         || event.is_composing()
         || is_taken(event, finds, has_tabbed)
     {
-        return false;
-    }
-    // A dialog that still waits for its code has the keys already, so that typing into it triggers no shortcut.
-    if let Some(open) = page.open.filter(|_| !gate::is_loaded(TOOLS)) {
-        if name == "Esc" {
-            page.dispatch(Change::Close(open));
-        }
         return false;
     }
     if !chord && !page.tools && type_into_field(&event.key()).is_some() {

@@ -1,7 +1,6 @@
 //! Connects the page to the browser's storage and history.
 
 use crate::ui::browser::events::listen;
-use crate::ui::browser::gate;
 use crate::ui::browser::prefs::BrowserStorage;
 use crate::ui::pieces::page::{AddressBar, Page, Platform};
 use crate::ui::runs::{address, kept};
@@ -38,14 +37,10 @@ pub fn create() -> Platform {
 /// Tells the page what other tabs store. Their journals change every second, and belong to no store.
 pub fn follow_storage(page: &Page) {
     let page = page.clone();
-    wasm_bindgen_futures::spawn_local(async move {
-        gate::wait_for(gate::LEARNER).await;
-        page.refresh();
-        let refresh = move |event: &StorageEvent| {
-            if event.key().is_none_or(|key| !key.starts_with("wavetank.journal.")) {
-                page.refresh();
-            }
-        };
-        listen(&window(), "storage", refresh).forget();
-    });
+    let refresh = move |event: &StorageEvent| {
+        if event.key().is_none_or(|key| !key.starts_with("wavetank.journal.")) {
+            page.refresh();
+        }
+    };
+    listen(&window(), "storage", refresh).forget();
 }

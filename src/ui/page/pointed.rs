@@ -30,8 +30,7 @@ fn note(event: &PointerEvent) {
     }
 }
 
-/// Notes which server is pointed at, as long as it lives. A pointer moves before the learner's part is there, so this comes
-/// with it.
+/// Notes which server is pointed at, as long as it lives.
 #[component]
 pub fn Pointed() -> Html {
     use_effect_with((), |()| {

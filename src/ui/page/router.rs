@@ -1,7 +1,6 @@
 //! Follows the browser's history, and loads the lessons that the page asks for.
 
 use crate::ui::browser::events::listen;
-use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::pieces::page::Page;
 use crate::ui::runs::{address, kept};
 use crate::ui::screens::learn::{load, steps};
@@ -26,10 +25,7 @@ fn follow_run(page: &Page) {
     let Some(id) = kept::of_history() else { return address::open(&tank) };
     let page = page.clone();
     spawn_local(async move {
-        gate::wait_for(DETAILS).await;
-        if kept::of_history().as_ref() == Some(&id)
-            && let Err(why) = gate::run::<DETAILS, _>(kept::shelf::open(&tank, &id)).await
-        {
+        if let Err(why) = kept::shelf::open(&tank, &id).await {
             page.warn(why);
         }
     });
@@ -57,7 +53,6 @@ pub fn use_lesson_loader(page: &Page) {
     });
 }
 
-#[inline(never)]
 fn load_lesson(page: Page) {
     spawn_local(async move {
         let Some(link) = &page.loading else { return };

@@ -2,11 +2,11 @@
 
 use super::app::{App, AppProps};
 use super::{js, platform, router};
+use crate::i18n;
 use crate::sim::Setup;
 use crate::timeline::Start;
 use crate::ui::browser::dom;
-use crate::ui::browser::gate::{self, TOOLS};
-use crate::ui::browser::language::{self, Language};
+use crate::ui::browser::language;
 use crate::ui::browser::prefs::{self, Theme};
 use crate::ui::picture::cluster;
 use crate::ui::pieces::page::Page;
@@ -18,42 +18,34 @@ use crate::ui::setup::url::Wanted;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::worker;
 use gloo_timers::future::TimeoutFuture;
-use yew::Html;
 
 /// Starts the page: makes the tank and mounts the components into `#app`. Where there is no page, in a
 /// worker, waits for work instead.
 pub fn start() {
-    language::begin();
+    // `tests/page/lib.mjs` collects these lines.
+    i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
     if web_sys::window().is_none() {
-        // A worker starts with the tools, so this fetches nothing and can't fail.
-        return gate::call_blocking::<TOOLS, _>(worker::serve).unwrap_or_default();
+        return worker::serve();
     }
+    language::begin();
     failure::watch_for_panics();
     Theme::named(prefs::read("theme").as_deref()).apply();
-    wasm_bindgen_futures::spawn_local(open(language::wanted(), kept::session()));
+    wasm_bindgen_futures::spawn_local(open(kept::session()));
 }
 
-/// Starts the page when its words are there and its run: one that was loaded again goes on with the tab's run.
-async fn open(language: Option<&'static Language>, session: Option<String>) {
-    let silent = match language {
-        Some(language) => language::speak(language).await.err(),
-        None => None,
-    };
-    // The first use of the browser's storage, reading the address and creating the run take a task each.
-    TimeoutFuture::new(0).await;
-    let Some((tank, wanted)) = begin(session).await else { return };
-    if let Some(why) = silent {
-        tank.notify(Tone::Trouble, why);
+/// Starts the page when its run is there: one that was loaded again goes on with the tab's run.
+async fn open(session: Option<String>) {
+    if let Some((tank, wanted)) = begin(session).await {
+        mount(tank, wanted).await;
     }
-    mount(tank, wanted).await;
 }
 
 /// Begins the run that goes on, or else the one that the address asks for.
 async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
     let mut trouble = None;
     if let Some(id) = session {
-        match gate::run::<TOOLS, _>(kept::resume(id)).await {
-            Ok(resumed) => return Some((gate::run::<TOOLS, _>(async { kept::go_on(resumed) }).await?, None)),
+        match kept::resume(id).await {
+            Ok(resumed) => return Some((kept::go_on(resumed)?, None)),
             Err(why) => trouble = Some(why),
         }
     }
@@ -113,7 +105,6 @@ async fn mount(tank: Tank, wanted: Option<Wanted>) {
     let Some(root) = dom::query("#app") else { return };
     let picture = root.query_selector(".picture").ok().flatten();
     picture.iter().for_each(|picture| cluster::measure(&page, picture));
-    let picture = picture.map(|panel| Html::VRef(panel.into())).unwrap_or_default();
     root.set_inner_html("");
-    yew::Renderer::<App>::with_root_and_props(root, AppProps { page, wanted, picture }).render();
+    yew::Renderer::<App>::with_root_and_props(root, AppProps { page, wanted }).render();
 }

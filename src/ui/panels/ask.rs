@@ -4,11 +4,9 @@ mod source;
 
 use crate::i18n::say;
 use crate::ui::acts;
-use crate::ui::browser::gate::TOOLS;
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::late;
 use crate::ui::panels::console;
-use crate::ui::pieces::context::{use_page, use_tank, use_view};
+use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::on_submit;
 use crate::ui::pieces::said::IntoHtml;
 use web_sys::HtmlInputElement;
@@ -18,7 +16,6 @@ use yew::prelude::*;
 #[component]
 pub fn Ask() -> Html {
     let tank = use_tank();
-    let page = use_page();
     let field = use_node_ref();
     let view = use_view(|tank| (acts::next_request(tank), source::target(tank)));
     // The number of the console's line at which the answer to a command begins.
@@ -27,7 +24,7 @@ pub fn Ask() -> Html {
     let onsubmit = on_submit(clone!([field, set_answer], move || {
         // What was not sent can be mended.
         if let Some(input) = field.cast::<HtmlInputElement>()
-            && console::submit(&tank, &page, &input.value(), &set_answer)
+            && console::submit(&tank, &input.value(), &set_answer)
         {
             input.set_value("");
         }
@@ -41,7 +38,7 @@ pub fn Ask() -> Html {
                 { say!("page-send").into_html() }
             </button>
             if let Some(from) = *answer {
-                { late::draw::<TOOLS>(move || html! { <console::CommandAnswer {from} on_close={set_answer.reform(|()| None)} /> }) }
+                <console::CommandAnswer {from} on_close={set_answer.reform(|()| None)} />
             }
         </form>
     }

@@ -6,9 +6,7 @@ pub use source::Latest;
 
 use crate::explain::split_headline;
 use crate::i18n::say;
-use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::times::unbroken;
@@ -39,18 +37,11 @@ pub fn Caption(props: &CaptionProps) -> Html {
     // the caption has appeared under it, does not count.
     let pointed = use_state_eq(|| false);
     let point = |on: bool| clone!([pointed], move |_: PointerEvent| pointed.set(on));
-    // Before the learner's part is there, a pointer that passes must not ask for it.
-    let late = use_late();
-    let [moved, pressed, left] = [true, true, false].map(|on| late.then(|| point(on)));
     let since = props.since;
     let status = use_view(move |tank| {
         let mut latest = latest.borrow_mut();
         latest.begin_at(since);
-        let status = match (late, *pointed) {
-            (false, _) => latest.news(tank),
-            (true, false) => latest.look(tank),
-            (true, true) => latest.held(tank),
-        };
+        let status = if *pointed { latest.held(tank) } else { latest.look(tank) };
         status.ok_or_else(|| if since.is_some() { String::new() } else { source::opening(tank) })
     });
     // A run that is told has words of its own.
@@ -68,15 +59,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
     };
     let why = explained.filter(|_| props.explains).map(|status| {
-        move |_: MouseEvent| {
-            let generation = tank.generation();
-            gate::spawn::<DETAILS>(clone!([tank, status], move || {
-                // The sentence belongs to the run in which it was said.
-                if tank.generation() == generation {
-                    tank.select(Some(Selected::Question(source::why(&tank, &status))));
-                }
-            }));
-        }
+        move |_: MouseEvent| tank.select(Some(Selected::Question(source::why(&tank, &status))))
     });
     let line = |text: &str| {
         // An author's caption may bring its own last mark.
@@ -85,15 +68,10 @@ pub fn Caption(props: &CaptionProps) -> Html {
         } else {
             format!("{text}{stop}")
         };
-        // The class that keeps a time on one line arrives with the learner's part.
-        if late {
-            unbroken(&text)
-        } else {
-            html! { { text } }
-        }
+        unbroken(&text)
     };
     html! {
-        <section class="caption" aria-label={say!("panel-caption").to_string()} onpointermove={moved} onpointerdown={pressed} onpointerleave={left}>
+        <section class="caption" aria-label={say!("panel-caption").to_string()} onpointermove={point(true)} onpointerdown={point(true)} onpointerleave={point(false)}>
             <p class="caption-text">{ line(headline) }</p>
             <p class="caption-more">
                 if !detail.is_empty() { <span class="caption-allowed">{ line(detail) }</span>{ " " } }

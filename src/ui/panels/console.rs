@@ -7,13 +7,11 @@ use crate::console::{Command, Line, Shell, parse};
 use crate::i18n::say;
 use crate::ui::acts;
 use crate::ui::browser::dom;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resized::Resized;
 use crate::ui::panels::{hunt_panel, shorthand};
 use crate::ui::pieces::context::{use_page, use_store, use_tank};
 use crate::ui::pieces::fields::on_submit;
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::popover;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::store::StoreRef;
@@ -153,26 +151,20 @@ fn use_console(tank: &Tank) -> StoreRef<ConsoleStore> {
 
 /// Handles a line from the write field: a command, or else a client's request. Returns whether the line was accepted.
 /// `on_answer` gets the number of a command's first line, for a [`CommandAnswer`].
-pub fn submit(tank: &Tank, page: &Page, line: &str, on_answer: &Callback<Option<u64>>) -> bool {
+pub fn submit(tank: &Tank, line: &str, on_answer: &Callback<Option<u64>>) -> bool {
     // These change nothing, so every step of a lesson allows them.
     let is_query = matches!(parse(line), Ok(Command::Status | Command::ShowLog(..) | Command::Help(..)));
     if !is_query && !acts::is_console_command(tank, line) {
         on_answer.emit(None);
         return acts::ask(tank, line, None, None);
     }
-    let typed_in = (tank.generation(), page.latest().navigations);
-    gate::spawn::<TOOLS>(clone!([tank, page, on_answer, line = line.to_owned()], move || {
-        if (tank.generation(), page.latest().navigations) != typed_in {
-            return;
-        }
-        // What happened while nobody listened is no part of the answer.
-        poll(&tank);
-        let store = tank.store::<ConsoleStore>();
-        let from = store.read().next;
-        store.update(|state| state.enter(&tank, &line));
-        let has_answer = !store.read().lines.is_empty();
-        on_answer.emit(has_answer.then_some(from));
-    }));
+    // What happened while nobody listened is no part of the answer.
+    poll(tank);
+    let store = tank.store::<ConsoleStore>();
+    let from = store.read().next;
+    store.update(|state| state.enter(tank, line));
+    let has_answer = !store.read().lines.is_empty();
+    on_answer.emit(has_answer.then_some(from));
     true
 }
 

@@ -9,7 +9,6 @@ use crate::raft::Rule;
 use crate::sim::{Action, Setup};
 use crate::timeline::Start;
 use crate::ui::acts;
-use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::panels::{rules_panel, shorthand};
 use crate::ui::pieces::context::{use_page, use_tank};
 use crate::ui::pieces::notices::report;
@@ -31,12 +30,6 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// Opens what an address names (`?show=`): an example, or the recording without a rule, at one of its steps.
 pub fn show(tank: &Tank, name: &str, steps: usize) {
-    let tank = tank.clone();
-    let name = name.to_owned();
-    gate::spawn::<DETAILS>(move || open_named(&tank, &name, steps));
-}
-
-fn open_named(tank: &Tank, name: &str, steps: usize) {
     if let Some((name, opens)) = library::all().find(|(known, _)| *known == name) {
         return open(tank, name, opens, steps);
     }

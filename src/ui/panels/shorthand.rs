@@ -9,7 +9,6 @@ use crate::timeline::Start;
 use crate::timeline::link::is_link;
 use crate::ui::browser::dom;
 use crate::ui::browser::events::listen;
-use crate::ui::browser::gate::{self, DETAILS, TOOLS};
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::search_panel;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -244,16 +243,13 @@ fn paste(page: &Page, event: &ClipboardEvent) {
     if is_typing {
         return;
     }
-    let page = page.clone();
     if is_link(&text) {
         let tank = page.enter_explore();
-        gate::spawn::<DETAILS>(move || {
-            if address::open_link(&tank, &text) {
-                kept::name_address(&tank);
-            }
-        });
+        if address::open_link(&tank, &text) {
+            kept::name_address(&tank);
+        }
     } else if text.contains(|letter: char| letter.is_ascii_digit()) {
-        gate::spawn::<TOOLS>(move || paste_state(&page, &text));
+        paste_state(page, &text);
     }
 }
 

@@ -8,7 +8,6 @@ use super::logs::decision::DecisionBand;
 use super::logs::{self, Logs};
 use super::stage::Stage;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::late::{Late, Turn};
 use crate::ui::browser::resized::Resized;
 use crate::ui::pieces::context::{use_page, use_store, use_tank, use_view, use_view_of};
 use crate::ui::pieces::page::{Page, ScreenStore};
@@ -77,11 +76,9 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! {
         <div ref={root} {class} data-without={layers.as_ref().map(|layers| layers.hidden.join(" "))}>
             <Stage layout={stage} {detailed} layers={layers.clone()} />
-            <Late turn={Turn::Soon}>if let Some(room) = logs { <Logs {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} /> }</Late>
-            <Late>
-                if let Some(layers) = layers.clone().filter(|_| has_band) { <DecisionBand {layers} /> }
-                <Actions {has_details} offers_details={layers.is_none()} />
-            </Late>
+            if let Some(room) = logs { <Logs {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} /> }
+            if let Some(layers) = layers.clone().filter(|_| has_band) { <DecisionBand {layers} /> }
+            <Actions {has_details} offers_details={layers.is_none()} />
         </div>
     }
 }

@@ -76,8 +76,7 @@ pub fn divide(
     }
 }
 
-/// The division of lessons and of manual mode, which draw inboxes and decisions. The first load does without it.
-#[inline(never)]
+/// The division of lessons and of manual mode, which draw inboxes and decisions.
 fn divide_with_gaps(
     room: Room,
     chosen: Option<Arrangement>,

@@ -5,7 +5,6 @@ mod source;
 use crate::i18n::{Arg, say};
 use crate::raft::Term;
 use crate::timeline::Target;
-use crate::ui::browser::late::use_late;
 use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::words::term_class;
 use web_sys::HtmlInputElement;
@@ -16,11 +15,11 @@ use yew::prelude::*;
 pub fn TimeBar() -> Html {
     let tank = use_tank();
     let bar = use_view(source::bar);
-    let oninput = use_late().then_some(move |event: InputEvent| {
+    let oninput = move |event: InputEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
             tank.seek(Target::Events(input.value_as_number() as u64));
         }
-    });
+    };
     let known = bar.known.max(1).to_string();
     // Each term covers the rest of the bar, and the next one covers part of that.
     let term = |&(from, term): &(u64, Term)| {

@@ -1,8 +1,6 @@
 //! How components get at the tank, and re-render when what they show has changed.
 
 use super::page::Page;
-use super::page_state::Change;
-use crate::ui::browser::gate;
 use crate::ui::store::{Signal, StoreRef, Subscriber};
 use crate::ui::tank::Tank;
 use std::any::Any;
@@ -26,16 +24,6 @@ pub fn use_tank() -> Tank {
 #[hook]
 pub fn use_page() -> Page {
     use_context::<Page>().expect("components live inside the page, which provides its state")
-}
-
-/// Makes a change that opens the tools once their code is there, unless the user has left the screen by then.
-pub fn dispatch_with_tools(page: &Page, change: Change) {
-    let page = page.latest();
-    gate::spawn::<{ gate::TOOLS }>(move || {
-        if page.latest().screen == page.screen {
-            page.dispatch(change);
-        }
-    });
 }
 
 /// Renders the component again after each notification.

@@ -4,7 +4,6 @@
 use crate::i18n::say;
 use crate::timeline::Document;
 use crate::timeline::link::{NOTE, is_link};
-use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::setup::url;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::clip;
@@ -30,8 +29,7 @@ pub fn has_run() -> bool {
 pub fn open(tank: &Tank) {
     let hash = hash();
     if is_link(&hash) {
-        let tank = tank.clone();
-        gate::spawn::<DETAILS>(move || _ = open_link(&tank, &hash));
+        open_link(tank, &hash);
     }
 }
 

@@ -5,7 +5,6 @@ use crate::i18n::{self, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Options, Setup, notation};
 use crate::timeline::Start;
-use crate::ui::browser::gate;
 use crate::ui::setup::options::{self, short};
 use crate::ui::words::clip;
 use std::fmt::Write as _;
@@ -99,8 +98,6 @@ fn take(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// An address with more than a seed waits for later parts of the page, so this stays out of the first load.
-#[inline(never)]
 fn take_other(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String> {
     let Setup { servers, options, rules_off, .. } = &mut wanted.setup;
     match name {
@@ -121,9 +118,7 @@ fn take_other(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String
         "step" => wanted.step = value.parse().map_err(|_| say!("panel-step-number").to_string())?,
         "embed" => wanted.embed = !matches!(value, "0" | "no" | "off"),
         "state" => {
-            // A page that opens with a state starts with the tools.
-            let text = gate::call_blocking::<{ gate::TOOLS }, _>(|| notation::start_text_with_terms(value))
-                .unwrap_or_else(|_| value.into());
+            let text = notation::start_text_with_terms(value);
             *servers = notation::parse(&text)?.len() as u8;
             wanted.start = Start::State(text);
         }

@@ -4,7 +4,6 @@ use super::jobs::Job;
 use super::news::{Hunted, News, Progress, Shrunk};
 use super::worker::WorkerHandle;
 use crate::ui::browser::clock::now_ms;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::tank::Tank;
 use std::rc::Rc;
 
@@ -51,23 +50,21 @@ pub fn task(tank: &Tank) -> Option<Task> {
 /// Starts a job, and ends the one before.
 pub fn start(tank: &Tank, job: Job) {
     let store = tank.store::<JobStore>();
-    gate::spawn::<TOOLS>(move || {
-        let job = Rc::new(job);
-        let task = Task {
-            job: Rc::clone(&job),
-            progress: Progress::default(),
-            since_ms: 0.0,
-            shrunk: None,
-            hunted: Hunted::default(),
-            result: None,
-        };
-        store.update(|store| store.task = Some(task));
-        let began_ms = now_ms();
-        let receiver = Rc::clone(&store);
-        let report = move |news| receiver.update(|store| store.receive(news, now_ms() - began_ms));
-        let worker = WorkerHandle::start(&job, &[], Box::new(report));
-        store.update(|store| store.worker = worker);
-    });
+    let job = Rc::new(job);
+    let task = Task {
+        job: Rc::clone(&job),
+        progress: Progress::default(),
+        since_ms: 0.0,
+        shrunk: None,
+        hunted: Hunted::default(),
+        result: None,
+    };
+    store.update(|store| store.task = Some(task));
+    let began_ms = now_ms();
+    let receiver = Rc::clone(&store);
+    let report = move |news| receiver.update(|store| store.receive(news, now_ms() - began_ms));
+    let worker = WorkerHandle::start(&job, &[], Box::new(report));
+    store.update(|store| store.worker = worker);
 }
 
 /// Ends the job at once, and forgets it.

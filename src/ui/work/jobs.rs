@@ -14,7 +14,6 @@ use crate::i18n::{Arg, Said, all, say};
 use crate::raft::Rules;
 use crate::sim::notation::{self, Pattern, Shorthand};
 use crate::timeline::{Caption, Recording, Run};
-use crate::ui::browser::gate::{self, MEASURE, TOOLS};
 use crate::ui::words::sentence;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
@@ -48,11 +47,6 @@ pub enum Job {
 }
 
 impl Job {
-    /// The last part of the page that has code for it.
-    pub fn part(&self) -> u8 {
-        if matches!(self, Job::Lesson(_) | Job::Grade(..) | Job::Measure(..)) { MEASURE } else { TOOLS }
-    }
-
     /// Whether programs read what comes of it: that is in English, whatever the page speaks.
     #[must_use]
     pub fn is_for_programs(&self) -> bool {
@@ -151,18 +145,11 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
         Job::Open(goal) => open(files, goal.as_deref(), tell),
         Job::Sheet(state) => teaching::sheet(&state),
         Job::Servers => teaching::servers(files),
-        Job::Grade(name, lesson, address) => {
-            in_last_part(|| teaching::grade(&name, &lesson, address.as_deref(), files, tell))
-        }
-        Job::Lesson(text) => in_last_part(|| Ok(teaching::check(&text))),
-        Job::Measure(text, setting, first) => in_last_part(|| measuring::run_trials(&text, setting, first)),
+        Job::Grade(name, lesson, address) => teaching::grade(&name, &lesson, address.as_deref(), files, tell),
+        Job::Lesson(text) => Ok(teaching::check(&text)),
+        Job::Measure(text, setting, first) => measuring::run_trials(&text, setting, first),
     };
     tell(result.unwrap_or_else(News::Failed));
-}
-
-/// The worker has started with [`Job::part`], so this fetches nothing.
-fn in_last_part(work: impl FnOnce() -> Result<News, String>) -> Result<News, String> {
-    gate::call_blocking::<MEASURE, _>(work).map_err(|_| String::from(say!("run-no-worker")))?
 }
 
 /// The run that is searched from: at rest, since steps are made by hand.

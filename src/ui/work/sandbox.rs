@@ -3,8 +3,9 @@
 
 use super::scripts::{SandboxHandle, create_sandbox};
 use crate::grading::servers::checked;
-use crate::i18n::{self, say};
+use crate::i18n::say;
 use crate::ui::browser::files::get;
+use crate::ui::browser::language;
 use crate::ui::words::clip;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
@@ -65,8 +66,8 @@ impl Sandbox {
         });
         let write = |part: &Job| JsValue::from(serde_json::to_string(part).unwrap_or_default());
         let parts: Array = job.split().iter().map(write).collect();
-        let begun =
-            checked(code).map(|code| self.0.run(&code, &parts, &i18n::spoken(), progress.into_js_value()));
+        let begun = checked(code)
+            .map(|code| self.0.run(&code, &parts, &language::copy_translation(), progress.into_js_value()));
         async move {
             let begun = begun.map_err(|why| Stop::Code(why.into(), None))?;
             let replies = JsFuture::from(begun).await.map_err(|error| Stop::of(&error))?;

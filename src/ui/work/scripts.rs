@@ -1,9 +1,8 @@
 //! The scripts of `static/write`, which are fetched when a learner's code is first shown or run.
 
-use super::worker::meta;
 use crate::i18n::say;
 use crate::ui::browser::files::get;
-use crate::ui::browser::late;
+use crate::ui::browser::{dom, fetch};
 use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -72,8 +71,8 @@ async fn add(tag: &str, attributes: [(&str, &str); 2]) -> Result<(), JsValue> {
 /// # Errors
 /// A sentence, when they don't arrive.
 pub async fn load() -> Result<(), String> {
-    // The published page names the folder by its contents, so that builds can't mix.
-    let folder = meta("page-write").unwrap_or_else(|_| "write".into());
+    // The build names the folder by its contents, so that builds can't mix.
+    let folder = dom::read_meta("page-write").unwrap_or_default();
     let fetch = async {
         add("link", [("rel", "stylesheet"), ("href", &format!("{folder}/main.css"))]).await?;
         // A browser remembers a module that failed by its address. A fragment changes that, but not the key in the HTTP cache.
@@ -82,7 +81,7 @@ pub async fn load() -> Result<(), String> {
     };
     let is_missing = || get(&js_sys::global(), "wavetankWrite").is_undefined();
     if is_missing() && (fetch.await.is_err() || is_missing()) {
-        late::missing();
+        fetch::report_missing();
         return Err(say!("write-not-fetched", file = "write/main.js").into());
     }
     Ok(())

@@ -6,7 +6,8 @@ use super::news::News;
 use crate::i18n::{self, say};
 use crate::ui::browser::events::listen;
 use crate::ui::browser::files::get;
-use crate::ui::browser::late;
+use crate::ui::browser::language::{ENGLISH, Language};
+use crate::ui::browser::{dom, fetch};
 use gloo_events::EventListener;
 use gloo_utils::document;
 use js_sys::{Array, Function, Object, Reflect};
@@ -15,7 +16,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Event, File, MessageEvent, Worker, WorkerOptions, WorkerType};
 
-/// The worker's file, beside the page, unless the page says that it is published under another name.
+/// The worker's file, as error messages name it.
 const FILE: &str = "worker.js";
 /// The function that the module puts there for it.
 const WORK: &str = "wavetankWork";
@@ -72,7 +73,7 @@ impl WorkerHandle {
         });
         let on_error = listen(&worker, "error", move |event: &Event| {
             event.prevent_default();
-            late::missing();
+            fetch::report_missing();
             // A failed download gives an event without a message.
             let why = get(event, "message").as_string();
             let why = why.unwrap_or_else(|| say!("run-worker-not-loaded", file = FILE).into());
@@ -81,7 +82,7 @@ impl WorkerHandle {
         Some(WorkerHandle { worker, _listeners: [on_message, on_error] })
     }
 
-    /// Gives a worker that has not ended another job, which needs no later part than its first.
+    /// Gives a worker that has not ended another job.
     ///
     /// # Errors
     /// If the browser does not pass it on.
@@ -99,14 +100,13 @@ impl Drop for WorkerHandle {
 fn spawn(job: &Job, files: &[File]) -> Result<Worker, JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
-    let file = meta("page-worker").unwrap_or_else(|_| FILE.to_owned());
-    let worker = Worker::new_with_options(&address(&file)?, &options)?;
+    let worker = Worker::new_with_options(&read_address("page-worker")?, &options)?;
     let message = pack(job, files)?;
     let set = |name: &str, value: JsValue| Reflect::set(&message, &name.into(), &value);
-    set("module", address(&meta("page-module")?)?.into())?;
-    set("wasm", address(&meta("page-wasm")?)?.into())?;
-    set("parts", job.part().into())?;
-    set("words", if job.is_for_programs() { String::new() } else { i18n::spoken() }.into())?;
+    set("module", read_address("page-module")?.into())?;
+    set("wasm", read_address("page-wasm")?.into())?;
+    let language = if job.is_for_programs() { &ENGLISH } else { Language::spoken() };
+    set("catalogue", read_address(&language.meta_name())?.into())?;
     worker.post_message(&message)?;
     Ok(worker)
 }
@@ -118,17 +118,9 @@ fn pack(job: &Job, files: &[File]) -> Result<Object, JsValue> {
     Ok(message)
 }
 
-/// A file's full address.
-fn address(file: &str) -> Result<String, JsValue> {
+/// The full address of the file that a `<meta>` element names.
+fn read_address(name: &str) -> Result<String, JsValue> {
+    let file = dom::read_meta(name).ok_or(JsValue::NULL)?;
     let base = document().base_uri()?.unwrap_or_default();
-    Ok(web_sys::Url::new_with_base(file, &base)?.href())
-}
-
-/// What the build wrote into the page under this name.
-///
-/// # Errors
-/// When it wrote nothing.
-pub fn meta(name: &str) -> Result<String, JsValue> {
-    let element = document().query_selector(&format!("meta[name=\"{name}\"]"))?;
-    element.and_then(|element| element.get_attribute("content")).ok_or(JsValue::NULL)
+    Ok(web_sys::Url::new_with_base(&file, &base)?.href())
 }

@@ -45,7 +45,7 @@ pub fn spoken() -> String {
     within(|known| known.spoken.text.clone())
 }
 
-/// Says where more messages come from when one is missing: on the page, those of a later part.
+/// Says where more messages come from when one is missing.
 pub fn source(more: fn() -> Option<String>) {
     change(|known| known.source = Some(more));
 }

@@ -4,9 +4,9 @@
 //!
 //! **Nothing here knows Raft.** Layers above turn their own things into arguments.
 //!
-//! The reader is ours, since Fluent's own library would make the page's first load a fifth heavier (55 kB of gzip); it knows the
+//! The reader is ours, since Fluent's own library would add 55 kB of gzip to the page; it knows the
 //! part of the syntax that the catalogue uses, and a test holds it against that library, message by message.
-//! English is always known; another language is laid over it ([`speak`], `docs/languages.md`).
+//! English is built in, unless the feature `external-catalog` is on; another language is laid over it ([`speak`], `docs/languages.md`).
 //! `cargo xtask check` holds the code against the catalogue: no message or argument is missing, and none is left over.
 
 mod catalogue;

@@ -60,8 +60,8 @@ impl Latest {
         self.shown.clone()
     }
 
-    /// The last event that mattered. An untouched page needs no more than this, so the rest stays out of the first load.
-    pub fn news(&mut self, tank: &Tank) -> Option<Rc<Status>> {
+    /// The last event that mattered.
+    fn news(&mut self, tank: &Tank) -> Option<Rc<Status>> {
         tank.with_shown(|run| {
             let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
             if self.generation != tank.generation() || happened < self.next {

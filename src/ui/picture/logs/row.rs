@@ -96,7 +96,6 @@ pub fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
 }
 
 /// One block for the entries that are folded, or that a snapshot has replaced (§7).
-#[inline(never)]
 fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u64) -> Html {
     let (id, is_snapshot) = (row.id, row.compacted.0 == until);
     let (left, width) = inset((columns.left, columns.end_of(until) - columns.left));
@@ -199,7 +198,6 @@ fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &G
 }
 
 /// nextIndex as an arrow at the start of its column, and matchIndex as a dot at the end of its own.
-#[inline(never)]
 fn progress(props: &LogRowProps, progress: Progress) -> Html {
     let LogRowProps { row, columns, size, .. } = props;
     let has_label =

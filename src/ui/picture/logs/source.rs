@@ -95,7 +95,6 @@ fn values(server: &Server) -> Vec<String> {
 }
 
 /// Whether a server is down, or has not learnt a commitIndex since it restarted.
-#[inline(never)]
 fn has_lost_commit(run: &Run, server: &Server) -> bool {
     let node = &server.node;
     let restarts = |done: &Stamped| done.action == Action::Restart { server: node.id() };

@@ -121,7 +121,6 @@ impl Row {
 }
 
 /// Gives entries without a command the ones that a lesson names.
-#[inline(never)]
 pub fn fill_values(rows: &mut [Rc<Row>], layers: &Layers) {
     let cells = rows.iter_mut().flat_map(|row| &mut Rc::make_mut(row).cells);
     cells.for_each(|cell| layers.fill(cell.index, cell.term, &mut cell.text));

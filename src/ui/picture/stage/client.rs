@@ -46,7 +46,6 @@ fn one(view: &StageView, client: &ClientView, on_client: &Callback<ClientId>) ->
 }
 
 /// The painter fills in how far the timeout is.
-#[inline(never)]
 fn draw_timer(x: f64) -> Html {
     html! {
         <g transform={format!("translate({x:.1} 0) rotate(-90)")}>
@@ -57,7 +56,6 @@ fn draw_timer(x: f64) -> Html {
 }
 
 /// What a client has asked or heard, where there is room. A wrong answer is always shown.
-#[inline(never)]
 fn draw_note(view: &StageView, client: &ClientView, says: String, half_width: f64) -> Html {
     let in_ring = view.geometry.arrangement == Arrangement::Ring;
     let has_room = view.clients.len() <= 2 && (in_ring || view.geometry.has_client_row);
@@ -68,7 +66,6 @@ fn draw_note(view: &StageView, client: &ClientView, says: String, half_width: f6
     html! { if has_room || client.is_misled { <text {class} x={format!("{:.1}", at.x)} y={format!("{:.1}", at.y)}>{ says }</text> } }
 }
 
-#[inline(never)]
 fn annotate(client: &ClientView, says: &str) -> String {
     match client.queue {
         0 if client.is_misled => say!("stage-client-misled", says).into(),

@@ -92,9 +92,6 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     }
 }
 
-// An idle page draws none of these marks. As functions of their own, they stay out of the first load.
-
-#[inline(never)]
 fn draw_accusation(radius: f64) -> Html {
     html! {
         <g class="accused">
@@ -106,7 +103,6 @@ fn draw_accusation(radius: f64) -> Html {
 }
 
 /// The messages that wait for a paused server.
-#[inline(never)]
 fn draw_queue(count: usize) -> Html {
     html! {
         <g class="inbox" transform="translate(-38 24)">
@@ -116,12 +112,10 @@ fn draw_queue(count: usize) -> Html {
     }
 }
 
-#[inline(never)]
 fn draw_value(value: &str, radius: f64) -> Html {
     html! { <text class="server-value beside" x={format!("{:.0}", radius + 14.0)} y="9">{ value }</text> }
 }
 
-#[inline(never)]
 fn draw_side(side: char, radius: f64) -> Html {
     html! {
         <g class={classes!("side", (side == 'B').then_some("b"))} transform={format!("translate({:.0} {:.0})", radius * 0.85, -radius * 0.85)}>
@@ -131,7 +125,6 @@ fn draw_side(side: char, radius: f64) -> Html {
     }
 }
 
-#[inline(never)]
 fn draw_short_vote(vote: ServerId, radius: f64) -> Html {
     html! { <text class="server-vote" y={format!("{:.0}", -radius - 3.0)}>{ say!("stage-voted-short", vote).into_html() }</text> }
 }
@@ -255,7 +248,6 @@ fn label(server: &ServerView) -> String {
 }
 
 /// A write under way: a small disk that fills, with how many wait behind it.
-#[inline(never)]
 fn disk(behind: usize) -> Html {
     html! {
         <g class="disk" transform="translate(36 22)">

@@ -81,7 +81,6 @@ pub fn stage(tank: &Tank, &StageProps { layout, detailed, ref layers }: &StagePr
 }
 
 /// The messages that stand on their ways.
-#[inline(never)]
 fn list_standing(
     tank: &Tank,
     run: &Run,

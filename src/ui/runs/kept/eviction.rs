@@ -29,7 +29,7 @@ impl StoredRun {
         StoredRun { id, record, author: if is_generated { RunAuthor::Page } else { RunAuthor::Person } }
     }
 
-    /// The record with one more field. Serde's `flatten` would add its code to the first load.
+    /// The record with one more field. Serde's `flatten` would add its code to the page.
     pub fn to_json(&self) -> String {
         let mut json = serde_json::to_string(&self.record).unwrap_or_default();
         json.pop();

@@ -29,7 +29,6 @@ use crate::timeline::shelf::{Record, name_of_copy};
 use crate::timeline::{Document, Opening, SEMANTICS, Stamp};
 use crate::ui::browser::events::listen;
 use crate::ui::browser::failed::has_failed;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::tank::{Keeper, RunAuthor, Tank, Tone};
 use eviction::StoredRun;
 use gloo_timers::callback::{Interval, Timeout};
@@ -414,8 +413,6 @@ async fn list_shown() -> Vec<String> {
 }
 
 async fn make_room(author: RunAuthor) {
-    // This is not urgent, and its code loads late.
-    gate::wait_for(TOOLS).await;
     let spared = list_shown().await;
     let runs = list_runs().await.unwrap_or_default();
     let surplus = eviction::select_surplus(&runs, &spared, author);

@@ -6,7 +6,6 @@ use super::{OpenRun, journal, list_runs, name_of_copy, now_ms, save, store};
 use crate::i18n::{Arg, say};
 use crate::timeline::shelf::Record;
 use crate::timeline::{Document, DocumentError};
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::browser::prefs::BrowserStorage;
 use crate::ui::runs::address;
 use crate::ui::setup::url;
@@ -196,12 +195,10 @@ pub(super) async fn load(id: &str) -> Result<Loaded, Unread> {
 /// Runs of tabs that have gone in the middle of something: their journals are put into their runs.
 pub(super) fn take_in_orphans() {
     spawn_local(async {
-        // It has time, and takes much code.
-        gate::wait_for(TOOLS).await;
         let elsewhere = store::elsewhere().await;
         for id in journal::runs() {
             if id != journal::id() && !elsewhere.contains(&id) && store::hold(&id, 0).await {
-                gate::run::<TOOLS, _>(take_in(&id)).await;
+                take_in(&id).await;
                 store::release(&id);
             }
         }

@@ -7,8 +7,6 @@ mod topics;
 mod transport;
 
 use crate::i18n::say;
-use crate::ui::browser::gate::{DETAILS, TOOLS};
-use crate::ui::browser::late::{self, Late, Turn};
 use crate::ui::panels::branches::Branches;
 use crate::ui::panels::caption::Caption;
 use crate::ui::panels::compare::Compare;
@@ -24,7 +22,7 @@ use crate::ui::picture::cluster::Picture;
 use crate::ui::picture::diagram::Diagram;
 use crate::ui::picture::lanes::Lanes;
 use crate::ui::picture::tape::TermTape;
-use crate::ui::pieces::context::{dispatch_with_tools, use_page, use_page_view};
+use crate::ui::pieces::context::{use_page, use_page_view};
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page_state::{Change, EXAMPLES, STORY, is_tool};
 use crate::ui::pieces::said::IntoHtml;
@@ -34,13 +32,6 @@ use divider::RailDivider;
 use rail::{Explains, List};
 use transport::{Hands, Playback, Transport};
 use yew::prelude::*;
-
-/// What the first screen needs.
-#[derive(Clone, PartialEq, Properties)]
-pub struct ExploreProps {
-    /// The picture from `index.html`, which stands in until its turn.
-    pub picture: Html,
-}
 
 fn draw_tabs() -> Html {
     let panels = vec![
@@ -61,38 +52,38 @@ fn draw_tabs() -> Html {
 
 /// The first screen. With the tools open, they have the clock and the notices.
 #[component]
-pub fn ExploreScreen(props: &ExploreProps) -> Html {
+pub fn ExploreScreen() -> Html {
     let page = use_page();
     let (has_details, in_walkthrough) =
         *use_page_view(|tank, page| (topics::shows_details(tank, page), tank.playback().is_some()));
     let (tools, tab, diagram) = (page.tools, page.tab, page.diagram_open);
-    let story = move |_: MouseEvent| dispatch_with_tools(&page, Change::Tab(STORY));
+    let story = move |_: MouseEvent| page.dispatch(Change::Tab(STORY));
     html! {
         // The picture never leaves the screen: what explains it stands beside it, or in one sentence below it.
         <main class={classes!("layout", tools.then_some("workbench"))} id="main">
             <div class="explore">
                 <div class={classes!("scene", diagram.then_some("shared"))}>
-                    <Late turn={Turn::First} meanwhile={props.picture.clone()}><Picture detailed={tools || in_walkthrough} {has_details} /></Late>
-                    if diagram { { late::draw::<TOOLS>(|| html! { <Diagram /> }) } }
+                    <Picture detailed={tools || in_walkthrough} {has_details} />
+                    if diagram { <Diagram /> }
                 </div>
                 <Caption>
                     if !tools { <button type="button" class="text-button" data-do="show-story" onclick={story}>{ say!("page-story").into_html() }</button> }
                 </Caption>
-                <Late turn={Turn::Soon} meanwhile={html! { <div class="hands boot-rest" /> }}><Hands /></Late>
+                <Hands />
                 if !tools {
-                    <Late turn={Turn::First} meanwhile={html! { <div class="transport simple" /> }}><Playback /></Late>
-                    <Late><Notices /></Late>
+                    <Playback />
+                    <Notices />
                 }
             </div>
             <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
-                <Late><Explains /></Late>
+                <Explains />
                 if tools {
-                    { late::draw::<TOOLS>(draw_tabs) }
+                    { draw_tabs() }
                 } else if !is_tool(tab) {
-                    <List>{ late::draw::<DETAILS>(move || if tab == EXAMPLES { html! { <Examples /> } } else { html! { <Legend /> } }) }</List>
+                    <List>if tab == EXAMPLES { <Examples /> } else { <Legend /> }</List>
                 }
             </aside>
-            if tools { { late::draw::<TOOLS>(|| html! { <><RailDivider /><div class="strip"><Transport /><TermTape /></div></> }) } }
+            if tools { <RailDivider /><div class="strip"><Transport /><TermTape /></div> }
         </main>
     }
 }

@@ -5,9 +5,7 @@ use super::divider::parent;
 use super::topics::{self, Back};
 use crate::i18n::say;
 use crate::ui::browser::dom;
-use crate::ui::browser::gate::{DETAILS, TOOLS};
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::late;
 use crate::ui::panels::broken::{Broken, PlaybackPanel, ShrinkPanel};
 use crate::ui::panels::details::Details;
 use crate::ui::panels::shorthand::StartState;
@@ -85,13 +83,13 @@ pub fn Explains() -> Html {
         <>
             <Handle />
             <Back />
-            { late::draw_quietly::<TOOLS>(|| html! { <StartState /> }) }
+            <StartState />
             // It comes first, so that its buttons do not move when a property is violated.
-            { late::draw_quietly::<DETAILS>(|| html! { <PlaybackPanel /> }) }
-            { late::draw_quietly::<DETAILS>(|| html! { <Broken /> }) }
-            { late::draw_quietly::<TOOLS>(|| html! { <ShrinkPanel /> }) }
-            if is_recording { { late::draw::<TOOLS>(|| html! { <Studio /> }) } }
-            if has_details { { late::draw::<DETAILS>(|| html! { <Details /> }) } }
+            <PlaybackPanel />
+            <Broken />
+            <ShrinkPanel />
+            if is_recording { <Studio /> }
+            if has_details { <Details /> }
         </>
     }
 }

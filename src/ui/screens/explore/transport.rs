@@ -2,9 +2,7 @@
 
 use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, Place};
-use crate::ui::browser::gate;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::late::{self, Late};
 use crate::ui::browser::math;
 use crate::ui::panels::ask::Ask;
 use crate::ui::panels::link_presets::LinkPresets;
@@ -63,7 +61,7 @@ pub fn Hands() -> Html {
                     <div class="group begin" role="toolbar">{ acts::draw_at(Place::Begin) }</div>
                 } else {
                     <div class="group" role="toolbar">{ for sensible.iter().map(|name| acts::draw_named(name)) }</div>
-                    <Late><Tip /></Late>
+                    <Tip />
                 }
             }
         </section>
@@ -80,7 +78,7 @@ fn Sides() -> Html {
     html! {
         <div class="group">
             { acts::draw_at(Place::Partition) }
-            if page.tools { { late::draw::<{ gate::TOOLS }>(move || html! { <LinkPresets done={done.clone()} /> }) } }
+            if page.tools { <LinkPresets {done} /> }
         </div>
     }
 }

@@ -5,12 +5,12 @@ use super::store;
 use crate::i18n::say;
 use crate::learn::lesson::unversioned;
 use crate::learn::record::{Progress, Record};
+use crate::ui::browser::dom::read_meta;
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::use_async;
 use crate::ui::browser::language::{LANGUAGES, Language};
 use crate::ui::pieces::page::{Page, ScreenStore};
 use crate::ui::store::storage::KeyStorage;
-use crate::ui::work::worker::meta;
 use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -93,12 +93,12 @@ pub fn use_rows(page: &Page) -> Rc<Vec<Row>> {
 /// The title of a teacher's course, if this site is one.
 #[must_use]
 pub fn course_title() -> Option<String> {
-    meta("course-title").ok()
+    read_meta("course-title")
 }
 
 /// What the map says above its chapters.
 pub fn about() -> String {
-    meta("course-about").unwrap_or_else(|_| say!("learn-course-about").into())
+    read_meta("course-about").unwrap_or_else(|| say!("learn-course-about").into())
 }
 
 /// Where a lesson stands among these rows.

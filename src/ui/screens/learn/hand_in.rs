@@ -5,7 +5,6 @@ use crate::i18n::{Said, say};
 use crate::learn::record::RECORD_MAX;
 use crate::learn::saved::{STUDENT_MAX, Saved};
 use crate::ui::browser::files;
-use crate::ui::browser::gate::{self, DETAILS};
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::button::page_button;
 use crate::ui::pieces::context::{use_page, use_store};
@@ -134,13 +133,13 @@ pub fn StudentWork() -> Html {
         loader.tank().dismiss_shown();
         let page = loader.clone();
         let other_file = other_file.setter();
-        spawn_local(gate::run::<DETAILS, _>(async move {
+        spawn_local(async move {
             match files::text(&file, RECORD_MAX).await.and_then(|text| Saved::parse(&text)) {
                 Ok(file) if students::is_anothers(&page, &file) => other_file.set(Some(file)),
                 Ok(file) => merge(&page, file),
                 Err(why) => page.warn(why),
             }
-        }));
+        });
     };
     let count = students::count(&page);
     let others = (0..count).filter(|student| *student != page.student).map(|student| {

@@ -4,7 +4,6 @@ use crate::i18n::say;
 use crate::learn::lesson::{TEXT_MAX, parse};
 use crate::learn::own::name_of;
 use crate::ui::browser::files;
-use crate::ui::browser::gate::{self, TOOLS};
 use crate::ui::pieces::page::{Page, ScreenStore};
 use crate::ui::store::persisted::{Persisted, StoredValue};
 use crate::ui::store::storage::KeyStorage;
@@ -108,13 +107,13 @@ fn refuse(page: &Page, file: &str, errors: Vec<(usize, String)>) {
 /// Keeps the lesson in a file, and opens it.
 pub fn take_file(page: &Page, file: File) {
     let page = page.clone();
-    spawn_local(gate::run::<TOOLS, _>(async move {
+    spawn_local(async move {
         // The parser has better advice for a lesson that is merely too long.
         match files::text(&file, 100 * TEXT_MAX).await {
             Ok(text) => add(&page, &file.name(), &text).iter().for_each(|name| page.open_lesson(name, 0)),
             Err(why) => refuse(&page, &file.name(), vec![(1, why.into())]),
         }
-    }));
+    });
 }
 
 /// Saves a lesson as a file that is named after its title.

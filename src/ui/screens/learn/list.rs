@@ -6,8 +6,6 @@ use super::laboratory::Laboratory;
 use super::{open, store, study};
 use crate::i18n::{Arg, Said, say};
 use crate::learn::record::Record;
-use crate::ui::browser::gate::DETAILS;
-use crate::ui::browser::late;
 use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page::Page;
@@ -55,8 +53,8 @@ pub fn Lessons(props: &ChildrenProps) -> Html {
         <div class="course-map">
             <p class="course-about">{ course::about() }</p>
             <div class="chapters">{ for rows.chunk_by(|one, other| one.group == other.group).map(chapter) }</div>
-            <div class="chapters">{ late::draw_quietly::<DETAILS>(|| html! { <Laboratory /> }) }{ props.children.clone() }</div>
-            { late::draw_quietly::<DETAILS>(|| html! { <StudentWork /> }) }
+            <div class="chapters"><Laboratory />{ props.children.clone() }</div>
+            <StudentWork />
         </div>
     }
 }

@@ -3,12 +3,11 @@
 use super::open::{Found, LabExperiment, QUIZ, SORT, is_address, is_endless};
 use super::{course, library, pairs, store};
 use crate::i18n::say;
-use crate::learn::lesson::{Flaw, Par, Quiz, experiment, parse_built_in, parse_presented, question, sorting};
+use crate::learn::lesson::{Flaw, Par, Quiz, experiment, parse_presented, question, sorting};
 use crate::learn::own::{OWN, version_of};
 use crate::learn::record::Record;
 use crate::timeline::link;
 use crate::ui::browser::fetch;
-use crate::ui::browser::gate::{self, DETAILS, TOOLS};
 use crate::ui::panels::rules_panel;
 use crate::ui::pieces::page::Page;
 use crate::ui::runs::begin::fresh_seed;
@@ -31,9 +30,9 @@ fn drawn<T>(question: Option<T>) -> Result<T, String> {
 pub async fn find(page: &Page, link: &LessonLink) -> Option<Found> {
     let name = link.name.as_str();
     let found = if name == SHARED {
-        read(page, &gate::run::<TOOLS, _>(async { unpack(page, &link.hash) }).await?).await
+        read(page, &unpack(page, &link.hash)?).await
     } else if is_endless(name) || name.starts_with(PAIR) || name.starts_with(LAB) {
-        gate::run::<DETAILS, _>(generate(page, name)).await
+        generate(page, name).await
     } else {
         read(page, name).await
     };
@@ -100,12 +99,8 @@ pub async fn text(page: &Page, name: &str) -> Result<String, String> {
 async fn read(page: &Page, name: &str) -> Result<Found, String> {
     let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
     let text = text(page, name).await?;
-    let read = if name.starts_with(OWN) || is_address(name) {
-        gate::run::<TOOLS, _>(async { parse_presented(&text) }).await
-    } else {
-        parse_built_in(&text)
-    };
-    let (lesson, presentation) = read.map_err(|flaws| say!("learn-unreadable", why = first(flaws)))?;
+    let (lesson, presentation) =
+        parse_presented(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)))?;
     if name.starts_with(OWN) {
         // Release 53864b0 stored no version. The name is a digest of the whole text, so that progress is of this one.
         let is_old = store::get(page).read().progress(name).is_some();

@@ -7,8 +7,8 @@ use super::reason::RuleQuestion;
 use super::{replay, store};
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerKind, Choice, NUMBER_MAX, Question};
+use crate::ui::browser::math;
 use crate::ui::browser::sight::Revealed;
-use crate::ui::browser::{gate, late, math};
 use crate::ui::pieces::button::page_button;
 use crate::ui::pieces::fields::submitted;
 use crate::ui::pieces::page::Page;
@@ -61,7 +61,7 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
                 }
             </div>
             if let Some(rule) = question.rule().filter(|_| judged.is_some() && open.presentation.asks_rule) {
-                { late::draw_quietly::<{ gate::DETAILS }>(move || html! { <RuleQuestion {rule} /> }) }
+                <RuleQuestion {rule} />
             }
         </div>
     }

@@ -6,8 +6,6 @@ use super::paper::Paper;
 use super::sheet::Sheet;
 use super::{replay, source, store, tracking};
 use crate::ui::acts::{self, Kind};
-use crate::ui::browser::gate::{MEASURE, TOOLS};
-use crate::ui::browser::late;
 use crate::ui::panels::caption::Caption;
 use crate::ui::picture::cluster::Picture;
 use crate::ui::picture::layers::Layers;
@@ -58,14 +56,14 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
             <main class={classes!("layout", page.layout.class())} id="main">
                 <Sheet />
                 <div class="explore">
-                    <div class="plot-slot">if has_plot { { late::draw::<MEASURE>(|| html! { <LessonPlot /> }) } }</div>
+                    <div class="plot-slot">if has_plot { <LessonPlot /> }</div>
                     if has_cluster { <div class="scene"><Picture detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns))} /></div> }
                     if has_cluster && has_layer(&open, "captions") { <Caption since={(!has_captions).then_some(open.visit.since)} explains=false /> }
                     <Notices />
                 </div>
                 { props.children.clone() }
             </main>
-            { late::draw_quietly::<TOOLS>(|| html! { <Paper /> }) }
+            <Paper />
         </>
     }
 }

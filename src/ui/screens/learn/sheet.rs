@@ -11,8 +11,6 @@ use super::{distance, goals, replay, steps, store, tracking};
 use crate::i18n::say;
 use crate::learn::record::Record;
 use crate::ui::browser::dom;
-use crate::ui::browser::gate::DETAILS;
-use crate::ui::browser::late;
 use crate::ui::pieces::button::page_button;
 use crate::ui::pieces::context::{use_page, use_store, use_view};
 use crate::ui::pieces::page::Page;
@@ -57,11 +55,11 @@ pub fn Sheet() -> Html {
                 if is_end { { ending(open) } }
                 <div id="lesson-text">{ paragraphs(open, open.progress.step, words) }</div>
                 if let Some(question) = &step.question { { prediction(&page, open, question, watching) } }
-                if let Some(sorting) = open.sorting.clone() { { late::draw::<DETAILS>(move || html! { <Sorter sorting={Rc::clone(&sorting)} /> }) } }
+                if let Some(sorting) = open.sorting.clone() { <Sorter {sorting} /> }
                 if has_tools { <Toolbox open={open.clone()} /> }
                 if is_task { { goals::advice(open) } }
                 if open.is_quiz() { { tally(store::get(&page).read().record()) } }
-                if can_hand_in { { late::draw::<DETAILS>(move || html! { <HandIn open={is_due} /> }) } }
+                if can_hand_in { <HandIn open={is_due} /> }
                 if let Some(experiment) = open.experiment.as_ref().filter(|_| is_end) {
                     <p title={say!("lab-repair-hint", count = experiment.rules.len()).to_string()}>
                         { page_button(&page, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), "", replay::repair) }

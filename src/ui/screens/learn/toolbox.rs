@@ -7,7 +7,6 @@ use crate::learn::lesson::Control;
 use crate::sim::Action;
 use crate::ui::acts::{self, Do, DoButton, Kind, On, Scene};
 use crate::ui::browser::sight::Revealed;
-use crate::ui::browser::{gate, late};
 use crate::ui::panels::ask::Ask;
 use crate::ui::panels::console::Console;
 use crate::ui::pieces::button::{button, page_button};
@@ -104,7 +103,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
                 if offers_console { { page_button(&page, "console", say!("page-tab", name = "console"), "quiet", |page| page.dispatch(Change::Console)) } }
                 if let Some(act) = acts::named("play").filter(|_| has_play) { <DoButton {act} on={On::All} /> }
                 if let Some(act) = chosen.filter(|act| act.on != Kind::All) { <Revealed key={act.name}><Targets {act} /></Revealed> }
-                if has_console { { late::draw::<{ gate::TOOLS }>(|| html! { <Revealed><Console /></Revealed> }) } }
+                if has_console { <Revealed><Console /></Revealed> }
             }
         </div>
     };

@@ -10,13 +10,11 @@ mod studio;
 pub use grades::{GradesDialog, open_class};
 pub use studio::Studio;
 
-use crate::ui::browser::gate::DETAILS;
-use crate::ui::browser::late;
 use crate::ui::screens::learn::Lessons;
 use own_lessons::OwnLessons;
 use yew::prelude::*;
 
 /// The map of the course, with the teacher's own lessons and tools.
 pub fn draw_course_map() -> Html {
-    html! { <Lessons>{ late::draw_quietly::<DETAILS>(|| html! { <OwnLessons /> }) }</Lessons> }
+    html! { <Lessons><OwnLessons /></Lessons> }
 }

@@ -2,9 +2,8 @@
 
 use crate::i18n::say;
 use crate::learn::lesson::without_solutions;
-use crate::ui::browser::gate::TOOLS;
 use crate::ui::browser::hooks::{clone, use_async};
-use crate::ui::browser::{files, late, pack};
+use crate::ui::browser::{files, pack};
 use crate::ui::pieces::button::page_button;
 use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::link_field::{LinkField, Made};
@@ -72,7 +71,7 @@ pub fn OwnLessons() -> Html {
 }
 
 fn draw_share(lesson: OwnLesson) -> Html {
-    late::draw::<TOOLS>(move || html! { <Share title={lesson.title.clone()} text={lesson.text.clone()} /> })
+    html! { <Share title={lesson.title} text={lesson.text} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

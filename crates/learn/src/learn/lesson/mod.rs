@@ -33,7 +33,9 @@ pub use measure::MeasureStep;
 pub(super) use measure::ResultsCache;
 pub use par::{Par, shorten};
 pub use par_search::all_of;
-pub use parser::{TEXT_MAX, parse, parse_built_in, parse_presented};
+#[doc(hidden)]
+pub use parser::parse_presented as parse_built_in;
+pub use parser::{TEXT_MAX, parse, parse_presented};
 pub use presentation::{Control, Picture, Presentation, StepPresentation, unversioned};
 pub use prose::{Span, Text, Thing};
 pub use quiz::{Evidence, LEVEL_MAX, Quiz, question};

@@ -42,32 +42,16 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
 /// # Errors
 /// Everything that is wrong with it, in the order of the lines.
 pub fn parse_presented(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> {
-    parse_with(text, questions::is_reachable)
-}
-
-/// Reads a lesson that does not ask whether a state is reachable, without the code that decides this.
-///
-/// # Errors
-/// As for [`parse_presented`], and for such a question.
-#[doc(hidden)]
-pub fn parse_built_in(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> {
-    parse_with(text, |_| None)
-}
-
-/// Whether Raft can reach a state, if that is known.
-type Reachability = fn(&str) -> Option<bool>;
-
-fn parse_with(text: &str, is_reachable: Reachability) -> Result<(Lesson, Presentation), Vec<Flaw>> {
     if text.len() > TEXT_MAX {
         let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
         return Err(vec![Flaw { line: 1, what }]);
     }
     let text = markdown::normalised(text);
     // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
-    read(&text, true, is_reachable).or_else(|flaws| read(&text, false, is_reachable).map_err(|_| flaws))
+    read(&text, true).or_else(|flaws| read(&text, false).map_err(|_| flaws))
 }
 
-fn read(text: &str, lenient: bool, is_reachable: Reachability) -> Result<(Lesson, Presentation), Vec<Flaw>> {
+fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> {
     let (lines, presentation) =
         (text.lines().peekable(), format_2::is_declared(text).then(Presentation::default));
     let mut parser = Parser {
@@ -81,7 +65,6 @@ fn read(text: &str, lenient: bool, is_reachable: Reachability) -> Result<(Lesson
         start: Start::Empty,
         claims: Vec::new(),
         measured: MeasureStep::default(),
-        is_reachable,
         colon_lines: Vec::new(),
     };
     let lesson = parser.lesson();
@@ -121,7 +104,6 @@ struct Parser<'a> {
     claims: Vec<(usize, bool)>,
     /// What this step has said about an experiment so far.
     measured: MeasureStep,
-    is_reachable: Reachability,
     colon_lines: Vec<(usize, String)>,
 }
 

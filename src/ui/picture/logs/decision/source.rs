@@ -24,7 +24,6 @@ pub fn list_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, Dr
     if layers.is_none() && tank.move_start().is_none() { Vec::new() } else { search_decisions(tank, layers) }
 }
 
-#[inline(never)]
 fn search_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, DrawnDecision)> {
     let is_manual = tank.is_manual();
     let is_whole_step = layers.is_some() && (!is_manual || tank.playback().is_some());

@@ -78,7 +78,7 @@ impl Parser<'_> {
         if claims.is_empty() {
             return;
         }
-        let Some(is_reachable) = self.start.shorthand().and_then(self.is_reachable) else {
+        let Some(is_reachable) = self.start.shorthand().and_then(is_reachable) else {
             return self.flaw(line, say!("lesson-reachability-unknown"));
         };
         for choice in &mut question.choices {
@@ -90,7 +90,7 @@ impl Parser<'_> {
 }
 
 /// Whether Raft can reach a state as it was typed, if that is known without a search.
-pub(super) fn is_reachable(text: &str) -> Option<bool> {
+fn is_reachable(text: &str) -> Option<bool> {
     let answer = explore::answer(&Pattern::parse_shorthand(text).ok()?);
     if answer.objections.is_empty() { answer.steps.map(|_| true) } else { Some(false) }
 }
