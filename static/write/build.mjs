@@ -1,10 +1,9 @@
 // Bundles the scripts of this folder: node build.mjs FOLDER. `cargo xtask` and Trunk call it.
 
 import { build } from "esbuild";
-import { copyFileSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { listLicences } from "./licences.mjs";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const inPyodide = (/** @type {string} */ name) => join(here, "../../node_modules/pyodide", name);
@@ -49,7 +48,6 @@ export async function bundle(outdir, entryPoints) {
   copyFileSync(join(here, "guest.html"), join(outdir, "guest.html"));
   if (entryPoints.includes("python.js")) {
     for (const [name, path] of Object.entries(PYTHON_FILES)) copyFileSync(path, join(outdir, name));
-    writeFileSync(join(outdir, "LICENSES.txt"), listLicences());
   }
 }
 
