@@ -1,12 +1,10 @@
 // Starts the page: loads the WebAssembly module, and says so in a sentence if that cannot be done.
 // A file of its own, because the content security policy allows no inline script.
-"use strict";
+
+import "./kept.js";
+import { loadPage, registerServiceWorker } from "./loader.js";
 
 (() => {
-  /** The address that Trunk wrote into the page under this name. */
-  const address = (name) =>
-    new URL(document.querySelector(`meta[name="${name}"]`).content, document.baseURI).href;
-
   /** The languages that there are (src/ui/browser/language.rs), by their codes. */
   const LANGUAGES = ["en", "zh"];
   const known = (name) => LANGUAGES.find((code) => name?.toLowerCase().startsWith(code));
@@ -29,23 +27,13 @@
   };
 
   /** Never a blank page: says what happened and what can be done. */
-  const say = (...text) => {
+  const say = (text) => {
     const sentence = document.createElement("p");
     sentence.id = "boot-failure";
     sentence.className = "boot";
     sentence.setAttribute("role", "alert");
-    sentence.append(...text);
+    sentence.append(text);
     document.getElementById("app").replaceChildren(sentence);
-  };
-
-  const fail = (error) => {
-    const cause = document.createElement("small");
-    cause.textContent = ` (${error})`;
-    const text =
-      typeof WebAssembly === "object"
-        ? `Wavetank could not be loaded. ${location.protocol === "file:" ? "Serve its folder, as with: npx wavetank serve site" : "Check the connection and reload the page."}`
-        : "Wavetank needs WebAssembly, which this browser does not support or does not allow. Try a current browser.";
-    say(text, cause);
   };
 
   /** Every colour is a `light-dark()`, and every menu a popover. */
@@ -55,11 +43,6 @@
   const TOO_OLD = {
     en: `This browser is too old for Wavetank, which needs at least one of these: ${OLDEST}.`,
     zh: `浏览器版本过旧。Wavetank 至少需要：${OLDEST}。`,
-  };
-
-  const start = async () => {
-    const { default: init } = await import(address("page-module"));
-    await init({ module_or_path: address("page-wasm") });
   };
 
   /** Under `trunk serve`: loads the page again after each build, and logs a build that failed. */
@@ -90,8 +73,13 @@
   });
 
   const code = (document.documentElement.lang = language());
-  if (isSupported()) start().catch(fail);
-  else say(TOO_OLD[code] ?? TOO_OLD.en);
   const timing = performance.getEntriesByType("navigation")[0]?.serverTiming ?? [];
-  if (timing.some(({ name }) => name === "trunk")) reloadOnBuild();
+  const isUnderTrunk = timing.some(({ name }) => name === "trunk");
+  if (isUnderTrunk) reloadOnBuild();
+
+  if (!isSupported()) say(TOO_OLD[code] ?? TOO_OLD.en);
+  else if (typeof WebAssembly !== "object") say("Wavetank needs WebAssembly, which this browser does not support or does not allow. Try a current browser.");
+  else if (location.protocol === "file:") say("Wavetank could not be loaded. Serve its folder, as with: npx wavetank serve site");
+  else if (isUnderTrunk) loadPage();
+  else loadPage().then(registerServiceWorker);
 })();

@@ -1,4 +1,4 @@
-// The service worker of the published page: after one visit, Wavetank works without a network. `cargo xtask dist` fills in
+// The service worker of the published page: after one visit, Wavetank works without a network. tools/site/finish.mjs fills in
 // FILES, the paths of all files beside index.html. Other projects may share the origin and even lie within the scope, so this
 // touches only its own files.
 "use strict";
@@ -7,6 +7,8 @@ const { scope } = registration;
 const CACHE = `wavetank ${scope}`;
 /** The cache that earlier versions shared among all copies of Wavetank on an origin. */
 const SHARED_CACHE = "wavetank";
+/** Files in it that only those versions had. */
+const RETIRED = /^(late|language-zh)-[0-9a-f]{16}\.\w+$/;
 
 /** The part of the name of a file or its folder that tells its content. Such a file never changes. */
 const HASH = /-[0-9a-f]{16}(?=\.\w+$|\/)/;
@@ -45,18 +47,22 @@ const prune = async (name, goes) => {
 /** Files of earlier builds go. */
 const tidy = async () => {
   await prune(CACHE, (url) => !PATHS.includes(pathOf(url)));
-  await prune(SHARED_CACHE, isOwn);
+  await prune(SHARED_CACHE, (url) => isOwn(url) || (url.startsWith(scope) && RETIRED.test(pathOf(url))));
   await clients.claim();
 };
 
-/** From the network, or without one from the cache. What never changes is not asked for twice, unless the page doubts it. */
+/** Some hosts redirect `x.html` to `x`, and a browser refuses to navigate to a stored response that was redirected. */
+const dropRedirect = (response) => (response?.redirected ? new Response(response.body, response) : response);
+
+/** From the network, or from the cache if the network or the host fails. What never changes is not asked for twice, unless the page doubts it. */
 const answer = async (request) => {
   const path = pathOf(request.url);
   const cache = await caches.open(CACHE);
-  const kept = await cache.match(scope + path);
+  const kept = dropRedirect(await cache.match(scope + path));
   if (kept && HASH.test(path) && request.cache !== "reload") return kept;
   try {
     const response = await fetch(request);
+    if (kept && response.status >= 500) return kept;
     // The page is not among FILES: a newer one would name files that are not kept yet. A full storage keeps no more.
     if (response.status === 200 && FILES.includes(path)) cache.put(scope + path, response.clone()).catch(() => {});
     return response;

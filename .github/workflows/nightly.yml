@@ -22,8 +22,8 @@ jobs:
             only: slow
           - name: wasm-journeys-trunk
             only: wasm,journeys,trunk
-          - name: package-rebuild
-            only: package,rebuild
+          - name: package
+            only: package
           - name: page
             only: page
           - name: peers
@@ -36,7 +36,6 @@ jobs:
       arguments: test --long --only ${{ matrix.only }}
       all-browsers: ${{ matrix.only == 'page' }}
       packages: ${{ matrix.packages || '' }}
-      micromamba: true
       minutes: 360
 
   build:

@@ -1,4 +1,4 @@
-# For a tag such as v0.3.0: tests the site and the npm package, releases those very files, and then adds the command line.
+# For a tag such as v0.4.0: tests the site and the npm package, releases those very files, and then adds the command line.
 name: Release
 
 on:
@@ -52,11 +52,15 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - run: cargo install --locked --path . --root installed
       - name: Try it outside the checkout, and pack it
         run: |
           cp LICENSE-MIT LICENSE-APACHE installed/bin
+          node tools/licences.mjs program installed/bin/LICENSES.txt
           mkdir release && cd installed/bin
           ./${{ matrix.file }} lesson check votes
           tar -czf ../../release/wavetank-${{ matrix.name }}.tar.gz ./*

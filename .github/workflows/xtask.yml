@@ -20,10 +20,6 @@ on:
         description: Ubuntu packages to install
         type: string
         default: ""
-      micromamba:
-        description: Put micromamba on PATH
-        type: boolean
-        default: false
       keep-page:
         description: Upload dist/ for GitHub Pages
         type: boolean
@@ -77,8 +73,8 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends ${{ inputs.packages }}
-      - if: inputs.micromamba
-        uses: mamba-org/setup-micromamba@v3
+      # For prebuilt Trunk and wasm-opt, and the outside programs of the long tests.
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: cargo xtask ${{ inputs.arguments }}

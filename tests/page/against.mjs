@@ -43,10 +43,7 @@ async function visits() {
     ["bytes of everything together", (_, at) => [together[at]]],
     ["slow: first paint with a drawn cluster, ms", ({ slow }) => slow.map(({ drawn }) => drawn)],
     ["slow: request to a running cluster, ms", ({ slow }) => slow.map(({ running }) => running)],
-    ["slow: all parts there, ms", ({ slow }) => slow.map(({ late }) => late)],
     ["localhost: request to a running cluster, ms", ({ local }) => local.map(({ running }) => running)],
-    ["localhost: all parts there, ms", ({ local }) => local.map(({ late }) => late)],
-    ["synchronous fetches of later parts", (visits) => [...visits.slow, ...visits.local].map(({ asked }) => asked)],
   ];
   console.log("slow: 1.6 Mbit/s, 150 ms round trip, processor 4 times slower");
   print(names, rows.map(([name, of]) => [name, ...seen.map(of)]));
@@ -119,7 +116,6 @@ async function opened(server) {
   const page = await context.newPage();
   await page.goto(server.url);
   await started(page);
-  await page.waitForFunction(() => (window.wavetankLate?.state ?? "here") === "here");
   await page.evaluate(() => window.wavetank.pause());
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable");
@@ -132,8 +128,8 @@ async function opened(server) {
 
 /**
  * Opens the page with nothing cached. Gives milliseconds since the request: `drawn` (the first paint that shows five
- * servers), `running` (virtual time has moved twice), `late` (the last part is there, `null` if there is none); how
- * often it was `asked` for synchronously; and the `bytes` of bodies that were there when the cluster ran.
+ * servers), `running` (virtual time has moved twice),
+ * and the `bytes` of bodies that were there when the cluster ran.
  */
 async function visit({ server }, slow) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: "dark" });
@@ -186,7 +182,7 @@ function watched() {
 
 /** In the page: whether all that is to be seen has been. */
 function done() {
-  return window.benchTimes.running && window.benchTimes.drawn && (window.wavetankLate?.state ?? "here") === "here";
+  return window.benchTimes.running && window.benchTimes.drawn;
 }
 
 /** In the page: what has been seen. */
@@ -198,8 +194,6 @@ function told() {
   return {
     drawn: Math.max(drawn, paint.startTime),
     running,
-    late: window.wavetankLate?.at ?? null,
-    asked: window.wavetankLate?.asked.length ?? 0,
     fetched: [...new Set(there.map(({ name }) => new URL(name).pathname))],
   };
 }

@@ -2,12 +2,12 @@
 // that varies is a median with its least and greatest.
 // node bench.mjs DIST [PART OF A NAME]
 
+import { measureLoading } from "./bench_loading.mjs";
 import { measuring } from "./bench_measure.mjs";
 import { noteMemory, runs } from "./bench_runs.mjs";
 import { writing } from "./bench_write.mjs";
 import { launch, showPanel, started, tools } from "./lib.mjs";
 import { serve } from "./serve.mjs";
-import { inGroup, sizes, total } from "./sizes.mjs";
 import { searched, wanted } from "./work.mjs";
 
 const [dist = "dist", only = ""] = process.argv.slice(2);
@@ -15,8 +15,7 @@ const RUNS = 7;
 
 /** Each measures something of a fresh page; more are added here. */
 const measurements = [
-  ["bytes over the wire", bytes],
-  ["time from request to running", start],
+  ["Loading", () => measureLoading(browser, server.url, spread)],
   ["time to open a lesson on an open page", lessons],
   ["simulated seconds per second, five servers, in wasm", simulation],
   ["distinct states per second of a search, in the worker", search],
@@ -39,25 +38,6 @@ for (const [name, measure] of measurements.filter(([name]) => name.includes(only
 }
 await browser.close();
 await server.close();
-
-async function bytes() {
-  const files = await sizes(dist);
-  const told = (name, { raw, gzip }) => `${name}: ${gzip} gzip, ${raw} raw`;
-  return [told("first load", total(inGroup(files, "first load"))), told("everything", total(files))];
-}
-
-async function start() {
-  const times = [];
-  for (let run = 0; run < RUNS; run += 1) {
-    times.push(
-      await fresh(async (page) => {
-        await started(page);
-        return page.evaluate(() => performance.now());
-      }),
-    );
-  }
-  return [`${spread(times, 0)} ms over ${RUNS} runs, nothing cached`];
-}
 
 /** From the click in the list to the frame after the lesson's text appears, for every lesson. */
 async function lessons() {

@@ -7,10 +7,10 @@ import { DIST } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
 /** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. */
-export async function deployed(t, base = "/wavetank/") {
+export async function deployed(t, base = "/wavetank/", options = {}) {
   const folder = await mkdtemp(join(tmpdir(), "wavetank-"));
   await cp(DIST, folder, { recursive: true });
-  const server = await serve(folder, { base });
+  const server = await serve(folder, { base, compress: false, ...options });
   t.after(async () => {
     await server.close();
     await rm(folder, { recursive: true });

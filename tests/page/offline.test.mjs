@@ -1,12 +1,13 @@
 // The service worker (static/offline.js): what works without a network, and what it leaves alone.
 
 import assert from "node:assert/strict";
-import { cp, mkdir, readdir, writeFile } from "node:fs/promises";
+import { statSync } from "node:fs";
+import { cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { deployed, publishAgain } from "./deployed.mjs";
 import { DIST, call, eventually, harness, poll, running, started } from "./lib.mjs";
-import { sizes } from "./sizes.mjs";
+import { listFiles } from "./sizes.mjs";
 
 const { open } = harness({ newTabs: true });
 
@@ -26,8 +27,8 @@ async function visit(page, url) {
 }
 
 /** A page that is kept for a visit without a network, from a server of its own. */
-async function keptPage(t, base) {
-  const { folder, server } = await deployed(t, base);
+async function keptPage(t, base, options) {
+  const { folder, server } = await deployed(t, base, options);
   const page = await newTab(t);
   await visit(page, server.url);
   return { folder, server, page };
@@ -46,16 +47,22 @@ const cached = (page) =>
     return Object.fromEntries(await Promise.all((await caches.keys()).map(async (name) => [name, await paths(name)])));
   });
 
-test("after one visit and one look at Write your own, every file is there without a network", async (t) => {
-  const { server, page } = await keptPage(t);
+/** Redirects `x.html` to `x`, as Cloudflare Pages does. */
+async function dropHtmlEnding(path, _, response) {
+  if (path.endsWith(".html")) response.writeHead(308, { location: path.replace(/(index)?\.html$/, "") }).end();
+  if (path.endsWith("/guest")) response.writeHead(200, { "content-type": "text/html" }).end(await readFile(join(DIST, `${path}.html`)));
+}
+
+test("after one look at Write your own on a host that redirects .html, every file is there without a network", async (t) => {
+  const { server, page } = await keptPage(t, "/", { intercept: dropHtmlEnding });
   assert.deepEqual(Object.values(await cached(page)).flat().filter((path) => /write\/|judge/.test(path)), []);
   await page.locator("[data-do=write]").click();
   const isKept = async (name) => Object.values(await cached(page)).flat().some((path) => path.endsWith(`/write/${name}`));
   await eventually(async () => (await isKept("python.wasm")) && isKept("javascript.js"), "the runtimes are kept");
   await disconnect(page, server);
-  const files = (await sizes(DIST)).filter(({ name }) => name !== "offline.js");
+  const files = (await listFiles(DIST)).filter((name) => name !== "offline.js");
   const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
-  assert.deepEqual(await page.evaluate(length, files.map(({ name }) => name)), files.map(({ raw }) => raw));
+  assert.deepEqual(await page.evaluate(length, files), files.map((name) => statSync(join(DIST, name)).size));
   await page.reload();
   await page.locator("[data-do=test]").click();
   await page.locator(".write-picture").waitFor();
@@ -76,11 +83,13 @@ test("without a network the page opens, also as index.html, with a lesson, an ex
   await page.getByRole("option", { name: "为什么服务器的数量通常是奇数？" }).waitFor();
 });
 
-test("nothing is fetched for later until all parts are there", async (t) => {
-  const { server } = await keptPage(t);
-  const paths = server.answers.map(({ path }) => path);
-  const tools = paths.findIndex((path) => /tools-\w+\.wasm/.test(path));
-  assert.deepEqual(paths.slice(0, tools).filter((path) => /offline\.js|lessons\/zh|broken\//.test(path)), []);
+test("a host that answers 503 is replaced by the offline copy", async (t) => {
+  let isDown = false;
+  const { server, page } = await keptPage(t, "/", { intercept: (_path, _body, response) => isDown && response.writeHead(503).end("Down.") });
+  isDown = true;
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  assert.equal((await page.goto(`${server.url}?lesson=votes`)).status(), 200);
+  assert.match(await page.locator(".lesson h2").first().textContent(), /two leaders/);
 });
 
 test("with a network a new version is shown at once, and nothing of the old one is kept", async (t) => {

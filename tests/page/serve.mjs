@@ -17,14 +17,16 @@ function compressOnce(file, body) {
 /**
  * Serves `folder` at http://127.0.0.1:PORT and `base` (which starts and ends with `/`).
  * Gives the address, the list of answers so far ({ path, status, bytes } each, bytes as sent), and
- * `close()`. Without `compress`, files are sent as they are.
+ * `close()`. Without `compress`, files are sent as they are. `intercept(path, body, response)` may answer a request itself.
  */
-export async function serve(folder, { base = "/", port = 0, compress = true } = {}) {
+export async function serve(folder, { base = "/", port = 0, compress = true, intercept } = {}) {
   const answers = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
     const file = request.url.slice(base.length - 1);
     let { status, headers, body } = path.startsWith(base) ? await answerRequest(folder, file) : { status: 404, body: "Not found.\n" };
+    await intercept?.(path, body, response);
+    if (response.headersSent) return;
     if (status === 200) headers["cache-control"] = "max-age=600";
     if (status === 200 && compress && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "") && !/\.(png|woff2)$/.test(path)) {
       Object.assign(headers, { "content-encoding": "gzip", vary: "accept-encoding" });

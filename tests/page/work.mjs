@@ -28,6 +28,8 @@ export function searched(job) {
         reject(new Error(data));
       }
     };
-    worker.postMessage({ module: address("page-module"), wasm: address("page-wasm"), words: "", job, files: [] });
+    // Builds up to 0.3, which `--against` may compare, take `words` and have no such element.
+    const catalogue = document.querySelector('meta[name="words-en"]')?.content;
+    worker.postMessage({ module: address("page-module"), wasm: address("page-wasm"), catalogue, words: "", job, files: [] });
   });
 }

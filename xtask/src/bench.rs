@@ -3,7 +3,7 @@
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, run};
 use crate::setup;
-use crate::{browser, builds, dist, project};
+use crate::{browser, builds, project, trunk};
 use std::path::{Path, PathBuf};
 
 /// Measures the simulator natively, then the page in a browser, then our peers; or, if that is asked for, what
@@ -41,10 +41,9 @@ fn native() -> Outcome {
 }
 
 fn page() -> Outcome {
-    let tools = setup::site()?;
     setup::node_modules("tests/page")?;
     let chrome = browser::chrome()?;
-    dist::build(&tools, None)?;
+    trunk::build_release(None)?;
     run(command("node").args(["tests/page/bench.mjs", "dist"]).env("CHROME", chrome))
 }
 

@@ -191,6 +191,7 @@ pub fn install(packages: &[&str]) -> Outcome {
         // Input that is no terminal may never end, and nobody is there to answer.
         if stdin().is_terminal() { ask(packages, stdin().lock())? } else { ask(packages, empty())? }
     }
+    let _lock = crate::setup::lock("apt")?;
     let apt =
         |arguments: &[&str]| run(command("apt-get").args(arguments).env("DEBIAN_FRONTEND", "noninteractive"));
     apt(&["update", "-qq"])?;

@@ -1,4 +1,4 @@
-//! The words of the published page (`crates/base/src/i18n`), in one file for each part of its module.
+//! Reads the messages in `static/words`.
 
 use crate::project;
 use crate::run::Outcome;
@@ -44,17 +44,6 @@ pub fn messages(file: &str) -> Vec<String> {
     found
 }
 
-/// Takes out the messages whose names stand in a module's memory, as a file. A name that is there by chance costs a few bytes
-/// and nothing else.
-pub fn take_named(messages: &mut Vec<String>, memory: &[u8]) -> String {
-    // Text without anything that can't be part of a name, so that looking through it is quick.
-    let is_of_name = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'-';
-    let runs = memory.split(|byte| !is_of_name(byte)).filter(|run| run.len() > 2);
-    let text: String = runs.flat_map(|run| [std::str::from_utf8(run).unwrap_or_default(), " "]).collect();
-    let name = |message: &str| message.split([' ', '=']).next().unwrap_or_default().to_string();
-    messages.extract_if(.., |message| text.contains(&name(message))).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -62,13 +51,8 @@ mod tests {
     const FILE: &str = "# Remark\n\nrole-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n## Group\nvote = Vote\nnever = No\n";
 
     #[test]
-    fn a_part_gets_the_messages_that_it_can_name_and_no_earlier_part_has() {
-        let mut left = messages(FILE);
-        assert_eq!(take_named(&mut left, b"\0\x01vote\0"), "vote = Vote\n");
-        assert_eq!(
-            take_named(&mut left, b"\0\x01vote\0xrole-namey\xff"),
-            "role-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n"
-        );
-        assert_eq!(left, ["never = No\n"]);
+    fn messages_keep_their_variants_and_lose_remarks() {
+        let role = "role-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n";
+        assert_eq!(messages(FILE), [role, "vote = Vote\n", "never = No\n"]);
     }
 }

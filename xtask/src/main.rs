@@ -9,7 +9,6 @@ mod builds;
 mod catalogue;
 mod check;
 mod cycles;
-mod dist;
 mod engines;
 mod hygiene;
 mod imports;
@@ -20,12 +19,12 @@ mod options;
 mod pars;
 mod project;
 mod run;
-mod serve;
 mod setup;
 mod shots;
-mod site;
 mod testing;
 mod tokens;
+mod tools;
+mod trunk;
 mod versions;
 mod views;
 mod words;
@@ -38,15 +37,15 @@ const USAGE: &str = "\
 Usage: cargo xtask <command>
 
   serve [--open] [--port N] [--release]   build the page and serve it on http://127.0.0.1:8080
-  test [FILTER]                           the quick tier: native, wasm, a journey through the page
+  test [FILTER]                           the quick tier: native and wasm
        [--full | --long]                  all that CI runs; also more seeds and outside programs
-       [--only PHASE,…] [--shard K/N]     some phases; a part of the published page's test files
+       [--only PHASE,…] [--shard K/N]     some phases, of any tier; a part of the page's test files
   check [--only WHAT]                     formatting, lints, types, layers, words, links, versions, docs
   pars                                    the fewest gestures of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL]                 the optimised page in dist/, with its sizes
-  scripts                                 the editor and the runtimes in target/write, for Trunk
+  scripts                                 bundle styles, scripts and messages: Trunk's hook
   weigh                                   the sizes of the files in dist/
   npm [--out DIR]                         the npm package, with the optimised page in it
   bench                                   measurements: native, in the browser, against peers
@@ -77,7 +76,7 @@ fn dispatch(arguments: &[String]) -> Outcome {
         return Err("name one of the commands above.".into());
     };
     match command.as_str() {
-        "serve" => serve::serve(&Options::parse(rest, &["--open", "--release"], &["--port"])?),
+        "serve" => trunk::serve(&Options::parse(rest, &["--open", "--release"], &["--port"])?),
         "test" => testing::test(rest),
         "check" => Options::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
         "pars" => Options::parse(rest, &[], &[]).and_then(|_| pars::pars()),
@@ -86,14 +85,14 @@ fn dispatch(arguments: &[String]) -> Outcome {
             [code] => words::missing(code),
             _ => Err("name a language, such as `zh`.".into()),
         },
-        "dist" => dist::dist(&Options::parse(rest, &[], &["--public-url"])?),
+        "dist" => trunk::dist(&Options::parse(rest, &[], &["--public-url"])?),
         "npm" => npm::npm(&Options::parse(rest, &[], &["--out"])?),
         "bench" => {
             let values = ["--against", "--builds", "--rounds", "--lighthouse"];
             bench::bench(&Options::parse(rest, &["--lighthouse"], &values)?)
         }
-        "scripts" => Options::parse(rest, &[], &[]).and_then(|_| setup::scripts()),
-        "weigh" => Options::parse(rest, &[], &[]).and_then(|_| dist::print_sizes()),
+        "scripts" => Options::parse(rest, &[], &[]).and_then(|_| trunk::prepare_assets()),
+        "weigh" => Options::parse(rest, &[], &[]).and_then(|_| trunk::print_sizes()),
         "shots" => Options::parse(rest, &[], &[]).and_then(|_| shots::shots()),
         "help" | "--help" | "-h" => {
             println!("{USAGE}");

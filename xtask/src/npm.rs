@@ -1,11 +1,11 @@
 //! `cargo xtask npm`: the npm package with the library, the page and the program that serves it, in target/npm/wavetank.
 
-use crate::dist;
 use crate::options::Options;
+use crate::project::{self, copy};
 use crate::run::{Outcome, cargo, command, run, step};
-use crate::setup::{self, Tools, WASM};
-use crate::site::copy;
-use crate::{project, versions};
+use crate::setup::{self, WASM};
+use crate::tools::Tool;
+use crate::{trunk, versions};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -24,8 +24,7 @@ const TAKEN: [(&str, &str); 5] = [
 
 /// Builds the page and the package. `--out` names a folder that gets a copy.
 pub fn npm(options: &Options) -> Outcome {
-    dist::build(&setup::site()?, None)?;
-    let mut package = build(&project::root().join("dist"))?;
+    let mut package = build(&trunk::build_release(None)?)?;
     if let Some(out) = options.value("--out").map(|out| project::root().join(out)) {
         copy(&package, &out)?;
         package = out;
@@ -44,12 +43,13 @@ pub fn folder() -> PathBuf {
 
 /// Builds the package around a built page, and returns its folder.
 pub fn build(page: &Path) -> Outcome<PathBuf> {
-    let tools = setup::package()?;
+    setup::wasm_target()?;
     let folder = folder();
     step("building the package for JavaScript into target/npm", "2 minutes", || {
         // What an earlier build has left there would be published with it.
         let _ = fs::remove_dir_all(&folder);
-        module(&tools, &folder)?;
+        module(&folder)?;
+        run(command("node").args(["tools/licences.mjs", "package"]).arg(folder.join("LICENSES.txt")))?;
         let manifest = project::read("Cargo.toml")?;
         for name in WRITTEN {
             let text = project::read(Path::new(SOURCE).join(name))?;
@@ -63,19 +63,19 @@ pub fn build(page: &Path) -> Outcome<PathBuf> {
 }
 
 /// The WebAssembly and what binds it to JavaScript: core.js, core_bg.wasm.
-fn module(tools: &Tools, folder: &Path) -> Outcome {
+fn module(folder: &Path) -> Outcome {
     // A library of this kind is built for this package alone: Cargo.toml names no such kind, since with it
     // every other build would make one too.
     let mut build = cargo();
     build.args(["rustc", "--quiet", "--lib", "--crate-type", "cdylib", "--features", "npm"]);
     build.args(setup::FOR_WASM);
-    run(setup::nameless(build.arg("--release"), ""))?;
+    run(build.arg("--release"))?;
     let built = project::target().join(WASM).join("release").join("wavetank.wasm");
-    let mut bind = command(tools.find("wasm-bindgen")?);
+    let mut bind = command(Tool::WasmBindgen.provide()?);
     bind.args(["--target", "web", "--no-typescript", "--out-name", "core", "--out-dir"]);
     run(bind.arg(folder).arg(built))?;
     let wasm = folder.join("core_bg.wasm");
-    run(command(tools.find("wasm-opt")?).arg("-O3").arg(&wasm).arg("-o").arg(&wasm).env("PATH", tools.path()))
+    run(command(Tool::WasmOpt.provide()?).arg("-O3").arg(&wasm).arg("-o").arg(&wasm))
 }
 
 /// A document of docs/ with its links as they are from the package's root.

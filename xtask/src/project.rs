@@ -40,6 +40,20 @@ pub fn write(path: &Path, text: &str) -> Outcome {
         .map_err(|error| format!("{} cannot be written: {error}.", path.display()))
 }
 
+/// Copies a file, or a folder with all that is in it.
+pub fn copy(from: &Path, to: &Path) -> Outcome {
+    let cannot = |error| format!("{} cannot be copied: {error}.", from.display());
+    if !from.is_dir() {
+        return fs::copy(from, to).map(drop).map_err(cannot);
+    }
+    fs::create_dir_all(to).map_err(cannot)?;
+    for entry in fs::read_dir(from).map_err(cannot)? {
+        let entry = entry.map_err(cannot)?;
+        copy(&entry.path(), &to.join(entry.file_name()))?;
+    }
+    Ok(())
+}
+
 /// Every Rust file of the product, with its path from the root and its text.
 pub fn sources() -> Outcome<Vec<(PathBuf, String)>> {
     Ok([rust_files("src")?, rust_files("crates")?].concat())
@@ -76,7 +90,7 @@ pub fn files_in(folder: &Path, ending: &str) -> Vec<PathBuf> {
 }
 
 /// What lies in a folder; nothing if there is no such folder.
-fn entries(folder: &Path) -> Vec<PathBuf> {
+pub fn entries(folder: &Path) -> Vec<PathBuf> {
     fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect()
 }
 

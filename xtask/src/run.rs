@@ -66,8 +66,11 @@ pub fn output(command: &mut Command) -> Option<String> {
 pub fn watch(command: &mut Command, mut see: impl FnMut(&str)) -> Outcome<bool> {
     let name = line(command);
     let cannot = |error| format!("`{name}` cannot be run: {error}.");
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(cannot)?;
-    let pipe = child.stdout.take().expect("the output was asked for as a pipe");
+    let (pipe, writer) = std::io::pipe().map_err(cannot)?;
+    let child = command.stdout(writer.try_clone().map_err(cannot)?).stderr(writer).spawn();
+    // The pipe ends only when the command has dropped its copies too.
+    command.stdout(Stdio::null()).stderr(Stdio::null());
+    let mut child = child.map_err(cannot)?;
     let mut reader = BufReader::new(pipe);
     let mut bytes = Vec::new();
     // Bytes, not `lines()`: a test may print what is not UTF-8, and that must not end the run.

@@ -2,14 +2,13 @@
 
 use crate::run::{Outcome, command, run};
 use crate::setup;
-use crate::{browser, dist};
+use crate::{browser, trunk};
 
 /// Builds the page and takes the pictures that tests/page/moments.mjs lists, and the README's animation.
 pub fn shots() -> Outcome {
-    let tools = setup::site()?;
     setup::node_modules("tests/page")?;
     let chrome = browser::chrome()?;
-    dist::build(&tools, None)?;
+    trunk::build_release(None)?;
     run(command("node").args(["tests/page/shots.mjs", "dist", "shots"]).env("CHROME", &chrome))?;
     run(command("node").args(["tests/page/animation.mjs", "dist", "docs/repair.webp"]).env("CHROME", chrome))
 }

@@ -5,11 +5,13 @@
 mod node;
 mod page;
 mod rust;
+mod slowest;
 mod tally;
 
 use crate::options::Options;
 use crate::run::{Outcome, lasted};
-use crate::{dist, project, setup};
+use crate::{project, trunk};
+use slowest::FileTimes;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
@@ -32,8 +34,9 @@ struct Selection<'a> {
     filter: Option<&'a str>,
     /// The index, from 0, and the number of parts into which the page's test files are divided.
     shard: (usize, usize),
-    /// The outcome of building dist/.
-    site: &'a OnceLock<Outcome>,
+    /// The outcome of building the site.
+    site: &'a OnceLock<Outcome<PathBuf>>,
+    times: &'a FileTimes,
 }
 
 impl Selection<'_> {
@@ -42,25 +45,38 @@ impl Selection<'_> {
         tests.envs((self.tier == Tier::Long).then_some(("WAVETANK_LONG", "1")))
     }
 
-    /// Builds dist/, once for all phases, and returns its path.
+    /// The site under test, built once for all phases. The quick tier takes the development build.
     fn build_site(&self) -> Outcome<PathBuf> {
-        self.site.get_or_init(|| dist::build(&setup::site()?, None)).clone()?;
-        Ok(project::root().join("dist"))
+        let build = || match find_prebuilt("WAVETANK_SITE") {
+            Some(folder) => folder,
+            None if self.tier == Tier::Quick => trunk::build_development(),
+            None => trunk::build_release(None),
+        };
+        self.site.get_or_init(build).clone()
     }
+}
+
+/// The folder that a variable names, which is tested instead of a new build.
+fn find_prebuilt(variable: &str) -> Option<Outcome<PathBuf>> {
+    let folder = project::root().join(std::env::var_os(variable)?);
+    if !folder.is_dir() {
+        return Some(Err(format!("{variable} names {}, which is no folder.", folder.display())));
+    }
+    println!("xtask: testing {}, as {variable} says.", folder.display());
+    Some(Ok(folder))
 }
 
 /// A name, the first tier that has it, and how it is run.
 type Phase = (&'static str, Tier, fn(Selection) -> Outcome<Tally>);
 
-const PHASES: [Phase; 9] = [
+const PHASES: [Phase; 8] = [
     ("native", Tier::Quick, rust::native),
     ("wasm", Tier::Quick, rust::wasm),
-    ("journeys", Tier::Quick, page::journeys),
     ("slow", Tier::Full, rust::slow),
     ("package", Tier::Full, node::package),
-    ("page", Tier::Full, page::published),
+    ("page", Tier::Full, page::all),
+    ("journeys", Tier::Long, page::journeys),
     ("trunk", Tier::Long, page::trunk),
-    ("rebuild", Tier::Long, page::rebuild),
     ("peers", Tier::Long, rust::peers),
 ];
 
@@ -69,9 +85,10 @@ pub fn test(arguments: &[String]) -> Outcome {
     let options = Options::parse_with_word(arguments, &["--full", "--long"], &["--only", "--shard"])?;
     let mut total = Tally::default();
     let site = OnceLock::new();
-    let selection = selection(&options, &site)?;
+    let times = FileTimes::default();
+    let selection = selection(&options, &site, &times)?;
     for (name, _, run) in phases(selection.tier, options.value("--only"))? {
-        total += timed(name, || run(selection));
+        total += timed(name, &times, || run(selection));
     }
     if total.passed + total.failed == 0 {
         return Err("no test was run: check the filter.".into());
@@ -81,7 +98,11 @@ pub fn test(arguments: &[String]) -> Outcome {
     if total.failed == 0 { Ok(()) } else { Err(String::new()) }
 }
 
-fn selection<'a>(options: &'a Options, site: &'a OnceLock<Outcome>) -> Outcome<Selection<'a>> {
+fn selection<'a>(
+    options: &'a Options,
+    site: &'a OnceLock<Outcome<PathBuf>>,
+    times: &'a FileTimes,
+) -> Outcome<Selection<'a>> {
     let tier = match (options.has("--long"), options.has("--full")) {
         (true, _) => Tier::Long,
         (false, true) => Tier::Full,
@@ -90,6 +111,7 @@ fn selection<'a>(options: &'a Options, site: &'a OnceLock<Outcome>) -> Outcome<S
     Ok(Selection {
         tier,
         site,
+        times,
         filter: options.word(),
         shard: shard(options.value("--shard").unwrap_or("1/1"))?,
     })
@@ -103,28 +125,31 @@ fn shard(text: &str) -> Outcome<(usize, usize)> {
     }
 }
 
-/// The phases of a tier: all, or those in a list with commas.
+/// The phases in a list with commas, or else all of the tier.
 fn phases(tier: Tier, only: Option<&str>) -> Outcome<Vec<Phase>> {
-    let all: Vec<Phase> = PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect();
-    let Some(only) = only else { return Ok(all) };
+    let Some(only) = only else {
+        return Ok(PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect());
+    };
     let find = |name: &str| {
-        all.iter().copied().find(|phase| phase.0 == name).ok_or_else(|| {
-            let names: Vec<&str> = all.iter().map(|phase| phase.0).collect();
-            format!(
-                "this tier has no phase `{name}`, only {}. `--full` and `--long` have more.",
-                names.join(", ")
-            )
+        // Release 0.3 had this name for a build in a fresh checkout.
+        let name = if name == "rebuild" { "trunk" } else { name };
+        let found = PHASES.into_iter().find(|phase| phase.0 == name);
+        found.ok_or_else(|| {
+            format!("there is no phase `{name}`, only {}.", PHASES.map(|phase| phase.0).join(", "))
         })
     };
     only.split(',').map(find).collect()
 }
 
-/// Runs a phase, and prints its result and time.
-fn timed(name: &str, tests: impl FnOnce() -> Outcome<Tally>) -> Tally {
+/// Runs a phase, and prints its result, its time and its slowest files.
+fn timed(name: &str, times: &FileTimes, tests: impl FnOnce() -> Outcome<Tally>) -> Tally {
     println!("\n== {name}");
     let start = Instant::now();
     let tally = Tally::or_failure(tests());
     println!("xtask: {name}: {tally} in {}.", lasted(start.elapsed()));
+    for line in times.take_slowest() {
+        println!("{line}");
+    }
     tally
 }
 
@@ -138,10 +163,11 @@ mod tests {
 
     #[test]
     fn each_tier_adds_phases() {
-        assert_eq!(names(Tier::Quick, None).unwrap(), "native wasm journeys");
-        assert_eq!(names(Tier::Full, None).unwrap(), "native wasm journeys slow package page");
+        assert_eq!(names(Tier::Quick, None).unwrap(), "native wasm");
+        assert_eq!(names(Tier::Full, None).unwrap(), "native wasm slow package page");
         assert_eq!(names(Tier::Long, Some("peers,wasm")).unwrap(), "peers wasm");
-        assert!(names(Tier::Quick, Some("page")).unwrap_err().contains("no phase `page`"));
+        assert_eq!(names(Tier::Quick, Some("page,journeys")).unwrap(), "page journeys");
+        assert!(names(Tier::Quick, Some("pages")).unwrap_err().contains("no phase `pages`"));
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Test files that Node runs, and the phase of the npm package.
 
 use super::tally::{Tally, node_result};
-use super::{Selection, Tier, rust};
+use super::{Selection, Tier, find_prebuilt, rust};
 use crate::run::{Outcome, command, lasted};
 use crate::{browser, npm, project, setup};
 use std::ffi::OsString;
@@ -15,7 +15,7 @@ const FILE_LIMIT_MS: u32 = 15 * 60 * 1000;
 /// The same in `--long`, where some files build the project from nothing.
 const LONG_FILE_LIMIT_MS: u32 = 90 * 60 * 1000;
 
-/// How many files run at a time. Tests mostly wait for the page, so even two cores have room for three.
+/// How many files run at a time. Tests mostly compute; on two cores, the third file fills the waits for frames.
 const WORKERS: usize = 3;
 
 /// The variables that tell a test file what it tests.
@@ -30,9 +30,11 @@ pub fn package(selection: Selection) -> Outcome<Tally> {
     setup::python()?;
     // Its test in a browser needs what those of the page need.
     ["tests/page", "tests/npm", "tools/lint"].into_iter().try_for_each(setup::node_modules)?;
-    let package = npm::build(&selection.build_site()?)?;
+    let package =
+        find_prebuilt("WAVETANK_PACKAGE").unwrap_or_else(|| npm::build(&selection.build_site()?))?;
     let environment = vec![
         ("CHROME", browser::chrome()?.into()),
+        ("PATH", setup::add_go_to_path()?),
         ("WAVETANK_PACKAGE", package.into()),
         ("WAVETANK_PROGRAM", rust::program()?.into()),
     ];
@@ -89,6 +91,7 @@ fn run_file(selection: Selection, file: &Path, environment: &Environment) -> Out
     let output = output.map_err(|error| format!("Node cannot be run: {error}."))?;
     let text = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
     let tally = text.lines().filter_map(node_result).sum::<Tally>().with_status(output.status.success());
+    selection.times.add(&file.to_string_lossy(), start.elapsed());
     println!("{text}xtask: {}: {tally} in {}.", file.display(), lasted(start.elapsed()));
     Ok(tally)
 }
@@ -116,6 +119,7 @@ mod tests {
                 filter: Some(filter),
                 shard: (0, 1),
                 site: &Default::default(),
+                times: &Default::default(),
             };
             selected(selection, vec!["Trunk.toml".into(), "rustfmt.toml".into()])
         };

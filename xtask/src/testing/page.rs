@@ -4,22 +4,21 @@ use super::node::{self, Environment};
 use super::tally::Tally;
 use super::{Selection, Tier};
 use crate::run::Outcome;
-use crate::{browser, serve, setup};
+use crate::tools::{self, Tool};
+use crate::{browser, setup, trunk};
 use std::path::PathBuf;
 
 /// Programs that make books, from conda-forge.
 const BOOKS: [&str; 2] = ["mdbook=0.5.2", "quarto=1.9.37"];
 
-const TRUNK: &str = "trunk=0.21.14";
-
 /// One short journey through the development page, which `cargo xtask serve` shows.
 pub fn journeys(selection: Selection) -> Outcome<Tally> {
     let files = vec!["tests/page/journeys/cluster.test.mjs".into()];
-    run(selection, files, || environment(serve::plain(&setup::wasm_bindgen()?)?))
+    run(selection, files, || environment(trunk::build_development()?))
 }
 
-/// Every test of the page, on the published build.
-pub fn published(selection: Selection) -> Outcome<Tally> {
+/// Every test of the page.
+pub fn all(selection: Selection) -> Outcome<Tally> {
     let (index, count) = selection.shard;
     let files = [node::files("tests/page")?, node::files("tests/page/journeys")?].concat();
     run(selection, files.into_iter().skip(index).step_by(count).collect(), || {
@@ -44,17 +43,10 @@ pub fn trunk(selection: Selection) -> Outcome<Tally> {
         setup::node_modules("tests/page")?;
         Ok(vec![
             ("CHROME", browser::chrome()?.into()),
-            ("WAVETANK_TRUNK", setup::conda("trunk", &[TRUNK])?.join("bin/trunk").into()),
+            ("WAVETANK_TRUNK", Tool::Trunk.provide()?.into()),
             // Trunk would otherwise download wasm-bindgen from GitHub, which not every machine reaches.
-            ("PATH", setup::wasm_bindgen()?.path()),
+            ("PATH", tools::extend_path(&[Tool::WasmBindgen])?),
         ])
-    })
-}
-
-/// A second build of dist/, in a fresh checkout on a busy machine.
-pub fn rebuild(selection: Selection) -> Outcome<Tally> {
-    run(selection, vec!["tests/page/builds/rebuild.test.mjs".into()], || {
-        Ok([environment(selection.build_site()?)?, vec![("PATH", setup::site()?.path())]].concat())
     })
 }
 

@@ -4,6 +4,7 @@ use super::tally::{Tally, run_rust};
 use super::{Selection, Tier};
 use crate::browser::{self, Browser};
 use crate::run::{Outcome, cargo, line, output, run, watch};
+use crate::tools::Tool;
 use crate::{engines, project, setup};
 use std::path::PathBuf;
 use std::process::Command;
@@ -11,9 +12,9 @@ use std::process::Command;
 /// The same for every native build of the tests, so that no crate is built again with other features.
 const NATIVE: [&str; 3] = ["--workspace", "--features", "cli,page"];
 
-/// The packages whose tests take long to compile or to run: one that uses the engine, and those that don't.
+/// The packages whose tests take long to compile or to run: one that uses the engine, and one that doesn't.
 const STORMS: &str = "storms";
-const STANDALONE: [&str; 2] = ["figure2", "wasm-split"];
+const STANDALONE: &str = "figure2";
 
 /// Elsewhere, such tests have this in their path.
 const SLOW_MODULE: &str = "slow::";
@@ -21,24 +22,26 @@ const SLOW_MODULE: &str = "slow::";
 /// The engine, the command line, and the parts of the page that need no browser.
 pub fn native(selection: Selection) -> Outcome<Tally> {
     let mut test = prepare_native(selection)?;
-    run_rust(test.args(select_quick_packages()).args(selection.filter).args(["--", "--skip", SLOW_MODULE]))
+    test.args(select_quick_packages()).args(selection.filter).args(["--", "--skip", SLOW_MODULE]);
+    run_rust(&mut test, selection.times)
 }
 
 fn select_quick_packages() -> impl Iterator<Item = &'static str> {
-    NATIVE.into_iter().chain(STANDALONE.into_iter().chain([STORMS]).flat_map(|name| ["--exclude", name]))
+    NATIVE.into_iter().chain([STANDALONE, STORMS].into_iter().flat_map(|name| ["--exclude", name]))
 }
 
 /// The native tests that [`native`] leaves out.
 pub fn slow(selection: Selection) -> Outcome<Tally> {
     let mut modules = prepare_native(selection)?;
     modules.args(select_quick_packages()).args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
-    setup::add_go(&mut modules)?;
+    modules.env("PATH", setup::add_go_to_path()?);
     // With `--package`, the engine would get other features and be built again.
     let mut storms = prepare_native(selection)?;
     storms.args(NATIVE).args(["--test", STORMS]).args(selection.filter);
     let mut standalone = prepare_native(selection)?;
-    standalone.args(STANDALONE.map(|name| format!("--package={name}"))).args(selection.filter);
-    let rust: Outcome<Tally> = [modules, storms, standalone].iter_mut().map(run_rust).sum();
+    standalone.args(["--package", STANDALONE]).args(selection.filter);
+    let rust: Outcome<Tally> =
+        [modules, storms, standalone].iter_mut().map(|tests| run_rust(tests, selection.times)).sum();
     Ok([rust?, go_kit(selection)?].into_iter().sum())
 }
 
@@ -75,16 +78,17 @@ pub fn program() -> Outcome<PathBuf> {
 /// The tests of tests/browser, which Rust's own harness cannot run: wasm-bindgen's opens a browser.
 pub fn wasm(selection: Selection) -> Outcome<Tally> {
     let browser = browser::set_up()?;
-    let tools = setup::wasm_bindgen()?;
+    setup::wasm_target()?;
+    let runner = Tool::WasmBindgen.provide()?.with_file_name("wasm-bindgen-test-runner");
     let mut test = cargo();
-    test.args(["test", "--no-fail-fast", "--features", "page", "--test", "browser"]).args(setup::FOR_WASM);
+    test.args(["test", "--no-fail-fast", "--test", "browser"]).args(setup::FOR_WASM);
     test.args(selection.filter)
-        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tools.find("wasm-bindgen-test-runner")?)
+        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         .env("CHROMEDRIVER", &browser.driver)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(&browser)?)
         // Seconds; the default of 20 is short of hundreds of seeds on a slow machine.
         .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
-    run_rust(&mut test)
+    run_rust(&mut test, selection.times)
 }
 
 /// Tells chromedriver which browser to open, and how.
@@ -117,7 +121,7 @@ fn guests(selection: Selection) -> Outcome<Tally> {
     run(cargo().args(["build", "--quiet", "--locked"]).args(adapters))?;
     let mut test = cargo();
     test.args(["test", "--test", "guest"]).args(select_quick_packages()).args(["--", "--ignored"]);
-    run_rust(selection.announce(&mut test))
+    run_rust(selection.announce(&mut test), selection.times)
 }
 
 fn compare(mode: &str) -> Outcome<Tally> {

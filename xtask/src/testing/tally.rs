@@ -1,10 +1,12 @@
 //! Counts tests from what their runners print.
 
+use super::slowest::FileTimes;
 use crate::run::{Outcome, line, watch};
 use std::fmt;
 use std::iter::Sum;
 use std::ops::AddAssign;
 use std::process::Command;
+use std::time::Instant;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
@@ -56,11 +58,26 @@ impl fmt::Display for Tally {
 }
 
 /// Runs Rust tests, shows what they print, and adds up their results.
-pub fn run_rust(tests: &mut Command) -> Outcome<Tally> {
+pub fn run_rust(tests: &mut Command, times: &FileTimes) -> Outcome<Tally> {
     println!("xtask: {}", line(tests));
     let mut sum = Tally::default();
-    let succeeded = watch(tests, |line| sum += rust_result(line).unwrap_or_default())?;
+    let mut name = String::from("compiling");
+    let mut start = Instant::now();
+    let succeeded = watch(tests, |line| {
+        sum += rust_result(line).unwrap_or_default();
+        if let Some(next) = read_program(line) {
+            times.add(&name, start.elapsed());
+            name = next.into();
+            start = Instant::now();
+        }
+    })?;
+    times.add(&name, start.elapsed());
     Ok(sum.with_status(succeeded))
+}
+
+/// The test program that cargo starts with this line.
+fn read_program(line: &str) -> Option<&str> {
+    line.strip_prefix("     Running ").or_else(|| line.starts_with("   Doc-tests ").then(|| line.trim()))
 }
 
 /// The line with which Rust's harness and wasm-bindgen's end:
@@ -86,6 +103,7 @@ pub fn node_result(line: &str) -> Option<Tally> {
 
 #[cfg(test)]
 mod tests {
+    use super::slowest::FileTimes;
     use super::*;
     use crate::run::command;
 
@@ -116,9 +134,11 @@ mod tests {
     #[test]
     #[cfg(unix)]
     fn tests_that_end_without_a_result_count_as_failed() {
-        assert_eq!(run_rust(&mut command("false")), Ok(tally(0, 1, 0)));
+        assert_eq!(run_rust(&mut command("false"), &FileTimes::default()), Ok(tally(0, 1, 0)));
         let mut prints = command("echo");
-        prints.arg("test result: ok. 2 passed; 0 failed; 0 ignored");
-        assert_eq!(run_rust(&mut prints), Ok(tally(2, 0, 0)));
+        prints.arg("     Running tests/it/main.rs\ntest result: ok. 2 passed; 0 failed; 0 ignored");
+        let times = FileTimes::default();
+        assert_eq!(run_rust(&mut prints, &times), Ok(tally(2, 0, 0)));
+        assert!(times.take_slowest().iter().any(|line| line.ends_with(" s  tests/it/main.rs")));
     }
 }

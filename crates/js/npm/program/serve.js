@@ -41,7 +41,7 @@ async function find(folder, url) {
 }
 
 /**
- * The response to a request for a file. The page's tests and `cargo xtask serve` use it too.
+ * The response to a request for a file. The page's tests use it too.
  * @param {string} folder
  * @param {string} url
  */

@@ -85,8 +85,6 @@ function map(course, language) {
  */
 function updateServiceWorker(out, added, changed) {
   const worker = join(out, "offline.js");
-  // A development page has none.
-  if (!existsSync(worker)) return;
   const addresses = added.map((path) => new URL(path.replaceAll(/[%#?]/g, encodeURIComponent), "file:///").pathname.slice(1));
   edit(worker, /FILES ?= ?\[/, (start) => start + addresses.map((address) => `${JSON.stringify(address)},`).join(""));
   const hash = createHash("sha256");

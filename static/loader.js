@@ -1,0 +1,137 @@
+// Downloads and starts the page's module, shows the progress, and reports a failure or a new version.
+
+/** The catalogues can't supply these, because they are part of the download. The English introduction is in index.html. */
+const TEXTS = {
+  en: {
+    failed: "Wavetank could not be loaded. Check the connection.",
+    retry: "Try again",
+    replaced: "A new version of Wavetank has been published. Reload the page to use it; your run is kept.",
+    reload: "Reload",
+  },
+  zh: {
+    failed: "Wavetank 未能加载。请检查网络连接。",
+    retry: "重试",
+    replaced: "Wavetank 已发布新版本。请重新加载页面；你的运行已保存。",
+    reload: "重新加载",
+    loading: "正在加载模拟器……",
+    headline: "Raft 让每台服务器保存相同的日志。",
+    first: "首先，服务器选出一个领导者。",
+    more: "领导者把每次写入追加到自己的日志，再复制给其他服务器。只要多数派仍在运行并能相互通信，集群就能继续工作。如果领导者崩溃，它们会选出新的领导者。",
+  },
+};
+
+/** @returns {Record<string, string>} */
+const chooseTexts = () => Reflect.get(TEXTS, document.documentElement.lang) ?? TEXTS.en;
+
+/** @param {string} name of a value that the build wrote into the page */
+const readMeta = (name) => document.querySelector(`meta[name="${name}"]`)?.getAttribute("content") ?? "";
+
+/**
+ * @param {string} name of the `<meta>` element with the file's address
+ * @param {RequestInit} options
+ */
+async function fetchAsset(name, options) {
+  const response = await fetch(readMeta(name), options);
+  if (!response.ok) throw new Error(`HTTP ${response.status}`);
+  // A login page, or a host that answers every unknown path with index.html.
+  if (response.headers.get("content-type")?.startsWith("text/html")) throw new Error(`${readMeta(name)}: text/html`);
+  return response;
+}
+
+/** @param {Response} response */
+async function showProgress({ body }) {
+  const bar = document.querySelector("progress");
+  if (!bar || !body) return;
+  bar.max = Number(readMeta("page-wasm-bytes"));
+  bar.value = 0;
+  await body.pipeTo(new WritableStream({ write: (chunk) => void (bar.value += chunk.length) }));
+}
+
+/** @param {Response} response */
+async function compile(response) {
+  // Streaming needs the right type, which not every host sends.
+  if (response.headers.get("content-type") === "application/wasm") return WebAssembly.compileStreaming(response);
+  return WebAssembly.compile(await response.arrayBuffer());
+}
+
+/** @param {RequestInit} options */
+async function downloadAndStart(options) {
+  const script = new URL(readMeta("page-module"), document.baseURI);
+  // A browser remembers a failed import by its address.
+  if (options.cache === "reload") script.hash = String(Date.now());
+  const [{ default: init }, [, module], words] = await Promise.all([
+    import(script.href),
+    fetchAsset("page-wasm", options).then((response) => Promise.all([showProgress(response.clone()), compile(response)])),
+    fetchAsset(`words-${document.documentElement.lang}`, options).then((response) => response.text()),
+  ]);
+  // For src/ui/browser/language.rs.
+  Object.assign(globalThis, { wavetankWords: words });
+  await init({ module_or_path: module });
+}
+
+/** Whether the host now has a build with other files. */
+async function isReplaced() {
+  try {
+    const html = await (await fetch(".", { cache: "no-store" })).text();
+    const own = document.querySelectorAll("meta[name^=page-], meta[name^=words-]");
+    return html.includes("page-wasm") && [...own].some((meta) => !html.includes(meta.getAttribute("content") ?? ""));
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Shows a sentence at the foot of the page, until its button is pressed.
+ * @param {string} text
+ * @param {string} label
+ */
+async function showNotice(text, label) {
+  const button = Object.assign(document.createElement("button"), { className: "button", textContent: label });
+  const notice = Object.assign(document.createElement("div"), { id: "load-notice", role: "alert" });
+  notice.append(text, " ", button);
+  document.getElementById(notice.id)?.remove();
+  document.body.append(notice);
+  await new Promise((resolve) => button.addEventListener("click", resolve));
+  notice.remove();
+}
+
+async function offerNewVersion() {
+  if (!(await isReplaced())) return;
+  await showNotice(chooseTexts().replaced, chooseTexts().reload);
+  location.reload();
+}
+
+/** @param {RequestCache} cache */
+async function loadUntilStarted(cache) {
+  const downloads = new AbortController();
+  try {
+    await downloadAndStart({ cache, signal: downloads.signal });
+  } catch (error) {
+    downloads.abort();
+    await showNotice(`${chooseTexts().failed} (${error})`, chooseTexts().retry);
+    if (await isReplaced()) location.reload();
+    // The cached copy may be what was wrong.
+    else await loadUntilStarted("reload");
+  }
+}
+
+/** Resolves once the page runs. */
+export async function loadPage() {
+  for (const [name, text] of Object.entries(chooseTexts())) document.querySelector(`[data-text=${name}]`)?.replaceChildren(text);
+  // The page sends this when a file does not arrive (src/ui/browser/fetch.rs).
+  addEventListener("wavetank-missing", offerNewVersion);
+  await loadUntilStarted("default");
+}
+
+/** Storing the site costs frames on a slow machine, so it waits for the first election to pass, or for the first input. */
+export async function registerServiceWorker() {
+  await new Promise((resolve) => {
+    setTimeout(resolve, 10_000);
+    for (const kind of ["pointerup", "keyup"]) addEventListener(kind, resolve, { once: true });
+  });
+  try {
+    await navigator.serviceWorker.register("offline.js");
+  } catch {
+    // Some browsers and frames allow none. The page then needs a network.
+  }
+}

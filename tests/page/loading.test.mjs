@@ -1,0 +1,173 @@
+// How the page loads (static/boot.js and loader.js): the first picture, the download, its failures, and new deployments.
+
+import assert from "node:assert/strict";
+import { readFile, rm } from "node:fs/promises";
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { deployed, publishAgain } from "./deployed.mjs";
+import { DIST, SIZES, call, harness, showPanel, started } from "./lib.mjs";
+import { listFiles } from "./sizes.mjs";
+
+const { open, server: serverAt } = harness({ newTabs: true });
+
+/** The most that a visitor downloads, compressed, until input works. */
+const BYTES_MAX = 2_500_000;
+const MODULE = "**/page-*.wasm";
+
+const notice = (page) => page.locator("#load-notice");
+const readMeta = (page, name) => page.locator(`meta[name=${name}]`).getAttribute("content");
+
+/** A page whose module does not arrive. */
+const openWaiting = (t, options) => open(t, { ready: false, prepare: (page) => page.route(MODULE, () => {}), ...options });
+
+/** An empty tab, for a site of the test's own. */
+const openTab = async (t, options) => (await openWaiting(t, options)).context().newPage();
+
+/** The coordinates of the servers' centres. One task finds and measures them, because a new role replaces a server's shape. */
+const measureServers = (page) =>
+  page.evaluate(() => {
+    const boxes = [...document.querySelectorAll("#app .stage .body")].map((body) => body.getBoundingClientRect());
+    return boxes.filter(({ width }) => width > 10).flatMap(({ left, top, width, height }) => [left + width / 2, top + height / 2]);
+  });
+
+for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES.phone, "zh", /多数派/]]) {
+  test(`the first picture explains Raft in ${language}, shows the progress, and has the servers in their place`, async (t) => {
+    let resume;
+    const resumed = new Promise((resolve) => (resume = resolve));
+    const intercept = async (path, body, response) => {
+      if (!path.endsWith(".wasm")) return;
+      response.writeHead(200, { "content-type": "application/wasm" }).write(body.subarray(0, body.length >> 1));
+      await resumed;
+      response.end(body.subarray(body.length >> 1));
+    };
+    const { server } = await deployed(t, "/", { intercept });
+    const page = await openTab(t, { size });
+    await page.goto(`${server.url}?seed=7&lang=${language}`);
+    await page.waitForFunction(() => Math.abs(document.querySelector("progress").position - 0.5) < 0.01);
+    assert.ok(await page.getByRole("progressbar").isVisible());
+    const text = await page.getByText(sentence).boundingBox();
+    assert.ok(text.y + text.height <= size.height);
+    await accessibleInBothThemes(page, "#boot", ".boot-rest");
+    const before = await measureServers(page);
+
+    resume();
+    await started(page);
+    const after = await measureServers(page);
+    assert.deepEqual([before.length, after.length], [10, 10]);
+    assert.ok(before.every((pixel, n) => Math.abs(pixel - after[n]) <= 2), `${before} became ${after}`);
+  });
+
+  test(`under a sub-path, input works within the bound of bytes, with each file once and only the messages in ${language}`, async (t) => {
+    const base = `/${language}/`;
+    const { answers } = await serverAt(base);
+    const page = await open(t, { base, query: `?seed=7&lang=${language}`, tools: false });
+    await page.locator("[data-do=ask]").click();
+    assert.equal((await call(page, "recording")).actions.length, 1);
+
+    const paths = answers.map(({ path }) => path.replace(base, "./"));
+    assert.deepEqual(paths, [...new Set(paths)]);
+    assert.deepEqual(paths.filter((path) => path.endsWith(".ftl")), [await readMeta(page, `words-${language}`)]);
+    const bytes = answers.reduce((sum, answer) => sum + answer.bytes, 0);
+    t.diagnostic(`${bytes} bytes until input works`);
+    assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
+  });
+}
+
+test("every script, style and module has a hash in its path, except those that others know by name", async () => {
+  const code = (await listFiles(DIST)).filter((name) => /\.(js|css|wasm|ftl|html)$/.test(name));
+  assert.deepEqual(code.filter((name) => !/-[0-9a-f]{16}[./]/.test(name)).toSorted(), ["index.html", "offline.js", "wavetank-run.js"]);
+});
+
+test("our modules have no path of the builder's machine", async () => {
+  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|judge_bg)\.wasm$/.test(name));
+  assert.equal(modules.length, 2);
+  for (const name of modules) {
+    const bytes = await readFile(join(DIST, name));
+    for (const path of [join(homedir(), ".rustup"), join("registry", "src")]) assert.ok(!bytes.includes(path), `${name} has ${path}`);
+  }
+});
+
+test("each kind of failed download names its cause and offers to try again, until the page starts", async (t) => {
+  const page = await openTab(t);
+  const failures = [
+    ["**/page-*.js", (route) => route.abort(), /imported module/],
+    [MODULE, (route) => route.abort(), /Failed to fetch/],
+    [MODULE, (route) => route.fulfill({ body: "\0asm", contentType: "application/wasm" }), /CompileError/],
+    ["**/*.ftl", (route) => route.fulfill({ status: 404 }), /HTTP 404/],
+    ["**/*.ftl", (route) => route.fulfill({ body: "<p>Log in</p>", contentType: "text/html" }), /text\/html/],
+  ];
+  const retry = () => notice(page).getByRole("button", { name: "Try again" }).click();
+  for (const [n, [file, answer, cause]] of failures.entries()) {
+    await page.route(file, answer);
+    await (n === 0 ? page.goto((await serverAt()).url) : retry());
+    await page.getByRole("alert").filter({ hasText: "could not be loaded" }).filter({ hasText: cause }).waitFor();
+    await page.unroute(file);
+  }
+
+  // Some hosts do not know the module's type.
+  await page.route(MODULE, async (route) => route.fulfill({ path: join(DIST, await readMeta(page, "page-wasm")), contentType: "text/plain" }));
+  await retry();
+  await started(page);
+  assert.equal(await notice(page).count(), 0);
+});
+
+test("trying again after a new deployment loads the new page", async (t) => {
+  const { folder, server } = await deployed(t);
+  const page = await openTab(t);
+  await page.route(MODULE, (route) => route.abort(), { times: 1 });
+  await page.goto(server.url);
+  await notice(page).waitFor();
+  await publishAgain(folder);
+  await notice(page).getByRole("button").click();
+  await started(page);
+  assert.equal((await call(page, "state")).servers.length, 5);
+});
+
+test("a tab that is open across deployments mixes none of them, is told to reload, and keeps its run", async (t) => {
+  const { folder, server } = await deployed(t);
+  const page = await openTab(t);
+  const reload = notice(page).filter({ hasText: "A new version" }).getByRole("button", { name: "Reload" });
+  await page.goto(`${server.url}?seed=7`);
+  await started(page);
+  await call(page, "pause");
+  await page.locator("[data-do=ask]").click();
+
+  await publishAgain(folder);
+  await page.locator("[data-do=write]").click();
+  await reload.waitFor();
+  assert.equal(await page.evaluate(() => "wavetankWrite" in window), false);
+  await page.locator("[data-do=explore]").click();
+  await Promise.all([page.waitForEvent("load"), reload.click()]);
+  await started(page);
+  assert.equal((await call(page, "recording")).actions.length, 1);
+
+  await publishAgain(folder);
+  await rm(join(folder, "broken"), { recursive: true });
+  await showPanel(page, "Rules");
+  await reload.waitFor();
+});
+
+test("the editor comes at the second attempt if its script failed at the first", async (t) => {
+  const prepare = (page) => page.route(/write\/main\.js/, (route) => route.abort(), { times: 1 });
+  const page = await open(t, { query: "?write", tools: false, expected: [/main\.js/, /Failed to load resource/], prepare });
+  await page.getByText("write/main.js").waitFor();
+  await page.locator("[data-do=explore]").click();
+  await page.locator("[data-do=write]").click();
+  await page.locator(".write-editor textarea").waitFor();
+  assert.equal(await notice(page).count(), 0);
+});
+
+const OLD_BROWSERS = [
+  ["light-dark()", () => (CSS.supports = () => false), "", /^This browser is too old.*Chrome 123, Edge 123, Firefox 125, Safari 17\.5/],
+  ["popovers", () => delete HTMLElement.prototype.popover, "?lang=zh", /^浏览器版本过旧.*Chrome 123/],
+  ["WebAssembly", () => delete globalThis.WebAssembly, "", /needs WebAssembly/],
+];
+for (const [name, takeAway, query, sentence] of OLD_BROWSERS) {
+  test(`a browser without ${name} is told so, and shows no picture`, async (t) => {
+    const page = await open(t, { query, ready: false, prepare: (tab) => tab.addInitScript(takeAway) });
+    assert.match(await page.getByRole("alert").textContent(), sentence);
+    assert.equal(await page.locator("#app svg").count(), 0);
+  });
+}

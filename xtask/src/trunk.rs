@@ -1,0 +1,106 @@
+//! The commands that build the site. Trunk does the building, as `Trunk.toml` and `index.html` describe.
+
+use crate::options::Options;
+use crate::run::{Outcome, command, run, step};
+use crate::tools::{self, Tool};
+use crate::{catalogue, project, setup};
+use std::net::TcpListener;
+use std::path::PathBuf;
+use std::process::Command;
+
+/// `cargo xtask serve`: serves the page, and rebuilds it when a source changes.
+pub fn serve(options: &Options) -> Outcome {
+    let port = options.value("--port").unwrap_or("8080");
+    check_port(port)?;
+    let mut trunk = prepare("serve", options.has("--release"))?;
+    trunk.args(["--port", port, "--dist", "target/serve"]);
+    run(trunk.args(options.has("--open").then_some("--open")))
+}
+
+/// `cargo xtask dist`: builds the site to publish, and prints its sizes.
+pub fn dist(options: &Options) -> Outcome {
+    build_release(options.value("--public-url"))?;
+    print_sizes()
+}
+
+/// `cargo xtask weigh`: the sizes of the files in dist/.
+pub fn print_sizes() -> Outcome {
+    if !project::root().join("dist").is_dir() {
+        return Err("there is no page in dist/ to weigh: `cargo xtask dist` builds it.".into());
+    }
+    setup::node()?;
+    run(command("node").args(["tests/page/sizes.mjs", "dist"]))
+}
+
+/// `cargo xtask scripts`, Trunk's hook before a build: makes the files below target/ that index.html names.
+pub fn prepare_assets() -> Outcome {
+    setup::wasm_target()?;
+    setup::node_modules(".")?;
+    run(command("node").args(["static/write/build.mjs", "target/write"]))?;
+    run(command("node").args(["tools/site/bundle.mjs", "target/assets"]))?;
+    for code in catalogue::languages()? {
+        let file = project::root().join(format!("target/assets/words-{code}.ftl"));
+        project::write(&file, &catalogue::language(&code)?.concat())?;
+    }
+    Ok(())
+}
+
+/// Builds dist/ and returns its path. Without `public_url`, all paths are relative, so the folder works anywhere.
+pub fn build_release(public_url: Option<&str>) -> Outcome<PathBuf> {
+    let mut trunk = prepare("build", true)?;
+    if let Some(url) = public_url {
+        trunk.args(["--public-url", url]);
+    }
+    step("building the optimised page into dist/", "7 minutes", || run(&mut trunk))?;
+    Ok(project::root().join("dist"))
+}
+
+/// Builds the development page and returns its folder.
+pub fn build_development() -> Outcome<PathBuf> {
+    let folder = project::root().join("target/site");
+    run(prepare("build", false)?.arg("--dist").arg(&folder))?;
+    Ok(folder)
+}
+
+/// A command of Trunk, which finds its tools on the PATH and so downloads none.
+fn prepare(verb: &str, is_release: bool) -> Outcome<Command> {
+    setup::node()?;
+    let mut needed = vec![Tool::WasmBindgen];
+    if is_release {
+        needed.push(Tool::WasmOpt);
+    }
+
+    let mut trunk = command(Tool::Trunk.provide()?);
+    trunk.args([verb, "--skip-version-check"]).args(is_release.then_some("--release"));
+    trunk.env("PATH", tools::extend_path(&needed)?);
+    // Trunk accepts only `true` and `false` here, and the usual value is 1.
+    if std::env::var_os("NO_COLOR").is_some() {
+        trunk.env("NO_COLOR", "true");
+    }
+    Ok(trunk)
+}
+
+/// Trunk would notice a taken port only after minutes of building.
+fn check_port(text: &str) -> Outcome {
+    let port = text.parse().ok().filter(|port: &u16| *port > 0);
+    let port = port.ok_or_else(|| format!("`{text}` is no port: give a number from 1 to 65535."))?;
+    match TcpListener::bind(("127.0.0.1", port)) {
+        Ok(_) => Ok(()),
+        Err(_) => Err(format!("port {port} is taken: give another, as in `--port {}`.", port ^ 1)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_port_has_to_be_a_number_and_free() {
+        for text in ["", "http", "0", "65536", "-1"] {
+            assert!(check_port(text).unwrap_err().contains("is no port"), "{text}");
+        }
+        let other = TcpListener::bind(("127.0.0.1", 0)).unwrap();
+        let taken = other.local_addr().unwrap().port();
+        assert!(check_port(&taken.to_string()).unwrap_err().contains("is taken"));
+    }
+}
