@@ -37,6 +37,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
     // the caption has appeared under it, does not count.
     let pointed = use_state_eq(|| false);
     let point = |on: bool| clone!([pointed], move |_: PointerEvent| pointed.set(on));
+    let [moved, pressed, left] = [true, true, false].map(point);
     let since = props.since;
     let status = use_view(move |tank| {
         let mut latest = latest.borrow_mut();
@@ -71,7 +72,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         unbroken(&text)
     };
     html! {
-        <section class="caption" aria-label={say!("panel-caption").to_string()} onpointermove={point(true)} onpointerdown={point(true)} onpointerleave={point(false)}>
+        <section class="caption" aria-label={say!("panel-caption").to_string()} onpointermove={moved} onpointerdown={pressed} onpointerleave={left}>
             <p class="caption-text">{ line(headline) }</p>
             <p class="caption-more">
                 if !detail.is_empty() { <span class="caption-allowed">{ line(detail) }</span>{ " " } }
