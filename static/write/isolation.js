@@ -5,6 +5,26 @@ const REMOVED = ["Worker", "SharedWorker", "BroadcastChannel", "MessageChannel",
 /** Classes whose methods are called on the port, on the judge's callbacks or on its memory. */
 const FROZEN = ["MessageEvent", "Function", "Uint8Array", "DataView", "TextDecoder", "TextEncoder"];
 
+/**
+ * Removes what a browser offers in spite of the opaque origin: WebKit gives such a worker a cache storage of its own, and
+ * service workers. Pyodide would try `importScripts`, which the policy reports as an error.
+ */
+export function removeUnusedApis() {
+  removeProperties(globalThis, ["caches", "importScripts"]);
+  removeProperties(navigator, ["serviceWorker"]);
+}
+
+/**
+ * Deletes properties from an object and its prototypes.
+ * @param {object} object
+ * @param {string[]} names
+ */
+function removeProperties(object, names) {
+  for (let owner = object; owner; owner = Object.getPrototypeOf(owner)) {
+    for (const name of names) Reflect.deleteProperty(owner, name);
+  }
+}
+
 /** Says what is wrong with the isolation, if anything. No probe names a real address. */
 export async function findLeak() {
   if (globalThis.origin !== "null") return "The worker has the page's origin.";
@@ -35,9 +55,7 @@ function openDatabase() {
 }
 
 export function lockGlobals() {
-  for (let scope = globalThis; scope; scope = Object.getPrototypeOf(scope)) {
-    for (const name of REMOVED) Reflect.deleteProperty(scope, name);
-  }
+  removeProperties(globalThis, REMOVED);
   for (const name of FROZEN) {
     Object.freeze(Reflect.get(globalThis, name).prototype);
     Object.defineProperty(globalThis, name, { writable: false, configurable: false });

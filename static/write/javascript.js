@@ -35,7 +35,7 @@ export async function prepare() {
       await import(url);
     } catch (error) {
       const { text, line } = findOtherImport(error, source, url) ?? describeError(error, locate);
-      throw Object.assign(new Error(text.replaceAll(kitUrl, KIT)), { line: line ?? syntaxErrorLine(error, url) });
+      throw Object.assign(new Error(text.replaceAll(kitUrl, KIT)), { serverLine: line ?? syntaxErrorLine(error, url) });
     }
     if (!Server) throw new Error("The file must end with run(Server).");
     return createGuest(Server, locate);

@@ -10,6 +10,7 @@ import "./place.css";
 import { takenParts, takePart } from "./parts.js";
 import { createPool } from "./pool.js";
 import { watchPython } from "./python_loader.js";
+import { checkIsolation } from "./sandbox.js";
 
 /**
  * The file that a learner begins with.
@@ -22,4 +23,4 @@ function starter(language) {
 
 keepOffline("write");
 
-Object.assign(window, { wavetankWrite: { createEditor, createPool, starter, takePart, takenParts, watchPython } });
+Object.assign(window, { wavetankWrite: { checkIsolation, createEditor, createPool, starter, takePart, takenParts, watchPython } });

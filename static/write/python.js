@@ -40,7 +40,7 @@ export async function prepare(files) {
   limitMemory();
   return (source) => {
     const failure = JSON.parse(load(source));
-    if (failure) throw Object.assign(new Error(failure.text), { line: failure.line });
+    if (failure) throw Object.assign(new Error(failure.text), { serverLine: failure.line });
     return (line) => {
       try {
         return answer(line);

@@ -18,6 +18,22 @@ const JUDGE_LIMIT_MS = 60_000;
 /** The first so many steps of a job are announced, and then at least one in so many. */
 const STRIDE = 1000;
 const MAX_ATTEMPTS = 6;
+const NO_WORKER = "The worker did not start.";
+
+let isIsolated = false;
+
+/**
+ * Says why this browser cannot isolate code, or gives undefined. This is an early warning: each sandbox also checks itself.
+ * Rejects with a `SandboxError` if a file is missing.
+ */
+export async function checkIsolation() {
+  if (isIsolated) return undefined;
+  const frame = new Frame(await fetchText("worker.js"));
+  const outcome = await frame.send({ type: "check" }, () => START_LIMIT_MS).finally(() => frame.close());
+  const problem = "text" in outcome ? outcome.text : NO_WORKER;
+  isIsolated = !problem;
+  return problem || undefined;
+}
 
 /**
  * Whether the worker must have announced a step, had it begun one since this position.
@@ -77,7 +93,7 @@ export function createSandbox(language) {
     if (!session) {
       // A worker that runs out of memory takes the other frames of its process with it, also one that is starting.
       if (!isFirst) return undefined;
-      throw new SandboxError("isolation", "The worker did not start.");
+      throw new SandboxError("isolation", NO_WORKER);
     }
     const { frame, used } = session;
     session.used = true;

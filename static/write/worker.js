@@ -1,6 +1,6 @@
 // The worker in which the judge and a learner's server run. frame.js sends it one request at a time.
 
-import { findLeak, lockGlobals } from "./isolation.js";
+import { findLeak, lockGlobals, removeUnusedApis } from "./isolation.js";
 import { moduleUrl } from "./modules.js";
 
 /** @import { PythonFiles } from "./python.js" */
@@ -12,7 +12,7 @@ import { moduleUrl } from "./modules.js";
  * @typedef {{ type: "prepare", runtime: string, judge: string, judgeWasm: ArrayBuffer, python?: PythonFiles }} Prepare
  * @typedef {{ type: "snapshot", runtime: string, python: PythonFiles }} Snapshot
  * @typedef {{ type: "work", job: string, words: string, plan: Plan }} Work
- * @typedef {Prepare | Snapshot | { type: "load", source: string } | Work} Request
+ * @typedef {{ type: "check" } | Prepare | Snapshot | { type: "load", source: string } | Work} Request
  */
 
 const ANNOUNCE_MS = 50;
@@ -68,7 +68,9 @@ function work({ job, words, plan: { ranges, stride, stuck } }) {
 /** @param {Request} request */
 async function handle(request) {
   try {
-    if (request.type === "prepare") {
+    if (request.type === "check") {
+      post({ type: "done", text: (await findLeak()) ?? "" });
+    } else if (request.type === "prepare") {
       post(await prepare(request));
     } else if (request.type === "snapshot") {
       const runtime = await import(moduleUrl(request.runtime));
@@ -81,11 +83,13 @@ async function handle(request) {
       post({ type: "done", text: work(request) });
     }
   } catch (error) {
-    const { message, line } = Object(error);
-    post({ type: "error", text: String(message ?? error), line: Number(line) });
+    // Not `line`, which WebKit sets on every error.
+    const { message, serverLine } = Object(error);
+    post({ type: "error", text: String(message ?? error), line: Number(serverLine) });
   }
 }
 
+removeUnusedApis();
 addEventListener(
   "message",
   ({ ports: [port] }) => {

@@ -8,14 +8,25 @@ use crate::ui::browser::files::get;
 use crate::ui::browser::language;
 use crate::ui::words::clip;
 use js_sys::Array;
-use wasm_bindgen::JsValue;
-use wasm_bindgen::closure::Closure;
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use wavetank_guest::Language;
 use wavetank_guest::jobs::{Done, Job, Reply};
 
 /// The longest message of an error that is shown, in characters.
 const MESSAGE_MAX: usize = 2000;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(catch, js_namespace = wavetankWrite, js_name = checkIsolation)]
+    async fn check_isolation() -> Result<JsValue, JsValue>;
+}
+
+/// Why this browser cannot isolate code, if it cannot. The scripts have to be loaded. A file that is missing is left for the
+/// first job to report.
+pub async fn find_isolation_problem() -> Option<String> {
+    check_isolation().await.ok()?.as_string()
+}
 
 /// Why a job has no reply.
 #[derive(Clone, Debug, PartialEq)]

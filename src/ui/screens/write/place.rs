@@ -14,7 +14,7 @@ use crate::ui::pieces::notices::Notices;
 use crate::ui::pieces::page::ScreenStore;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::setup::screen::Screen;
-use crate::ui::work::scripts;
+use crate::ui::work::{sandbox, scripts};
 use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::Stage;
 use web_sys::Element;
@@ -74,9 +74,14 @@ fn actions(screen: &WriteScreen, store: &WriteStore) -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct LoadedProps {
+    isolation_problem: Option<String>,
+}
+
 /// The place, once its scripts are there.
 #[component]
-fn Loaded() -> Html {
+fn Loaded(props: &LoadedProps) -> Html {
     let page = use_page();
     let screen = use_memo((), |()| WriteScreen::new(page.clone()));
     use_signal(&screen.store.changed);
@@ -110,6 +115,9 @@ fn Loaded() -> Html {
                     { stages(&screen, store) }
                     { around("p", "write-task", prose(&task.to_string())) }
                 }
+                if let Some(why) = props.isolation_problem.clone() {
+                    <p class="trouble" role="alert">{ prose(&say!("write-no-isolation", why).to_string()) }</p>
+                }
                 <div class="write-editor" ref={editor} />
                 <p id="editor-keys" class="faint">{ say!("write-keys").into_html() }</p>
                 if !screen.code.read().is_saved() { <p class="trouble" role="alert">{ say!("write-not-saved").into_html() }</p> }
@@ -132,6 +140,12 @@ fn Loaded() -> Html {
     }
 }
 
+/// Loads the scripts and tries the sandbox, so that the editor opens with any warning.
+async fn load() -> Result<Option<String>, String> {
+    scripts::load().await?;
+    Ok(sandbox::find_isolation_problem().await)
+}
+
 /// The place where a learner writes a server.
 #[component]
 pub fn Write() -> Html {
@@ -142,12 +156,12 @@ pub fn Write() -> Html {
         if *is_due {
             // The notices shown so far were about the run on the stage.
             tank.dismiss_shown();
-            spawn_local(async move { setter.set(Some(scripts::load().await)) });
+            spawn_local(async move { setter.set(Some(load().await)) });
         }
     });
     let retry = loaded.setter();
     match &*loaded {
-        Some(Ok(())) => html! { <Loaded /> },
+        Some(Ok(problem)) => html! { <Loaded isolation_problem={problem.clone()} /> },
         Some(Err(why)) => html! {
             <main class="boot" id="main">
                 <p role="alert">{ why.clone() }</p>
