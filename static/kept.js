@@ -17,8 +17,6 @@ globalThis.wavetankKept = (() => {
       const request = indexedDB.open("wavetank");
       request.onupgradeneeded = () => STORES.forEach((name) => request.result.createObjectStore(name));
       request.onerror = () => reject(request.error);
-      // A broken storage may never answer.
-      setTimeout(() => reject(new DOMException("no answer", "TimeoutError")), 4000);
       request.onsuccess = () => {
         const forget = () => (opening = null);
         request.result.onclose = forget;
@@ -30,10 +28,32 @@ globalThis.wavetankKept = (() => {
     return opening;
   };
 
+  // WebKit freezes a page in the back/forward cache with its transactions, which then block those of every other page.
+  // So they are aborted, and run again if the page returns. Until then the journal has the run.
+  const unfinished = new Set();
+  let frozen = null;
+  addEventListener("pagehide", ({ persisted }) => {
+    if (!persisted) return;
+    frozen = new Promise((resolve) => addEventListener("pageshow", resolve, { once: true })).then(() => (frozen = null));
+    for (const postpone of unfinished) postpone();
+  });
+
   /** Does something to both stores at once, or nothing: what `work` returns is a request, whose result counts. */
   const within = async (mode, work) => {
-    const transaction = (await open()).transaction(STORES, mode, { durability: "relaxed" });
+    const database = await open();
+    if (frozen) return frozen.then(() => within(mode, work));
+    const transaction = database.transaction(STORES, mode, { durability: "relaxed" });
+    let postpone;
     return new Promise((resolve, reject) => {
+      postpone = () => {
+        try {
+          transaction.abort();
+          resolve(within(mode, work));
+        } catch {
+          // It is already committing, which needs no page.
+        }
+      };
+      unfinished.add(postpone);
       let failure = null;
       const fail = (name) => {
         failure = { name };
@@ -42,7 +62,7 @@ globalThis.wavetankKept = (() => {
       transaction.onabort = () => reject(failure ?? transaction.error);
       const request = work(transaction.objectStore("runs"), transaction.objectStore("texts"), fail);
       transaction.oncomplete = () => resolve(request?.result);
-    });
+    }).finally(() => unfinished.delete(postpone));
   };
 
   /**

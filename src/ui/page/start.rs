@@ -17,7 +17,11 @@ use crate::ui::setup::screen::Screen;
 use crate::ui::setup::url::Wanted;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::work::worker;
+use futures_util::future::{Either, select};
 use gloo_timers::future::TimeoutFuture;
+
+/// How long the start waits for the tab's stored run.
+const STORAGE_WAIT_MS: u32 = 5000;
 
 /// Starts the page: makes the tank and mounts the components into `#app`. Where there is no page, in a
 /// worker, waits for work instead.
@@ -43,10 +47,12 @@ async fn open(session: Option<String>) {
 /// Begins the run that goes on, or else the one that the address asks for.
 async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
     let mut trouble = None;
+    let mut pending = None;
     if let Some(id) = session {
-        match kept::resume(id).await {
-            Ok(resumed) => return Some((kept::go_on(resumed)?, None)),
-            Err(why) => trouble = Some(why),
+        match select(Box::pin(kept::resume(id)), TimeoutFuture::new(STORAGE_WAIT_MS)).await {
+            Either::Left((Ok(resumed), _)) => return Some((kept::go_on(resumed)?, None)),
+            Either::Left((Err(why), _)) => trouble = Some(why),
+            Either::Right(((), resuming)) => pending = Some(resuming),
         }
     }
     let wanted = runs::wanted();
@@ -54,6 +60,9 @@ async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
     let tank = new_run(&wanted)?;
     if let Some(why) = trouble {
         tank.notify(Tone::Trouble, why);
+    }
+    if let Some(resuming) = pending {
+        wasm_bindgen_futures::spawn_local(kept::restore_when_read(tank.clone(), resuming));
     }
     Some((tank, Some(wanted)))
 }

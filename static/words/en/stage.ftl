@@ -646,6 +646,9 @@ run-failed-again = The run in this tab crashed the page again, so this is a new 
 run-gone-from-tab = The run in this tab is no longer in the browser's storage.
 run-unreadable-in-tab = The run in this tab cannot be opened again. { $why }
 run-gone = This run no longer exists. Another tab may have deleted it.
+run-restoring-slowly = The browser's storage is slow, so this is a new run. Your earlier run opens when the storage answers, unless you act in this one.
+run-restored-to-list = Your earlier run is in the Runs list.
+run-storing-slowly = The browser's storage is slow, and the Runs list has to wait for it. You can also save this run as a file.
 run-storage = { $trouble ->
     [denied] This browser does not allow the page to store data, so runs are not kept. Save this one as a file before you close the tab.
     [full] The browser's storage is full, so runs are no longer kept. Delete some in the Runs list, or save this one as a file.

@@ -577,6 +577,9 @@ run-failed-again = 此标签页中的运行再次使页面崩溃，因此这是�
 run-gone-from-tab = 此标签页中的运行已不在浏览器的存储中。
 run-unreadable-in-tab = 无法再次打开此标签页中的运行。{ $why }
 run-gone = 此运行已不存在，可能已被另一个标签页删除。
+run-restoring-slowly = 浏览器的存储响应缓慢，因此这是一次新的运行。如果你不在其中操作，存储响应后会打开你之前的运行。
+run-restored-to-list = 你之前的运行在运行记录中。
+run-storing-slowly = 浏览器的存储响应缓慢，运行记录需要等待。你也可以把本次运行保存到文件。
 run-storage = { $trouble ->
     [denied] 此浏览器不允许页面存储数据，因此运行不会保留。关闭标签页之前，请把它保存到文件。
     [full] 浏览器的存储空间已满，因此运行不再保留。请在运行记录中删除一些，或把本次运行保存到文件。

@@ -21,7 +21,9 @@ mod resume;
 pub mod shelf;
 pub mod store;
 
-pub use resume::{go_on, name_address, note_failure, note_session, of_history, resume, session};
+pub use resume::{
+    go_on, name_address, note_failure, note_session, of_history, restore_when_read, resume, session,
+};
 
 use crate::i18n::{Said, say};
 use crate::sim::Action;
@@ -46,6 +48,8 @@ const SOON_MS: u32 = 100;
 const TICK_MS: u32 = 1000;
 /// After this many ticks in which time went by, the run is stored as a whole.
 const TICKS_MAX: u32 = 15;
+/// After this many ticks, a write that has not ended is reported.
+const SLOW_TICKS: u32 = 10;
 /// How many of the runs that this tab has left it can go back to.
 const LEFT_MAX: usize = 12;
 
@@ -316,13 +320,19 @@ fn tick() {
     if is_due {
         store_soon();
     }
+    if with(|database| database.is_storing && database.ticks == SLOW_TICKS)
+        && let Some(tank) = tank()
+    {
+        tank.notify(Tone::Note, say!("run-storing-slowly"));
+    }
 }
 
 fn store_soon() {
     if !with(|database| replace(&mut database.is_scheduled, true)) {
         let store = || {
             with(|database| database.is_scheduled = false);
-            spawn_local(store_now());
+            // Otherwise waiting tasks would pile up behind a write that is stuck.
+            if with(|database| database.is_storing) { store_soon() } else { spawn_local(store_now()) }
         };
         Timeout::new(SOON_MS, store).forget();
     }

@@ -199,19 +199,27 @@ pub(super) fn take_in_orphans() {
         for id in journal::runs() {
             if id != journal::id() && !elsewhere.contains(&id) && store::hold(&id, 0).await {
                 take_in(&id).await;
-                store::release(&id);
+                release_unless_shown(&id);
             }
         }
     });
 }
 
+fn release_unless_shown(id: &str) {
+    if id != journal::id() {
+        store::release(id);
+    }
+}
+
 async fn take_in(id: &str) {
     match load(id).await {
+        // With a slow storage, the run may have been opened meanwhile.
+        _ if id == journal::id() => {}
         Ok(Loaded { mut run, document, .. }) => {
             let record = &mut run.record;
             record.stored_ms = if record.stored_ms == 0 { now_ms() } else { record.stored_ms };
             record.began_ms = if record.began_ms == 0 { record.stored_ms } else { record.began_ms };
-            if save(&mut run, &document, true).await.is_ok() {
+            if save(&mut run, &document, true).await.is_ok() && id != journal::id() {
                 journal::forget(id);
             }
         }
@@ -226,10 +234,30 @@ async fn take_in(id: &str) {
 /// same setup.
 #[must_use]
 pub fn go_on(resumed: Resumed) -> Option<Tank> {
-    let Resumed { run, document, sentence } = resumed;
-    let recording = &document.branch()?.recording;
+    let recording = &resumed.document.branch()?.recording;
     let tank = Tank::new(&recording.setup, recording.start.clone(), &super::Kept).ok()?;
-    match super::show(&tank, run, &document) {
+    show_resumed(&tank, resumed);
+    Some(tank)
+}
+
+/// Waits for a run that the storage was too slow to give at the start. It replaces the new run, unless that has changed.
+pub async fn restore_when_read(tank: Tank, resuming: impl Future<Output = Result<Resumed, String>>) {
+    let at_start = (journal::id(), journal::line());
+    let notice = tank.add_notice(Tone::Trouble, say!("run-restoring-slowly").into());
+    let result = resuming.await;
+    tank.dismiss(notice);
+    match result {
+        Ok(resumed) if at_start == (journal::id(), journal::line()) => show_resumed(&tank, resumed),
+        Ok(resumed) => {
+            release_unless_shown(&resumed.run.run.id);
+            tank.notify(Tone::Note, say!("run-restored-to-list"));
+        }
+        Err(why) => tank.notify(Tone::Trouble, why),
+    }
+}
+
+fn show_resumed(tank: &Tank, Resumed { run, document, sentence }: Resumed) {
+    match super::show(tank, run, &document) {
         Ok(()) => {
             let notice = tank.add_notice(Tone::Note, Arg::from(sentence));
             let tank = tank.clone();
@@ -237,5 +265,4 @@ pub fn go_on(resumed: Resumed) -> Option<Tank> {
         }
         Err(why) => tank.notify(Tone::Trouble, why),
     }
-    Some(tank)
 }
