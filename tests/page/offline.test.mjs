@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { deployed, publishAgain } from "./deployed.mjs";
 import { DIST, call, eventually, harness, poll, running, started } from "./lib.mjs";
 import { listFiles } from "./sizes.mjs";
+import { editor, verdict } from "./write.mjs";
 
 const { open } = harness({ newTabs: true });
 
@@ -34,10 +35,12 @@ async function keptPage(t, base, options) {
   return { folder, server, page };
 }
 
-/** Ends the server, and empties the browser's own cache, which would answer in its place. */
+/** The browser's own cache would answer in the server's place. */
+const clearHttpCache = async (page) => (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+
 async function disconnect(page, server) {
   await server.close();
-  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  await clearHttpCache(page);
 }
 
 /** The paths in each of the origin's caches. */
@@ -64,32 +67,28 @@ test("after one look at Write your own on a host that redirects .html, every fil
   const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
   assert.deepEqual(await page.evaluate(length, files), files.map((name) => statSync(join(DIST, name)).size));
   await page.reload();
-  await page.locator("[data-do=test]").click();
-  await page.locator(".write-picture").waitFor();
+  await editor(page).waitFor();
+  const sentence = await verdict(page);
+  assert.equal(await page.locator(".write-picture").count(), 1, sentence);
 });
 
-test("without a network the page opens, also as index.html, with a lesson, an example and a language that are new to it", async (t) => {
-  const { server, page } = await keptPage(t);
+test("after a 503 or without a network the page opens, with a lesson, an example and a language that are new to it", async (t) => {
+  let isDown = false;
+  const { server, page } = await keptPage(t, "/wavetank/", { intercept: (_path, _body, response) => isDown && response.writeHead(503).end() });
+  isDown = true;
+  await clearHttpCache(page);
+  assert.equal((await page.goto(`${server.url}?show=figure-8`)).status(), 200);
+  await page.locator(".playback").waitFor();
+
   await disconnect(page, server);
   await page.goto(`${server.url}index.html?seed=8`);
   await started(page);
   await running(page);
-  await page.goto(`${server.url}?show=figure-8`);
-  await page.locator(".playback").waitFor();
   await page.goto(`${server.url}?lesson=votes&lang=zh`);
   assert.match(await page.locator(".lesson h2").first().textContent(), /会有两个领导者吗？/);
   await page.keyboard.press("Control+k");
   await page.locator(".palette input").fill("奇数");
   await page.getByRole("option", { name: "为什么服务器的数量通常是奇数？" }).waitFor();
-});
-
-test("a host that answers 503 is replaced by the offline copy", async (t) => {
-  let isDown = false;
-  const { server, page } = await keptPage(t, "/", { intercept: (_path, _body, response) => isDown && response.writeHead(503).end("Down.") });
-  isDown = true;
-  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
-  assert.equal((await page.goto(`${server.url}?lesson=votes`)).status(), 200);
-  assert.match(await page.locator(".lesson h2").first().textContent(), /two leaders/);
 });
 
 test("with a network a new version is shown at once, and nothing of the old one is kept", async (t) => {
@@ -131,19 +130,8 @@ test("two builds on one origin both open without a network", async (t) => {
   }
 });
 
-test("files of other projects within the scope are not kept", async (t) => {
-  const { folder, page } = await keptPage(t, "/");
-  const before = await cached(page);
-  await mkdir(join(folder, "book"));
-  const foreign = ["book/index.html", "book/page-0123456789abcdef.js", "app-0123456789abcdef.js"];
-  for (const name of foreign) await writeFile(join(folder, name), "foreign");
-  const texts = await page.evaluate((names) => Promise.all(names.map(async (name) => (await fetch(name)).text())), foreign);
-  assert.deepEqual(texts, foreign.map(() => "foreign"));
-  assert.deepEqual(await cached(page), before);
-});
-
-test("of the cache that earlier versions shared, only this copy's own files are removed", async (t) => {
-  const { server } = await deployed(t);
+test("files of other projects are neither removed from the cache that earlier versions shared, nor kept", async (t) => {
+  const { folder, server } = await deployed(t);
   const page = await newTab(t);
   const own = ["/wavetank/", "/wavetank/late-0123456789abcdef.wasm", "/wavetank/lessons/en/votes.md"];
   const others = ["/other/late-0123456789abcdef.wasm", "/wavetank/book/index.html", "/wavetank/next/late-0123456789abcdef.wasm"];
@@ -153,4 +141,12 @@ test("of the cache that earlier versions shared, only this copy's own files are 
   }, [...own, ...others]);
   await visit(page, server.url);
   assert.deepEqual((await cached(page)).wavetank, others);
+
+  const before = await cached(page);
+  await mkdir(join(folder, "book"));
+  const foreign = ["book/index.html", "book/page-0123456789abcdef.js", "app-0123456789abcdef.js"];
+  for (const name of foreign) await writeFile(join(folder, name), "foreign");
+  const texts = await page.evaluate((names) => Promise.all(names.map(async (name) => (await fetch(name)).text())), foreign);
+  assert.deepEqual(texts, foreign.map(() => "foreign"));
+  assert.deepEqual(await cached(page), before);
 });
