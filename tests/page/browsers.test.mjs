@@ -1,154 +1,159 @@
-// Browsers of other makes, where there are any: the essential path in Firefox, and a look at the page in WebKitGTK.
+// One learner's journey in each engine, with real clicks and keys, and the warning in an engine that cannot isolate code.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { access } from "node:fs/promises";
-import { createServer } from "node:net";
-import { delimiter, join } from "node:path";
-import { test } from "node:test";
-import puppeteer from "puppeteer-core";
-import { DIST } from "./lib.mjs";
+import { after, beforeEach, describe, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { ENGINES, TIMEOUT_MS } from "./engines.mjs";
+import { DIST, harness } from "./lib.mjs";
 import { serve } from "./serve.mjs";
+import { SOLUTIONS, verdict } from "./write.mjs";
 
-/** The first of these programs on PATH. */
-async function found(...names) {
-  for (const folder of (process.env.PATH ?? "").split(delimiter)) {
-    for (const name of names) {
-      const program = join(folder, name);
-      if (await access(program).then(() => true, () => false)) return program;
+const EDITOR = ".write-editor textarea";
+
+/** Runs in the page: the centre of an element, if it has stopped moving and nothing covers it. */
+async function findTarget(selector) {
+  const element = document.querySelector(selector);
+  if (!element || element.disabled || document.querySelector("[data-moving=true]")) return null;
+  element.scrollIntoView({ block: "nearest" });
+  const measure = () => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return [Math.round(x + width / 2), Math.round(y + height / 2)];
+  };
+  const centre = measure();
+  // A new picture measures its room and then moves, over several frames and the timers in which Yew renders.
+  await document.fonts.ready;
+  for (let frames = 0; frames < 10; frames++) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  return String(centre) === String(measure()) && element.contains(document.elementFromPoint(...centre)) && centre;
+}
+
+/** Runs in the page, and collects its errors from now on. */
+function collectErrors() {
+  window.errors = [];
+  addEventListener("error", ({ message }) => window.errors.push(message));
+  addEventListener("unhandledrejection", ({ reason }) => window.errors.push(String(reason)));
+  addEventListener("securitypolicyviolation", ({ blockedURI }) => window.errors.push(`blocked: ${blockedURI}`));
+  console.error = (...values) => window.errors.push(values.join(" "));
+}
+
+function defineJourney(engine) {
+  let site;
+  let page;
+  // Unlike `before`, this starts no browser when a filter skips all its tests.
+  beforeEach(async () => {
+    site ??= await serve(DIST, { base: "/wavetank/", compress: false });
+    page ??= await engine.open();
+  });
+  after(() => Promise.all([engine.close(), site?.close()]));
+
+  /** Waits for a true answer from the page, and returns it. */
+  async function until(question, ...values) {
+    for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await sleep(200)) {
+      const answer = await page.evaluate(question, ...values);
+      if (answer) return answer;
     }
+    return assert.fail(`Timed out: ${question} ${values}\nThe page says: ${await page.evaluate(() => document.body.innerText)}`);
   }
-  return null;
-}
 
-/** Why a test is skipped, if its browser is `missing`. With WAVETANK_BROWSERS=all it runs all the same, and fails. */
-const skipIf = (missing) => process.env.WAVETANK_BROWSERS !== "all" && missing;
+  const shown = (selector) => until((wanted) => document.querySelector(wanted) !== null, selector);
+  const click = async (selector) => page.clickAt(...(await until(findTarget, selector)));
+  const hasActions = (kinds) => until((wanted) => window.wavetank.recording().actions.flatMap(({ action }) => Object.keys(action)).join() === wanted, kinds.join());
 
-const firefox = process.env.FIREFOX ?? (await found("firefox-esr", "firefox"));
-const noFirefox = !firefox && "there is no Firefox here";
+  /** Runs the cluster until this holds. Playing it would draw every frame. */
+  const runUntil = (question) => until(`() => (window.wavetank.runFor(500), (${question})(window.wavetank.state()))`);
 
-/** The page's state, once it is as it should be. */
-async function until(page, question, what) {
-  await page.waitForFunction(question, { timeout: 30_000, polling: 100 }).catch((error) => {
-    throw new Error(`${what}: ${error.message}`);
-  });
-}
-
-const here = () => (window.wavetankLate?.state ?? "here") === "here" && Boolean(window.wavetank);
-const led = () => window.wavetank.state().servers.some(({ up, role }) => up && role === "leader");
-
-test("in Firefox: open, elect, write, crash, share, reload", { skip: skipIf(noFirefox), timeout: 180_000 }, async (t) => {
-  assert.ok(!noFirefox, noFirefox);
-  const browser = await puppeteer.launch({ browser: "firefox", executablePath: firefox, headless: true });
-  const server = await serve(DIST, { base: "/wavetank/" });
-  t.after(async () => {
-    await browser.close();
-    await server.close();
-  });
-  const page = await browser.newPage();
-  const troubles = [];
-  page.on("pageerror", (error) => troubles.push(error.message));
-  page.on("console", (message) => message.type() === "error" && troubles.push(message.text()));
-  await page.setViewport({ width: 1280, height: 800 });
-  await page.goto(`${server.url}?seed=7`);
-  await page.waitForSelector("#boot, .boot-top, .boot-rest", { hidden: true });
-  await until(page, here, "everything is there");
-  await until(page, led, "a leader is elected");
-
-  await page.locator(".ask input").fill("y=2");
-  await page.keyboard.press("Enter");
-  await until(page, () => window.wavetank.state().servers.some(({ commit }) => commit >= 1), "the write is committed");
-
-  const leader = await page.evaluate(() => window.wavetank.state().servers.find(({ up, role }) => up && role === "leader").id);
-  await page.evaluate((server) => window.wavetank.act({ crash: { server } }), leader);
-  await until(page, led, "another leader is elected");
-  await page.evaluate(() => window.wavetank.pause());
-  const before = await page.evaluate(() => window.wavetank.state());
-  await page.locator("::-p-aria([role='button'][name='Share'])").click();
-  await page.waitForSelector(".share-link input");
-  const link = await page.$eval(".share-link input", (input) => input.value);
-
-  await page.reload();
-  await page.waitForSelector("#boot, .boot-top, .boot-rest", { hidden: true });
-  await until(page, here, "everything is there after a reload");
-  const after = await page.evaluate(() => window.wavetank.state());
-  assert.equal(after.events, before.events, "a reload goes on where the run was");
-
-  const other = await browser.newPage();
-  await other.goto(link);
-  await other.waitForSelector("#boot, .boot-top, .boot-rest", { hidden: true });
-  await until(other, here, "everything is there behind a link");
-  const { actions } = await other.evaluate(() => window.wavetank.recording());
-  assert.deepEqual(actions.map(({ action }) => Object.keys(action)[0]), ["submit", "crash"]);
-  for (const tab of [page, other]) assert.deepEqual(await tab.evaluate(() => window.wavetankLate?.asked ?? []), []);
-  assert.deepEqual(troubles, []);
-});
-
-const driver = await found("WebKitWebDriver");
-const screen = await found("Xvfb");
-const noWebKit = (!driver && "there is no WebKitWebDriver here") || (!screen && "there is no Xvfb here for a window to stand on");
-
-/** A port that nobody listens at. */
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  await new Promise((closed) => server.close(closed));
-  return port;
-}
-
-/** Asks again until there is an answer that is true; a refusal is an answer yet to come. */
-async function patiently(what, question) {
-  const end = Date.now() + 30_000;
-  for (;;) {
-    const answer = await question().catch((error) => (Date.now() < end ? null : Promise.reject(error)));
-    if (answer) return answer;
-    if (Date.now() > end) throw new Error(`${what}: not within 30 seconds`);
-    await new Promise((resolve) => setTimeout(resolve, 100));
+  async function assertNoErrors() {
+    assert.deepEqual(await page.evaluate(() => window.errors?.splice(0) ?? []), []);
+    assert.deepEqual(site.answers.splice(0).filter(({ status }) => status >= 400), []);
   }
+
+  /** Opens an address, or without one reloads the page. */
+  async function load(address) {
+    await assertNoErrors();
+    await (address ? page.goto(new URL(address, site.url).href) : page.reload());
+    await page.evaluate(collectErrors);
+    await until(() => Boolean(window.wavetank) && !document.querySelector("#boot"));
+  }
+
+  const step = (name, action) => test(name, () => action().then(assertNoErrors));
+
+  step("a write is committed, a crashed leader is replaced, and a link has both", async () => {
+    await load("?seed=7");
+    await until(() => window.wavetank.state().nowUs > 0);
+    await page.evaluate(() => window.wavetank.pause());
+    await runUntil(({ leaders }) => leaders.length > 0);
+    assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector(".place[aria-current]")).textDecorationLine), "underline");
+
+    await click(".ask input");
+    await page.typeLine("y=2");
+    await runUntil(({ servers }) => servers.every(({ commit }) => commit >= 1));
+    await click("[data-do=crash-leader]");
+    await runUntil(({ servers }) => servers.some(({ up }) => !up) && servers.some(({ up, role }) => up && role === "leader"));
+
+    await click("[data-do=share]");
+    await load(await until(() => document.querySelector(".share-link input")?.value));
+    await hasActions(["submit", "crash"]);
+  });
+
+  // WebKit now has the first page in its back/forward cache.
+  step("after another address, a reload restores the run", async () => {
+    await load("?seed=8");
+    const digest = await page.evaluate(() => {
+      window.wavetank.pause();
+      window.wavetank.act({ crash: { server: "S2" } });
+      return window.wavetank.digest();
+    });
+    await load();
+    await until((wanted) => window.wavetank.digest() === wanted, digest);
+  });
+
+  step("a lesson's step is solved in the inboxes", async () => {
+    await load("?lesson=repair&step=3");
+    for (const route of ["S1>S3", "S3>S1", "S1>S3"]) await click(`.mail[data-message^="${route}"] .mail-card`);
+    await shown(".lesson [data-solved=true]");
+  });
+
+  step("an experiment gives its result", async () => {
+    await load("?measure=figure-16&limit=1000&vary=election=150-150,150-300&trials=40");
+    await shown(".plot-panel[data-complete=true]");
+    assert.match(await page.evaluate(() => document.querySelector(".plot-finding").textContent), /40 of 40 runs do not finish/);
+  });
+
+  async function assertPasses(language, starterText) {
+    await until((editor, text) => document.querySelector(editor)?.value.includes(text), EDITOR, starterText);
+    await page.evaluate((editor, value) => Object.assign(document.querySelector(editor), { value }).dispatchEvent(new Event("input", { bubbles: true })), EDITOR, SOLUTIONS[language]);
+    await click("[data-do=test]");
+    assert.match(await until(() => document.querySelector(".write-verdict [role=status]").textContent), /^Stage 1 passes/);
+  }
+
+  step("a server passes a stage in Python and in JavaScript", async () => {
+    await load("?write");
+    await assertPasses("python", "on_request_vote");
+    await click("[data-do=code-menu]");
+    await click("[data-do=code-language]");
+    await assertPasses("javascript", "onRequestVote");
+    assert.equal(await page.evaluate(() => document.querySelectorAll("[role=alert]").length), 0);
+  });
 }
 
-test("in WebKitGTK: the page opens, elects and runs, without an error", { skip: skipIf(noWebKit), timeout: 180_000 }, async (t) => {
-  assert.ok(!noWebKit, noWebKit);
-  const server = await serve(DIST, { base: "/wavetank/" });
-  // In this order: a driver that ends before its window leaves that standing.
-  const ends = [() => server.close()];
-  t.after(async () => {
-    for (const end of ends.reverse()) await end();
-  });
-  const start = (program, args, env) => {
-    const child = spawn(program, args, { stdio: ["ignore", "ignore", "ignore", "pipe"], env: { ...process.env, ...env } });
-    ends.push(() => child.kill());
-    return child;
-  };
-  const [display] = await once(start(screen, ["-displayfd", "3", "-screen", "0", "1280x900x24", "-nolisten", "tcp"]).stdio[3], "data");
-  const port = await freePort();
-  // As root it runs only without its sandbox; without a graphics card, in software.
-  const env = { DISPLAY: `:${String(display).trim()}`, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_DMABUF_RENDERER: "1" };
-  if (process.getuid?.() === 0) env.WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS = "1";
-  start(driver, [`--port=${port}`], env);
-  const ask = async (method, path, body) => {
-    const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body) });
-    const { value } = await answer.json();
-    if (!answer.ok) throw new Error(value.message);
-    return value;
-  };
-  const capabilities = { alwaysMatch: { "webkitgtk:browserOptions": { args: ["--automation"] } } };
-  const { sessionId } = await patiently("a window", () => ask("POST", "/session", { capabilities }));
-  const session = `/session/${sessionId}`;
-  ends.push(() => ask("DELETE", session));
-  const run = (script) => ask("POST", `${session}/execute/sync`, { script, args: [] });
+for (const engine of ENGINES) describe(`in ${engine.name}`, { skip: engine.skip }, () => defineJourney(engine));
 
-  await ask("POST", `${session}/url`, { url: `${server.url}?seed=7` });
-  await patiently("everything is there", () => run(`return (${here})()`));
-  await patiently("a leader is elected", () => run(`return (${led})()`));
-  const clock = "return document.querySelector('.clock output').textContent";
-  const before = await run(clock);
-  await patiently("time goes by", async () => (await run(clock)) !== before);
-  assert.equal(await run("return document.querySelectorAll('[role=alert]').length"), 0);
-  // The profile is a sample of visits in Chromium, where late.test.mjs allows no wait. Another browser may take a path that it lacks.
-  const asked = await run("return window.wavetankLate?.asked ?? []");
-  if (asked.length) t.diagnostic(`the page stood still for a later part at ${asked} ms`);
-  assert.deepEqual(server.answers.filter(({ status }) => status !== 200), []);
+describe("in a browser that ignores the sandbox's policy", () => {
+  const { open } = harness();
+
+  async function prepare(page) {
+    await page.addInitScript(() => window === window.top && localStorage.setItem("wavetank.write.language", "javascript"));
+    await page.route("**/guest.html", async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replace("Content-Security-Policy", "ignored") });
+    });
+  }
+
+  for (const [language, warning] of [["en", /can't keep code away from the network/], ["zh", /无法把代码与网络/]]) {
+    test(`the editor opens with a warning, and nothing runs (${language})`, async (t) => {
+      const page = await open(t, { query: `?write&lang=${language}`, tools: false, prepare });
+      const atFirst = await page.waitForFunction(() => document.querySelector(".write-code")?.textContent);
+      assert.match(await atFirst.jsonValue(), warning);
+      assert.match(await verdict(page), warning);
+    });
+  }
 });

@@ -1,16 +1,15 @@
-// The sandbox of Write your own, in Chromium and Firefox: what a learner's code can't reach, and how its loops and errors end.
+// The sandbox of Write your own, in each engine: what a learner's code can't reach, and how its loops and errors end.
 // The tests need no built site. They bundle static/write beside a tiny page and a mock judge.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
-import { after, before, describe, test } from "node:test";
-import puppeteer from "puppeteer-core";
+import { join } from "node:path";
+import { after, before, beforeEach, describe, test } from "node:test";
 import { bundle } from "../../static/write/build.mjs";
-import { launch } from "./lib.mjs";
+import { ENGINES } from "./engines.mjs";
 import { serve } from "./serve.mjs";
 
 const POLICY = /<meta http-equiv="Content-Security-Policy"[^>]*>/;
@@ -19,16 +18,11 @@ const MAX_MESSAGES = 10_000;
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-const onPath = (process.env.PATH ?? "").split(delimiter).flatMap((folder) => [join(folder, "firefox-esr"), join(folder, "firefox")]);
-const firefox = process.env.FIREFOX ?? onPath.find(existsSync);
-const BROWSERS = [
-  { name: "Chromium", start: launch, skip: false },
-  {
-    name: "Firefox",
-    start: () => puppeteer.launch({ browser: "firefox", executablePath: firefox, headless: true }),
-    skip: process.env.WAVETANK_BROWSERS !== "all" && !firefox && "there is no Firefox here",
-  },
-];
+/** Runs in the worker, and blocks it without using the processor. */
+function block(ms) {
+  const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
+  Atomics.wait(new Int32Array(buffer), 0, 0, ms);
+}
 
 /** The mock judge. It starts S1 unless it is cached, and sends the commands "1" to `steps`. It works alone after `pauseAt`. */
 function work(job, words, ask, tell) {
@@ -42,9 +36,7 @@ function work(job, words, ask, tell) {
     if (answer === undefined) return JSON.stringify({ stuck: step });
     if (step !== pauseAt) continue;
     tell("alone");
-    const end = new Event("").timeStamp + 2600;
-    // The runtime has replaced the other clocks.
-    while (new Event("").timeStamp < end);
+    block(2600);
     tell("back");
   }
   return answer;
@@ -106,16 +98,18 @@ async function tryEverything(urls) {
     importScripts: () => globalThis.importScripts(url),
     import: () => import(url),
     font: () => new FontFace("font", `url(${url})`).load(),
-    Worker: () => new Worker(`data:text/javascript,fetch("${url}")`),
+    Worker: () => new Worker(URL.createObjectURL(new Blob([`fetch("${url}")`]))),
   });
   const local = {
     indexedDB: () => settle(indexedDB.open("guest"), "success"),
     caches: () => caches.open("guest"),
+    serviceWorker: () => navigator.serviceWorker.getRegistrations(),
     files: async () => (await navigator.storage.getDirectory()).getFileHandle("guest", { create: true }),
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A channel takes no origin.
     BroadcastChannel: () => new BroadcastChannel("page").postMessage("guest"),
     postMessage: () => postMessage("guest"),
     judge: () => new Function("return wasm_bindgen")(),
+    workerVariables: () => new Function("return privateToWorker")(),
     port: () => Object.defineProperty(MessageEvent.prototype, "data", { get: () => null }),
     callbacks: () => Object.assign(Function.prototype, { call: () => null }),
   };
@@ -129,9 +123,10 @@ let site;
 
 before(async () => {
   await bundle(join(folder, "write"), ["sandbox.js", "worker.js", "javascript.js"]);
+  appendFileSync(join(folder, "write/worker.js"), "var privateToWorker;");
   const [policy] = POLICY.exec(read("index.html"));
   writeFileSync(join(folder, "index.html"), `<!doctype html>${policy}<link rel="icon" href="data:,"><body>`);
-  writeFileSync(join(folder, "judge.js"), `let wasm_bindgen = { initSync() {}, work: ${work} };`);
+  writeFileSync(join(folder, "judge.js"), `${block} let wasm_bindgen = { initSync() {}, work: ${work} };`);
   writeFileSync(join(folder, "judge_bg.wasm"), "\0asm\x01\0\0\0");
   for (const copy of ["no-policy", "no-frame", "no-runtime"]) cpSync(join(folder, "write"), join(folder, copy), { recursive: true });
   writeFileSync(join(folder, "no-policy/guest.html"), read("static/write/guest.html").replace(POLICY, ""));
@@ -145,18 +140,18 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-function defineTests(start) {
-  let browser;
+function defineTests(engine) {
   let page;
-  before(async () => {
-    browser = await start();
-    page = await browser.newPage();
+  // Unlike `before`, this starts no browser when a filter skips all its tests.
+  beforeEach(async () => {
+    if (page) return;
+    page = await engine.open();
     await page.goto(site.url);
   });
-  after(() => browser?.close());
+  after(() => engine.close());
 
   async function run(source, jobs = [{}], { from = "write", lingerMs = 0 } = {}) {
-    const outcome = await page.evaluate(`(${runJobs})(...${JSON.stringify([source, jobs, from, lingerMs])})`);
+    const outcome = await page.evaluate(runJobs, source, jobs, from, lingerMs);
     assert.equal(outcome.frames, 0, "no frame stays");
     assert.ok(outcome.messages <= MAX_MESSAGES, `the page had to handle ${outcome.messages} messages`);
     return outcome;
@@ -186,7 +181,8 @@ function defineTests(start) {
     assert.deepEqual(site.answers.filter(({ path }) => path === "/leak"), []);
     assert.equal(result?.printed, "[]\n", message);
     const traces = await page.evaluate(async () => {
-      const files = await Array.fromAsync((await navigator.storage.getDirectory()).keys());
+      // WebKitGTK has no file storage.
+      const files = navigator.storage ? await Array.fromAsync((await navigator.storage.getDirectory()).keys()) : [];
       return [...window.heard, ...(await indexedDB.databases()), ...(await caches.keys()), ...files];
     });
     assert.deepEqual(traces, []);
@@ -196,22 +192,17 @@ function defineTests(start) {
     const { code, message } = await run(server("", 'throw new Error("ran");'), [{}], { from: "no-policy" });
     assert.equal(code, "isolation");
     assert.match(message, /policy/);
-  });
-
-  test("a missing file is named", async () => {
-    for (const [from, file] of [["no-frame", "guest.html"], ["no-runtime", "javascript.js"]]) {
-      const { code, message } = await run(server(""), [{}], { from });
-      assert.deepEqual([code, message], ["fetch", `/${from}/${file}`]);
-    }
+    assert.equal(await page.evaluate(async () => (await import("./no-policy/sandbox.js")).checkIsolation()), message);
   });
 
   test("errors have their lines", async () => {
     for (const [source, expectedLine, pattern] of [
       [server("let = = 1;"), 4, /^SyntaxError/],
-      [server("", "missing();"), 6, /^ReferenceError: missing/],
+      [server("", "missing();"), 6, /^ReferenceError: (Can't find variable: )?missing/],
       [server("", 'import fs from "node:fs";'), 6, /only "\.\/wavetank\.mjs", not "node:fs"/],
       [server("", 'import { a } from "./other.mjs";'), 6, /not "\.\/other\.mjs"/],
-      [server("", 'import { a } from "./wavetank.mjs";'), 6, /'\.\/wavetank\.mjs'/],
+      // For this one WebKit has no line, only the name.
+      [server("", 'import { a } from "./wavetank.mjs";'), ...(engine.name === "WebKit" ? [undefined, /name 'a'/] : [6, /'\.\/wavetank\.mjs'/])],
       ["class Server {}", undefined, /run\(Server\)/],
     ]) {
       const { code, line, message } = await run(source);
@@ -229,8 +220,19 @@ function defineTests(start) {
     assert.equal((await run(server("", "for (;;);"))).code, "stopped");
   });
 
+  // The rest tests the page's own logic, and the separate process that only Chromium gives the frame.
+  if (engine.name !== "Chromium") return;
+
+  test("a missing file is named", async () => {
+    for (const [from, file] of [["no-frame", "guest.html"], ["no-runtime", "javascript.js"]]) {
+      const { code, message } = await run(server(""), [{}], { from });
+      assert.deepEqual([code, message], ["fetch", `/${from}/${file}`]);
+    }
+  });
+
   test("a flood of prints is named, late in a job of a used sandbox", async () => {
-    const { result, progress } = await run(server('while (command === "4321") console.log("flood");'), [{}, { steps: 5000 }]);
+    const flood = `if (command !== "4321") return; for (let n = 0; n < ${2 * MAX_MESSAGES}; n++) console.log("flood"); block(Infinity);`;
+    const { result, progress } = await run(server(flood, block), [{}, { steps: 5000 }]);
     assert.deepEqual(result, { stuck: 4321 });
     assert.deepEqual(progress, ["words", "words"]);
   });
@@ -253,9 +255,9 @@ function defineTests(start) {
       const runs = [1, 2].map(() => sandbox.run(source, "{}", "", () => sandbox.close()).catch(({ code }) => code));
       return [...(await Promise.all(runs)), document.querySelectorAll("iframe").length];
     };
-    const codes = page.evaluate(`(${cancel})(${JSON.stringify(server("for (;;);"))})`);
+    const codes = page.evaluate(cancel, server("for (;;);"));
     assert.deepEqual(await codes, ["closed", "closed", 0]);
   });
 }
 
-for (const { name, start, skip } of BROWSERS) describe(`in ${name}`, { skip, timeout: 180_000 }, () => defineTests(start));
+for (const engine of ENGINES) describe(`in ${engine.name}`, { skip: engine.skip, timeout: 300_000 }, () => defineTests(engine));
