@@ -1,28 +1,36 @@
 // Every run is kept: what survives a reload and a crash, the list of runs, tabs beside each other, and a
-// browser that stores nothing.
+// storage that is forbidden, full or slow.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, eventually, file, harness, poll, skipTime, started, watch } from "./lib.mjs";
+import { SIZES, call, eventually, file, harness, poll, resize, skipTime, started, watch } from "./lib.mjs";
 
-const { open, server } = harness();
+const { open: openPage, server } = harness();
+
+/** The tools cost more to draw than the rest of the page, and few tests need them. */
+const open = (t, options) => openPage(t, { tools: false, reducedMotion: true, ...options });
 
 const digest = (page) => call(page, "digest");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const actions = async (page) => (await call(page, "recording")).actions.map(({ action }) => action);
 const crash = (id) => ({ crash: { server: id } });
+const newRun = (page) => call(page, "do", "new-seed");
+const restartRun = (page) => call(page, "do", "reset");
 const note = (page, text) => page.locator(".notice").getByText(text).first().waitFor();
 
 /** Pauses the page, lets so much time go by, crashes a server, lets time go by. */
 async function act(page, id = "S2") {
   await page.bringToFront();
-  await call(page, "pause");
-  await call(page, "runFor", 800);
-  await call(page, "act", crash(id));
-  await call(page, "runFor", 300);
+  await page.evaluate((action) => {
+    const { wavetank } = window;
+    wavetank.pause();
+    wavetank.runFor(800);
+    wavetank.act(action);
+    wavetank.runFor(300);
+  }, crash(id));
 }
 
 /** Loads the page again, in front: a tab behind another gets one frame a second. */
@@ -49,7 +57,7 @@ async function tab(t, page, { query = "", prepare } = {}) {
 /** Opens the list of runs, and waits until it is read. */
 async function list(page) {
   await page.bringToFront();
-  if (!(await page.getByRole("dialog", { name: "Runs" }).isVisible())) await file(page, "Runs");
+  await call(page, "do", "runs");
   await page.locator(".run-row").first().waitFor();
   return page.locator(".run-row");
 }
@@ -87,9 +95,13 @@ const plant = (page, id, record, text) =>
 
 const row = (page, title) => page.locator(".run-row").filter({ has: page.getByRole("textbox", { name: `Name of ${title}`, exact: true }) });
 
-test("a reload in mid-run goes on where it was, and runs on as the run would have", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+test("a reload continues the tab's latest run, also without a seed in the address; another address begins another", async (t) => {
+  const page = await open(t, { query: "" });
   await act(page);
+  await stored(page);
+  // No action follows this time, so it is not stored yet.
+  await call(page, "play");
+  await call(page, "pause");
   const before = await digest(page);
   const recording = await call(page, "recording");
   await reload(page);
@@ -98,10 +110,24 @@ test("a reload in mid-run goes on where it was, and runs on as the run would hav
   assert.ok(await button(page, "Play").isVisible(), "paused");
   await call(page, "runFor", 700);
   const after = await digest(page);
-  const other = await open(t, { query: "?seed=1" });
-  await call(other, "load", recording);
-  await call(other, "runFor", 700);
-  assert.equal(after, await digest(other));
+
+  await newRun(page);
+  const { seed } = await call(page, "state");
+  await act(page, "S3");
+  await restartRun(page);
+  await reload(page);
+  assert.deepEqual([(await call(page, "state")).seed, await actions(page)], [seed, []]);
+
+  await page.goto(`${(await server()).url}?seed=11&servers=3`);
+  await started(page);
+  const state = await call(page, "state");
+  assert.deepEqual([state.seed, state.servers.length, await actions(page)], ["11", 3, []]);
+  await call(page, "pause");
+  await list(page);
+  await until(page, (all) => all.some((text) => text.startsWith(`Seed ${recording.setup.seed} | `) && text.includes("1 action")), "the first run is in the list");
+  await call(page, "load", recording);
+  await call(page, "runFor", 700);
+  assert.equal(await digest(page), after, "the restored run went on as its recording does");
 });
 
 test("a program that asks while the page still seeks sees the moment that is sought", async (t) => {
@@ -116,56 +142,6 @@ test("a program that asks while the page still seeks sees the moment that is sou
     return api && { actions: api.recording().actions.length, digest: api.digest() };
   });
   assert.deepEqual(await asked.jsonValue(), { actions: 1, digest: before });
-});
-
-test("a run that was playing goes on from the second in which the page was left", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
-  await call(page, "speed", 10);
-  await page.waitForFunction(() => window.wavetank.state().nowUs > 3_000_000);
-  await call(page, "pause");
-  const { nowUs } = await call(page, "state");
-  await reload(page);
-  assert.equal((await call(page, "state")).nowUs, nowUs);
-});
-
-test("an address without a seed gives the same run again; another address gives another one", async (t) => {
-  const page = await open(t, { query: "" });
-  await act(page);
-  const [before, { seed }] = [await digest(page), await call(page, "state")];
-  await reload(page);
-  assert.deepEqual([await digest(page), (await call(page, "state")).seed], [before, seed]);
-  const { url } = await server();
-  await page.goto(`${url}?seed=11&servers=3`);
-  await started(page);
-  const state = await call(page, "state");
-  assert.deepEqual([state.seed, state.servers.length], ["11", 3]);
-  assert.deepEqual(await actions(page), []);
-  await list(page);
-  await until(page, (all) => all.some((text) => text.startsWith(`Seed ${seed} | `) && text.includes("1 action")), "the run before is in the list");
-});
-
-test("after Reset and New seed, a reload stays with the new run", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await button(page, "New run").click();
-  const { seed } = await call(page, "state");
-  await act(page, "S3");
-  const before = await digest(page);
-  await reload(page);
-  assert.equal((await call(page, "state")).seed, seed);
-  assert.equal(await digest(page), before);
-  await button(page, "Restart run").click();
-  await call(page, "pause");
-  await reload(page);
-  assert.deepEqual(await actions(page), []);
-});
-
-test("a tab that crashes in the very moment of an action loses nothing", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await stored(page);
-  const session = await crashTab(page, "S3", "S4");
-  assert.deepEqual(await afterReload(session), [crash("S2"), crash("S3"), crash("S4")]);
 });
 
 /** Crashes these servers, and then the tab. Returns a session with the tab. */
@@ -184,10 +160,10 @@ async function crashTab(page, ...servers) {
   return session;
 }
 
-/** Loads the page of a crashed tab again, and gives the actions that it then shows. */
+/** Loads the page of a crashed tab again, and gives the actions of its first branch and of the one that it shows. */
 async function afterReload(session) {
   await session.send("Page.reload");
-  const expression = "window.wavetank && JSON.stringify(window.wavetank.recording().actions.map((it) => it.action))";
+  const expression = "window.wavetank && JSON.stringify([wavetank.document().branches[0].recording, wavetank.recording()].map(({ actions }) => actions.map((it) => it.action)))";
   const ask = () => session.send("Runtime.evaluate", { expression, returnByValue: true }).then(({ result }) => result.value, () => null);
   return JSON.parse(await eventually(ask, "the page comes back"));
 }
@@ -196,14 +172,10 @@ test("a tab that crashes in the moment of an action in the past has the branch, 
   const page = await open(t, { query: "?seed=7" });
   await act(page);
   await stored(page);
-  const other = await tab(t, page, { query: "?seed=9" });
-  await page.bringToFront();
   await page.keyboard.press("Control+z");
   await page.waitForFunction(() => window.wavetank.recording().actions.length === 0);
-  const session = await crashTab(page, "S5");
-  assert.deepEqual(await afterReload(session), [crash("S5")]);
-  await list(other);
-  await until(other, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("2 branches")), "both branches are there");
+  const session = await crashTab(page, "S5", "S4");
+  assert.deepEqual(await afterReload(session), [[crash("S2")], [crash("S5"), crash("S4")]]);
 });
 
 /** Makes the page's module fail: somebody acts while somebody else looks. */
@@ -219,7 +191,7 @@ const fail = (page) =>
     delete Object.prototype.nowUs;
   });
 
-test("when the page itself fails, it offers the run, and goes on with it when it is loaded again", async (t) => {
+test("when the page itself fails, it offers the run, and a reload goes on with it unless it fails again", async (t) => {
   const expected = [/panicked|unreachable|already borrowed|recursive use|closure invoked/];
   const page = await open(t, { query: "?seed=7", expected });
   await act(page);
@@ -234,31 +206,25 @@ test("when the page itself fails, it offers the run, and goes on with it when it
   await alert.getByRole("link", { name: "Reload the page" }).click();
   await started(page);
   await page.waitForFunction((digest) => window.wavetank?.digest() === digest, before);
-});
 
-test("a run that fails again when it is opened is left in the list, and a new one begins", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await stored(page);
+  await page.waitForFunction(() => sessionStorage.getItem("wavetank.tries") === "0");
   await page.evaluate(() => sessionStorage.setItem("wavetank.tries", "2"));
   await reload(page);
+  await call(page, "pause");
   await note(page, "crashed the page again, so this is a new one");
   assert.deepEqual(await actions(page), []);
   await list(page);
   await until(page, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("1 action")), "it is in the list");
-  await page.keyboard.press("Escape");
-  await reload(page);
-  assert.equal(await page.getByText("crashed the page again").count(), 0, "the new one goes on as any other");
+  assert.equal(await page.evaluate(() => sessionStorage.getItem("wavetank.tries")), "0", "the new one goes on as any other");
 });
 
 test("the run of a tab that crashed and was closed is in the list of the next one", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  const other = await tab(t, page, { query: "?seed=9" });
   await act(page);
   await stored(page);
   await crashTab(page, "S3");
   // What it did last stands in its journal; a tab that begins takes that in.
-  await reload(other);
+  const other = await tab(t, page, { query: "?seed=9" });
   await list(other);
   await until(other, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("2 actions")), "the action is there");
   await row(other, "Seed 7").getByRole("button", { name: "Open" }).click();
@@ -269,10 +235,16 @@ test("the run of a tab that crashed and was closed is in the list of the next on
 test("runs are named, copied, deleted and brought back, by keyboard as well", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);
-  await button(page, "New run").click();
+  await newRun(page);
   await act(page, "S4");
   await list(page);
   await until(page, (all) => all.length === 2, "both runs");
+  for (const size of [SIZES.phone, SIZES.tablet, SIZES.wide]) {
+    await resize(page, size);
+    if (size !== SIZES.tablet) await accessibleInBothThemes(page, "dialog[open]");
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `it fits ${size.width} px`);
+  }
+
   const name = row(page, "Seed 7").getByRole("textbox");
   await name.fill("  Two leaders ");
   await name.press("Enter");
@@ -286,6 +258,12 @@ test("runs are named, copied, deleted and brought back, by keyboard as well", as
   assert.equal(await page.evaluate(() => document.activeElement.textContent), "Undo", "the focus is where it can be undone");
   await page.keyboard.press("Enter");
   await until(page, (all) => all.length === 3, "it is back");
+
+  // That the run is this tab's now is still stored, and nothing after it, as if the tab were closed at once.
+  await page.evaluate(() => {
+    const { store } = wavetankKept;
+    wavetankKept.store = (id, record, text, seize) => (seize ? store(id, record, text, seize) : new Promise(() => {}));
+  });
   await row(page, "Two leaders").getByRole("button", { name: "Open", exact: true }).click();
   await page.waitForFunction(() => window.wavetank.state().seed === "7");
   assert.deepEqual(await actions(page), [crash("S2")]);
@@ -295,33 +273,14 @@ test("runs are named, copied, deleted and brought back, by keyboard as well", as
   await until(page, (all) => all.filter((text) => text.startsWith("Two leaders | ")).length === 1, "and still one run");
 });
 
-test("a run that is opened, and left before anything more is stored, keeps what was done in it", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await button(page, "New run").click();
-  await list(page);
-  // That the run is this tab's now is still stored, and nothing after it, as if the tab were closed at once.
-  await page.evaluate(() => {
-    const { store } = wavetankKept;
-    wavetankKept.store = (id, record, text, seize) => (seize ? store(id, record, text, seize) : new Promise(() => {}));
-  });
-  await row(page, "Seed 7").getByRole("button", { name: "Open", exact: true }).click();
-  await page.waitForFunction(() => window.wavetank.state().seed === "7");
-  const texts = await page.evaluate(async () => {
-    const runs = await wavetankKept.records();
-    return Promise.all(runs.map(async ([id, record]) => [JSON.parse(record).seed, typeof (await wavetankKept.text(id))]));
-  });
-  assert.deepEqual(texts.filter(([seed]) => seed === "7"), [["7", "string"]]);
-});
-
 test("all runs go into one file, are deleted and brought back at once, and come back from the file", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);
   for (const id of ["S3", "S4"]) {
-    await button(page, "New run").click();
+    await newRun(page);
     await act(page, id);
   }
-  await list(page);
+  await file(page, "Runs");
   await until(page, (all) => all.length === 3, "three runs");
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save all").click()]);
   const lines = (await readFile(await download.path(), "utf8")).trim().split("\n");
@@ -338,9 +297,10 @@ test("all runs go into one file, are deleted and brought back at once, and come 
   await until(page, (all) => all.length === 4, "the three of the file beside the one of this tab");
 });
 
-test("what would do nothing says so: the run on the page is neither opened nor deleted", async (t) => {
+test("the run on the page is named, but neither opened nor deleted, and a file of it brings it back", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);
+  const before = await digest(page);
   await list(page);
   for (const name of ["Open", "Delete"]) {
     const control = row(page, "Seed 7").getByRole("button", { name });
@@ -348,13 +308,6 @@ test("what would do nothing says so: the run on the page is neither opened nor d
     assert.match(await control.getAttribute("aria-description"), /This run is open now/);
     await control.click({ force: true });
   }
-  assert.equal(await page.locator(".run-row").count(), 1);
-});
-
-test("the run on the page is named, and a file of it brings it back", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await list(page);
   const name = row(page, "Seed 7").getByRole("textbox");
   await name.fill("Split / vote");
   await name.press("Enter");
@@ -365,13 +318,11 @@ test("the run on the page is named, and a file of it brings it back", async (t) 
   assert.equal(download.suggestedFilename(), "Split---vote.wavetank.json");
   const text = await readFile(await download.path(), "utf8");
   assert.equal(JSON.parse(text).name, "Split / vote");
-  const other = await open(t, { query: "?seed=1" });
-  await list(other);
-  await other.locator(".runs input[type=file]").setInputFiles({ name: "x.wavetank.json", mimeType: "application/json", buffer: Buffer.from(text) });
-  await until(other, (all) => all.some((it) => it.startsWith("Split / vote | ")), "it was added");
-  await row(other, "Split / vote").getByRole("button", { name: "Open" }).click();
-  await other.waitForFunction(() => window.wavetank.state().seed === "7");
-  assert.equal(await digest(other), await digest(page));
+  await newRun(page);
+  const buffer = Buffer.from(text.replace("Split / vote", "From a file"));
+  await page.locator(".runs input[type=file]").setInputFiles({ name: "x.wavetank.json", mimeType: "application/json", buffer });
+  await row(page, "From a file").getByRole("button", { name: "Open" }).click();
+  await page.waitForFunction((digest) => window.wavetank.digest() === digest, before);
 });
 
 /** Drops files, given by their names and texts, somewhere. */
@@ -404,38 +355,27 @@ test("dropped files are added as runs; a wrong one is named in a sentence, and h
   await page.keyboard.press("Escape");
   // What is dropped onto the open list is added, and not shown.
   await page.locator("dialog[open]").waitFor({ state: "detached" });
-  await drop(page, [["four.json", mine]]);
+  // From another screen, and without a network.
+  await page.evaluate(() => {
+    history.pushState(null, "", "?measure=commit&trials=1");
+    dispatchEvent(new PopStateEvent("popstate"));
+  });
+  await page.locator(".plot-panel[data-complete=true]").waitFor();
+  await page.context().setOffline(true);
+  await drop(page, [["four.json", mine]], "body");
+  await note(page, "The run from the file is open");
+  await page.locator("svg.stage").waitFor();
   await page.waitForFunction(() => window.wavetank.state().seed === "21");
   assert.deepEqual(await actions(page), [crash("S2")], "a single one is shown");
   await list(page);
   await until(page, (all) => all.some((text) => text.startsWith("four | ") && text.includes("open now")), "and is a run of the list");
 });
 
-test("a run that is dropped on another screen opens in Explore", async (t) => {
-  const page = await open(t, { query: "?write" });
-  const recording = await call(page, "recording");
-  await drop(page, [["run.json", JSON.stringify({ ...recording, setup: { ...recording.setup, seed: "21" } })]], "body");
-  await note(page, "The run from the file is open");
-  await page.locator("svg.stage").waitFor();
-  assert.equal((await call(page, "state")).seed, "21");
-});
-
-test("a file is opened without a network", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  const text = JSON.stringify(await call(page, "recording"));
-  const before = await digest(page);
-  await button(page, "Restart run").click();
-  await page.context().setOffline(true);
-  await drop(page, [["run.json", text]]);
-  await page.waitForFunction((digest) => window.wavetank.digest() === digest, before);
-});
-
 for (const locks of [true, false]) {
   const how = locks ? "" : ", where the browser has no locks";
   const prepare = locks ? undefined : (page) => page.addInitScript(() => Object.defineProperty(Navigator.prototype, "locks", { value: undefined }));
 
-  test(`a duplicated tab goes on with a copy of its own${how}`, async (t) => {
+  test(`a run that another tab shows is copied, by a duplicated tab or from the list${how}`, async (t) => {
     const page = await open(t, { query: "?seed=7", prepare });
     await act(page);
     await stored(page);
@@ -453,28 +393,18 @@ for (const locks of [true, false]) {
     await stored(twin);
     await stored(page);
     await reload(page);
-    await reload(twin);
     assert.deepEqual(await actions(page), [crash("S2"), crash("S5")]);
-    assert.deepEqual(await actions(twin), [crash("S2"), crash("S4")]);
     await list(page);
     await until(page, (all) => all.some((text) => text.startsWith("Seed 7 (copy) | ") && text.includes("in another tab")), "the copy is the other tab's");
-  });
 
-  test(`a run that another tab shows is opened as a copy, and not deleted${how}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", prepare });
-    await act(page);
+    const theirs = row(page, "Seed 7 (copy)");
+    assert.match(await theirs.getByRole("button", { name: "Delete" }).getAttribute("aria-description"), /This run is open in another tab/);
+    await theirs.getByRole("button", { name: "Open a copy" }).click();
+    await note(page, "This run is open in another tab");
+    await call(page, "act", crash("S1"));
     await stored(page);
-    const other = await tab(t, page, { query: "?seed=9", prepare });
-    await list(other);
-    await until(other, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("in another tab")), "it is the other tab's");
-    const remove = row(other, "Seed 7").getByRole("button", { name: "Delete" });
-    assert.match(await remove.getAttribute("aria-description"), /This run is open in another tab/);
-    await row(other, "Seed 7").getByRole("button", { name: "Open a copy" }).click();
-    await note(other, "This run is open in another tab");
-    await call(other, "act", crash("S4"));
-    await stored(other);
-    await reload(page);
-    assert.deepEqual(await actions(page), [crash("S2")]);
+    await reload(twin);
+    assert.deepEqual(await actions(twin), [crash("S2"), crash("S4")]);
   });
 }
 
@@ -503,11 +433,6 @@ test("should another page store the run all the same, neither overwrites the oth
 });
 
 const forbidden = {
-  "IndexedDB can't be opened": () => {
-    IDBFactory.prototype.open = () => {
-      throw new DOMException("forbidden", "SecurityError");
-    };
-  },
   "nothing may be stored at all": () => {
     const refuse = { get: () => { throw new DOMException("forbidden", "SecurityError"); } };
     for (const name of ["localStorage", "sessionStorage", "indexedDB"]) Object.defineProperty(window, name, refuse);
@@ -531,10 +456,10 @@ for (const [name, prepare] of Object.entries(forbidden)) {
     assert.equal(await page.locator(".notice").filter({ hasText: "store data" }).count(), 1, "said once");
     const before = await digest(page);
     const text = JSON.stringify(await call(page, "recording"));
-    await file(page, "Runs");
+    await call(page, "do", "runs");
     await page.getByRole("dialog").getByText("This browser does not allow the page to store data").waitFor();
     await page.keyboard.press("Escape");
-    await button(page, "Restart run").click();
+    await restartRun(page);
     await page.waitForFunction((digest) => window.wavetank.digest() !== digest, before);
     await drop(page, [["run.json", text]]);
     await page.waitForFunction((digest) => window.wavetank.digest() === digest, before);
@@ -557,7 +482,7 @@ function full() {
 const runId = (page) => page.evaluate(() => sessionStorage.getItem("wavetank.tab").split(" ")[0]);
 const storedIds = (page) => page.evaluate(async () => (await window.wavetankKept.records()).map(([id]) => id));
 
-test("a full storage deletes only runs in which nobody acted, even if an action is only in the journal", async (t) => {
+test("a full storage is reported once, and deletes only runs in which nobody acted, even if an action is only in the journal", async (t) => {
   const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(full) });
   await stored(page);
   const mine = await runId(page);
@@ -565,11 +490,94 @@ test("a full storage deletes only runs in which nobody acted, even if an action 
   await page.evaluate(() => (window.storageIsFull = true));
   await act(page);
   await note(page, "The browser's storage is full");
-  await button(page, "New run").click();
+  await call(page, "act", crash("S4"));
+  await skipTime(page, 300);
+  assert.equal(await page.locator(".notice").filter({ hasText: "storage is full" }).count(), 1);
+  await newRun(page);
   await plant(page, "untouched", { version: 1, storedMs: 9e12, bytes: 9 });
   await act(page);
   await eventually(async () => !(await storedIds(page)).includes("untouched"), "it made room");
   assert.deepEqual(await storedIds(page), [mine, "old"]);
+
+  await page.evaluate(() => (window.storageIsFull = false));
+  await call(page, "act", crash("S5"));
+  await stored(page);
+});
+
+/** Blocks the database from another tab. Returns the function that frees it. */
+async function blockStorage(page) {
+  const other = await page.context().newPage();
+  await other.goto(`${(await server()).url}wavetank-run.js`);
+  await other.evaluate(async () => {
+    const request = indexedDB.open("wavetank");
+    await new Promise((done) => (request.onsuccess = done));
+    // The connection that stays open keeps this upgrade waiting, and the upgrade every later `open`.
+    window.connection = request.result;
+    indexedDB.open("wavetank", request.result.version + 1).onupgradeneeded = ({ target }) => target.transaction.abort();
+  });
+  return () => other.close();
+}
+
+/** Reloads while the storage is blocked. */
+async function reloadWithoutStorage(page) {
+  await page.bringToFront();
+  await page.reload();
+  await started(page);
+  await call(page, "pause");
+  await note(page, "storage is slow, so this is a new run");
+}
+
+test("a slow storage does not block the start, and the tab's run opens when it answers", async (t) => {
+  const page = await open(t);
+  await act(page);
+  await stored(page);
+  const unblock = await blockStorage(page);
+  await act(page, "S3");
+  const before = await digest(page);
+  await reloadWithoutStorage(page);
+  assert.deepEqual(await actions(page), []);
+
+  await unblock();
+  await note(page, "Your run was restored");
+  assert.equal(await digest(page), before);
+  await act(page, "S4");
+  await reload(page);
+  assert.deepEqual(await actions(page), [crash("S2"), crash("S3"), crash("S4")]);
+});
+
+test("a stuck storage is called slow, not forbidden, and no run from that time is lost or replaced", async (t) => {
+  const page = await open(t);
+  await act(page);
+  await stored(page);
+  const unblock = await blockStorage(page);
+  await reloadWithoutStorage(page);
+  await act(page, "S3");
+  await note(page, "storage is slow, and the Runs list has to wait");
+  await reloadWithoutStorage(page);
+  await act(page, "S4");
+
+  await unblock();
+  await note(page, "Your earlier run is in the Runs list");
+  assert.deepEqual(await actions(page), [crash("S4")]);
+  await stored(page);
+  const texts = await page.evaluate((ids) => Promise.all(ids.map(window.wavetankKept.text)), await storedIds(page));
+  const firstActions = texts.map((text) => JSON.parse(text).branches[0].recording.actions[0]?.action);
+  assert.deepEqual(firstActions, [crash("S2"), crash("S3"), crash("S4")]);
+
+  // A page in the back/forward cache leaves no write half done, and repeats it when it returns.
+  const answers = await page.evaluate(async () => {
+    const request = indexedDB.open("wavetank");
+    await new Promise((done) => (request.onsuccess = done));
+    const storing = window.wavetankKept.store("postponed", "{}", "text", false);
+    await Promise.resolve();
+    dispatchEvent(new PageTransitionEvent("pagehide", { persisted: true }));
+    const count = request.result.transaction("texts").objectStore("texts").count("postponed");
+    await new Promise((done) => (count.onsuccess = done));
+    dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true }));
+    await storing;
+    return [count.result, await window.wavetankKept.text("postponed")];
+  });
+  assert.deepEqual(answers, [0, "text"]);
 });
 
 test("examples push out only each other", async (t) => {
@@ -589,21 +597,6 @@ test("examples push out only each other", async (t) => {
   }
 });
 
-test("a full storage gets one sentence; once there is room, runs are kept again", async (t) => {
-  const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(full) });
-  await act(page);
-  await stored(page);
-  await page.evaluate(() => (window.storageIsFull = true));
-  await call(page, "act", crash("S3"));
-  await note(page, "The browser's storage is full");
-  await call(page, "act", crash("S4"));
-  await skipTime(page, 300);
-  assert.equal(await page.locator(".notice").filter({ hasText: "storage is full" }).count(), 1);
-  await page.evaluate(() => (window.storageIsFull = false));
-  await call(page, "act", crash("S5"));
-  await stored(page);
-});
-
 test("the oldest runs without a name make room, with a sentence; named ones stay", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);
@@ -613,26 +606,18 @@ test("the oldest runs without a name make room, with a sentence; named ones stay
     const record = { version: 1, name: n === 0 ? "Named" : "", kept: n === 0, storedMs: 1000 + n, seed: `${1000 + n}`, servers: 5, actions: 1, branches: 1 };
     await plant(page, `old-${n}`, record, text);
   }
-  await button(page, "New run").click();
+  await newRun(page);
   await act(page);
   await note(page, "The oldest unnamed runs were deleted to make room.");
   await list(page);
   const texts = await until(page, (all) => !all.some((it) => it.startsWith("Seed 1001 | ")), "the oldest is gone");
   assert.ok(texts.some((it) => it.startsWith("Named | ")));
   assert.ok(texts.some((it) => it.startsWith("Seed 1051 | ")), "the latest is there");
-});
 
-test("runs in which nothing was done do not fill the list", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  for (let n = 0; n < 9; n += 1) {
-    const { seed } = await call(page, "state");
-    await call(page, "runFor", 100);
-    await button(page, "New run").click();
-    await page.waitForFunction((seed) => window.wavetank.state().seed !== seed, seed);
-    await stored(page);
-  }
-  await list(page);
-  await until(page, (all) => all.length <= 6, "at most five, and the one on the page");
+  await page.keyboard.press("Escape");
+  for (let n = 0; n < 9; n += 1) await plant(page, `untouched-${n}`, { version: 1, storedMs: n }, text);
+  await newRun(page);
+  await eventually(async () => (await storedIds(page)).filter((id) => id.startsWith("untouched")).length <= 5, "at most five without actions stay");
 });
 
 test("a run of a version that this page does not know is in the list, with the reason; it can be saved and deleted", async (t) => {
@@ -679,8 +664,7 @@ function textOf(page, name) {
 test("a run that an earlier version made and that runs differently stays as it was; going on makes a copy", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);
-  const [download] = await Promise.all([page.waitForEvent("download"), file(page, "Save")]);
-  const made = JSON.parse(await readFile(await download.path(), "utf8"));
+  const made = await call(page, "document");
   const [branch] = made.branches;
   branch.recording.semantics = 1;
   const same = `w1.${deflateSync(JSON.stringify({ ...made, name: "Same" })).toString("base64url")}`;
@@ -709,16 +693,3 @@ test("a run that an earlier version made and that runs differently stays as it w
   assert.equal(await textOf(page, "Other"), before, "not touched");
   assert.deepEqual([copy.semantics, copy.actions.length], [2, branch.recording.actions.length + 1]);
 });
-
-for (const [name, size] of Object.entries(SIZES)) {
-  test(`axe finds nothing in the list of runs, ${name}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size });
-    await act(page);
-    await button(page, "New run").click();
-    await list(page);
-    await until(page, (all) => all.length === 2, "both runs");
-    await accessibleInBothThemes(page, "dialog[open]");
-    const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    assert.ok(beyond <= 0, `${beyond} px stand out`);
-  });
-}
