@@ -34,8 +34,12 @@ mod slow {
         suite.test(part, storms, false, &mut |_| true).unwrap()
     }
 
-    fn find_failure(suite: &LabSuite, part: LabPart) -> Option<Failure> {
-        (0..LabSuite::STORMS).find_map(|storm| test(suite, part, storm..storm + 1).outcome.failure)
+    /// Begins with the storm that is likely to fail. If storms change, that only costs time.
+    fn find_failure(suite: &LabSuite, part: LabPart, likely: u64) -> Option<Failure> {
+        let first = if is_long() { 0 } else { likely };
+        (first..LabSuite::STORMS)
+            .chain(0..first)
+            .find_map(|storm| test(suite, part, storm..storm + 1).outcome.failure)
     }
 
     /// The name, the first part and the expected checks of each variant of a kind.
@@ -62,7 +66,13 @@ mod slow {
     #[test]
     fn each_bug_is_named_in_its_part_and_its_run_replays() {
         for (name, part, checks) in variants("bug") {
-            let failure = with_suite(name, &[], |suite| find_failure(suite, part));
+            let storm = match name {
+                "staleVotesCounted" => 3,
+                "voteSavedOnlyOnNewTerm" => 11,
+                "staleReplyRaisesMatch" => 37,
+                _ => 0,
+            };
+            let failure = with_suite(name, &[], |suite| find_failure(suite, part, storm));
             let Some(Failure { verdict, run, .. }) = failure else { panic!("{name} is not found") };
             assert!(checks.contains(&verdict.check.as_str()), "{name}: {verdict:?}");
             assert!(
@@ -86,8 +96,13 @@ mod slow {
         let correct = ("", LabPart::A, vec!["-"]);
         for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
             let storms = if is_long() { 0..LabSuite::STORMS } else { nth..nth + 1 };
+            let mut parts: Vec<_> = LabPart::ALL.into_iter().filter(|part| *part >= first).collect();
+            // Outside the long tier, the habits take turns with the later parts.
+            if !is_long() && !name.is_empty() && parts.len() > 2 {
+                parts = vec![first, parts[1 + nth as usize % (parts.len() - 1)]];
+            }
             with_suite(name, &[], |suite| {
-                for part in LabPart::ALL.into_iter().filter(|part| *part >= first) {
+                for part in parts {
                     let LabOutcome { outcome, obstacle, .. } = test(suite, part, storms.clone());
                     assert_eq!(outcome.failure.map(|failure| failure.told()), None, "{name} in {part:?}");
                     assert!(outcome.steps > 500);
@@ -103,11 +118,12 @@ mod slow {
 
     #[test]
     fn a_black_box_still_shows_two_leaders_and_different_commands() {
-        for (name, part, property) in [
-            ("voteClearedInTerm", LabPart::A, "Election Safety"),
-            ("logNotSaved", LabPart::C, "State Machine Safety"),
+        for (name, part, storm, property) in [
+            ("voteClearedInTerm", LabPart::A, 42, "Election Safety"),
+            ("logNotSaved", LabPart::C, 2, "State Machine Safety"),
         ] {
-            let failure = with_suite(name, &[("log", "nowhere")], |suite| find_failure(suite, part)).unwrap();
+            let failure =
+                with_suite(name, &[("log", "nowhere")], |suite| find_failure(suite, part, storm)).unwrap();
             assert!(failure.verdict.sentence.starts_with(property), "{}", failure.told());
             let run = Run::replay(&failure.run.unwrap().branches.remove(0).recording).unwrap();
             assert!(run.world().is_black_box());

@@ -3,7 +3,15 @@
 use std::ffi::OsString;
 use std::fs;
 use std::path::Path;
+use std::process::Command;
+use std::sync::LazyLock;
 use wavetank_guest::Stage;
+
+/// The interpreter itself. `python3` may be a version manager's script, which takes longer to start than most servers run.
+static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
+    let output = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+    String::from_utf8(output.expect("Python is on the PATH").stdout).unwrap().trim_end().into()
+});
 
 /// How a server keeps time: all its timers take `factor` times as long, and it may poll deadlines instead.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,7 +34,7 @@ pub struct Patch {
     pub name: String,
     /// The checks that name the mistake rightly.
     pub checks: Vec<String>,
-    /// The stage that has to name it.
+    /// The stage that has to name it, or that a legal variant affects most.
     pub stage: Option<Stage>,
     /// Whole lines, and what replaces them.
     hunks: Vec<(String, String)>,
@@ -72,10 +80,10 @@ impl Patch {
         fs::write(folder.join(kit), kit_source).unwrap();
         fs::write(folder.join(server), self.source()).unwrap();
         if style == PLAIN {
-            return vec!["python3".into(), folder.join(server).into()];
+            return vec![PYTHON.clone(), folder.join(server).into()];
         }
         fs::write(folder.join("styles.py"), include_str!("styles.py")).unwrap();
         let [factor, polls] = [style.factor.to_string(), style.polls.to_string()].map(OsString::from);
-        vec!["python3".into(), folder.join("styles.py").into(), folder.join(server).into(), factor, polls]
+        vec![PYTHON.clone(), folder.join("styles.py").into(), folder.join(server).into(), factor, polls]
     }
 }

@@ -50,9 +50,8 @@ fn the_picture_of_a_leaders_step_has_the_index_that_it_changed() {
 mod slow {
     use super::*;
     use crate::patches::{OTHER_STYLES, PLAIN, Style};
-    use crate::{
-        assert_no_false_alarm, assert_sample_passes, failure_in, first_failure, is_long, passed_steps,
-    };
+    use crate::{assert_sample_passes, is_long, passed_steps, sample};
+    use wavetank_guest::Outcome;
 
     /// The long tier tries every style, and CI one style for a sample of the patches.
     fn styles(nth: usize, every: usize) -> Vec<Style> {
@@ -60,10 +59,27 @@ mod slow {
         if is_long() { OTHER_STYLES.into() } else { sampled.into_iter().collect() }
     }
 
+    /// Plays a sample of the stage, and the whole stage if that is not enough. The long tier always plays it whole.
+    fn play_until(suite: &Suite, one: Stage, seed: u64, is_enough: impl Fn(&Outcome) -> bool) -> Outcome {
+        if !is_long() {
+            let outcome = sample(suite, one, seed, 0);
+            if is_enough(&outcome) {
+                return outcome;
+            }
+        }
+        stage(suite, one, seed)
+    }
+
+    fn fails_with(outcome: &Outcome, checks: &[String]) -> bool {
+        outcome.failure.as_ref().is_some_and(|failure| checks.contains(&failure.verdict.check))
+    }
+
     /// How many inputs the script has, or what is wrong with the verdict.
     fn find_mistake(mistake: &Patch, style: Style, seed: u64) -> Result<usize, String> {
         let Patch { name, checks, stage, .. } = mistake;
-        match failure_in(&process(&mistake.styled_command(style)), stage.expect(name), seed) {
+        let start = process(&mistake.styled_command(style));
+        let suite = Suite::new(&start, LIMIT, 1).stopping_early();
+        match play_until(&suite, stage.expect(name), seed, |it| fails_with(it, checks)).failure {
             Some(failure) if checks.contains(&failure.verdict.check) => Ok(failure.inputs),
             Some(failure) => Err(format!("{name}, {style:?}, seed {seed}: {}", failure.told())),
             None => Err(format!("{name}, {style:?}, seed {seed}: it passes")),
@@ -79,21 +95,28 @@ mod slow {
 
     #[test]
     fn legal_variants_pass() {
-        let variants = variants();
-        assert_no_false_alarm(&variants[0].name, &process(&variants[0].command()));
-        for (seed, variant) in (1..).zip(&variants[1..]) {
-            assert_sample_passes(&variant.name, &process(&variant.command()), seed);
+        for (seed, variant) in (0..).zip(variants()) {
+            let start = process(&variant.command());
+            if seed == 0 || is_long() {
+                assert_sample_passes(&variant.name, &start, seed);
+                continue;
+            }
+            let suite = Suite::new(&start, LIMIT, 1);
+            for one in [variant.stage.expect(&variant.name), Stage::Storm] {
+                assert!(passed_steps(&variant.name, sample(&suite, one, seed, 5)) > 100, "{}", variant.name);
+            }
         }
     }
 
     #[test]
     fn legal_variants_pass_in_other_styles() {
+        let drills = if is_long() { 20 } else { 2 };
         for (nth, variant) in variants().iter().enumerate() {
-            for style in styles(nth, 7) {
+            for style in styles(nth, 8) {
                 let start = process(&variant.styled_command(style));
                 let suite = Suite::new(&start, LIMIT, 1);
                 for one in Stage::ALL {
-                    passed_steps(&format!("{}, {style:?}", variant.name), crate::sample(&suite, one, 0, 20));
+                    passed_steps(&format!("{}, {style:?}", variant.name), sample(&suite, one, 0, drills));
                 }
             }
         }
@@ -117,7 +140,12 @@ mod slow {
     #[test]
     fn no_earlier_stage_blames_something_else() {
         for mistake in mistakes().iter().step_by(if is_long() { 1 } else { 20 }) {
-            let failure = first_failure(&process(&mistake.command())).expect(&mistake.name);
+            let start = process(&mistake.command());
+            let suite = Suite::new(&start, LIMIT, 1).stopping_early();
+            let failure = Stage::ALL.into_iter().find_map(|one| {
+                play_until(&suite, one, 0, |it| it.failure.is_some() || Some(one) != mistake.stage).failure
+            });
+            let failure = failure.expect(&mistake.name);
             assert!(mistake.checks.contains(&failure.verdict.check), "{}: {}", mistake.name, failure.told());
         }
     }
@@ -142,12 +170,15 @@ mod slow {
             let Patch { name, checks, stage: Some(own), .. } = habit else { panic!("{}", habit.name) };
             for style in [PLAIN].into_iter().chain(styles(nth, 4)) {
                 let start = process(&habit.styled_command(style));
-                let outcome = stage(&Suite::new(&start, LIMIT, 1), *own, 0);
+                let outcome = play_until(&Suite::new(&start, LIMIT, 1), *own, 0, |it| {
+                    it.failure.is_some() || it.notes.iter().any(|note| note.check == checks[0])
+                });
                 let notes = outcome.notes.clone();
                 passed_steps(&format!("{name}, {style:?}"), outcome);
                 let note = notes.iter().find(|note| note.check == checks[0]).expect(name);
                 assert_eq!(note.cost.contains("safe only among"), name == "commitsUpToOwnLength");
-                let strict = stage(&Suite::new(&start, LIMIT, 1).strict().stopping_early(), *own, 0);
+                let suite = Suite::new(&start, LIMIT, 1).strict().stopping_early();
+                let strict = play_until(&suite, *own, 0, |it| fails_with(it, checks));
                 assert_eq!(strict.failure.expect(name).verdict.check, checks[0], "{name}, {style:?}");
             }
         }
@@ -155,13 +186,13 @@ mod slow {
 
     #[test]
     fn clusters_with_a_habit_get_through_storms() {
-        for habit in habits() {
+        for (nth, habit) in (1..).zip(habits()) {
             let start = process(&habit.command());
             let suite = Suite::new(&start, LIMIT, 1);
-            let seeds = 0..if is_long() { 2000 } else { 6 };
+            let seeds = if is_long() { 0..2000 } else { nth..nth + 1 };
             let steps: u64 =
                 seeds.clone().map(|seed| passed_steps(&habit.name, suite.storm(seed, true))).sum();
-            println!("{}: no error in {} storms, {steps} steps", habit.name, seeds.end);
+            println!("{}: no error in {} storms, {steps} steps", habit.name, seeds.count());
         }
     }
 }
