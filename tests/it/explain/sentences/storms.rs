@@ -3,6 +3,7 @@
 
 use super::stories::{THREE, act, change, later, put, set};
 use super::{begins_in_capitals, plain, s, said};
+use crate::common::seeds;
 use std::collections::BTreeSet;
 use wavetank::explain::{
     Scene, ballot, because, decided_by, decides, duration, list, members, sentence, who_believes,
@@ -64,9 +65,9 @@ fn storm(seed: u64, off: Rules) -> Run {
     run
 }
 
-fn is_prose(run: &Run, sorts: &mut BTreeSet<String>) {
-    for event in run.events() {
-        let text = said(run, event);
+fn is_prose(run: &Run) {
+    let texts: BTreeSet<String> = run.events().iter().map(|event| said(run, event)).collect();
+    for text in texts {
         let partition = text.contains("partition") || text.starts_with("The network splits into ");
         assert!(partition || plain(&text), "{text}");
         assert!(text.chars().next().is_some_and(char::is_uppercase) && text.ends_with('.'), "{text}");
@@ -74,7 +75,8 @@ fn is_prose(run: &Run, sorts: &mut BTreeSet<String>) {
         assert!(!text.contains("..") && !text.contains("  ") && !text.contains(": ."), "{text}");
         assert!(!text.contains("no details are known"), "{text}");
         assert!(text.chars().count() < 620, "{text}");
-        sorts.insert(sort(&event.what));
+    }
+    for event in run.events() {
         if let Some(vote) = why_vote(event) {
             assert!(plain(&vote.sentence), "{}", vote.sentence);
         }
@@ -101,23 +103,28 @@ fn is_prose(run: &Run, sorts: &mut BTreeSet<String>) {
 
 #[test]
 fn every_event_of_storms_over_all_of_raft_is_prose() {
-    let mut sorts = BTreeSet::new();
+    let mut missing: BTreeSet<&str> =
+        SORTS.split_whitespace().chain(["Change refused", "Request by Lease"]).collect();
     for seed in 0..60 {
-        is_prose(&storm(seed, Rules::ALL_ON), &mut sorts);
+        if seed >= seeds(60) && missing.is_empty() {
+            break;
+        }
+        let run = storm(seed, Rules::ALL_ON);
+        is_prose(&run);
+        for event in run.events() {
+            missing.remove(sort(&event.what).as_str());
+        }
     }
-    for sort in SORTS.split_whitespace() {
-        assert!(sorts.contains(sort), "no {sort} in {sorts:?}");
-    }
-    assert!(sorts.contains("Change refused") && sorts.contains("Request by Lease"), "{sorts:?}");
+    assert!(missing.is_empty(), "no storm has {missing:?}");
 }
 
 #[test]
 fn with_any_rule_off_every_event_is_still_prose() {
     for (seed, &rule) in (1000..).zip(Rule::ALL) {
-        is_prose(&storm(seed, Rules::without(&[rule])), &mut BTreeSet::new());
+        is_prose(&storm(seed, Rules::without(&[rule])));
     }
     let most = Rules::without(Rule::ALL);
-    is_prose(&storm(7, most), &mut BTreeSet::new());
+    is_prose(&storm(7, most));
 }
 
 /// Values as the core hands them to each rule.

@@ -3,7 +3,6 @@
 //!
 //! `WAVETANK_GOLDEN=write cargo test --test it formats::export::` writes the examples and the shape anew.
 
-use super::trace_of;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::export::history::History;
@@ -168,13 +167,33 @@ fn shape(value: &Value, path: &str, out: &mut BTreeSet<String>) {
     }
 }
 
+/// Replaces each run of digits with one `0`.
+fn zero_numbers(text: &str) -> Vec<u8> {
+    let mut bytes = Vec::with_capacity(text.len());
+    for &byte in text.as_bytes() {
+        if !byte.is_ascii_digit() {
+            bytes.push(byte);
+        } else if bytes.last() != Some(&b'0') {
+            bytes.push(b'0');
+        }
+    }
+    bytes
+}
+
 /// The shape of each line; that of a message and of an action by its own name.
 fn shapes() -> BTreeSet<String> {
     let mut shapes = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     // A share of the storms would lack the rare fields.
     for recording in &super::record_storms(|all| all) {
-        let (lines, ..) = trace_of(recording, super::nobody());
-        for mut line in lines {
+        let mut trace = Vec::new();
+        tell(recording, &mut Trace::new(&mut trace)).unwrap();
+        for text in String::from_utf8(trace).unwrap().lines() {
+            // Most lines differ from an earlier one only in their numbers, and so have its shape.
+            if !seen.insert(zero_numbers(text)) {
+                continue;
+            }
+            let mut line: Value = serde_json::from_str(text).unwrap();
             for key in ["sent", "message"] {
                 let found = line.as_object_mut().unwrap().remove(key);
                 for message in found.iter().flat_map(|found| match found {
