@@ -7,6 +7,10 @@ use figure2::{
 
 use Property::{ElectionSafety, LeaderCompleteness, LogMatching, StateMachineSafety};
 
+fn is_long() -> bool {
+    std::env::var_os("WAVETANK_LONG").is_some()
+}
+
 /// Three servers, the usual bounds, all properties, and so many gestures at most.
 fn without(rules: &[Rule], depth_max: u32) -> Setup {
     Setup {
@@ -90,7 +94,7 @@ fn what_is_taken_for_one_state_changes_no_answer() {
         vec![Rule::VoteSurvivesCrash, Rule::TermSurvivesCrash],
     ];
     for rules in rules.into_iter().chain(pairs) {
-        let setup = without(&rules, 7);
+        let setup = without(&rules, if is_long() { 7 } else { 6 });
         let plain = Setup { reduced: false, ..setup };
         assert_eq!(depths(&setup), depths(&plain), "without {rules:?}");
     }
@@ -110,7 +114,7 @@ fn a_run_that_was_found_can_be_done_again_and_its_last_gesture_violates() {
     for rule in
         [Rule::StepDownOnHigherTerm, Rule::DropStaleReplies, Rule::TermSurvivesCrash, Rule::DeleteConflicts]
     {
-        let setup = without(&[rule], 9);
+        let setup = without(&[rule], if is_long() { 9 } else { 8 });
         for (property, run) in search(&setup).unwrap().violations {
             let mut state = State::new();
             for (place, gesture) in run.iter().enumerate() {
