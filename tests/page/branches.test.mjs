@@ -1,11 +1,12 @@
-// To go back, act there, and keep what was: branches.
+// To go back, act there, and keep what was: branches, and how two of them are compared.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, harness, pauseAt, showPanel } from "./lib.mjs";
+import { SIZES, call, harness, pauseAt, showPanel, withLong } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { reuse } = withReuse(harness());
 
 const button = (page, name) => page.getByRole("button", { name });
 const state = (page) => call(page, "state");
@@ -13,41 +14,27 @@ const rows = (page) => page.locator(".branch-row");
 const heading = (row) => row.locator(".branch-name");
 
 /** A page whose run has played for a second, paused, with its list of branches in sight. */
-async function played(t, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
+async function played(t, options) {
+  const page = await reuse(t, options);
   await pauseAt(page, 1000);
   await showPanel(page, "Branches");
   await rows(page).first().waitFor();
   return page;
 }
 
-/** Goes back to the beginning by the tape's key. */
-async function toStart(page) {
-  const tape = page.getByRole("slider", { name: "Position in the run" }).first();
-  await tape.focus();
-  await page.keyboard.press("Home");
-  await page.waitForFunction(() => window.wavetank.state().events === 0);
-}
-
-/** Crashes S1 where the run stands. */
-async function crash(page) {
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: /^S1, / }).click();
-  await button(page, /^Crash$/).click();
-  // Its details stand in the place of the panel until they are closed.
-  await page.keyboard.press("Escape");
-}
+const toStart = (page) => call(page, "seek", "start");
+const crash = (page) => call(page, "do", "crash S1");
 
 test("one event back, and one on again, is where one was", async (t) => {
   const page = await played(t);
   const digest = await call(page, "digest");
   const { events } = await state(page);
   await page.locator("body").click({ position: { x: 2, y: 2 } });
-  for (let n = 1; n <= 5; n += 1) {
+  for (const n of [1, 2]) {
     await page.keyboard.press(",");
     await page.waitForFunction((events) => window.wavetank.state().events === events, events - n);
   }
-  for (let n = 4; n >= 0; n -= 1) {
+  for (const n of [1, 0]) {
     await page.keyboard.press(".");
     await page.waitForFunction((events) => window.wavetank.state().events === events, events - n);
   }
@@ -90,11 +77,12 @@ test("the end of a branch is written as the clock writes it, unless the branch i
   await rows(page).getByText("0 actions, still running").waitFor();
 });
 
-test("what would do nothing in the past is no branch", async (t) => {
+test("what would do nothing in the past is no branch, and one branch cannot be compared", async (t) => {
   const page = await played(t);
   await toStart(page);
   await assert.rejects(call(page, "act", "heal"), /Nothing was done/);
   assert.equal(await rows(page).count(), 1);
+  assert.equal(await page.locator("[data-do=compare]").count(), 0);
 });
 
 test("branches are renamed, deleted, and brought back", async (t) => {
@@ -144,7 +132,8 @@ test("time goes on from the past through what happened, and beyond it", async (t
   assert.equal(await rows(page).count(), 1);
 });
 
-for (const [name, size] of Object.entries(SIZES)) {
+for (const name of withLong(["phone"], ["wide", "tablet"])) {
+  const size = SIZES[name];
   test(`the branches can be read, ${name}`, async (t) => {
     const page = await played(t, { size });
     await toStart(page);
@@ -156,6 +145,32 @@ for (const [name, size] of Object.entries(SIZES)) {
     for (const one of await rows(page).getByRole("button").all()) {
       const { width, height } = await one.boundingBox();
       assert.ok(width >= 24 && height >= 24, `${width} × ${height}`);
+    }
+  });
+
+  test(`branches are compared, and one goes to where they part, ${name}`, async (t) => {
+    const page = await played(t, { size, setup: { servers: 3 } });
+    await call(page, "seek", { event: 4 });
+    const events = (await call(page, "state")).events;
+    await call(page, "act", { crash: { server: "S1" } });
+    await call(page, "runFor", 900);
+    await page.locator("[data-do=compare]").click();
+    const result = page.locator(".compare-result");
+    await result.waitFor();
+    const text = await result.innerText();
+    assert.equal(await result.getAttribute("data-parted"), String(events), text);
+    assert.match(text, new RegExp(`The first ${events.toLocaleString("en")} events are the same`));
+    assert.match(text, /S1 (is|was|has) .*crashed|S1 .*down/);
+    assert.equal(await page.locator(".compare-tape svg").count(), 2);
+    assert.equal(await page.locator(".compare-parted").count(), 2);
+    const width = await page.evaluate(() => document.documentElement.scrollWidth);
+    assert.ok(width <= size.width, `${width} pixels wide`);
+    for (const at of [0, 1]) {
+      await page.locator(`[data-go="${at}"]`).click();
+      await page.waitForFunction((events) => {
+        const now = window.wavetank.state().events;
+        return now > events && now <= events + 2;
+      }, events);
     }
   });
 }

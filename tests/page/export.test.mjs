@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, everything, file, harness, pauseAt, skipTime, workersGone } from "./lib.mjs";
+import { SIZES, call, everything, harness, skipTime, withLong, workersGone } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse } = withReuse(harness());
 
 const DOCS = await readFile(new URL("../../docs/formats.md", import.meta.url), "utf8");
 
@@ -18,12 +19,10 @@ function example(name) {
 
 const NAUGHTY = '</text><script>alert("&")</script>';
 
-/** A page with a leader, a crashed server, a cut link, messages on their way, and markup as a value. */
-async function busy(t, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
+/** Gives the page a leader, a crashed server, a cut link, messages on their way, and markup as a value. */
+async function makeBusy(page) {
   await page.evaluate((value) => {
     const { wavetank } = window;
-    wavetank.load({ ...wavetank.recording(), actions: [], end: { atUs: 0, k: 0 } });
     wavetank.runFor(400);
     for (let n = 0; n < 3; n += 1) wavetank.act({ submit: { op: { put: { key: "x", value } } } });
     wavetank.runFor(120);
@@ -35,10 +34,11 @@ async function busy(t, options = {}) {
   return page;
 }
 
+const busy = async (t) => makeBusy(await reuse(t));
 const dialog = (page) => page.getByRole("dialog", { name: "Export" });
 
 async function choose(page, what, fields = {}) {
-  if (!(await dialog(page).isVisible())) await file(page, "Export");
+  if (!(await dialog(page).isVisible())) await call(page, "do", "export");
   await dialog(page).getByRole("radio", { name: what, exact: true }).check();
   for (const [name, value] of Object.entries(fields)) {
     await dialog(page).locator(`[data-field=${name}]`).selectOption(value);
@@ -95,11 +95,11 @@ async function pixels(page, bytes, kind, colours = []) {
       const { data: bytes } = context.getImageData(0, 0, canvas.width, canvas.height);
       const counts = new Map();
       for (let n = 0; n < bytes.length; n += 4) {
-        const [red, green, blue, alpha] = bytes.subarray(n, n + 4);
-        const colour = alpha ? `#${((red << 16) | (green << 8) | blue).toString(16).padStart(6, "0")}` : "none";
+        const colour = bytes[n + 3] ? (bytes[n] << 16) | (bytes[n + 1] << 8) | bytes[n + 2] : "none";
         counts.set(colour, (counts.get(colour) ?? 0) + 1);
       }
-      return { width: canvas.width, height: canvas.height, kinds: counts.size, of: colours.map((colour) => counts.get(colour) ?? 0) };
+      const count = (colour) => counts.get(colour === "none" ? colour : parseInt(colour.slice(1), 16)) ?? 0;
+      return { width: canvas.width, height: canvas.height, kinds: counts.size, of: colours.map(count) };
     },
     [`data:${kind};base64,${bytes.toString("base64")}`, colours],
   );
@@ -136,16 +136,17 @@ test("the stage as SVG stands by itself: well-formed, with its texts, its colour
 });
 
 test("a picture is in the colours that were chosen, whatever the page has, and may have no background", async (t) => {
-  const page = await busy(t, { theme: "dark" });
+  const page = await busy(t);
   const ground = async (colours) => (await saved(page, "Stage", { form: "svg", colours })).text.match(/<rect[^>]*fill="(#\w+)"/)[1];
-  assert.deepEqual([await ground("screen"), await ground("light"), await ground("dark")], ["#0f1d28", "#ffffff", "#0f1d28"]);
+  assert.deepEqual([await ground("screen"), await ground("dark"), await ground("light")], ["#0f1d28", "#0f1d28", "#ffffff"]);
   await dialog(page).getByRole("checkbox", { name: "Transparent background" }).check();
   const { bytes } = await save(page);
   const seen = await pixels(page, bytes, "image/svg+xml", ["none"]);
   assert.ok(seen.of[0] > (seen.width * seen.height) / 2, "what is empty is transparent");
+  await dialog(page).getByRole("checkbox", { name: "Transparent background" }).uncheck();
 });
 
-test("what is selected, hidden or only there to be clicked is not in the picture", async (t) => {
+test("a selection is not in the picture, and outlasts the Escape that closes the dialog after saving", async (t) => {
   const page = await busy(t);
   const before = (await saved(page, "Stage", { form: "svg" })).text;
   await page.keyboard.press("Escape");
@@ -153,9 +154,13 @@ test("what is selected, hidden or only there to be clicked is not in the picture
   await page.locator(".server.selected").waitFor();
   assert.equal((await saved(page, "Stage", { form: "svg" })).text, before);
   assert.equal((before.match(/transparent|rgba/g) ?? []).length, 0);
+
+  await page.keyboard.press("Escape");
+  assert.equal(await dialog(page).isVisible(), false);
+  assert.equal(await page.locator(".server.selected").count(), 1, "it is the dialog that was meant");
 });
 
-for (const scale of [1, 2, 4]) {
+for (const scale of withLong([2], [1, 4])) {
   test(`a PNG has the size that was promised, ${scale}×, and shows the picture`, async (t) => {
     const page = await busy(t);
     await choose(page, "Stage", { form: `png${scale}`, colours: "light" });
@@ -190,6 +195,8 @@ test("the logs as SVG: a row a server, entries with term and text, markup as tex
   const some = await parsed(page, (await save(page)).text);
   const second = servers.filter(({ log }) => log.length >= 2).length;
   assert.equal(some.texts.filter((text) => /^[xy] = /.test(text)).length, second);
+  for (const label of ["from index", "to index"]) await dialog(page).getByLabel(label).clear();
+  await page.keyboard.press("Tab");
 });
 
 test("stage and logs are one picture, as high as both together", async (t) => {
@@ -245,10 +252,11 @@ test("a caption stands under the picture: a title in the person's words, time an
   await dialog(page).getByLabel(/^Caption/).fill("");
   await dialog(page).getByRole("checkbox", { name: /^Time, seed/ }).uncheck();
   assert.ok(!(await save(page)).text.includes("seed 7"));
+  await dialog(page).getByRole("checkbox", { name: /^Time, seed/ }).check();
 });
 
 test("trace, history and ShiViz log are byte by byte what is written natively", async (t) => {
-  const page = await open(t, { query: "?seed=4" });
+  const page = await reuse(t);
   await call(page, "load", JSON.parse(example("recording")));
   const trace = await saved(page, "Trace");
   assert.match(trace.name, /^wavetank-seed4-600ms-trace\.ndjson$/);
@@ -265,44 +273,35 @@ test("trace, history and ShiViz log are byte by byte what is written natively", 
   assert.equal(feed.text.trim().split("\n").length, lines.length, "two lines of heading, and one an event");
 });
 
-test("the recording replays to the same digest, and the feed is what its filter shows, if one wants that", async (t) => {
-  const page = await busy(t);
-  const digest = await call(page, "digest");
-  const whole = (await saved(page, "Event list")).text.trim().split("\n").slice(2);
-  const { text } = await saved(page, "Recording");
-  await page.keyboard.press("Escape");
-  await everything(page);
-  await page.getByRole("group", { name: "Filter events" }).getByRole("button", { name: "replication" }).click();
-  await choose(page, "Event list");
-  await dialog(page).getByRole("checkbox", { name: /filter/ }).check();
-  const some = (await save(page)).text.trim().split("\n").slice(2);
-  assert.ok(some.length > 0 && some.length < whole.length);
-  const replication = (line) => /appends entry \d+ from/.test(line);
-  assert.ok(whole.some(replication) && !some.some(replication) && some.every((line) => whole.includes(line)));
-  await call(page, "load", JSON.parse(text));
-  assert.equal(await call(page, "digest"), digest);
-});
-
-test("seen from the past, a run is written up to this moment, or with what follows", async (t) => {
-  const page = await busy(t);
+test("a run is written up to the moment or with what follows, filtered on request, and its recording replays", async (t) => {
+  const page = await makeBusy(await open(t, { reducedMotion: true }));
   const [whole, digest] = [(await saved(page, "Event list")).text, await call(page, "digest")];
   await page.keyboard.press("Escape");
-  for (let n = 0; n < 5; n += 1) await page.keyboard.press(",");
+  await page.keyboard.press(",");
+  await everything(page);
+  await page.getByRole("group", { name: "Filter events" }).getByRole("button", { name: "replication" }).click();
   const some = await saved(page, "Event list");
   assert.ok(whole.length > some.text.length);
   await dialog(page).getByRole("checkbox", { name: "Include the rest of the run" }).check();
   const all = await save(page);
   assert.equal(all.text, whole);
   assert.match(all.name, /532ms/);
+
+  await dialog(page).getByRole("checkbox", { name: /filter/ }).check();
+  const filtered = (await save(page)).text.trim().split("\n").slice(2);
+  const isReplication = (text) => /appends entry \d+ from/.test(text);
+  assert.ok(filtered.length > 0 && filtered.every((line) => whole.includes(line)));
+  assert.ok(isReplication(whole) && !filtered.some(isReplication));
+
   const { text } = await saved(page, "Recording");
   await call(page, "load", JSON.parse(text));
   assert.equal(await call(page, "digest"), digest);
 });
 
-test("a run is written in a worker: its end can be waited for or cancelled, and a second one works", async (t) => {
+test("a run is written in a worker: it can be cancelled, a second one works, and one that fails to load is reported", async (t) => {
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
-  const page = await busy(t, {
+  const page = await open(t, {
     prepare: (page) => page.route("**/worker*.js", async (route) => held.then(() => route.continue())),
     expected: [/worker-\w+\.js/],
   });
@@ -316,20 +315,14 @@ test("a run is written in a worker: its end can be waited for or cancelled, and 
   letGo();
   assert.match((await save(page)).name, /trace\.ndjson$/);
   await workersGone(page);
-});
 
-test("a worker that can't be had is told of in a sentence", async (t) => {
-  const page = await busy(t, {
-    prepare: (page) => page.route("**/worker*.js", (route) => route.abort()),
-    expected: [/worker-\w+\.js/],
-  });
-  await choose(page, "Trace");
+  await page.route("**/worker*.js", (route) => route.abort());
   await page.locator("[data-do=export-save]").click();
   await dialog(page).getByText(/The worker failed \(.+\)\. Your run is not affected/).waitFor();
 });
 
 test("text and PNG go to the clipboard; where it is refused, a sentence says what to do", async (t) => {
-  const page = await busy(t, { permissions: ["clipboard-read", "clipboard-write"] });
+  const page = await makeBusy(await open(t, { permissions: ["clipboard-read", "clipboard-write"], reducedMotion: true }));
   const { text } = await saved(page, "Event list");
   await page.locator("[data-do=export-copy]").click();
   await dialog(page).getByText("Copied.").waitFor();
@@ -349,8 +342,9 @@ test("text and PNG go to the clipboard; where it is refused, a sentence says wha
 });
 
 test("time stands still while the dialog is open, and goes on afterwards as before", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
-  await file(page, "Export");
+  const page = await reuse(t);
+  await call(page, "play");
+  await choose(page, "Stage");
   await dialog(page).getByRole("img", { name: "Export preview: Stage" }).waitFor();
   const now = () => page.evaluate(() => window.wavetank.state().nowUs);
   const then = await now();
@@ -359,13 +353,13 @@ test("time stands still while the dialog is open, and goes on afterwards as befo
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Pause" }).first().waitFor();
   await page.getByRole("button", { name: "Pause" }).first().click();
-  await file(page, "Export");
+  await page.keyboard.press("o");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Play" }).first().waitFor();
 });
 
 test("all of it by keyboard", async (t) => {
-  const page = await busy(t);
+  const page = await open(t);
   await page.keyboard.press("o");
   await dialog(page).getByRole("radio", { name: "Stage", exact: true }).focus();
   await page.keyboard.press("ArrowRight");
@@ -376,9 +370,10 @@ test("all of it by keyboard", async (t) => {
   assert.match(download.suggestedFilename(), /logs\.png$/);
 });
 
-for (const [name, size] of Object.entries(SIZES)) {
+for (const name of withLong(["phone"], ["wide", "tablet"])) {
+  const size = SIZES[name];
   test(`the dialog fits, ${name}`, async (t) => {
-    const page = await busy(t, { size });
+    const page = await makeBusy(await open(t, { size, reducedMotion: true }));
     await choose(page, "Logs");
     const wide = await page.evaluate(() => [document.documentElement.scrollWidth, document.querySelector("dialog[open]").scrollWidth]);
     const { width } = await dialog(page).boundingBox();
@@ -395,16 +390,6 @@ test("axe finds nothing in the dialog", async (t) => {
   const page = await busy(t);
   for (const what of ["Logs", "Event list"]) {
     await choose(page, what);
-    await accessibleInBothThemes(page);
+    await accessibleInBothThemes(page, "dialog[open]");
   }
-});
-
-test("Escape closes the dialog after a file was saved as well", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await pauseAt(page, 400);
-  await page.keyboard.press("1");
-  await saved(page, "Stage", { form: "svg" });
-  await page.keyboard.press("Escape");
-  assert.equal(await dialog(page).isVisible(), false);
-  assert.equal(await page.locator(".server.selected").count(), 1, "it is the dialog that was meant");
 });

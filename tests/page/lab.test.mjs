@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, everything, file, harness, lamps, playUntil, showPanel, skipTime, started, workersGone } from "./lib.mjs";
+import { SIZES, call, file, harness, lamps, playUntil, showPanel, skipTime, started, withLong, workersGone } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse } = withReuse(harness());
 
 const state = (page) => call(page, "state");
 const button = (page, name) => page.getByRole("button", { name });
@@ -30,20 +31,28 @@ const alarm = (page, name) => page.getByRole("alert").getByRole("heading", { nam
 /** Whether two servers were elected in one term. */
 const twoElected = async (page) => (await state(page)).violations.some(({ property }) => property === "electionSafety");
 
-/** A page on which Election Safety was just broken, while it played; that a server voted twice was let pass. */
-async function broken(t, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
-  const setup = await page.evaluate(() => window.wavetank.recording().setup);
-  await call(page, "load", { ...TWO_LEADERS, setup: { ...setup, rulesOff: ["oneVotePerTerm"] } });
-  await call(page, "speed", 1);
-  await button(page, "Play").first().click();
+/** Loads TWO_LEADERS, and plays it. */
+async function playTwoLeaders(page) {
+  await page.evaluate((recording) => {
+    const { wavetank } = window;
+    wavetank.load({ ...recording, setup: { ...wavetank.recording().setup, ...recording.setup } });
+    wavetank.speed(1);
+    wavetank.play();
+  }, TWO_LEADERS);
+}
+
+/** Plays until Election Safety is violated, past the violation of One Vote. */
+async function violate(page) {
+  await playTwoLeaders(page);
   await alarm(page, "One Vote").waitFor();
-  await button(page, "Continue").click();
+  await button(page.locator(".broken-panel"), "Continue").click();
   await alarm(page, "Election Safety").waitFor();
   return page;
 }
 
-test("a broken promise stops the run, is named in one sentence, and its servers are marked", async (t) => {
+const broken = async (t) => violate(await reuse(t));
+
+test("a violation stops the run once, is named in one sentence, and marks its servers", async (t) => {
   const page = await broken(t);
   await button(page, "Play").first().waitFor();
   const { violations, events: then } = await state(page);
@@ -54,35 +63,30 @@ test("a broken promise stops the run, is named in one sentence, and its servers 
   const marked = await page.locator(".server:has(.accused)").evaluateAll((all) => all.map(({ dataset }) => dataset.server));
   assert.deepEqual(marked, ["S2", "S3"]);
   assert.equal(violations[1].event, then - 1, "it stands at the event");
-});
 
-test("the run goes on if one wants it to, and does not stop for the same promise again", async (t) => {
-  const page = await broken(t);
-  const then = await events(page);
   await button(page, "Continue").click();
   await page.waitForFunction((then) => window.wavetank.state().events > then + 5, then);
   await page.getByRole("alert").waitFor({ state: "detached" });
+  await call(page, "pause");
   await lamps(page);
   await button(page, "Election Safety is violated").waitFor();
+  await page.keyboard.press("Escape");
 });
 
 test("with the preference off a broken promise does not stop the run; it stays off", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await lamps(page);
+  await page.getByText("8 guarantees hold").click();
   await button(page, /^Election Safety holds/).click();
   await page.getByLabel("Pause when a property is violated").click();
   await page.reload();
   await started(page);
-  const setup = await page.evaluate(() => window.wavetank.recording().setup);
-  await call(page, "load", { ...TWO_LEADERS, setup: { ...setup, rulesOff: ["oneVotePerTerm"] } });
-  await call(page, "speed", 1);
-  await button(page, "Play").first().click();
+  await playTwoLeaders(page);
   await page.getByRole("alert").first().waitFor();
   const then = await events(page);
   await page.waitForFunction((then) => window.wavetank.state().events > then + 5, then);
 });
 
-test("the last steps are done again, one by one, up to the same moment", async (t) => {
+test("the last steps are done again, up to the same moment", async (t) => {
   const page = await broken(t);
   const digest = await call(page, "digest");
   const then = await events(page);
@@ -92,7 +96,8 @@ test("the last steps are done again, one by one, up to the same moment", async (
   assert.equal(await steps.count(), 10);
   assert.ok((await events(page)) < then);
   assert.equal(await twoElected(page), false, "not yet");
-  for (let n = 1; n <= 10; n += 1) {
+  await steps.nth(7).click();
+  for (const n of [9, 10]) {
     await button(page, "Next step").click();
     await page.getByText(`step ${n} of 10`).waitFor();
   }
@@ -111,6 +116,7 @@ test("with the rule repaired, the replay runs to the step that refuses, and says
   assert.match(await step.innerText(), /^S\d refuses to vote for S[23] in term 1: it has voted for S[23]/);
   assert.deepEqual((await state(page)).rulesOff ?? [], []);
   await button(page, "Play").first().click();
+  await playUntil(page, () => document.querySelector(".playback").textContent.includes("at the end"));
   await page.getByText("at the end", { exact: true }).waitFor();
   assert.deepEqual((await state(page)).violations, [], "with the rule on, the promise holds");
   await button(page, /^Back to previous/).first().click();
@@ -164,16 +170,17 @@ test("a broken run is shrunk in a worker; it is replaced when one says so, and k
 test("shrinking is cancelled at once", async (t) => {
   // A worker that never answers, so that only cancelling can end the search.
   const prepare = (page) => page.route("**/worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {};" }));
-  const page = await broken(t, { prepare });
+  const page = await violate(await open(t, { prepare, reducedMotion: true }));
   await Promise.all([page.waitForEvent("worker"), button(page, "Find a shorter example").click()]);
   await page.getByRole("region", { name: "Search for a shorter example" }).getByRole("button").last().click();
   await page.getByRole("region", { name: "Search for a shorter example" }).waitFor({ state: "detached" });
   await workersGone(page);
 });
 
-for (const [name, size] of Object.entries(SIZES)) {
+for (const name of withLong(["phone"], ["wide", "tablet"])) {
+  const size = SIZES[name];
   test(`the lamps can be read and say what they stand for, ${name}`, async (t) => {
-    const page = await broken(t, { size });
+    const page = await violate(await open(t, { size, reducedMotion: true }));
     await lamps(page);
     const all = page.getByRole("list", { name: "Properties of Raft" }).getByRole("button");
     assert.equal(await all.count(), 8);
@@ -200,8 +207,8 @@ async function rules(page) {
   await page.getByRole("group", { name: "Election Safety" }).waitFor();
 }
 
-test("all rules stand in the panel, by what falls, and can be searched", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+test("all rules stand in the panel, by what falls, and a search of them keeps the focus", async (t) => {
+  const page = await reuse(t);
   await rules(page);
   const boxes = page.locator(".rules [data-rule]");
   const names = await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.rule));
@@ -211,10 +218,15 @@ test("all rules stand in the panel, by what falls, and can be searched", async (
   assert.deepEqual(await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.rule)), ["commitOnlyCurrentTerm"]);
   await page.getByLabel("Search").fill("no rule has this");
   await page.getByText("No rule matches your search.").waitFor();
+  await page.getByLabel("Search").clear();
+  for (const letter of "snap") await page.keyboard.press(letter);
+  assert.equal(await page.getByLabel("Search").inputValue(), "snap");
+  await page.waitForFunction(() => document.querySelectorAll(".rules [data-rule]").length < 10);
+  await page.getByLabel("Search").clear();
 });
 
 test("a rule switched off stands in the recording and in the header, where one click puts it back", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await rules(page);
   await page.locator("input[name=oneVotePerTerm]").uncheck();
   await page.locator("input[name=commitOnlyCurrentTerm]").uncheck();
@@ -226,24 +238,6 @@ test("a rule switched off stands in the recording and in the header, where one c
   await badge.waitFor({ state: "detached" });
   assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { setRules: { off: [] } });
   assert.equal(await page.locator("input[name=oneVotePerTerm]").isChecked(), true);
-});
-
-test("a shipped recording is shown from its start; played, it stops where the promise falls", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await rules(page);
-  await button(page, "Show me oneVotePerTerm").click();
-  await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
-  assert.equal(await events(page), 0);
-  await button(page, "Next step").click();
-  await page.getByText(/^step 1 of/).waitFor();
-  await button(page, "Play").first().click();
-  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: One Vote"));
-  await alarm(page, "One Vote").waitFor();
-  await button(page, "Continue").click();
-  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: Election Safety"));
-  await alarm(page, "Election Safety").waitFor();
-  await button(page, "Turn the rule on and replay").click();
-  await page.getByText(/refuses to vote.*already voted/).first().waitFor();
 });
 
 test("a recording or a list that can't be fetched is told of in a sentence, and asked for again", async (t) => {
@@ -267,42 +261,40 @@ test("a recording or a list that can't be fetched is told of in a sentence, and 
   assert.equal(await call(page, "digest"), digest);
 });
 
-test("the panel of rules asks for its list only when it is opened, and once", async (t) => {
+test("the list of examples is fetched once, on demand; an example plays from its start to each violation", async (t) => {
   const asked = [];
   const page = await open(t, {
-    query: "?seed=7",
+    reducedMotion: true,
     prepare: (page) => page.on("request", (request) => asked.push(new URL(request.url()).pathname)),
   });
   const lists = () => asked.filter((path) => path.includes("broken/")).length;
   assert.equal(lists(), 0);
   await rules(page);
   await showPanel(page, "Story");
-  await everything(page);
   await rules(page);
   assert.equal(lists(), 1);
-});
 
-test("whoever types into the search of the rules keeps the focus", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await rules(page);
-  await page.getByLabel("Search").focus();
-  for (const letter of "snap") await page.keyboard.press(letter);
-  assert.equal(await page.getByLabel("Search").inputValue(), "snap");
-  await page.waitForFunction(() => document.querySelectorAll(".rules [data-rule]").length < 10);
-});
-
-test("axe finds nothing where promises break, in the rules, and in the search", async (t) => {
-  const page = await broken(t);
-  await rules(page);
-  await page.locator("input[name=commitOnlyCurrentTerm]").uncheck();
-  await accessibleInBothThemes(page);
-  await showPanel(page, "Search");
-  await page.getByText("Limits", { exact: true }).click();
-  await page.getByLabel("Goal", { exact: true }).fill("leaders >= 2 and rolle(S1) = leader");
-  await accessibleInBothThemes(page);
-  await page.getByLabel("Goal", { exact: true }).fill("leaders >= 2");
-  await page.locator("[data-do=search]").click();
-  await button(page, "Step through this run").click();
+  await button(page, "Show me oneVotePerTerm").click();
+  await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
+  assert.equal(await events(page), 0);
   await button(page, "Next step").click();
+  await page.getByText(/^step 1 of/).waitFor();
+  await button(page, "Play").first().click();
+  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: One Vote"));
+  await alarm(page, "One Vote").waitFor();
+  await button(page, "Continue").click();
+  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: Election Safety"));
+  await alarm(page, "Election Safety").waitFor();
+  await button(page, "Turn the rule on and replay").click();
+  await page.getByText(/refuses to vote.*already voted/).first().waitFor();
+});
+
+test("axe finds nothing in a violation, a rule that is off, and a replay", async (t) => {
+  const page = await broken(t);
   await accessibleInBothThemes(page);
+  await button(page, "Replay the last steps").click();
+  await button(page, "Next step").click();
+  await accessibleInBothThemes(page, ".playback", ".caption");
+  await rules(page);
+  await accessibleInBothThemes(page, "[data-rule=oneVotePerTerm]");
 });

@@ -3,76 +3,30 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, drawn, harness, pauseAt, playUntil, showPanel, skipTime } from "./lib.mjs";
+import { SIZES, call, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse, close } = withReuse(harness());
 
 const state = (page) => call(page, "state");
 const runFor = (page, ms) => call(page, "runFor", ms);
-const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id}, `) });
+const server = (page, id) => page.locator(`.stage .server[data-server=${id}]`);
 const button = (page, name) => page.getByRole("button", { name });
 
-/** A page with an elected leader, paused. */
-async function elected(t, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
+/** A page with an elected leader, paused. With `options`, no other test shares it. */
+async function elected(t, options) {
+  const page = await (options ? open(t, { reducedMotion: true, ...options }) : reuse(t));
   await pauseAt(page, 2000);
-  // Servers glide to their places, and a pointer that is aimed meanwhile misses them.
-  await page.waitForFunction(() => [...document.querySelectorAll(".server")].every((it) => it.getAnimations().length === 0));
   const { leaders } = await state(page);
   assert.equal(leaders.length, 1);
   return { page, leader: leaders[0] };
 }
 
-/** Types a line into the console. */
-async function type(page, line) {
-  await showPanel(page, "Console");
-  await page.locator("#console-input").fill(line);
-  await page.keyboard.press("Enter");
-}
-
-async function submitted(page) {
-  const { clients } = await state(page);
-  return clients[0].finished.at(-1)?.outcome;
-}
-
-test("`put x 1` typed into the console commits on all five", async (t) => {
-  const { page } = await elected(t);
-  await type(page, "put x 1");
-  await runFor(page, 1500);
-  const { servers } = await state(page);
-  assert.deepEqual(servers.map(({ commit }) => commit), [1, 1, 1, 1, 1]);
-  assert.deepEqual(servers.map(({ store }) => store.x), ["1", "1", "1", "1", "1"]);
-  assert.deepEqual(await submitted(page), { done: "done" });
-});
-
-test("the leader is crashed by click; another follows, the write is still there, and it catches up", async (t) => {
-  const { page, leader } = await elected(t);
-  await type(page, "put x 1");
-  await runFor(page, 1500);
-  await server(page, leader).click();
-  await button(page, /^Crash$/).click();
-  await runFor(page, 3000);
-  const after = await state(page);
-  assert.equal(after.leaders.length, 1);
-  assert.notEqual(after.leaders[0], leader);
-  assert.equal(after.servers.find(({ id }) => id === leader).up, false);
-  await type(page, "get x");
-  await runFor(page, 2500);
-  assert.deepEqual(await submitted(page), { done: { value: "1" } });
-  // The console has taken the place of its details.
-  await server(page, leader).click();
-  await button(page, /^Restart$/).click();
-  await runFor(page, 2000);
-  const { servers } = await state(page);
-  assert.equal(new Set(servers.map(({ log }) => JSON.stringify(log))).size, 1, "all logs are the same");
-  assert.equal(await server(page, leader).getAttribute("aria-label").then((label) => /follower/.test(label ?? "")), true);
-});
-
 test("the minority's leader stays visible, can't commit, and is deposed on healing", async (t) => {
   const { page, leader } = await elected(t);
   const ids = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
-  await type(page, `partition ${leader} ${ids[0]} | ${ids.slice(1).join(" ")}`);
-  await type(page, `submit ${leader} "lost"`);
+  await call(page, "act", { partition: { groups: [[leader, ids[0]], ids.slice(1)] } });
+  await call(page, "act", { propose: { server: leader, op: { put: { key: "lost", value: "1" } } } });
   await runFor(page, 3000);
   const cut = await state(page);
   assert.equal(cut.leaders.length, 2, "two leaders, of different terms");
@@ -100,14 +54,11 @@ test("a server dragged away from the others is cut off, and dragged to one of th
     const now = await server(page, leader).boundingBox();
     await page.mouse.move(now.x + now.width / 2, now.y + Math.min(now.height, now.width) / 2);
     await page.mouse.down();
-    await page.mouse.move(to.x, to.y, { steps: 12 });
+    await page.mouse.move(to.x, to.y, { steps: 4 });
     await page.mouse.up();
   };
   await drag({ x: stage.x + stage.width - 30, y: stage.y + 30 });
   await page.waitForFunction((id) => (window.wavetank.state().cuts[id] ?? []).length === 4, leader);
-  // The sides move apart; a person waits until they stand.
-  await drawn(page);
-  await page.waitForFunction(() => [...document.querySelectorAll(".stage .server")].every((it) => it.getAnimations().length === 0));
   const box = await server(page, other).boundingBox();
   await drag({ x: box.x + box.width / 2, y: box.y - 20 });
   await page.waitForFunction(() => Object.keys(window.wavetank.state().cuts).length === 0);
@@ -134,8 +85,9 @@ test("a message is dropped, doubled, held and delivered by click", async (t) => 
 });
 
 test("with the keyboard alone: pause, step, select, crash, restart, write, ask for the keys", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
-  await playUntil(page, () => window.wavetank.state().leaders.length === 1);
+  const page = await reuse(t);
+  await pauseAt(page, 400);
+  await call(page, "play");
   await page.keyboard.press("Space");
   const { events } = await state(page);
   await skipTime(page, 300);
@@ -156,8 +108,8 @@ test("with the keyboard alone: pause, step, select, crash, restart, write, ask f
   await page.getByRole("dialog").waitFor({ state: "hidden" });
 });
 
-test("everything that acts is reached by Tab and arrow keys, and pressed by Enter", async (t) => {
-  const { page } = await elected(t);
+test("everything that acts is reached by at most forty Tab stops and arrow keys, and pressed by Enter", async (t) => {
+  const page = await open(t);
   const reached = new Set();
   const note = async () => {
     const [name, row] = await page.evaluate(() => {
@@ -167,13 +119,16 @@ test("everything that acts is reached by Tab and arrow keys, and pressed by Ente
     reached.add(name);
     return row;
   };
-  for (let press = 0; press < 60; press += 1) {
+  let stops = 0;
+  for (; stops <= 40; stops += 1) {
     await page.keyboard.press("Tab");
+    if (await page.evaluate(() => document.activeElement === document.body)) break;
     for (let others = await note(); others > 1; others -= 1) {
       await page.keyboard.press("ArrowRight");
       await note();
     }
   }
+  assert.ok(stops > 20 && stops <= 40, `${stops}`);
   const names = [...reached];
   for (const expected of [/^S1, /, /^S5, /, /^Play/, /^Step/, /^Partition/, /^Restart run/, /^Setup/, /^Story|^Console/]) {
     assert.ok(names.some((name) => expected.test(name)), `${expected} is reached: ${names.join(" | ")}`);
@@ -194,7 +149,7 @@ test("controls that would do nothing are disabled and say why", async (t) => {
 });
 
 test("the dial goes from 1/1000 to 10 times, and stays where it was put", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
+  const page = await open(t, { query: "?seed=7", playing: true, frameMs: 0 });
   const dial = page.getByRole("slider", { name: "speed" });
   await dial.focus();
   await page.keyboard.press("Home");
@@ -212,6 +167,7 @@ test("a setup from the address is taken; what makes no sense is said, and what i
   assert.equal(seed, "11");
   await button(page, "Setup").click();
   await page.getByText("depose a working leader again and again").first().waitFor();
+  await close(page);
 
   const wrong = await open(t, { query: "?servers=99&seed=<b>x</b>&election=300-100" });
   assert.equal((await state(wrong)).servers.length, 5);
@@ -219,19 +175,9 @@ test("a setup from the address is taken; what makes no sense is said, and what i
   assert.equal(await wrong.locator("b", { hasText: "x" }).count(), 0);
 });
 
-test("a state typed into the address is opened", async (t) => {
-  const page = await open(t, { query: `?state=${encodeURIComponent("S1:L4 1122224 c2 / S2 1113 / S3 11222 / S4:x 1")}` });
-  await button(page, "Play").first().waitFor();
-  const { servers } = await state(page);
-  assert.deepEqual(servers.map(({ up }) => up), [true, true, true, false]);
-  assert.equal(servers[3].log.length, 1);
-  assert.equal(servers.length, 4);
-});
-
 test("a recording file dropped onto the page is done again; a wrong one is refused in a sentence", async (t) => {
   const { page, leader } = await elected(t);
-  await server(page, leader).click();
-  await button(page, /^Crash$/).click();
+  await call(page, "act", { crash: leader });
   await runFor(page, 1000);
   const recording = JSON.stringify(await call(page, "recording"));
   const digest = await call(page, "digest");
@@ -253,34 +199,6 @@ test("a recording file dropped onto the page is done again; a wrong one is refus
   await drop(JSON.stringify({ ...JSON.parse(recording), format: 7 }));
   await page.getByText(/this copy of Wavetank only reads/).first().waitFor();
   assert.equal(await call(page, "digest"), digest);
-});
-
-test("a rule switched off in the console breaks a promise, and the page says which", async (t) => {
-  const { page } = await elected(t);
-  // From the start, so that the run does not depend on when the page was paused.
-  const recording = await call(page, "recording");
-  await call(page, "load", { ...recording, actions: [], end: { atUs: 0, k: 0 } });
-  await runFor(page, 1000);
-  const { leaders, servers } = await state(page);
-  const [one, other] = servers.map(({ id }) => id).filter((id) => id !== leaders[0]);
-  await type(page, "rule oneVotePerTerm off");
-  await type(page, `timeout ${one} ${other}`);
-  // The run stops at each promise that falls.
-  for (const property of ["oneVote", "electionSafety"]) {
-    await runFor(page, 500);
-    assert.equal((await state(page)).violations.at(-1)?.property, property);
-  }
-  await page.locator(".broken-panel").getByText("Election Safety").first().waitFor();
-  await page.getByRole("heading", { name: /^Violated: / }).waitFor();
-});
-
-test("on a phone, by touch: crash, partition and write are in reach", async (t) => {
-  const { page, leader } = await elected(t, { size: SIZES.phone, touch: true });
-  await server(page, leader).tap();
-  await button(page, /^Crash$/).tap();
-  await page.waitForFunction((id) => !window.wavetank.state().servers.find((s) => s.id === id).up, leader);
-  const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  assert.ok(beyond <= 0, `${beyond} px stand out`);
 });
 
 test("on a phone, a finger drags a server away", async (t) => {

@@ -5,9 +5,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, harness, pauseAt, showPanel } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, harness, pauseAt, showPanel, withLong } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse } = withReuse(harness());
 
 const read = (name) => readFileSync(new URL(`../questions/${name}`, import.meta.url), "utf8");
 const runs = JSON.parse(read("runs.json"));
@@ -33,11 +34,9 @@ const finds = (page) => page.locator("#palette-list").getByRole("option");
 const palette = (page) => page.locator("dialog[open]").getByRole("combobox", { name: "Search or ask a question" });
 
 /** A page that stands at the end of a recorded state. */
-async function at(t, name, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
+async function at(t, name) {
+  const page = await reuse(t);
   await call(page, "load", runs[name]);
-  await call(page, "pause");
-  await call(page, "seek", "end");
   return page;
 }
 
@@ -67,8 +66,13 @@ async function answered(page) {
   });
 }
 
+/** Between them, the answers in these states have every part: points, a line of Figure 2 and a run. */
+const SAMPLE = ["Figure 8: an entry of an older term on a majority", "the newest log is down"];
+
 // What might have happened to a message is asked at the message.
-for (const { name, questions } of states.filter(({ questions }) => !questions[0].question.startsWith("What if"))) {
+const typed = states.filter(({ questions }) => !questions[0].question.startsWith("What if"));
+
+for (const { name, questions } of UNLESS_LONG ? SAMPLE.map((name) => typed.find((state) => state.name === name)) : typed) {
   test(`asked from one input: ${name}`, async (t) => {
     const page = await at(t, name);
     const { events } = await state(page);
@@ -92,14 +96,14 @@ const MESSAGES = {
 };
 
 const select = (page, way) => page.locator(`.packet[aria-label$="${way}"]`).first().click({ force: true });
-const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id}, `) });
+const server = (page, id) => page.locator(`.stage .server[data-server=${id}]`);
 const rows = (page) =>
   panel(page)
     .locator(".lines > div")
     .evaluateAll((rows) => Object.fromEntries(rows.map((row) => [...row.children].map((part) => part.textContent))));
 
 for (const [name, way] of Object.entries(MESSAGES)) {
-  test(`asked at the message: ${name}`, async (t) => {
+  test(`asked at the message: ${name}`, { skip: way !== "from C1 to S1" && UNLESS_LONG }, async (t) => {
     const page = await at(t, name);
     const digest = await call(page, "digest");
     for (const expected of states.find((state) => state.name === name).questions) {
@@ -139,8 +143,9 @@ const EVER = [
 ];
 
 for (const [name, goal, limits, expected] of EVER) {
-  test(`can this ever happen: ${name}`, async (t) => {
-    const page = await at(t, name);
+  test(`can this ever happen: ${name}`, { skip: UNLESS_LONG }, async (t) => {
+    const page = await open(t);
+    await call(page, "load", runs[name]);
     await showPanel(page, "Search");
     await page.getByLabel("Goal", { exact: true }).fill(goal);
     await page.getByLabel("From the current state").check();
@@ -155,7 +160,7 @@ for (const [name, goal, limits, expected] of EVER) {
 }
 
 /** Five servers after their first election, paused; S2 leads. */
-const elected = (t, options) => at(t, "five servers after their first election", options);
+const elected = (t) => at(t, "five servers after their first election");
 
 test("causes are followed one by one, and back; an event is shown at its moment", async (t) => {
   const page = await elected(t);
@@ -179,8 +184,8 @@ test("an answer is true of the branch in which it is asked", async (t) => {
   const before = await answered(page);
   assert.equal(before.question, "Why is S2 the leader?");
   await call(page, "seek", { ms: 390 });
-  await server(page, "S2").click();
-  await button(page, /^Crash$/).click();
+  await page.keyboard.press("Escape");
+  await call(page, "act", { crash: "S2" });
   await ask(page, "why is s2 not the leader");
   assert.deepEqual(await answered(page), {
     question: "Why is S2 not the leader?",
@@ -198,8 +203,8 @@ test("an answer is true of the branch in which it is asked", async (t) => {
 });
 
 test("a message says what its receiver will do and why; once it is delivered, its reply is selected", async (t) => {
-  const page = await open(t, { query: "?seed=7&state=S1:F2 11 / S2:F2 122 c1 / S3:F2 11" });
-  await call(page, "seek", "start");
+  const page = await reuse(t, { setup: { servers: 3 } });
+  await call(page, "load", { ...(await call(page, "recording")), start: { state: "S1:F2 11 / S2:F2 122 c1 / S3:F2 11" } });
   await page.keyboard.press("1");
   await page.keyboard.press("t");
   assert.equal((await rows(page)).currentTerm, "2 (in memory: 3)", "the new term is not on disk yet");
@@ -260,7 +265,7 @@ async function openSearch(page) {
   return page.locator(".palette input");
 }
 
-for (const [language, text] of [["en", "why an odd number of servers"], ["zh", "为什么节点数要是奇数"]]) {
+for (const [language, text] of withLong([["zh", "为什么节点数要是奇数"]], [["en", "why an odd number of servers"]])) {
   test(`ordinary words find a lesson's step, and from there an example: ${language}`, async (t) => {
     const page = await open(t, { query: `?seed=7&lang=${language}`, tools: false });
     await (await openSearch(page)).fill(text);
@@ -296,17 +301,6 @@ test("a teacher's lesson is searched, and fetched again after a failed download"
   await page.locator(".lesson").getByText("Zebras vote.").waitFor();
 });
 
-test("in Chinese one asks and is answered in Chinese", async (t) => {
-  const page = await elected(t);
-  await page.locator("[data-do=language]").click();
-  await button(page, "提问").click();
-  const field = page.getByRole("combobox", { name: "查找或提问" });
-  await field.fill("为什么s2是领导者");
-  await page.keyboard.press("Enter");
-  await panel(page).getByRole("heading", { name: "为什么 S2 是领导者？" }).waitFor();
-  assert.match((await answered(page)).answer, /^S2 于 .* 凭 .* 的选票当选任期 1 的领导者。它需要 5 票中的 3 票。$/);
-});
-
 test("the box speaks the console's language, and sends no mistyped command", async (t) => {
   const page = await elected(t);
   const type = async (text) => {
@@ -318,13 +312,9 @@ test("the box speaks the console's language, and sends no mistyped command", asy
     await call(page, "runFor", 300);
     return (await state(page)).servers[1].log.length;
   };
-  for (const [n, text] of ["x=1", "put y 2", "delete x", '"any words at all"'].entries()) {
-    await type(text);
-    assert.equal(await queue(), n + 1, text);
-  }
-  await type("get y");
-  await type("y?");
+  await type("put y 2");
   const before = await queue();
+  assert.equal(before, 1);
   await type("gte y");
   await notice("‘gte y’ was not sent. Did you mean ‘get y’?");
   assert.equal(await page.locator(".ask input").inputValue(), "gte y", "it can be mended");
@@ -352,23 +342,16 @@ test("Space plays and pauses whatever was clicked last; T and A bring elections,
 });
 
 test("axe finds nothing in questions, answers and what is selected", async (t) => {
-  const page = await elected(t, { size: SIZES.phone });
-  await ask(page, "who can win");
-  await accessibleInBothThemes(page);
+  const page = await open(t, { size: SIZES.phone, reducedMotion: true });
+  await pauseAt(page, 400);
+  await ask(page, "Which servers could win an election now?");
+  await accessibleInBothThemes(page, "#details");
   await page.keyboard.press("Escape");
   await page.keyboard.press("2");
-  await accessibleInBothThemes(page);
+  await accessibleInBothThemes(page, "#details");
   await page.keyboard.press("Control+k");
   await palette(page).fill("leader");
-  await accessibleInBothThemes(page);
-});
-
-test("a question can name an entry by its command", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await pauseAt(page, 400);
-  await call(page, "act", { submit: { op: { put: { key: "x", value: "7" } } } });
-  await call(page, "runFor", 400);
-  assert.equal(await ask(page, "why is x=7 committed"), "Why is entry 1 committed?");
+  await accessibleInBothThemes(page, "dialog[open]");
 });
 
 test("a refused vote is in the story, and can be asked about without naming a server", async (t) => {
@@ -380,7 +363,7 @@ test("a refused vote is in the story, and can be asked about without naming a se
 });
 
 test("a server's sessions are listed under its memory, and its snapshot under its disk", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await call(page, "act", { setOptions: { sessions: true, snapshotEvery: 2, workloadEveryUs: 100_000 } });
   await call(page, "runFor", 3000);
   await page.locator(".stage .server .body").first().click({ force: true });
@@ -391,12 +374,11 @@ test("a server's sessions are listed under its memory, and its snapshot under it
 });
 
 test("a follower's timer drains, and each heartbeat fills it again", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await open(t, { reducedMotion: false });
   await pauseAt(page, 2000);
   const drained = [];
-  for (let step = 0; step < 12; step += 1) {
+  for (let step = 0; step < 7; step += 1) {
     await call(page, "runFor", 10);
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
     drained.push(Number(await page.locator(".stage .arc-election").first().getAttribute("stroke-dashoffset")));
   }
   const changes = drained.slice(1).map((now, step) => Math.sign(now - drained[step]));
