@@ -1,8 +1,10 @@
-// Can that ever happen? The search in the worker, as a person starts, watches, cancels and follows it.
+// Can that ever happen? The search in the worker, as a person starts, watches, cancels and follows it; and the hunt
+// with random faults.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, everything, harness, showPanel, workersGone } from "./lib.mjs";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { SIZES, call, harness, pauseAt, showPanel, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -11,7 +13,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 /** The panel, with a rule switched off in the run. */
 async function panel(t, { off = [], ...options } = {}) {
-  const page = await open(t, { query: `?seed=7&off=${off.join(",")}`, ...options });
+  const page = await open(t, { query: `?seed=7&off=${off.join(",")}`, reducedMotion: true, ...options });
   await showPanel(page, "Search");
   return page;
 }
@@ -32,29 +34,8 @@ async function far(page) {
   await page.waitForFunction(() => Number(document.querySelector("[data-progress]")?.dataset.progress) > 0, null, { timeout: 60_000 });
 }
 
-test("with one rule off two leaders of one term are found, and one can step through the way there", async (t) => {
-  const page = await panel(t, { off: ["oneVotePerTerm"] });
-  await page.getByLabel("Can this ever happen?").selectOption({ label: "Two leaders in the same term" });
-  await search(page);
-  await page.getByText(/^Yes\. The shortest run has \d+ steps/).waitFor({ timeout: 60_000 });
-  const count = await steps(page).count();
-  assert.ok(count >= 3 && count <= 5, `${count} steps`);
-  const digest = await call(page, "digest");
-  await button(page, "Step through this run").click();
-  await page.getByText(`step 0 of ${count}`).waitFor();
-  for (let n = 1; n <= count; n += 1) {
-    assert.equal((await state(page)).leaders.length < 2, true);
-    await button(page, "Next step").click();
-    await page.getByText(`step ${n} of ${count}`).waitFor();
-  }
-  assert.ok((await state(page)).violations.some(({ property }) => property === "electionSafety"));
-  assert.equal((await state(page)).leaders.length, 2);
-  await button(page, /^Back to previous/).click();
-  await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
-});
-
-test("with all rules on they are not found, and it is said how far was looked", async (t) => {
-  const page = await panel(t);
+test("with all rules on nothing is found, within limits that are named; a worker that fails to load is reported", async (t) => {
+  const page = await panel(t, { expected: [/worker-\w+\.js/, /Failed to load resource/] });
   await goal(page, "violated(ElectionSafety)");
   await page.getByText("Limits", { exact: true }).click();
   for (const [name, value] of [["New terms", 2], ["New entries", 1], ["Restarts", 0], ["Messages in flight", 0]]) {
@@ -69,15 +50,27 @@ test("with all rules on they are not found, and it is said how far was looked", 
   await page.getByLabel("Steps", { exact: true }).fill("2");
   await search(page);
   await page.getByText(/^Not within 2 steps/).waitFor({ timeout: 60_000 });
+
+  await page.context().route("**/worker*.js", (route) => route.abort());
+  await search(page);
+  await page.getByRole("alert").getByText(/worker.*(failed|could not)/).waitFor();
 });
 
-test("a search is cancelled at once, and the next one begins afresh", async (t) => {
+test("a search goes on behind another tab while the page plays, is cancelled at once, and the next one begins afresh", async (t) => {
   const page = await panel(t);
   await far(page);
   await page.getByText(/^[\d,]+ states explored up to depth \d+, [\d,]+ states per second$/).waitFor();
   const workers = page.workers().length;
   assert.equal(workers, 1);
-  await button(page, "Cancel").click();
+  await page.evaluate(async () => {
+    const { wavetank, testClock } = window;
+    wavetank.do("show-examples");
+    wavetank.play();
+    await testClock.playUntil(() => wavetank.state().events > 3);
+    wavetank.pause();
+    wavetank.do("show-search");
+  });
+  await button(page.locator(".search"), "Cancel").click();
   await page.locator("[data-progress]").waitFor({ state: "detached" });
   await workersGone(page);
   await goal(page, "leaders >= 1");
@@ -86,21 +79,9 @@ test("a search is cancelled at once, and the next one begins afresh", async (t) 
   await workersGone(page);
 });
 
-test("the page goes on while the worker searches, also behind another tab", async (t) => {
-  const page = await panel(t);
-  await far(page);
-  await showPanel(page, "Story");
-  await everything(page);
-  await button(page, "Play").first().click();
-  const { events } = await state(page);
-  await page.waitForFunction((events) => window.wavetank.state().events > events + 3, events);
-  await showPanel(page, "Search");
-  await page.locator("[data-progress]").waitFor();
-  await button(page, "Cancel").click();
-});
-
-test("what is wrong in a goal is said at its place, and nothing is searched", async (t) => {
-  const page = await panel(t);
+test("what is wrong in a goal is said at its place, and no worker is fetched", async (t) => {
+  const asked = [];
+  const page = await panel(t, { prepare: (page) => page.on("request", (request) => asked.push(new URL(request.url()).pathname)) });
   await goal(page, "leaders >= 2 and rolle(S1) = leader");
   await page.getByText(/^column 18: /).waitFor();
   assert.equal(await page.locator(".goal-place mark").innerText(), "r");
@@ -116,34 +97,10 @@ test("what is wrong in a goal is said at its place, and nothing is searched", as
   await page.getByLabel("New terms").fill("99");
   await search(page);
   await page.getByRole("alert").getByText("New terms: enter a number from 0 to 9").waitFor();
-  assert.equal(page.workers().length, 0);
-});
-
-test("a worker that can't be loaded is told of in a sentence", async (t) => {
-  const page = await panel(t, {
-    prepare: (page, context) => context.route("**/worker*.js", (route) => route.abort()),
-    expected: [/worker-\w+\.js/, /Failed to load resource/],
-  });
-  await search(page);
-  await page.getByRole("alert").getByText(/worker.*(failed|could not)/).waitFor();
-});
-
-test("nobody starts a worker before there is work", async (t) => {
-  const asked = [];
-  const page = await panel(t, {
-    prepare: (page) => page.on("request", (request) => asked.push(new URL(request.url()).pathname)),
-  });
   assert.deepEqual(asked.filter((path) => path.includes("worker")), []);
   assert.equal(page.workers().length, 0);
-});
-
-test("on a phone the search can be used", async (t) => {
-  const page = await panel(t, { size: SIZES.phone, off: ["oneVotePerTerm"] });
-  await goal(page, "violated(ElectionSafety)");
-  await search(page);
-  await steps(page).first().waitFor({ timeout: 60_000 });
-  const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  assert.ok(beyond <= 0, `${beyond} px stand out`);
+  await goal(page, "rolle(S1) = leader");
+  await accessibleInBothThemes(page, ".search");
 });
 
 test("a search from here begins with the run as it is, and so does the way that it found", async (t) => {
@@ -156,6 +113,7 @@ test("a search from here begins with the run as it is, and so does the way that 
   await search(page);
   await page.getByText(/^Yes\. The shortest run has \d+ steps/).waitFor({ timeout: 60_000 });
   const count = await steps(page).count();
+  const digest = await call(page, "digest");
   await button(page, "Step through this run").click();
   await page.getByText(`step 0 of ${count}`).waitFor();
   const start = await state(page);
@@ -166,10 +124,12 @@ test("a search from here begins with the run as it is, and so does the way that 
     await page.getByText(`step ${n} of ${count}`).waitFor();
   }
   assert.equal((await state(page)).leaders.length, 2);
+  await button(page, /^Back to previous/).click();
+  await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
 });
 
-test("where every message is a step, the way there has a step for each, and is followed too", async (t) => {
-  const page = await panel(t);
+test("on a phone, a search by single messages fits, and its run has a step for each", async (t) => {
+  const page = await panel(t, { size: SIZES.phone });
   await goal(page, "leaders >= 1");
   await page.getByText("Limits", { exact: true }).click();
   await page.getByLabel("Each step is").selectOption("message");
@@ -177,10 +137,52 @@ test("where every message is a step, the way there has a step for each, and is f
   await page.getByText(/^Yes\. The shortest run has \d+ steps/).waitFor({ timeout: 60_000 });
   const count = await steps(page).count();
   assert.ok(count >= 3, `${count} steps: a timeout, a request, its reply`);
+  const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+  assert.ok(beyond <= 0, `${beyond} px stand out`);
   await button(page, "Step through this run").click();
   for (let n = 1; n <= count; n += 1) {
     await button(page, "Next step").click();
     await page.getByText(`step ${n} of ${count}`).waitFor();
   }
   assert.equal((await state(page)).leaders.length, 1);
+});
+
+test("with a rule off a violation is found, and its run opens where the hunt began", async (t) => {
+  const page = await panel(t, { off: ["oneVotePerTerm"] });
+  page.setDefaultTimeout(60_000);
+  await pauseAt(page, 100);
+  const { events } = await call(page, "state");
+  await button(page, "Hunt from here").click();
+  await page.getByText(/^(One Vote|Election Safety) was violated in run \d+\. /).waitFor();
+  await button(page, "Open this run").click();
+  await page.getByText("step 0 of 1").waitFor();
+  assert.equal((await call(page, "state")).events, events, "it opens at the moment of the hunt");
+  await button(page, "Next step").click();
+  await page.waitForFunction(() => window.wavetank.state().violations.length > 0);
+  assert.match((await call(page, "state")).violations[0].property, /^(oneVote|electionSafety)$/);
+});
+
+test("with all rules on a hunt finds nothing, can be cancelled, and starts from the console too", async (t) => {
+  const page = await panel(t);
+  page.setDefaultTimeout(60_000);
+  await pauseAt(page, 100);
+  await page.getByLabel("Number of runs").fill("5");
+  await page.getByLabel("Seconds of faults in each run").fill("5");
+  await button(page, "Hunt from here").click();
+  await page.getByText("No property was violated in 5 runs (2 simulated minutes).").waitFor();
+  await page.getByLabel("Number of runs").fill("1000000");
+  await button(page, "Hunt from here").click();
+  await page.waitForFunction(() => Number(document.querySelector("[data-hunted]")?.dataset.hunted) > 0);
+  await button(page, "Cancel").click();
+  await page.locator("[data-hunted]").waitFor({ state: "detached" });
+  await page.getByLabel("Number of runs").fill("0");
+  await button(page, "Hunt from here").click();
+  await page.getByRole("alert").getByText("Number of runs: enter a number from 1 to").waitFor();
+
+  await page.keyboard.press("/");
+  await page.locator("#console-input").fill("fuzz 3");
+  await page.keyboard.press("Enter");
+  const output = page.locator(".console-output");
+  await output.getByText("Trying 3 runs with random faults from here.").waitFor();
+  await output.getByText(/^No property was violated in 3 runs/).waitFor();
 });

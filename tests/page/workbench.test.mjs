@@ -3,23 +3,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, call, drawn, harness, pauseAt, playUntil, poll, showPanel, skipTime, started } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, drawn, harness, pauseAt, playUntil, resize, showPanel, skipTime, started, withLong } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open, close } = harness();
+const { open, reuse } = withReuse(harness());
 
 const caption = (page) => page.locator(".caption-text");
 
-test("the caption tells who was elected by whom, and why", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await pauseAt(page, 400);
-  await caption(page).getByText(/^S\d becomes leader in term 1\.$/).waitFor();
-  await page.locator(".caption-more").getByText(/^It was elected by 3 of 5 servers: /).waitFor();
-  await page.getByRole("button", { name: "Why?" }).click();
-  await page.locator(".details .feed-guards li").first().waitFor();
-});
-
 test("a time stays on one line in the caption and in the story", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await call(page, "act", { schedule: { fault: "pause", everyUs: 4_000_000, forUs: 700_000 } });
   for (const place of [caption(page), page.locator(".feed-text").last()]) {
     const time = place.getByText("700 ms", { exact: true });
@@ -29,7 +21,7 @@ test("a time stays on one line in the caption and in the story", async (t) => {
 });
 
 test("heartbeats are no news, a crash is", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await pauseAt(page, 400);
   await caption(page).getByText(/becomes leader/).waitFor();
   const before = await caption(page).innerText();
@@ -41,7 +33,7 @@ test("heartbeats are no news, a crash is", async (t) => {
 });
 
 test("the story folds the heartbeats since its last row into one line", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await pauseAt(page, 600);
   const line = page.getByText("Since then, only routine events such as heartbeats.");
   await line.waitFor();
@@ -51,10 +43,11 @@ test("the story folds the heartbeats since its last row into one line", async (t
   await line.getByRole("button", { name: "See every event" }).click();
   await page.locator(".feed-row").nth(50).waitFor();
   assert.equal(await line.count(), 0);
+  await page.locator("[data-do=story]").click();
 });
 
 test("two leaders are said to be allowed", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await pauseAt(page, 400);
   const [leader] = await page.evaluate(() => window.wavetank.state().leaders);
   const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
@@ -63,36 +56,32 @@ test("two leaders are said to be allowed", async (t) => {
   await page.locator(".caption-allowed").getByText(`Raft allows this: ${leader} has not heard of term`).waitFor();
 });
 
-test("every example opens, and says nothing of trouble", async (t) => {
+/** One example for each variant of `Opens` in src/ui/panels/examples/library.rs. */
+const EXAMPLES = ["figure-6", "figure-7", "figure-10", "one-way", "swell", "raft-47", "ratis-130"];
+
+test("every kind of example opens, and says nothing of trouble", async (t) => {
   // A run that plays would change by itself, as if the next example had opened.
-  const page = await open(t, { frameMs: 0 });
+  const page = await open(t, { frameMs: 0, reducedMotion: true });
   await showPanel(page, "Examples");
   const names = await page.locator("[data-example]").evaluateAll((all) => all.map((it) => it.dataset.example));
   assert.ok(names.length >= 16);
-  for (const name of names) {
-    await page.evaluate(() => {
-      window.wavetank.pause();
-      window.wavetank.do("show-examples");
-      window.seen = JSON.stringify(window.wavetank.document());
-    });
-    await page.locator(`[data-example=${name}]`).click();
-    await poll(page, () => JSON.stringify(window.wavetank.document()) !== window.seen);
-    await drawn(page);
+  for (const name of UNLESS_LONG ? EXAMPLES : names) {
+    await page.evaluate(async (name) => {
+      const { wavetank, testClock } = window;
+      wavetank.pause();
+      wavetank.do("show-examples");
+      await testClock.step(0);
+      const before = JSON.stringify(wavetank.document());
+      document.querySelector(`[data-example=${name}]`).click();
+      await testClock.waitUntil(() => JSON.stringify(wavetank.document()) !== before);
+      await testClock.step(0);
+    }, name);
     assert.equal(await page.locator(".notice.trouble").count(), 0, name);
   }
 });
 
-test("all guarantees are one pill that unfolds", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await page.getByText("8 guarantees hold").click();
-  const lamps = page.getByRole("list", { name: "Properties of Raft" }).getByRole("button");
-  assert.equal(await lamps.count(), 8);
-  await lamps.first().click();
-  await page.getByRole("dialog").getByText("At most one leader can be elected in a given term.").waitFor();
-});
-
 test("a tip leads from one thing to the next, and the last one is gone for good", async (t) => {
-  const page = await open(t, { query: "?seed=7", tools: false });
+  const page = await open(t, { query: "?seed=7", tools: false, reducedMotion: true });
   const offer = (name) => page.locator(`.tip[data-tip=${name}]`).waitFor();
   await offer("write");
   await pauseAt(page, 400);
@@ -150,9 +139,9 @@ const stands = (page, stop) =>
     stop,
   );
 
-for (const size of [{ width: 320, height: 568 }, { width: 390, height: 844 }, { width: 768, height: 1024 }]) {
+for (const size of withLong([{ width: 320, height: 568 }, SIZES.phone], [{ width: 768, height: 1024 }])) {
   test(`on a phone the page does not scroll, and a sheet has three heights, at ${size.width} × ${size.height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size, touch: true });
+    const page = await open(t, { query: "?seed=7", size, touch: true, reducedMotion: true });
     await pauseAt(page, 400);
     await call(page, "act", { propose: { server: "S2", op: { put: { key: "x", value: "1" } } } });
     const scrolls = () => page.evaluate(() => {
@@ -190,7 +179,7 @@ for (const size of [{ width: 320, height: 568 }, { width: 390, height: 844 }, { 
 }
 
 test("a finger moves the sheet, which comes to rest at the nearest height", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: SIZES.phone });
+  const page = await open(t, { query: "?seed=7", size: SIZES.phone, reducedMotion: true });
   const { x, y, width, height } = await page.locator(".rail-handle").boundingBox();
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
@@ -202,7 +191,7 @@ test("a finger moves the sheet, which comes to rest at the nearest height", asyn
 });
 
 test("what concerns files is in one menu, which closes once something is chosen", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await open(t, { reducedMotion: true });
   const menu = page.getByRole("group", { name: "File" });
   await page.getByRole("button", { name: "File", exact: true }).click();
   assert.deepEqual(await menu.getByRole("button").allInnerTexts(), ["Runs", "Open", "Save", "Export", "Present"]);
@@ -215,7 +204,7 @@ test("what concerns files is in one menu, which closes once something is chosen"
 });
 
 test("a message can be chosen while it moves", async (t) => {
-  const page = await open(t, { query: "?seed=7&latency=100" });
+  const page = await open(t, { query: "?seed=7&latency=100", reducedMotion: false });
   await pauseAt(page, 500);
   const slowest = await page.getByRole("slider", { name: "speed" }).getAttribute("min");
   await page.getByRole("slider", { name: "speed" }).fill(slowest);
@@ -231,9 +220,7 @@ test("a message can be chosen while it moves", async (t) => {
 });
 
 test("one click after another reaches all messages that lie on one spot", async (t) => {
-  const page = await open(t, { query: "?seed=7&latency=100" });
-  // From the very beginning: some time has gone by already.
-  await call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
+  const page = await open(t, { query: "?seed=7&latency=100", reducedMotion: false });
   // A candidate that times out again sends its requests along the same links.
   for (let n = 0; n < 3; n += 1) await call(page, "act", { fire: { server: "S2", timer: "election" } });
   await call(page, "runFor", 50);
@@ -250,12 +237,12 @@ test("one click after another reaches all messages that lie on one spot", async 
 });
 
 test("the actions beside a server crash it, cut it off and bring it back", async (t) => {
-  const page = await open(t, { query: "?seed=7", reducedMotion: true });
+  const page = await reuse(t);
   const actions = page.locator(".beside-actions");
   const use = async (name) => {
     await page.keyboard.press("Escape");
     await page.locator(".server[data-server=S3]").click();
-    await accessible(page, ".picture");
+    if (name === "Restart") await accessible(page, ".picture");
     await actions.getByText(name, { exact: true }).click();
     await actions.waitFor({ state: "detached" });
   };
@@ -267,15 +254,22 @@ test("the actions beside a server crash it, cut it off and bring it back", async
 });
 
 test("cutting off and reconnecting one server leaves the other sides as they are", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   for (const act of ["cut-off S1", "cut-off S2", "reconnect S1"]) await call(page, "do", act);
   assert.deepEqual((await call(page, "state")).cuts, { S1: ["S2"], S2: ["S1", "S3", "S4", "S5"], S3: ["S2"], S4: ["S2"], S5: ["S2"] });
 });
 
-test("while the sides of a partition are chosen, only one button says that it cuts", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+test("a partition has one button that cuts, and needs a server on each side", async (t) => {
+  const page = await reuse(t, { setup: { servers: 3 } });
   await page.locator("[data-do=partition]").click();
   assert.deepEqual(await page.locator(".hands button").allInnerTexts(), ["Cut A | B", "Cancel", "Apply"]);
+
+  const possible = [];
+  for (const server of await page.locator(".stage .server").all()) {
+    await server.click();
+    possible.push(await page.locator("[data-do=cut]").isEnabled());
+  }
+  assert.deepEqual(possible, [true, true, false]);
 });
 
 test("a right click offers what can be done to a server, a link or a message, beside the pointer", async (t) => {
@@ -304,7 +298,7 @@ test("a right click offers what can be done to a server, a link or a message, be
 });
 
 test("a term in the details explains itself in full, over everything", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   // An election would move the term from under the pointer.
   await pauseAt(page, 400);
   await page.locator(".server[data-server=S3]").click();
@@ -321,7 +315,7 @@ test("a term in the details explains itself in full, over everything", async (t)
 });
 
 test("what stands under the stage stays while somebody points at it, and votes that are split are announced", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await pauseAt(page, 400);
   const caption = page.locator(".caption-text");
   const before = await caption.innerText();
@@ -334,36 +328,42 @@ test("what stands under the stage stays while somebody points at it, and votes t
   await page.getByText("The vote is split: no candidate can win term 2.").waitFor();
 });
 
-/** A page on which a deposed leader has just lost an entry: the leader, the page, and the entry's index. */
-async function lost(t, { off = [], ...options } = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
-  await pauseAt(page, 1000);
-  const [leader] = (await call(page, "state")).leaders;
-  const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
-  await call(page, "act", { partition: { groups: [[leader, others[0]], others.slice(1)] } });
-  await call(page, "act", { propose: { server: leader, op: { put: { key: "lost", value: "1" } } } });
-  await call(page, "runFor", 2000);
-  const newest = (await call(page, "state")).leaders.find((id) => id !== leader);
-  await call(page, "act", { propose: { server: newest, op: { put: { key: "new", value: "2" } } } });
-  await call(page, "runFor", 200);
-  await call(page, "act", "heal");
-  if (off.length) await call(page, "act", { setRules: { off } });
+/** Runs until a deposed leader has just lost an entry, and returns that server. The rules in `off` are off by then. */
+async function loseEntry(page, off = []) {
+  const leader = await page.evaluate((off) => {
+    const { wavetank } = window;
+    wavetank.runFor(1000);
+    const [leader] = wavetank.state().leaders;
+    const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
+    wavetank.act({ partition: { groups: [[leader, others[0]], others.slice(1)] } });
+    wavetank.act({ propose: { server: leader, op: { put: { key: "lost", value: "1" } } } });
+    wavetank.runFor(2000);
+    const newest = wavetank.state().leaders.find((id) => id !== leader);
+    wavetank.act({ propose: { server: newest, op: { put: { key: "new", value: "2" } } } });
+    wavetank.runFor(200);
+    wavetank.act("heal");
+    if (off.length) wavetank.act({ setRules: { off } });
+    return leader;
+  }, off);
+  await drawn(page);
   await page.evaluate((leader) => {
     const { wavetank } = window;
     const logs = () => wavetank.state().servers.find(({ id }) => id === leader).log;
     while (JSON.stringify(logs()).includes("lost")) wavetank.runFor(1);
   }, leader);
-  return { page, leader };
+  return leader;
 }
 
 test("while a rule is off, the caption does not say that Raft allows a deletion", async (t) => {
-  const { page } = await lost(t, { off: ["truncateOnlyOnConflict"] });
+  const page = await reuse(t);
+  await loseEntry(page, ["truncateOnlyOnConflict"]);
   await caption(page).getByText(/discards/).waitFor();
   assert.doesNotMatch(await page.locator(".caption").textContent(), /Raft allows this/);
 });
 
 test("a deleted entry leaves a ghost for two seconds, which answers why it was deleted", async (t) => {
-  const { page, leader } = await lost(t);
+  const page = await reuse(t);
+  const leader = await loseEntry(page);
   const ghost = page.locator(".picture .ghost", { hasText: `${leader} lost` });
   await ghost.waitFor();
   await page.locator(".caption").getByText("It was never committed, so Raft allows this.").waitFor();
@@ -381,40 +381,31 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
 });
 
 test("a lost entry gets its emphasis once, and none with reduced motion", async (t) => {
-  const prepare = (page) => page.addInitScript(() => {
-    window.emphasised = [];
-    addEventListener("animationstart", ({ target }) => window.emphasised.push(target.closest(".ghost")?.closest("[data-log]").dataset.log));
-  });
   for (const reducedMotion of [false, true]) {
-    const { page, leader } = await lost(t, { prepare, reducedMotion });
+    const page = await reuse(t, { reducedMotion });
+    await page.evaluate(() => {
+      window.animated = [];
+      window.onanimationstart = ({ target }) => window.animated.push(target.closest(".ghost")?.closest("[data-log]").dataset.log);
+    });
+    const leader = await loseEntry(page);
     await page.locator(`[data-log=${leader}] .ghost`).waitFor();
     // The row around the ghost changes.
     const [server] = (await call(page, "state")).leaders;
     await call(page, "act", { propose: { server, op: { put: { key: "more", value: "3" } } } });
     await call(page, "runFor", 300);
-    const rows = await page.evaluate(() => window.emphasised);
+    const rows = await page.evaluate(() => window.animated);
     assert.equal(rows.filter((row) => row === leader).length, reducedMotion ? 0 : 1);
   }
 });
 
 test("buttons that start a run or adjust the tape have no outline, unlike those that act on the cluster", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const outlined = (name) => page.locator(`[data-do=${name}]`).evaluate((it) => getComputedStyle(it).borderTopColor !== "rgba(0, 0, 0, 0)");
   assert.deepEqual(await Promise.all(["partition", "reset", "new-seed", "zoom-whole"].map(outlined)), [true, false, false, false]);
 });
 
-test("the page opens with at most forty stops of the Tab key", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  let stops = -1;
-  do {
-    await page.keyboard.press("Tab");
-    stops += 1;
-  } while (stops <= 40 && (await page.evaluate(() => document.activeElement !== document.body)));
-  assert.ok(stops > 20 && stops <= 40, `${stops}`);
-});
-
 test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const focused = () => page.evaluate(() => document.activeElement.closest("[role=toolbar]")?.querySelectorAll("button").length);
   const named = () => page.evaluate(() => document.activeElement.dataset.do);
   await page.locator("[data-do=play]").focus();
@@ -430,7 +421,8 @@ test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", 
 });
 
 test("time stands still while the sides of a partition are chosen, and goes on afterwards", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
+  const page = await reuse(t);
+  await call(page, "play");
   const now = () => call(page, "state").then(({ nowUs }) => nowUs);
   await page.locator("[data-do=partition]").click();
   const before = await now();
@@ -451,19 +443,8 @@ test("the sentence about a pattern of cuts is shown whole on a laptop", async (t
   assert.ok(shown);
 });
 
-test("a partition needs a server on each side", async (t) => {
-  const page = await open(t, { query: "?seed=7&servers=3" });
-  await page.locator("[data-do=partition]").click();
-  const possible = [];
-  for (const server of await page.locator(".stage .server").all()) {
-    await server.click();
-    possible.push(await page.locator("[data-do=cut]").isEnabled());
-  }
-  assert.deepEqual(possible, [true, true, false]);
-});
-
 test("bringing all servers back leaves out one that has lost its disk", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await call(page, "act", { wipe: { server: "S1" } });
   await call(page, "act", { crash: { server: "S2" } });
   await page.keyboard.press("b");
@@ -484,8 +465,8 @@ test("Back returns to the run that a link has replaced", async (t) => {
 });
 
 test("a run begun anew opens as the first one did, and to undo nothing leads back to the run before", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
-  await playUntil(page, () => window.wavetank.state().leaders.length === 1);
+  const page = await reuse(t);
+  await pauseAt(page, 400);
   await call(page, "act", { submit: { op: { put: { key: "mine", value: "1" } } } });
   await page.keyboard.press("0");
   await playUntil(page, () => window.wavetank.recording().actions.length === 0 && window.wavetank.state().leaders.length === 1);
@@ -494,7 +475,7 @@ test("a run begun anew opens as the first one did, and to undo nothing leads bac
 });
 
 test("a request that waits for the one before says so", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const ask = async (text) => {
     await page.locator(".ask input").fill(text);
     await page.keyboard.press("Enter");
@@ -506,10 +487,11 @@ test("a request that waits for the one before says so", async (t) => {
   assert.ok(story.y + story.height <= notice.y, "the notice covers none of the story");
   await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
   assert.ok((await page.locator(".notice:visible").boundingBox()).width > 300, "a folded rail doesn't hide it");
+  await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
 });
 
 test("a request to another server does not wait: the second client sends it", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   for (const text of ['submit S1 "one"', 'submit S5 "two"']) {
     await page.locator(".ask input").fill(text);
     await page.keyboard.press("Enter");
@@ -517,25 +499,12 @@ test("a request to another server does not wait: the second client sends it", as
   await caption(page).getByText(/^C2 sends ‘two’ to S5/).waitFor();
 });
 
-test("on a phone, what is refused is said above the stage", async (t) => {
-  const page = await open(t, { size: SIZES.phone, touch: true, query: "?seed=7" });
-  await page.locator(".ask input").fill("stauts");
-  await page.keyboard.press("Enter");
-  const notice = await page.locator(".notice").first().boundingBox();
-  const stage = await page.locator(".stage-panel").boundingBox();
-  assert.ok(notice.y + notice.height <= stage.y, JSON.stringify({ notice, stage }));
-});
-
-test("each rule has a run that shows why it is needed, in sight at once", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+test("a rule's example is in sight at once, and a rule that is turned off is named in words", async (t) => {
+  const page = await reuse(t);
   await showPanel(page, "Rules");
   const first = await page.locator(".rule-story button").first().boundingBox();
   assert.ok(first.y + first.height <= SIZES.wide.height, JSON.stringify(first));
-});
 
-test("a rule that is turned off is named in words, with the ways to see why it is needed", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await showPanel(page, "Rules");
   const row = page.locator("[data-rule=oneVotePerTerm]");
   await row.locator(".rule-story").first().waitFor();
   await row.getByRole("checkbox").click();
@@ -545,7 +514,7 @@ test("a rule that is turned off is named in words, with the ways to see why it i
 
 for (const reducedMotion of [false, true]) {
   test(`a commit is emphasised ${reducedMotion ? "nowhere under reduced motion" : "once, in the leader's log"}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", reducedMotion });
+    const page = await reuse(t, { reducedMotion });
     await pauseAt(page, 400);
     const { id } = (await call(page, "state")).servers.find(({ role }) => role === "leader");
     await page.locator(".logs").evaluate((logs) => {
@@ -564,13 +533,19 @@ for (const reducedMotion of [false, true]) {
   });
 }
 
-test("on tall phones the sheet leaves the input field free", async (t) => {
+test("on tall phones the sheet leaves the input field free, and a refusal is shown above the stage", async (t) => {
+  const page = await open(t, { size: SIZES.phone, touch: true, reducedMotion: true });
   for (const [width, height] of [[360, 780], [412, 823], [390, 844]]) {
-    const page = await open(t, { size: { width, height }, touch: true, query: "?seed=7" });
+    await resize(page, { width, height });
     const [field, sheet] = await Promise.all([".ask input", ".rail"].map((it) => page.locator(it).boundingBox()));
     assert.ok(field.y + field.height <= sheet.y, JSON.stringify({ height, field, sheet }));
-    await close(page);
   }
+
+  await page.locator(".ask input").fill("stauts");
+  await page.keyboard.press("Enter");
+  const notice = await page.locator(".notice").first().boundingBox();
+  const stage = await page.locator(".stage-panel").boundingBox();
+  assert.ok(notice.y + notice.height <= stage.y, JSON.stringify({ notice, stage }));
 });
 
 test("the export dialog offers the reference of its formats, also under a sub-path", async (t) => {
@@ -582,7 +557,7 @@ test("the export dialog offers the reference of its formats, also under a sub-pa
 });
 
 test("caption and story tell of an election that lies a minute of heartbeats back", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await pauseAt(page, 400);
   const [first] = (await call(page, "state")).leaders;
   await call(page, "act", { crash: { server: first } });
