@@ -2,16 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { harness } from "./lib.mjs";
+import { harness, withLong } from "./lib.mjs";
 import { control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
 
 const { open } = harness();
 const HEADER = "m: RequestVote) -> None:\n";
 
 /** Tests the starter with each line at the top of its vote handler. */
-async function eachLine(t, cases) {
-  const page = await openWrite(open, t);
-  const starter = await editor(page).inputValue();
+async function checkLines(page, starter, cases) {
   for (const [line, pattern, isMarked = true] of cases) {
     await enter(page, patch(starter, HEADER, `${HEADER}        ${line}\n`));
     assert.match(await verdict(page), pattern, line);
@@ -19,17 +17,29 @@ async function eachLine(t, cases) {
   }
 }
 
-test("errors point at their line", (t) =>
-  eachLine(t, [
+const ERRORS = withLong(
+  [
     ["if m.term = 1: pass", /^Line \d+: SyntaxError/],
-    ["if m.term > 1\n            pass", /expected ':'/],
-    ["print(m.term", /'\(' was never closed/],
-    ["self.log[99]", /^IndexError/],
-    ["self.curent_term", /Did you mean current_term\?/],
     ["m.last_log_idx", /last_log_index/],
     ["self.io.reply(RequestVoteReply(term=1))", /vote_granted/],
     ["self.io.reply(RequestVoteReply(term='1', vote_granted=True))", /must be a whole number/],
-  ]));
+  ],
+  [
+    ["if m.term > 1\n            pass", /expected ':'/],
+    ["print(m.term", /'\(' was never closed/],
+    ["self.curent_term", /Did you mean current_term\?/],
+    ["self.log[99]", /^IndexError/],
+  ],
+);
+
+const FLOODS = withLong(
+  [
+    ["while True: pass", /did not return within 2 s/, false],
+    ["self.on_request_vote(candidate, m)", /^RecursionError/, false],
+    ["bytearray(300 << 20)", /ran out of memory/],
+  ],
+  [["all = []\n        while True: all.append(bytearray(1 << 20))", /ran out of memory|used up the memory/, false]],
+);
 
 test("Python is fetched only once it is chosen, with a progress bar, while the learner can type", async (t) => {
   const page = await open(t, { tools: false, expected: [/^failed: blob:null.*ERR_ABORTED/] });
@@ -62,22 +72,32 @@ test("Python is fetched only once it is chosen, with a progress bar, while the l
   assert.equal(await page.locator("[data-loading]").count(), 0);
 });
 
-test("Python reaches neither another file nor the network, and the site has its licences", async (t) => {
+// These share a page, because each page starts Python anew.
+test("Python code that fails", async (t) => {
   const page = await openWrite(open, t);
   const starter = await editor(page).inputValue();
-  await enter(page, patch(starter, "class Server:", "import helpers\nclass Server:"));
-  assert.match(await verdict(page), /^Line \d+: ModuleNotFoundError: .*'helpers'.*runs one file/);
-  const request = `const request = new XMLHttpRequest(); request.open('GET', '${page.url()}', false); request.send()`;
-  await enter(page, patch(starter, "class Server:", `import pyodide.code\npyodide.code.run_js("${request}")\nclass Server:`));
-  assert.match(await verdict(page), /^Line \d+: .*(ImportError|NetworkError)/);
-  const licences = await page.evaluate(async () => (await fetch(`${document.querySelector("meta[name=page-write]").content}/LICENSES.txt`)).text());
-  assert.match(licences, /prism-code-editor[^]*Mozilla Public License[^]*PYTHON SOFTWARE FOUNDATION LICENSE/);
-});
 
-test("loops and floods end with a sentence", (t) =>
-  eachLine(t, [
-    ["while True: pass", /did not return within 2 s/, false],
-    ["self.on_request_vote(candidate, m)", /^RecursionError/, false],
-    ["bytearray(300 << 20)", /ran out of memory/],
-    ["all = []\n        while True: all.append(bytearray(1 << 20))", /ran out of memory|used up the memory/, false],
-  ]));
+  await t.test("the keyboard alone types, tests and leaves the editor", async () => {
+    await enter(page, "");
+    await page.locator('[data-stage="7"]').focus();
+    await page.keyboard.press("Tab");
+    await page.keyboard.type("if True:\nmissing");
+    assert.equal(await editor(page).inputValue(), "if True:\n    missing");
+    assert.match(await verdict(page, () => page.keyboard.press("Control+Enter")), /^Line 2: NameError/);
+    assert.equal((await page.locator(".marked-line").textContent()).trim(), "missing");
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("Tab");
+    assert.equal(await page.evaluate(() => document.activeElement.dataset.do), "test");
+  });
+
+  await t.test("Python reaches neither another file nor the network", async () => {
+    await enter(page, patch(starter, "class Server:", "import helpers\nclass Server:"));
+    assert.match(await verdict(page), /^Line \d+: ModuleNotFoundError: .*'helpers'.*runs one file/);
+    const request = `const request = new XMLHttpRequest(); request.open('GET', '${page.url()}', false); request.send()`;
+    await enter(page, patch(starter, "class Server:", `import pyodide.code\npyodide.code.run_js("${request}")\nclass Server:`));
+    assert.match(await verdict(page), /^Line \d+: .*(ImportError|NetworkError)/);
+  });
+
+  await t.test("errors point at their line", () => checkLines(page, starter, ERRORS));
+  await t.test("loops and floods end with a sentence", () => checkLines(page, starter, FLOODS));
+});

@@ -32,10 +32,14 @@ export function patched(file) {
 
 /** Opens the place with a stage and, if given, with code. */
 export async function openWrite(open, t, { language = "python", stage = 1, code, ...options } = {}) {
+  // The page would otherwise start Python, which costs more than most tests.
+  const prepare = (page) => page.addInitScript((name) => window === window.top && (localStorage["wavetank.write.language"] ??= name), language);
   // A sandbox that is closed while it starts takes its scripts with it.
-  const page = await open(t, { query: "?write", tools: false, frameMs: 50, expected: [/^failed: blob:null.*ERR_ABORTED/], ...options });
+  const page = await open(t, { query: "?write", tools: false, frameMs: 50, prepare, expected: [/^failed: blob:null.*ERR_ABORTED/], ...options });
   await editor(page).waitFor();
-  if (language !== "python") await fromMenu(page, "code-language");
+  // A caller's own `open` or `prepare` may have left the default.
+  const shown = await page.evaluate(() => localStorage["wavetank.write.language"] ?? "python");
+  if (shown !== language) await fromMenu(page, "code-language");
   if (code !== undefined) await enter(page, code);
   await page.locator(`[data-stage="${stage}"]`).click();
   return page;

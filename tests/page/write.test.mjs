@@ -1,35 +1,36 @@
 // Write your own: the editor, the verdicts, and how the learner's code is kept, shared and graded.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { accessible } from "./axe.mjs";
-import { DIST, SIZES, THEMES, controls, harness, started } from "./lib.mjs";
-import { sizes, total } from "./sizes.mjs";
+import { DIST, SIZES, THEMES, controls, harness, started, withLong } from "./lib.mjs";
 import { SOLUTIONS, control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
 
 const { open } = harness();
+const openEditor = (t, options) => openWrite(open, t, { language: "javascript", ...options });
 const upload = (name, text) => ({ name, mimeType: "application/octet-stream", buffer: Buffer.from(text) });
 const shows = (page, code) => page.waitForFunction((text) => document.querySelector(".write-editor textarea")?.value === text, code);
-const markedLine = (page) => page.locator(".marked-line").textContent();
 
 async function download(page, start) {
   const [file] = await Promise.all([page.waitForEvent("download"), start()]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8") };
 }
 
-test("the editor and the JavaScript runtime weigh at most 50 kB, and Python 6.4 MB", async () => {
-  const files = await sizes(DIST);
+test("the editor and the JavaScript runtime weigh at most 50 kB, and Python 6.4 MB", () => {
+  const files = readdirSync(DIST, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
   for (const [pattern, bound] of [[/^write(-[0-9a-f]{16})?\/write\/(?!python)/, 50_000], [/\/python[^/]*$/, 6_400_000]]) {
-    const { gzip } = total(files.filter(({ name }) => pattern.test(name)));
+    const gzip = files.filter((name) => pattern.test(name)).reduce((sum, name) => sum + gzipSync(readFileSync(join(DIST, name)), { level: 9 }).length, 0);
     assert.ok(gzip > 0 && gzip <= bound, `${pattern}: ${gzip} bytes`);
   }
 });
 
-for (const [name, size] of Object.entries(SIZES)) {
+for (const name of withLong(["wide", "phone"], ["tablet"])) {
   test(`a verdict can be read, with few controls and nothing for axe, ${name}`, async (t) => {
     const theme = THEMES[name === "wide" ? 0 : 1];
-    const page = await openWrite(open, t, { language: "javascript", stage: 4, code: truncating("javascript"), size, theme, touch: name === "phone" });
+    const page = await openEditor(t, { stage: 4, code: truncating("javascript"), size: SIZES[name], theme, touch: name === "phone" });
     assert.ok((await controls(page)).length <= 18, String(await controls(page)));
     assert.match(await verdict(page), /^S1 deleted entry 2, although nothing/);
     assert.equal(await page.locator("[data-part=after] .ghost").count(), 1);
@@ -42,27 +43,14 @@ for (const [name, size] of Object.entries(SIZES)) {
   });
 }
 
-test("the keyboard alone types, tests and leaves the editor", async (t) => {
-  const page = await openWrite(open, t, { code: "" });
-  await page.locator('[data-stage="7"]').focus();
-  await page.keyboard.press("Tab");
-  await page.keyboard.type("if True:\nmissing");
-  assert.equal(await editor(page).inputValue(), "if True:\n    missing");
-  assert.match(await verdict(page, () => page.keyboard.press("Control+Enter")), /^Line 2: NameError/);
-  assert.equal((await markedLine(page)).trim(), "missing");
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("Tab");
-  assert.equal(await page.evaluate(() => document.activeElement.dataset.do), "test");
-});
-
 test("the course and the verdict are also in Chinese", async (t) => {
-  const page = await openWrite(open, t, { query: "?lang=zh&write" });
+  const page = await openEditor(t, { query: "?lang=zh&write" });
   await page.getByText("图 2 的要求").waitFor();
   assert.match(await verdict(page), /^S1 仍停留在任期/);
 });
 
 test("a test shows its progress and can be cancelled", async (t) => {
-  const page = await openWrite(open, t, { stage: 7, code: SOLUTIONS.python });
+  const page = await openEditor(t, { stage: 7, code: SOLUTIONS.javascript });
   await control(page, "test").click();
   await page.waitForFunction(() => document.querySelector(".write-progress:not([data-loading]) progress")?.value > 0);
   assert.equal(await verdict(page), "");
@@ -70,8 +58,8 @@ test("a test shows its progress and can be cancelled", async (t) => {
 });
 
 test("our part passes a stage, and the learner's code comes back", async (t) => {
-  const page = await openWrite(open, t);
-  const mine = `# Mine\n${await editor(page).inputValue()}`;
+  const page = await openEditor(t);
+  const mine = `// Mine\n${await editor(page).inputValue()}`;
   await enter(page, mine);
   await page.getByText("Stuck?").click();
   await control(page, "take-part").click();
@@ -84,7 +72,7 @@ test("our part passes a stage, and the learner's code comes back", async (t) => 
 });
 
 test("each stage leads to a lesson", async (t) => {
-  const page = await openWrite(open, t);
+  const page = await openEditor(t);
   const lessons = new Set();
   for (let stage = 1; stage <= 7; stage++) {
     await page.locator(`[data-stage="${stage}"]`).click();
@@ -97,30 +85,30 @@ test("each stage leads to a lesson", async (t) => {
 });
 
 test("code outlasts a crashed tab, and two tabs share it", async (t) => {
-  const first = await openWrite(open, t, { code: "# one", newTab: true });
+  const first = await openEditor(t, { code: "// one", newTab: true });
   const second = await first.context().newPage();
   await second.goto(first.url());
-  await shows(second, "# one");
+  await shows(second, "// one");
   await editor(second).press("End");
   await second.keyboard.type(" two");
-  await shows(first, "# one two");
+  await shows(first, "// one two");
   const crashed = second.waitForEvent("crash");
   // The call never returns.
   (await first.context().newCDPSession(second)).send("Page.crash").catch(() => {});
   await crashed;
   const third = await first.context().newPage();
   await third.goto(first.url());
-  await shows(third, "# one two");
+  await shows(third, "// one two");
 });
 
 test("a file is downloaded as it is, and opened as editors save it", async (t) => {
-  const code = '# é 中 <b>\nprint("a")\n';
-  const page = await openWrite(open, t, { code });
-  assert.deepEqual(await download(page, () => fromMenu(page, "code-download")), { name: "server.py", text: code });
+  const code = '// é 中 <b>\nconsole.log("a");\n';
+  const page = await openEditor(t, { code });
+  assert.deepEqual(await download(page, () => fromMenu(page, "code-download")), { name: "server.mjs", text: code });
   const windows = `\uFEFF${code.replaceAll("\n", "\r\n")}`;
   for (const bytes of [Buffer.from(windows), Buffer.from(windows, "utf16le")]) {
     await enter(page, "");
-    await page.locator("#code-file").setInputFiles(upload("Server.PY", bytes));
+    await page.locator("#code-file").setInputFiles(upload("Server.MJS", bytes));
     await shows(page, code);
   }
   for (const [file, why] of [[upload("server.go", "a"), /runs Python/], [upload("big.py", "#".repeat(1e6)), /big\.py was not opened/]]) {
@@ -131,28 +119,28 @@ test("a file is downloaded as it is, and opened as editors save it", async (t) =
 });
 
 test("code from a link is text until Run, and leaves the reader's own alone", async (t) => {
-  const code = 'raise Exception("<b>it ran</b>")';
-  const page = await openWrite(open, t, { code, permissions: ["clipboard-read", "clipboard-write"] });
+  const code = 'throw new Error("<b>it ran</b>")';
+  const page = await openEditor(t, { code, permissions: ["clipboard-read", "clipboard-write"] });
   await fromMenu(page, "code-link");
   await page.getByText("The link is copied").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  await enter(page, "# Mine");
+  await enter(page, "// Mine");
   await page.goto(link);
   await started(page);
   await shows(page, code);
   assert.equal(await page.locator(".write-verdict [role=status]").textContent(), "");
   assert.deepEqual([await control(page, "test").textContent(), await control(page, "watch").count()], ["Run", 0]);
-  assert.equal(await verdict(page), "Line 1: Exception: <b>it ran</b>");
+  assert.equal(await verdict(page), "Line 1: Error: <b>it ran</b>");
   await control(page, "code-own").click();
-  await shows(page, "# Mine");
+  await shows(page, "// Mine");
   await page.goto(link.slice(0, -12));
   await page.getByText("The code in this link can't be opened").waitFor();
-  await shows(page, "# Mine");
+  await shows(page, "// Mine");
 });
 
 test("code travels in the progress file, and grading runs it again", async (t) => {
   const code = truncating("javascript");
-  const student = await openWrite(open, t, { language: "javascript", code });
+  const student = await openEditor(t, { code });
   await student.evaluate(() => localStorage.setItem("wavetank.server.javascript.passed", "1234567"));
   await control(student, "show-lessons").click();
   const { text } = await download(student, () => control(student, "lessons-save").click());

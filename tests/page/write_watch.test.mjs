@@ -2,14 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, controls, harness, showPanel } from "./lib.mjs";
+import { SIZES, call, controls, harness, playUntil, showPanel } from "./lib.mjs";
 import { SOLUTIONS, control, openWrite, patch, truncating, verdict, watchItRun } from "./write.mjs";
 
 const { open } = harness();
 const SLOW = { timeout: 60_000 };
 const servers = async (page) => (await call(page, "state")).servers;
-const until = (page, question, argument) => page.waitForFunction(question, argument, SLOW);
-const elected = (page, term) => until(page, (least) => window.wavetank.state().servers.some((it) => it.role === "leader" && it.term >= least), term);
+const elected = (page, term) => playUntil(page, (least) => window.wavetank.state().servers.some((it) => it.role === "leader" && it.term >= least), term);
 
 async function write(page, text) {
   await page.locator(".ask input").fill(text);
@@ -23,7 +22,7 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
   assert.equal(await page.getByText("No voter is running").count(), 0);
   await elected(page, 1);
   await write(page, "x = 1");
-  await until(page, () => window.wavetank.state().servers.every((it) => it.commit === 1));
+  await playUntil(page, () => window.wavetank.state().servers.every((it) => it.commit === 1));
   const [{ term }] = await servers(page);
   await page.getByRole("button", { name: "Crash leader" }).click();
   await elected(page, term + 1);
@@ -41,10 +40,11 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
   assert.equal((await call(page, "document")).branches.length, 2);
 });
 
-test("a cluster still runs the learner's code after a visit to the editor and a lesson", async (t) => {
+test("the caption goes on under a resting pointer, and the learner's code still runs after a visit to the editor and a lesson", async (t) => {
   const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
   await watchItRun(page);
-  await elected(page, 1);
+  await page.locator(".caption:hover").waitFor();
+  await page.locator(".caption", { hasText: "is now leader" }).waitFor(SLOW);
   const { term } = (await servers(page)).find((it) => it.role === "leader");
   await control(page, "write").click();
   await control(page, "stage-lesson").click();
@@ -73,12 +73,12 @@ test("on a phone, a mixed cluster runs and is partitioned", async (t) => {
 });
 
 test("a handler that fails on the stage stops the run with its error", async (t) => {
-  const code = patch(SOLUTIONS.python, "command: str) -> None:\n", "command: str) -> None:\n        1 / 0\n");
-  const page = await openWrite(open, t, { code });
+  const code = patch(SOLUTIONS.javascript, "onCommand(command) {\n", "onCommand(command) {\n    missing();\n");
+  const page = await openWrite(open, t, { language: "javascript", code });
   await watchItRun(page);
   await elected(page, 1);
   await write(page, "x = 1");
-  await page.getByText(/Your servers can't go on.*ZeroDivisionError/).first().waitFor(SLOW);
+  await page.getByText(/Your servers can't go on.*ReferenceError/).first().waitFor(SLOW);
 });
 
 test("the cost of a mistake is played with the learner's own server", async (t) => {
@@ -90,13 +90,6 @@ test("the cost of a mistake is played with the learner's own server", async (t) 
   await control(page, "write").click();
   await page.getByText("S1 deleted entry 2").waitFor();
   assert.equal(await page.locator(".notice").count(), 0, "the notice about the run is gone");
-});
-
-test("the caption goes on under a pointer that has not moved since the click", async (t) => {
-  const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
-  await watchItRun(page);
-  await page.locator(".caption:hover").waitFor();
-  await page.locator(".caption", { hasText: "is now leader" }).waitFor(SLOW);
 });
 
 test("where no storm finds a disaster, the cost is played with our server, and a notice says so", async (t) => {
