@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { solve } from "./course.mjs";
-import { SIZES, call, drawn, harness, pauseAt, workersGone } from "./lib.mjs";
+import { SIZES, call, drawn, harness, pauseAt, withLong, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -31,7 +31,7 @@ const sheet = (page) => page.locator(".lesson:not(.studio)");
 
 /** Opens files by the button for all files. */
 async function choose(page, ...files) {
-  await page.locator("header input[type=file]").setInputFiles(files);
+  await page.locator("#open-files").setInputFiles(files);
 }
 
 /** Lets files fall onto the page. */
@@ -50,7 +50,7 @@ async function drop(page, { name, mimeType, buffer }) {
 const learn = (page) => page.locator("[data-do=show-lessons]").click();
 
 test("a lesson file that is chosen or dropped starts as a lesson, and is there after a reload", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false });
   await choose(page, file(LESSON));
   await sheet(page).getByRole("heading", { name: "My vote" }).waitFor();
   await page.waitForFunction(() => window.wavetank.state().servers.filter(({ up }) => up).length === 2);
@@ -73,7 +73,7 @@ test("a lesson file that is chosen or dropped starts as a lesson, and is there a
 });
 
 test("what is wrong with a lesson is said as the command line says it", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false });
   const flaws = page.locator(".flaws");
   await choose(page, file(LESSON.replace("goal:", "gaol:").replace("kill S3", "kil S3")));
   await flaws.getByText("my-vote.md can't be opened").waitFor();
@@ -92,7 +92,7 @@ test("what is wrong with a lesson is said as the command line says it", async (t
 });
 
 test("a lesson is shared as a link, which opens at a step and is kept", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false });
   await choose(page, file(`${LESSON}\n---\n\nThat was all.\n`));
   await sheet(page).waitFor();
   await learn(page);
@@ -155,7 +155,7 @@ async function record(page) {
 }
 
 test("a lesson is recorded by playing it; the checker finds it good, and a learner can solve it", async (t) => {
-  const page = await open(t, { query: "?servers=3&seed=3" });
+  const page = await open(t, { query: "?servers=3&seed=3", reducedMotion: true });
   await record(page);
   await studio(page).locator("[data-part=goals] .field").first().fill("S1 leads with two votes");
   await fill(page, "hint", "Two of three are enough.");
@@ -187,7 +187,7 @@ test("a lesson is recorded by playing it; the checker finds it good, and a learn
 });
 
 test("an author is offered a shorter solution, and learns when there is none", async (t) => {
-  const page = await open(t, { query: "?servers=3&seed=3" });
+  const page = await open(t, { query: "?servers=3&seed=3", reducedMotion: true });
   await call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
   await call(page, "act", { manual: { on: true } });
   await learn(page);
@@ -209,7 +209,7 @@ test("an author is offered a shorter solution, and learns when there is none", a
   // The worker loads only after the test has seen the search begin.
   let see;
   const seen = new Promise((done) => (see = done));
-  await page.route(/worker-\w+\.js/, (route) => seen.then(() => route.continue()));
+  await page.route(/worker(-\w+)?\.js/, (route) => seen.then(() => route.continue()));
   await press(page, "studio-search");
   await status.getByText("0 states searched").waitFor();
   see();
@@ -224,7 +224,7 @@ test("an author is offered a shorter solution, and learns when there is none", a
 });
 
 test("recording a lesson leaves the stage in sight, and everyone can do it", async (t) => {
-  for (const size of [SIZES.wide, SIZES.phone]) {
+  for (const size of withLong([SIZES.phone], [SIZES.wide])) {
     const page = await open(t, { size, query: "?servers=3&seed=3" });
     await learn(page);
     await page.locator(".own-lessons").waitFor();

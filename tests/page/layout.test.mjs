@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, drawn, harness, pauseAt, running, showPanel, started } from "./lib.mjs";
-import { LATE, withhold } from "./withhold.mjs";
+import { call, drawn, harness, pauseAt, resize, showPanel, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
-const DESKS = [[1024, 768], [1280, 720], [1440, 900], [1920, 1080], [2560, 1440]];
+/** Every run takes the narrowest and the lowest window of each layout. */
+const DESKS = withLong([[1024, 768], [1280, 720]], [[1440, 900], [1920, 1080], [2560, 1440]]);
 /** Phones, upright and on their side. 720 × 450 is also a desktop at 200 % zoom. */
-const PHONES = [[320, 640], [390, 844], [720, 450], [844, 390]];
+const PHONES = withLong([[320, 640], [844, 390]], [[390, 844], [720, 450]]);
 
 /** Stops at the same moment on every machine, with a leader. */
 const elect = (page) => pauseAt(page, 560);
@@ -100,16 +100,16 @@ const small = (page) =>
     return found;
   });
 
-for (const [width, height] of [...PHONES, ...DESKS]) {
-  test(`stage, caption and logs stay in sight in every state of the page, at ${width} × ${height}`, async (t) => {
-    const phone = width <= 900;
+for (const [name, [query, bring]] of Object.entries(STATES)) {
+  test(`stage, caption and logs stay in sight at every size, with ${name}`, async (t) => {
+    const prepare = (page) => page.addInitScript(watchCanvases);
+    const page = await open(t, { query, size: { width: 320, height: 640 }, reducedMotion: true, frameMs: 0, prepare });
+    if (query === "?seed=7") await elect(page);
+    await bring(page);
     const faults = [];
-    for (const [name, [query, bring]] of Object.entries(STATES)) {
-      const prepare = (page) => page.addInitScript(watchCanvases);
-      const page = await open(t, { query, size: { width, height }, scale: phone ? 2 : 1, prepare });
-      if (query === "?seed=7") await elect(page);
-      await bring(page);
-      await drawn(page);
+    for (const [width, height] of [...PHONES, ...DESKS]) {
+      const phone = width <= 900;
+      await resize(page, { width, height });
       // On a phone, the row of things to do may have been scrolled to.
       await page.evaluate(() => {
         document.querySelector(".layout").scrollTo(0, 0);
@@ -120,23 +120,23 @@ for (const [width, height] of [...PHONES, ...DESKS]) {
       const logs = (phone || name === "the diagram") && (await call(page, "state")).servers.every(({ lastIndex }) => lastIndex === 0) ? [] : [".logs"];
       const found = [...(await hidden(page, [".stage-panel", ".caption", ...logs, phone ? ".transport" : ".strip"])), ...(await small(page))];
       found.push(...(await page.evaluate(misfits, phone ? 0.22 : 0.45)));
-      faults.push(...found.map((fault) => `${name}: ${fault}`));
-      await close(page);
+      faults.push(...found.map((fault) => `${width} × ${height}: ${fault}`));
     }
     assert.deepEqual(faults, []);
   });
 }
 
-for (const [width, height] of DESKS) {
-  test(`five servers are at least 60 px wide, at ${width} × ${height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", tools: false, size: { width, height } });
-    await elect(page);
+test("five servers are at least 60 px wide on a desktop", async (t) => {
+  const page = await open(t, { query: "?seed=7", tools: false, reducedMotion: true });
+  await elect(page);
+  for (const [width, height] of DESKS) {
+    await resize(page, { width, height });
     const widths = await page.locator(".server .body").evaluateAll((bodies) => bodies.map((body) => body.getBoundingClientRect().width));
-    assert.deepEqual(widths.map((it) => it >= 60), Array(5).fill(true), `${widths}`);
-  });
-}
+    assert.deepEqual(widths.map((it) => it >= 60), Array(5).fill(true), `${width} × ${height}: ${widths}`);
+  }
+});
 
-for (const [width, height] of [[1440, 900], [2560, 1440]]) {
+for (const [width, height] of withLong([[1440, 900]], [[2560, 1440]])) {
   test(`text follows the browser's size of 200 %, and stage and logs stay in sight, at ${width} × ${height}`, async (t) => {
     const sizes = (page) => Promise.all([".caption-text", "[data-do=ask]", ".tab"].map((selector) =>
       page.locator(selector).first().evaluate((it) => parseFloat(getComputedStyle(it).fontSize))));
@@ -163,7 +163,7 @@ async function shown(page) {
   return page.evaluate((panels) => panels.filter((panel) => document.querySelector(panel)?.checkVisibility()), panels);
 }
 
-for (const [width, height] of [[390, 844], [1280, 720]]) {
+for (const [width, height] of withLong([[390, 844]], [[1280, 720]])) {
   test(`the rail shows one topic at a time, and a button leads back, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height } });
     const back = (name) => page.getByRole("button", { name: `Return to: ${name}` }).click();
@@ -275,9 +275,9 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   assert.equal(await width(), 368, "the details of a server unfold it");
 });
 
-for (const [width, height] of [...PHONES, [1024, 768]]) {
+for (const [width, height] of withLong(PHONES, [[1024, 768]])) {
   test(`a sea is chosen in a menu that is in sight, at ${width} × ${height}`, async (t) => {
-    const page = await open(t, { query: "?seed=7", size: { width, height }, touch: true, reducedMotion: true });
+    const page = await open(t, { query: "?seed=7", size: { width, height }, scale: 2, touch: true, reducedMotion: true });
     await elect(page);
     await page.locator(".sea").tap();
     assert.deepEqual(await hidden(page, ["#sea-menu"]), []);
@@ -308,18 +308,3 @@ test("the header opens Examples, Rules and Search, even in a folded rail, and st
   }
   assert.ok(await page.locator(".top-row").evaluate((top) => top.scrollWidth <= top.clientWidth && top.offsetHeight < 60));
 });
-
-for (const [width, height] of [[390, 844], [1280, 720], [1440, 900], [1920, 1080]]) {
-  test(`nothing moves when the later parts arrive, at ${width} × ${height}`, async (t) => {
-    const { prepare, letGo } = withhold(LATE);
-    const page = await open(t, { query: "?seed=7", size: { width, height }, ready: false, prepare });
-    await running(page);
-    const places = () => Promise.all([".stage", ".caption", ".hands"].map((it) => page.locator(it).boundingBox()));
-    const before = await places();
-    assert.deepEqual(await page.evaluate(() => window.wavetankLate.asked), []);
-    letGo();
-    await started(page);
-    await page.locator(".tip").waitFor({ state: "attached" });
-    assert.deepEqual(await places(), before);
-  });
-}

@@ -1,4 +1,4 @@
-// Challenges, experiments and practice, opened from the workbench. lesson.test.mjs has the screen of a lesson.
+// Challenges, experiments and practice. lesson.test.mjs has the screen of a lesson.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -13,6 +13,8 @@ const sheet = (page) => page.locator(".lesson");
 const press = (page, name) => sheet(page).locator(`[data-do=${name}]`).click();
 
 const showMap = (page) => page.locator("[data-do=show-lessons]").click();
+
+const openLesson = (t, name) => open(t, { query: `?lesson=${name}`, tools: false, reducedMotion: true });
 
 /** Opens a lesson from the list. */
 async function begin(page, lesson) {
@@ -57,8 +59,8 @@ test("a lesson is where it was left after a reload, and the record goes out and 
 });
 
 test("a foreseen wrong way gets its reply; hints, the demonstration and going back are always there", async (t) => {
-  const page = await open(t);
-  await begin(page, "deadlock");
+  const page = await openLesson(t, "deadlock");
+  await sheet(page).waitFor();
   await solve(page, ["timeout S1 S2 S1"]);
   await sheet(page).getByText("The next term began before all four servers had voted").waitFor();
   await press(page, "lesson-hint");
@@ -71,7 +73,7 @@ test("a foreseen wrong way gets its reply; hints, the demonstration and going ba
 });
 
 test("an experiment names only the property; with the rule on, the run is refused where the rule decides", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false, reducedMotion: true });
   await begin(page, "lab:oneVotePerTerm.json");
   assert.doesNotMatch(await sheet(page).innerText(), /votes for/);
   await showSolution(page);
@@ -83,7 +85,7 @@ test("an experiment names only the property; with the rule on, the run is refuse
 });
 
 test("without two rules, the run is refused as well, and the experiment has a par", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false, reducedMotion: true });
   await begin(page, "pair:prevLogIndex.matchFromRequest.json");
   await sheet(page).getByText("Two rules of Raft are off").waitFor();
   await sheet(page).getByText("Par: 6").waitFor();
@@ -98,7 +100,7 @@ const permutations = (all) =>
   all.length < 2 ? [all] : all.flatMap((first) => permutations(all.filter((other) => other !== first)).map((rest) => [first, ...rest]));
 
 test("events are put in order with the keyboard; the engine says what can't happen, and shows it", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false, reducedMotion: true });
   await begin(page, "sort");
   const lines = sheet(page).locator(".sorting ol li");
   assert.equal(await lines.count(), 7);
@@ -135,8 +137,8 @@ test("events are put in order with the keyboard; the engine says what can't happ
 });
 
 test("answers about the study's topics stand beside the students' results", async (t) => {
-  const page = await open(t);
-  await begin(page, "study-before");
+  const page = await openLesson(t, "study-before");
+  await sheet(page).waitFor();
   await press(page, "lesson-next");
   await sheet(page).locator("[data-choice='2']").click();
   await judged(page);
@@ -184,8 +186,8 @@ async function listed(page) {
 }
 
 test("a second attempt at a challenge improves the best result, and a reload forgets no gesture", async (t) => {
-  const page = await open(t);
-  await begin(page, "two-kings");
+  const page = await openLesson(t, "two-kings");
+  await sheet(page).waitFor();
   await solve(page, ["timeout S3", ...KINGS.slice(0, 2)]);
   await page.reload();
   await sheet(page).getByText("Moves: 3").waitFor();
@@ -202,8 +204,8 @@ test("a second attempt at a challenge improves the best result, and a reload for
 });
 
 test("skipping a challenge does not complete it, and copying its solution sets no best result", async (t) => {
-  const page = await open(t);
-  await begin(page, "two-kings");
+  const page = await openLesson(t, "two-kings");
+  await sheet(page).waitFor();
   await press(page, "lesson-next");
   assert.doesNotMatch(await listed(page), /done/);
   await press(page, "lesson-back");
@@ -215,8 +217,8 @@ test("skipping a challenge does not complete it, and copying its solution sets n
 });
 
 test("after the written hints, a search says how many gestures away the goal is", async (t) => {
-  const page = await open(t);
-  await begin(page, "two-kings");
+  const page = await openLesson(t, "two-kings");
+  await sheet(page).waitFor();
   for (let hint = 0; hint < 3; hint += 1) await press(page, "lesson-hint");
   await sheet(page).getByText("from here in 4 moves").waitFor();
   await solve(page, KINGS.slice(0, 3));
@@ -257,7 +259,7 @@ test("a wrong answer to a generated question gets its reason, and is counted", a
 });
 
 test("a run with a tool that the challenge does not offer says that it does not count", async (t) => {
-  const page = await open(t, { query: "?lesson=two-kings" });
+  const page = await openLesson(t, "two-kings");
   await sheet(page).waitFor();
   const before = await call(page, "digest");
   await assert.rejects(call(page, "do", "ask"), /lesson/);
@@ -271,8 +273,8 @@ test("a run with a tool that the challenge does not offer says that it does not 
 });
 
 test("an experiment about disks is solved between two events, in as many gestures as its par", async (t) => {
-  const page = await open(t);
-  await begin(page, "lab:replyAfterFsync.json");
+  const page = await openLesson(t, "lab:replyAfterFsync.json");
+  await sheet(page).waitFor();
   await sheet(page).getByText("To act during a write").waitFor();
   await press(page, "more-tools");
   await press(page, "console");
@@ -305,7 +307,7 @@ test("on a phone, a new hint scrolls into sight above the buttons", async (t) =>
 });
 
 test("pointing at a word lights up its entry or its link", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { tools: false });
   const text = "# Point\nminutes: 1\n\n[entry](S2:1) [link](S3>S1)\n\n```start\nS1:L1 11 / S2:F1 11 / S3:F1 1\nmanual\n```\n";
   await page.locator("#open-files").setInputFiles({ name: "point.md", mimeType: "text/markdown", buffer: Buffer.from(text) });
   for (const [name, thing] of [["entry", "[data-log=S2] [data-index='1']"], ["link", "[data-link=S1-S3]"]]) {
