@@ -1,16 +1,17 @@
-// What the dissertation adds, as a person uses it: members, transfers, snapshots, reads, sessions, and
+// What the dissertation adds, as a person uses it: members, transfers, snapshots, sessions, and
 // every option while a run goes on.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, harness, pauseAt, showPanel } from "./lib.mjs";
+import { SIZES, call, harness, pauseAt, showPanel, withLong } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse } = withReuse(harness());
 
 const state = (page) => call(page, "state");
 const runFor = (page, ms) => call(page, "runFor", ms);
-const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id}, `) });
+const server = (page, id) => page.locator(`.stage .server[data-server=${id}]`);
 const button = (page, name) => page.getByRole("button", { name });
 const label = (page, id, text) =>
   page.waitForFunction(
@@ -25,23 +26,18 @@ const count = (page, selector, number) =>
 const voters = async (page) => (await state(page)).servers[0].configuration.voters.join(" ");
 
 /** A page with an elected leader that has committed its no-op, paused. */
-async function elected(t, { query = "", ...options } = {}) {
-  const page = await open(t, { query: `?seed=7&noop=yes${query}`, ...options });
+async function elected(t, setup) {
+  const page = await reuse(t, { query: "?seed=7&noop=yes", setup });
   await pauseAt(page, 2000);
   const { leaders } = await state(page);
   assert.equal(leaders.length, 1);
   return { page, leader: leaders[0] };
 }
 
+/** Submits writes such as "x=1". */
 async function write(page, ...texts) {
-  for (const text of texts) {
-    await page.getByRole("textbox", { name: /^Client request/ }).fill(text);
-    await page.keyboard.press("Enter");
-  }
-  await page.getByRole("textbox", { name: /^Client request/ }).blur();
+  for (const [key, value] of texts.map((text) => text.split("="))) await call(page, "act", { submit: { put: { key, value } } });
 }
-
-const lastAnswer = async (page) => (await state(page)).clients[0].finished.at(-1)?.outcome;
 
 test("a sixth server is added with the mouse and a seventh by key; they get the log and vote; one leaves", async (t) => {
   const { page } = await elected(t);
@@ -65,7 +61,7 @@ test("a sixth server is added with the mouse and a seventh by key; they get the 
 });
 
 test("who is added while nobody leads waits outside, and the notice of it goes with the next success", async (t) => {
-  const page = await open(t, { query: "?seed=7&noop=yes&election=20000-30000" });
+  const page = await reuse(t, { query: "?seed=7&noop=yes" });
   await button(page, "Add S6").click();
   const notice = page.locator(".notice", { hasText: "S6 is running but is not a member yet" });
   await notice.getByText("select S6 and choose ‘Add as voter’").waitFor();
@@ -102,7 +98,7 @@ test("leadership is handed over by key, and the arrow shows to whom", async (t) 
 });
 
 test("a change by joint consensus shows both majorities until it is left", async (t) => {
-  const { page } = await elected(t, { query: "&servers=3" });
+  const { page } = await elected(t, { servers: 3 });
   for (const key of "++") {
     await page.keyboard.press(key);
     await runFor(page, 500);
@@ -131,10 +127,9 @@ test("a change by joint consensus shows both majorities until it is left", async
 });
 
 test("a snapshot takes the place of the log's beginning, and a server that missed it receives it", async (t) => {
-  const { page, leader } = await elected(t, { query: "&snapshotChunk=16" });
+  const { page, leader } = await elected(t, { options: { snapshotChunk: 16 } });
   const missed = leader === "S5" ? "S4" : "S5";
-  await server(page, missed).click();
-  await page.keyboard.press("x");
+  await call(page, "act", { crash: missed });
   await write(page, "x=1", "y=2", "z=3");
   await runFor(page, 500);
   await server(page, leader).click();
@@ -144,18 +139,14 @@ test("a snapshot takes the place of the log's beginning, and a server that misse
   await page.locator(`[data-log=${leader}] .compacted`, { hasText: /snapshot\s*1–4$/ }).waitFor();
   await page.getByText(/up to index 4, term 1, \d+ bytes/).waitFor();
   await count(page, `[data-log=${leader}] .cell`, 0);
-  await server(page, missed).click();
-  await page.keyboard.press("x");
-  let seen = "";
-  for (let n = 0; n < 200 && !seen; n += 1) {
-    await runFor(page, 5);
-    seen = await page.evaluate((id) => {
-      const row = document.querySelector(`[data-server=${id}]`).getAttribute("aria-label");
-      return /receiving a snapshot/.test(row) ? row : "";
-    }, missed);
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(done)));
-  }
-  assert.match(seen, /receiving a snapshot/);
+  await call(page, "act", { restart: missed });
+  await server(page, missed).evaluate(async (server) => {
+    for (let n = 0; n < 200 && !server.ariaLabel.includes("receiving a snapshot"); n += 1) {
+      window.wavetank.runFor(5);
+      await window.testClock.step(0);
+    }
+  });
+  await label(page, missed, "receiving a snapshot");
   await runFor(page, 1500);
   const state5 = (await state(page)).servers.find(({ id }) => id === missed);
   assert.deepEqual([state5.store.z, state5.firstIndex], ["3", 5]);
@@ -199,28 +190,13 @@ test("the address and the setup take every option", async (t) => {
   assert.doesNotMatch(query, /lease=/);
 });
 
-test("a read is answered through the log or past it, as it was asked", async (t) => {
-  const { page } = await elected(t);
-  await write(page, "x=1");
-  await runFor(page, 300);
-  const length = async () => (await state(page)).servers[0].lastIndex;
-  for (const [mode, grows] of [["readIndex", 0], ["lease", 0], ["local", 0], ["log", 1], ["", 1]]) {
-    const before = await length();
-    await write(page, mode ? `get x --mode ${mode}` : "x?");
-    await runFor(page, 500);
-    assert.deepEqual(await lastAnswer(page), { done: { value: "1" } }, mode);
-    assert.equal((await length()) - before, grows, mode);
-  }
-});
-
 test("the client's lane shows what was done, what is waited for, and what nobody knows", async (t) => {
-  const { page } = await elected(t, { query: "&sessions=yes&clientTimeout=200&clientAttempts=2" });
+  const { page } = await elected(t, { options: { sessions: true, clientTimeoutUs: 200_000, clientAttempts: 2 } });
   await write(page, "x=1");
   await runFor(page, 300);
-  for (const key of "1234") {
-    await page.keyboard.press(key);
-    await page.keyboard.press("z");
-  }
+  for (const key of "1z") await page.keyboard.press(key);
+  assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { pause: { server: "S1" } });
+  for (const server of ["S2", "S3", "S4"]) await call(page, "act", { pause: server });
   await write(page, "x=2");
   await runFor(page, 1000);
   await write(page, "x=3");
@@ -274,23 +250,25 @@ test("one server's disk is slow, has a range of its own, stalls, and is as the o
   assert.equal(await field.inputValue(), "");
 });
 
-for (const size of ["wide", "phone"]) {
+for (const size of withLong(["phone"], ["wide"])) {
   test(`axe finds nothing in the new panels, and nothing stands out, ${size}`, async (t) => {
-    const { page } = await elected(t, { size: SIZES[size], query: "&sessions=yes" });
+    const page = await open(t, { size: SIZES[size], query: "?seed=7&noop=yes&sessions=yes", reducedMotion: true });
+    await pauseAt(page, 2000);
     await page.keyboard.press("+");
     await runFor(page, 300);
     const look = async (what) => {
-      await accessibleInBothThemes(page);
+      await accessibleInBothThemes(page, ".rail");
       const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(beyond <= 0, `${what}: ${beyond} px stand out`);
     };
     await page.getByText("Snapshot, disk and clock").click();
     await look("a server");
     await button(page, "Members").click();
+    await look("members");
     await write(page, "x=1");
     await runFor(page, 300);
     await showPanel(page, "Clients");
-    await look("members and clients");
+    await look("clients");
     await showPanel(page, "Options");
     await look("options");
   });

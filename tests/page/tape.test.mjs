@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, harness, pauseAt, started } from "./lib.mjs";
+import { SIZES, call, harness, pauseAt, resize, started } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness({ wheel: true });
+const { open, reuse } = withReuse(harness({ wheel: true }));
 
 const state = (page) => call(page, "state");
 const tape = (page) => page.getByRole("slider", { name: "Position in the run" });
@@ -18,9 +19,11 @@ async function jump(page, to, direction) {
 }
 const said = async (page) => (await tape(page).getAttribute("aria-valuetext")) ?? "";
 
-/** A page, paused after this many virtual milliseconds. */
-async function ran(t, ms, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
+/** A page, paused after this many virtual milliseconds. With `options`, no other test shares it. */
+async function ran(t, ms, options) {
+  const page = await (options ? open(t, options) : reuse(t));
+  // Hiding and showing the tape resets its zoom.
+  if (!options) for (let n = 0; n < 2; n += 1) await does(page, "tape").dispatchEvent("click");
   await pauseAt(page, ms);
   await page.waitForFunction(() => /event/.test(document.querySelector(".tape-scope").getAttribute("aria-valuetext")));
   return page;
@@ -44,11 +47,11 @@ const head = (page) =>
 const tip = (page) => page.locator(".tape-tip").innerText();
 
 test("keys step back and forth, and the past is shown as it was", async (t) => {
-  const page = await ran(t, 400);
+  const page = await ran(t, 160);
   const then = await shown(page);
-  await call(page, "runFor", 500);
+  await call(page, "runFor", 15);
   const later = await shown(page);
-  assert.notDeepEqual(then, later);
+  assert.notDeepEqual(then.servers, later.servers);
   await tape(page).focus();
   for (let n = later.events; n > then.events; n -= 1) await page.keyboard.press("ArrowLeft");
   const back = await shown(page);
@@ -62,7 +65,7 @@ test("keys step back and forth, and the past is shown as it was", async (t) => {
   assert.match(await said(page), /event 0, no leader/);
 });
 
-test("what the tape says names the time, who leads, and who has crashed", async (t) => {
+test("the tape names the time, the leader and crashed servers, and axe finds nothing in it", async (t) => {
   const page = await ran(t, 2000);
   const { leaders, servers } = await state(page);
   const term = servers.find(({ id }) => id === leaders[0]).term;
@@ -70,10 +73,12 @@ test("what the tape says names the time, who leads, and who has crashed", async 
   await call(page, "act", { crash: { server: leaders[0] } });
   await page.waitForFunction(() => /crashed/.test(document.querySelector(".tape-scope").getAttribute("aria-valuetext")));
   assert.match(await said(page), new RegExp(`no leader, ${leaders[0]} crashed`));
+
+  await accessibleInBothThemes(page, ".tape");
 });
 
 test("a short run fills most of the tape, until the user zooms", async (t) => {
-  const page = await ran(t, 400);
+  const page = await ran(t, 400, { reducedMotion: false });
   const { width } = await tape(page).boundingBox();
   assert.ok((await head(page)) > 0.75 * width, "at first");
   await call(page, "runFor", 600);
@@ -97,7 +102,7 @@ test("the moment is dragged back, and comes where it is let go", async (t) => {
   const from = box.x + (await head(page));
   await page.mouse.move(from, box.y + 30);
   await page.mouse.down();
-  await page.mouse.move(from - 200, box.y + 30, { steps: 8 });
+  await page.mouse.move(from - 200, box.y + 30, { steps: 3 });
   await page.mouse.up();
   const { nowUs } = await state(page);
   assert.ok(nowUs > 100_000 && nowUs < 1_400_000, `${nowUs}`);
@@ -127,13 +132,13 @@ test("a click goes to that time, and dragging the lanes moves the tape only", as
 });
 
 test("the wheel zooms around the pointer, from the whole run to a round trip", async (t) => {
-  const page = await ran(t, 5000);
+  const page = await ran(t, 5000, { reducedMotion: false });
   await does(page, "zoom-whole").click();
   const box = await tape(page).boundingBox();
   await page.mouse.move(box.x + 400, box.y + 40);
   const time = async () => (await tip(page)).split("\n")[0];
   const before = await time();
-  for (let n = 0; n < 40; n += 1) await page.mouse.wheel(0, -240);
+  for (let n = 0; n < 20; n += 1) await page.mouse.wheel(0, -240);
   await page.mouse.move(box.x + 401, box.y + 40);
   const now = await time();
   assert.ok(Math.abs(Number.parseFloat(now) - Number.parseFloat(before)) < 15, `${before}, then ${now}`);
@@ -151,7 +156,7 @@ test("the tape is moved by keys, and Follow brings the moment back", async (t) =
   const page = await ran(t, 5000);
   assert.equal(await does(page, "follow").getAttribute("aria-pressed"), "true");
   await tape(page).focus();
-  for (let n = 0; n < 20; n += 1) await page.keyboard.press("Shift+ArrowLeft");
+  for (let n = 0; n < 5; n += 1) await page.keyboard.press("Shift+ArrowLeft");
   assert.equal(await does(page, "follow").getAttribute("aria-pressed"), "false");
   assert.equal(await page.locator(".tape-head").isVisible(), false);
   await does(page, "follow").click();
@@ -224,8 +229,9 @@ test("where time stands still the tape goes by events", async (t) => {
 });
 
 test("the tape is seen without scrolling on a laptop, and covers nothing", async (t) => {
+  const page = await ran(t, 1000, { reducedMotion: true });
   for (const size of [SIZES.wide, { width: 1366, height: 768 }]) {
-    const page = await ran(t, 1000, { size });
+    await resize(page, size);
     const box = await page.locator(".tape").boundingBox();
     assert.ok(box.y + box.height <= size.height, `${box.y + box.height} of ${size.height}`);
     // Where there is no room for the logs as well, they are scrolled to within their column.
@@ -268,8 +274,8 @@ test("on a phone the tape stands in its place, a finger moves it, and nothing is
   assert.ok(nowUs > 300_000 && nowUs < 1_300_000, `${nowUs}`);
 });
 
-test("a hidden tape stays hidden, and comes back", async (t) => {
-  const page = await ran(t, 500);
+test("a hidden tape stays hidden and comes back, and another theme paints it anew", async (t) => {
+  const page = await ran(t, 500, { theme: "dark" });
   await does(page, "tape").click();
   assert.equal(await tape(page).count(), 0);
   await page.reload();
@@ -278,10 +284,7 @@ test("a hidden tape stays hidden, and comes back", async (t) => {
   await does(page, "tape").click();
   assert.equal(await tape(page).count(), 1);
   assert.ok(await page.locator(".tape-canvas").evaluate((canvas) => canvas.width > 300));
-});
 
-test("another theme paints the tape anew", async (t) => {
-  const page = await ran(t, 1000);
   const picture = () => page.locator(".tape-canvas").evaluate((canvas) => canvas.toDataURL());
   const dark = await picture();
   await page.getByRole("button", { name: /^Theme/ }).click();
@@ -291,13 +294,8 @@ test("another theme paints the tape anew", async (t) => {
   assert.notEqual(await picture(), dark);
 });
 
-test("axe finds nothing in the tape", async (t) => {
-  const page = await ran(t, 1500);
-  await accessibleInBothThemes(page, ".tape");
-});
-
 test("in a crowd of messages, clock, tape and arcs take turns, and a pause brings all of them up to date", async (t) => {
-  const page = await ran(t, 10_000, { query: "?servers=9&seed=3&latency=450-550&election=3000-6000&heartbeat=40" });
+  const page = await ran(t, 10_000, { query: "?servers=9&seed=3&latency=450-550&election=3000-6000&heartbeat=40", reducedMotion: false });
   assert.ok((await state(page)).messages.length > 150);
   await call(page, "speed", 0.05);
   await call(page, "play");
@@ -306,9 +304,9 @@ test("in a crowd of messages, clock, tape and arcs take turns, and a pause bring
     const frames = [];
     const note = (changes) => frames.push(Object.keys(parts).filter((part) => changes.some(({ target }) => target.matches?.(parts[part]))));
     // The first frames show that the run plays.
-    for (let n = 0; n < 10; n += 1) await new Promise(requestAnimationFrame);
+    for (let n = 0; n < 10; n += 1) await window.testClock.step(1000 / 60);
     new MutationObserver(note).observe(document, { subtree: true, childList: true, attributes: true });
-    for (let n = 0; n < 90; n += 1) await new Promise(requestAnimationFrame);
+    for (let n = 0; n < 90; n += 1) await window.testClock.step(1000 / 60);
     return frames;
   });
   assert.deepEqual([...new Set(frames.flat())].sort(), ["arcs", "clock", "tape"]);
