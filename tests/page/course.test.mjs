@@ -1,49 +1,99 @@
-// Every lesson is solved from start to finish by pointer, by touch and by keyboard. Each picture has to be clear, and on a phone each task in view.
+// Every lesson is solved from start to finish. Each picture has to be clear, and on a phone each task in view.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LESSONS, answer, assertTaskInView, atStep, card, press, settle, showsExperiment, solve, solved, steps, useKeyboard } from "./course.mjs";
-import { SIZES, harness, playUntil } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, controls, harness, playUntil, resize } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
 const { open } = harness();
 
+const ALL = LESSONS.map(({ lesson }) => lesson);
+
+/** Lessons that are also solved with animations, chosen for their kinds of controls. `--long` takes all lessons. */
 const WAYS = [
-  { input: "pointer", size: SIZES.wide, language: "en" },
-  { input: "touch", size: SIZES.phone, language: "en" },
-  { input: "keyboard", size: SIZES.phone, language: "zh" },
+  { input: "pointer", size: SIZES.wide, language: "en", lessons: ["lost-write", "disruption"] },
+  { input: "touch", size: SIZES.phone, language: "en", lessons: ["same-index"] },
+  { input: "keyboard", size: SIZES.phone, language: "zh", lessons: ["lost-write", "commit", "reads", "continent"] },
 ];
 
-for (const { input, size, language } of WAYS) {
-  const check = input === "touch" ? assertTaskInView : undefined;
-  for (const { lesson } of LESSONS) {
+async function checkPicture(page) {
+  if (await showsExperiment(page)) return;
+  await settle(page);
+  await assertPictureIsClear(page, `${page.url()} at ${page.viewportSize().width} px`);
+}
+
+/** A step opens with few controls, an empty caption, and the focus. */
+async function checkOpening(page) {
+  const shown = (await controls(page)).filter((name) => !name.startsWith("choice"));
+  const { caption, hasFocus, isTour, inHeader } = await page.evaluate(() => ({
+    caption: document.querySelector("body:has(.lesson[data-happens=false]) .caption")?.textContent ?? "",
+    hasFocus: document.activeElement.matches(".lesson-body"),
+    isTour: document.querySelector(".lesson").matches(".tour"),
+    inHeader: [...document.querySelectorAll(".top nav button")].filter((button) => button.checkVisibility()).length,
+  }));
+  assert.ok(shown.length <= 12 && (!isTour || shown.length - inHeader <= 5), `${page.url()}: ${shown}`);
+  assert.deepEqual({ caption, hasFocus }, { caption: "", hasFocus: true }, page.url());
+}
+
+/** Solves the open lesson. Each hook gets the page: as a step opens, when the picture rests, and before each move. */
+async function solveLesson(page, lesson, language, { onOpen, onRest, onMove }) {
+  const all = steps(lesson, language);
+  for (const [n, step] of all.entries()) {
+    await atStep(page, n + 1);
+    await onOpen?.(page);
+    await playUntil(page, () => document.querySelector(".lesson[data-watching=false]"));
+    await onRest(page);
+    if (step.asks) {
+      assert.equal(await card(page).locator(".goals").count(), 0, "the goals wait for the prediction");
+      await onMove?.(page);
+      await answer(page, 1);
+      // The card has scrolled to its tools, and a resize would undo that.
+      await (step.goals ? checkPicture(page) : onRest(page));
+    }
+    if (step.goals) {
+      assert.equal(await card(page).locator("[data-reached=true]").count(), 0, `step ${n + 1} is still to be done`);
+      await solve(page, step, step.solution, onMove);
+      await solved(page);
+      await onRest(page);
+      assert.equal(await card(page).locator("[data-reached=true]").count(), step.goals, `the ticks of step ${n + 1}`);
+    }
+    if (n + 1 < all.length) await press(page, "lesson-next");
+  }
+  await card(page).locator("[data-do=next-lesson]").waitFor();
+  await page.locator("[data-do=show-lessons]").click();
+  await page.locator(`[data-lesson="${lesson}"][data-state=done]`).waitFor();
+}
+
+async function checkAt(size, check, page) {
+  if (page.viewportSize().width !== size.width) await resize(page, size);
+  await check(page);
+}
+
+/** Steps open on a desktop, where most controls show. Moves are made on a phone, where room is scarce. */
+const AT_BOTH_SIZES = {
+  onOpen: (page) => checkAt(SIZES.wide, checkOpening, page),
+  onMove: (page) => checkAt(SIZES.phone, assertTaskInView, page),
+  async onRest(page) {
+    await checkPicture(page);
+    await checkAt(page.viewportSize().width === SIZES.wide.width ? SIZES.phone : SIZES.wide, checkPicture, page);
+  },
+};
+
+for (const lesson of ALL) {
+  test(`${lesson} is solved, and fits a desktop and a phone`, async (t) => {
+    const page = await open(t, { touch: true, tools: false, reducedMotion: true, query: `?lesson=${lesson}`, frameMs: 0 });
+    await solveLesson(page, lesson, "en", AT_BOTH_SIZES);
+  });
+}
+
+for (const { input, size, language, lessons } of WAYS) {
+  const touch = input === "touch";
+  for (const lesson of UNLESS_LONG ? lessons : ALL) {
     test(`${lesson} is solved by ${input}, at ${size.width} px in ${language}`, async (t) => {
-      const page = await open(t, { size, touch: input === "touch", tools: false, query: `?lesson=${lesson}&lang=${language}`, frameMs: 0 });
+      const page = await open(t, { size, touch, tools: false, query: `?lesson=${lesson}&lang=${language}`, frameMs: 0 });
       if (input === "keyboard") useKeyboard(page);
-      const checkPicture = async () => (await showsExperiment(page)) || settle(page).then(() => assertPictureIsClear(page));
-      const all = steps(lesson, language);
-      for (const [n, step] of all.entries()) {
-        await atStep(page, n + 1);
-        await playUntil(page, () => document.querySelector(".lesson[data-watching=false]"));
-        await checkPicture();
-        if (step.asks) {
-          assert.equal(await card(page).locator(".goals").count(), 0, "the goals wait for the prediction");
-          await check?.(page);
-          await answer(page, 1);
-          await checkPicture();
-        }
-        if (step.goals) {
-          assert.equal(await card(page).locator("[data-reached=true]").count(), 0, `step ${n + 1} is still to be done`);
-          await solve(page, step, step.solution, check);
-          await solved(page);
-          await checkPicture();
-          assert.equal(await card(page).locator("[data-reached=true]").count(), step.goals, `the ticks of step ${n + 1}`);
-        }
-        if (n + 1 < all.length) await press(page, "lesson-next");
-      }
-      await card(page).locator("[data-do=next-lesson]").waitFor();
-      await page.locator("[data-do=show-lessons]").click();
-      await page.locator(`[data-lesson="${lesson}"][data-state=done]`).waitFor();
+      await solveLesson(page, lesson, language, { onRest: checkPicture, onMove: touch ? assertTaskInView : undefined });
     });
   }
 }

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { answer, atStep, press, settle, solve, solved, steps } from "./course.mjs";
-import { SIZES, call, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
 const { open } = harness();
@@ -25,11 +25,13 @@ async function openElection(t, options) {
   return page;
 }
 
+const RANDOM_STATES = UNLESS_LONG ? 50 : 200;
+
 for (const size of [SIZES.wide, SIZES.phone]) {
-  test(`the picture is clear in 200 random manual states at ${size.width} px`, async (t) => {
+  test(`the picture is clear in ${RANDOM_STATES} random manual states at ${size.width} px`, async (t) => {
     const page = await open(t, { size, tools: false, reducedMotion: true, frameMs: 0 });
     let most = 0;
-    for (let seed = 1; seed <= 200; seed += 1) {
+    for (let seed = 1; seed <= RANDOM_STATES; seed += 1) {
       const waiting = await page.evaluate(playRandomly, seed);
       most = Math.max(most, waiting);
       await assertPictureIsClear(page, `seed ${seed}`);
@@ -185,7 +187,7 @@ test("a step that only delivers offers no other act at a message", async (t) => 
   assert.equal(await page.locator(".mail-actions, .target").count(), 0);
 });
 
-test("a refused AppendEntries lines up with the follower's log, and nextIndex moves", async (t) => {
+test("a refused AppendEntries lines up with the follower's log, nextIndex moves, and the caption says so", async (t) => {
   const page = await openLesson(t, "consistency", 4);
   await page.locator("[data-control]").click();
   await settle(page);
@@ -193,11 +195,12 @@ test("a refused AppendEntries lines up with the follower's log, and nextIndex mo
   assert.ok(Math.abs(condition.x - entry.x) < 2);
   assert.equal(await page.locator("[data-decided=S4] .decision-badge.bad").count(), 1);
   assert.equal(await page.locator("[data-decided=S1] .next-move").textContent(), "next for S4: 7");
+  await playUntil(page, () => document.querySelector(".caption-text")?.textContent.includes("S4"));
   await accessibleInBothThemes(page, "main");
 });
 
 test("in Figure 8 the lost entry keeps its value, a crash keeps a commit visible, and the caption tells the overwrite", async (t) => {
-  const page = await openLesson(t, "figure-8", 5);
+  const page = await openLesson(t, "figure-8", 5, { reducedMotion: true });
   await solve(page, steps("figure-8")[4], steps("figure-8")[4].solution);
   await settle(page);
   assert.deepEqual(await page.locator(".ghost text").allTextContents(), ["x = 2", "x = 2"]);

@@ -1,45 +1,17 @@
-// A lesson on a screen of its own: few controls, a silent set-up, true ticks, the address, the map, and other places.
+// A lesson on a screen of its own: true ticks, the address, the map, and other places.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible, accessibleInBothThemes } from "./axe.mjs";
-import { LESSONS, answer, atStep, card, playUntilShown, press, settle, solve, solved, steps } from "./course.mjs";
-import { SIZES, call, controls, harness, playUntil } from "./lib.mjs";
+import { answer, atStep, card, playUntilShown, press, settle, solve, solved, steps } from "./course.mjs";
+import { SIZES, call, harness, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
-const lesson = (t, name, step, options) => open(t, { tools: false, query: `?lesson=${name}&step=${step}`, frameMs: 0, ...options });
+const lesson = (t, name, step, options) => open(t, { tools: false, query: `?lesson=${name}&step=${step}`, frameMs: 0, reducedMotion: true, ...options });
 const ticks = (page) => card(page).locator("[data-reached]").evaluateAll((all) => all.map((it) => it.dataset.reached === "true"));
 const stored = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons);
-
-test("every step opens with at most 12 controls, the tour with 5 below the header, an empty caption, and the focus", async (t) => {
-  const page = await open(t, { tools: false, frameMs: 0 });
-  let [most, mostInTour] = [0, 0];
-  const faults = [];
-  for (const { lesson: name } of LESSONS) {
-    await page.locator("[data-do=show-lessons]").click();
-    await page.locator(`[data-lesson="${name}"]`).click();
-    for (const [n] of steps(name).entries()) {
-      if (n > 0) await press(page, "lesson-next");
-      await atStep(page, n + 1);
-      const [all, where] = [(await controls(page)).filter((it) => !it.startsWith("choice")), `${name}, step ${n + 1}`];
-      const { caption, happens, hasFocus } = await page.evaluate(() => ({
-        caption: document.querySelector(".caption")?.textContent,
-        happens: document.querySelector(".lesson").dataset.happens,
-        hasFocus: document.activeElement.matches(".lesson-body"),
-      }));
-      most = Math.max(most, all.length);
-      if (name === "tour") mostInTour = Math.max(mostInTour, all.length - (await page.locator(".top nav button:visible").count()));
-      if (all.length > 12) faults.push(`${where}: ${all}`);
-      if (caption && happens === "false") faults.push(`${where}: ${caption}`);
-      if (!hasFocus) faults.push(`${where}: no focus`);
-    }
-  }
-  t.diagnostic(`at most ${most} controls, and ${mostInTour} in the tour`);
-  assert.deepEqual(faults, []);
-  assert.ok(mostInTour <= 5);
-});
 
 test("the tour draws each thing when it is introduced, and Back leads through all its steps", async (t) => {
   const page = await lesson(t, "tour", steps("tour").length);
@@ -69,15 +41,12 @@ test("answers stay in place and are marked, the explanation follows, and only th
   assert.deepEqual((await stored(page))[0].answers, [[3, { chosen: 0, right: 1 }]]);
 });
 
-test("Next during a predicted event leads to its explanation, and a refusal gets a caption", async (t) => {
-  const page = await lesson(t, "split", 4);
+test("Next during a predicted event leads to its explanation", async (t) => {
+  const page = await lesson(t, "split", 4, { reducedMotion: false });
   await card(page).locator("[data-choice]").first().click();
   await press(page, "lesson-next");
   await card(page).locator(".because").waitFor();
   assert.equal(await card(page).getAttribute("data-step"), "4");
-  const other = await lesson(t, "consistency", 4);
-  await card(other).locator("[data-control]").first().click();
-  await playUntil(other, () => document.querySelector(".caption-text")?.textContent.includes("S4"));
 });
 
 test("a dead end says so, and Undo and Start over take the ticks back", async (t) => {
@@ -185,7 +154,7 @@ test("on paper a lesson has all its steps, with the answers apart", async (t) =>
 });
 
 test("the card lies beside or below the picture, with its goals in view, and everyone can use it", async (t) => {
-  for (const size of [SIZES.wide, { width: 1280, height: 720 }, SIZES.phone]) {
+  for (const size of withLong([{ width: 1280, height: 720 }, SIZES.phone], [SIZES.wide])) {
     const page = await lesson(t, "votes", 6, { size });
     await page.locator(".mail-card:enabled").first().waitFor();
     await page.locator(".server").first().click();
