@@ -3,25 +3,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible, accessibleAlsoIn, accessibleInBothThemes } from "./axe.mjs";
-import { call, harness, pauseAt, running } from "./lib.mjs";
+import { call, harness, pauseAt, running, withLong } from "./lib.mjs";
 
 const { open } = harness();
 
-test("even a minor finding of axe fails a test", async (t) => {
+test("even a minor finding of axe fails a test, and so does poor contrast in the light theme alone", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await page.evaluate(() => document.body.insertAdjacentHTML("beforeend", '<h2 id="planted"></h2>'));
   await page.evaluate(() => (document.getElementById("planted").style.height = "1rem"));
   await assert.rejects(accessible(page, "#planted"), /empty-heading/);
-});
-
-test("poor contrast in the light theme alone fails a test", async (t) => {
-  const page = await open(t);
   await page.locator("[data-do=share]").evaluate((button) => (button.style.color = "#eee"));
   await accessible(page, "[data-do=share]");
   await assert.rejects(accessibleInBothThemes(page, "[data-do=share]"), /light theme, color-contrast/);
 });
 
-for (const language of ["en", "zh"]) {
+for (const language of withLong(["en"], ["zh"])) {
   test(`axe finds nothing at all in any panel, in any theme, ${language}`, async (t) => {
     const page = await open(t, { query: `?seed=7&lang=${language}` });
     await pauseAt(page, 400);

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { answer, atStep, card, press, solved } from "./course.mjs";
-import { SIZES, call, eventually, harness, playUntil, started, workersGone } from "./lib.mjs";
+import { SIZES, call, eventually, harness, playUntil, started, withLong, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -41,7 +41,7 @@ test("the page measures what the command line does, and saves it", async (t) => 
 test("a point opens its run just before the crash, and Back returns to the same plot", async (t) => {
   const page = await openPlot(t, "?measure=failover&vary=timeout=50,150&trials=100");
   const box = await page.locator(".plot").boundingBox();
-  for (const [x, y] of [[0.2, 0.7], [0.9, 0.1]]) {
+  for (const [x, y] of withLong([[0.2, 0.7]], [[0.9, 0.1]])) {
     await page.mouse.move(box.x + x * box.width, box.y + y * box.height);
     const [, shownMs, seed] = /: ([\d.]+) ms \(seed (\d+)\)/.exec(await point(page));
     await page.mouse.click(box.x + x * box.width, box.y + y * box.height);

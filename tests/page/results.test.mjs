@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, controls, drawn, file, harness, pauseAt, showPanel } from "./lib.mjs";
+import { SIZES, call, controls, drawn, file, harness, pauseAt, showPanel, withLong } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -18,7 +18,9 @@ async function type(page, line, field = ".ask .field") {
 async function openWithEntries(t, count, options) {
   const page = await open(t, options);
   await pauseAt(page, 1000);
-  for (let n = 1; n <= count; n++) await call(page, "act", { submit: { op: { put: { key: "x", value: String(n) } } } });
+  await page.evaluate((last) => {
+    for (let n = 1; n <= last; n++) window.wavetank.act({ submit: { op: { put: { key: "x", value: String(n) } } } });
+  }, count);
   await call(page, "runFor", 200 * count);
   await drawn(page);
   return page;
@@ -40,7 +42,7 @@ async function assertAnswered(page, command) {
   assert.equal(await page.locator(".workbench").count(), 0);
 }
 
-for (const size of [SIZES.wide, SIZES.phone]) {
+for (const size of withLong([SIZES.phone], [SIZES.wide])) {
   test(`commands answer beside the field, at a width of ${size.width}`, async (t) => {
     const page = await openWithEntries(t, 30, { query: "?seed=7&servers=9", tools: false, size });
     for (const command of ["help", "show_log", "show_log S1", "status"]) await assertAnswered(page, command);

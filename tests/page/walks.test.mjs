@@ -6,7 +6,7 @@ import { drawAfterInput, eventually, harness, started } from "./lib.mjs";
 
 const { open } = harness();
 
-const SEEDS = process.env.WAVETANK_LONG ? 12 : 3;
+const SEEDS = process.env.WAVETANK_LONG ? 12 : 1;
 const click = (page, name) => page.locator(`[data-do=${name}]`).first().click();
 
 /** Runs in the page: while `window.isFull`, nothing can be stored. */
@@ -59,12 +59,12 @@ const MOVES = {
     await click(page, "write");
     await page.locator(".write-editor textarea").focus();
     await page.keyboard.press("Control+End");
-    await page.keyboard.insertText(`# ${mark}`);
+    await page.keyboard.insertText(`// ${mark}`);
     return mark;
   },
   async load(page, mark) {
     await click(page, "show-lessons");
-    const buffer = Buffer.from(JSON.stringify({ lessons: [{ lesson: "tour", done: true }], servers: { python: `# ${mark}` } }));
+    const buffer = Buffer.from(JSON.stringify({ lessons: [{ lesson: "tour", done: true }], servers: { javascript: `// ${mark}` } }));
     await page.getByLabel("Load", { exact: true }).setInputFiles({ name: "work.json", mimeType: "application/json", buffer });
     return mark;
   },
@@ -99,6 +99,8 @@ for (let seed = 1; seed <= SEEDS; seed++) {
   test(`walk ${seed} loses no run, answer or code, and leaks no mode`, async (t) => {
     const prepare = (_, context) => Promise.all([context.addInitScript(installQuota), context.route(/commit\.md/, (route) => route.abort())]);
     const first = await open(t, { tools: seed % 2 === 0, newTab: true, realClock: true, prepare, expected: [/commit\.md/, /Failed to load resource/] });
+    // Otherwise each visit to the editor after a reload starts Python.
+    await first.evaluate(() => localStorage.setItem("wavetank.write.language", "javascript"));
     const second = await first.context().newPage();
     drawAfterInput(second);
     await second.goto(first.url());
