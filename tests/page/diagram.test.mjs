@@ -4,8 +4,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SIZES, call, drawn, harness, pauseAt } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness({ wheel: true });
+const { reuse } = withReuse(harness({ wheel: true }));
 
 const panel = (page) => page.locator(".diagram");
 const canvas = (page) => page.locator(".diagram-canvas");
@@ -14,7 +15,7 @@ const number = async (page, name) => Number(await panel(page).getAttribute(`data
 
 /** A run of a second with one request in it, and the diagram of it. */
 async function opened(t, options = {}) {
-  const page = await open(t, { query: "?seed=7", ...options });
+  const page = await reuse(t, options);
   await pauseAt(page, 500);
   await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
   await call(page, "runFor", 2500);
@@ -111,10 +112,13 @@ test("quiet stretches are folded, and unfold by button, by key and by click", as
   await canvas(page).focus();
   // To and fro along one row after the other, until it is on a folded stretch.
   const walk = ["ArrowLeft", "ArrowRight", "ArrowLeft"].flatMap((key) => [...new Array(60).fill(key), "ArrowDown"]);
-  for (const key of walk) {
-    if (/hidden here/.test(await now(page).innerText())) break;
-    await page.keyboard.press(key);
-  }
+  await canvas(page).evaluate(async (canvas, walk) => {
+    for (const key of walk) {
+      if (document.querySelector("#diagram-now").textContent.includes("hidden here")) break;
+      canvas.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+      await window.testClock.step(0);
+    }
+  }, walk);
   assert.match(await now(page).innerText(), /^\d+ events with no effect are hidden here, spanning .+\. Press Enter to show them\.$/);
   await page.keyboard.press("Enter");
   assert.equal(await number(page, "folded"), folded - 1);
