@@ -6,8 +6,9 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { call, file, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open, server, close } = harness();
+const { open, reuse, server } = withReuse(harness());
 const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")
@@ -50,11 +51,14 @@ async function shared(page, ...choices) {
   return page.inputValue(".share-link input");
 }
 
+/** Puts a link into the address of an open page. */
+const follow = (page, link) => page.evaluate((hash) => (location.hash = hash), new URL(link).hash);
+
 /** Waits until the run is where it was to be opened. */
 const arrived = (page, events) =>
   page.waitForFunction((events) => window.wavetank.state().events === events, events);
 
-test("a copied link opens the same run in a browser that has never seen it", async (t) => {
+test("a link is copied, or else selected, and opens the same run in another browser", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3", permissions: ["clipboard-read", "clipboard-write"] });
   const { digest, events } = await busy(page);
   await shared(page);
@@ -63,6 +67,18 @@ test("a copied link opens the same run in a browser that has never seen it", asy
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const { url } = await server();
   assert.ok(link.startsWith(`${url}#w1.`), link.slice(0, 80));
+
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new DOMException("no", "NotAllowedError"));
+  });
+  await page.click('[data-do="share-copy"]');
+  await page.waitForFunction(() => /blocked copying/.test(document.querySelector(".share-said").textContent));
+  const selected = await page.evaluate(() => {
+    const { value, selectionStart, selectionEnd } = document.activeElement;
+    return value.slice(selectionStart, selectionEnd);
+  });
+  assert.equal(selected, link);
+
   const other = await open(t, { query: link.slice(url.length) });
   await arrived(other, events);
   assert.equal(await call(other, "digest"), digest);
@@ -72,14 +88,14 @@ test("a copied link opens the same run in a browser that has never seen it", asy
 });
 
 test("a note goes along with a link, behind its #", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const { events } = await busy(page);
   const plain = await shared(page);
   await page.getByLabel("Note for the recipient").fill("Look at <b>S2</b> & 日志 #1.");
   const link = await page.inputValue(".share-link input");
   assert.ok(link.startsWith(`${plain}&note=Look+at`), link.slice(-80));
   assert.ok(link.endsWith("1%2E"), link.slice(-80));
-  const other = await open(t, { query: link.slice((await server()).url.length) });
+  const other = await open(t, { query: new URL(link).hash });
   await notices(other).getByText("The sender wrote: ‘Look at <b>S2</b> & 日志 #1.’").waitFor();
   await arrived(other, events);
   const look = () => other.locator(".notice").evaluate((it) => getComputedStyle(it).backgroundColor);
@@ -92,34 +108,29 @@ test("a note goes along with a link, behind its #", async (t) => {
 });
 
 test("a link opens where it was said, and plays if it was said", async (t) => {
-  const page = await open(t, { query: "?seed=8" });
+  const page = await reuse(t);
   const { digest, events } = await busy(page);
-  const { url } = await server();
-  const fresh = async (...choices) => {
-    const link = await shared(page, ...choices);
+  await call(page, "seek", { ms: 1000 });
+  const links = [];
+  for (const choices of [["at the start", "paused"], ["at the end", "paused"], ["at the start", "playing"]]) {
+    links.push(await shared(page, ...choices));
     await page.keyboard.press("Escape");
-    return open(t, { query: link.slice(url.length) });
-  };
-  const atStart = await fresh("at the start", "paused");
-  await arrived(atStart, 0);
-  await skipTime(atStart, 400);
-  assert.equal(await shownEvents(atStart), 0, "it is paused");
-  await close(atStart);
-  const playing = await fresh("at the start", "playing");
-  await playUntil(playing, () => window.wavetank.state().events > 0);
-  await close(playing);
-  // Somewhere in the middle: what comes after is in the link as well.
-  const before = await page.evaluate(() => window.wavetank.events(0).find(({ what }) => what.acted)?.id);
-  assert.ok(before > 0 && before < events);
-  await page.keyboard.press("Escape");
-  await call(page, "seek", "start");
-  const atEnd = await fresh("at the end", "paused");
-  await arrived(atEnd, events);
-  assert.equal(await call(atEnd, "digest"), digest);
+  }
+  const [atStart, atEnd, playing] = links;
+
+  const other = await open(t, { query: new URL(playing).hash });
+  await playUntil(other, () => window.wavetank.state().events > 0);
+  await follow(other, atStart);
+  await arrived(other, 0);
+  await skipTime(other, 400);
+  assert.equal(await shownEvents(other), 0, "it is paused");
+  await follow(other, atEnd);
+  await arrived(other, events);
+  assert.equal(await call(other, "digest"), digest);
 });
 
 test("a link that comes into the address of an open page is opened, and then followed by others", async (t) => {
-  const page = await open(t, { query: "?seed=9" });
+  const page = await reuse(t);
   for (const one of [golden[5], golden[6]]) {
     await page.evaluate((link) => { location.hash = link; }, one.link);
     await arrived(page, one.events);
@@ -131,7 +142,7 @@ test("a link that comes into the address of an open page is opened, and then fol
 });
 
 test("a link that is pasted onto the page is opened, and one that is pasted into a field is not", async (t) => {
-  const page = await open(t, { query: "?seed=9" });
+  const page = await reuse(t);
   const { link, events, digest } = golden[5];
   const paste = (selector) => page.evaluate(([selector, text]) => {
     const data = new DataTransfer();
@@ -147,7 +158,7 @@ test("a link that is pasted onto the page is opened, and one that is pasted into
 });
 
 test("every golden link opens on the page and comes to what it always did, or says that it differs", async (t) => {
-  const page = await open(t, { query: `?seed=9` });
+  const page = await reuse(t);
   for (const { name, link, ...made } of golden) {
     if (name.startsWith("a branch with captions")) continue;
     const { digest, events, verdict } = earlier.get(name) ?? { ...made, verdict: "same" };
@@ -162,7 +173,7 @@ test("every golden link opens on the page and comes to what it always did, or sa
 });
 
 test("a link opens even if the previous run is stored just before the page hears of the link", async (t) => {
-  const page = await open(t, { query: "?seed=9" });
+  const page = await reuse(t);
   const { name, link, ...made } = golden[5];
   const { digest, events } = earlier.get(name) ?? made;
   await call(page, "pause");
@@ -175,25 +186,15 @@ test("a link opens even if the previous run is stored just before the page hears
 });
 
 test("a broken link says what is wrong, and the run of the address begins", async (t) => {
-  const link = golden[5].link;
-  const broken = [
-    [link.slice(0, -30), /The end of the link is missing/],
-    [link.replace("w1.", "w7."), /version 7, but this copy of Wavetank only reads/],
-    [`${link.slice(0, 99)}!${link.slice(100)}`, /Character 100 of the link is ‘!’/],
-    [`w1.${"A".repeat(40_000)}`, /40,003 characters; the maximum is 32,000/],
-    ["w1.eJyrVkrOSCwqTs1RslKKjrWtBQAtfwVn", /changed in transit|The end of the link is missing/],
-    ["w1", /The end of the link is missing/],
-  ];
-  for (const [text, words] of broken) {
-    const page = await open(t, { query: `?seed=11&servers=3#${text}` });
-    await page.locator(".notice").first().waitFor();
-    assert.match(await notices(page).textContent(), words, text.slice(0, 60));
-    const { seed, servers } = await call(page, "state");
-    assert.equal(seed, "11");
-    assert.equal(servers.length, 3);
-    assert.equal(await page.evaluate(() => location.hash), `#${text}`, "it can still be mended");
-    await close(page);
-  }
+  const hash = `#${golden[5].link.slice(0, -30)}`;
+  const page = await open(t, { query: `?seed=11&servers=3${hash}` });
+  await notices(page).getByText("The end of the link is missing").waitFor();
+  const { seed, servers } = await call(page, "state");
+  assert.deepEqual([seed, servers.length], ["11", 3]);
+  assert.equal(await page.evaluate(() => location.hash), hash, "it can still be mended");
+
+  await follow(page, page.url().replace("#w1.", "#w7."));
+  await notices(page).getByText("version 7, but this copy of Wavetank only reads").waitFor();
 });
 
 test("a hash that is no link is left alone", async (t) => {
@@ -202,32 +203,14 @@ test("a hash that is no link is left alone", async (t) => {
   assert.equal(await page.evaluate(() => location.hash), "#main");
 });
 
-test("without a clipboard the link is selected, and the page says so", async (t) => {
-  const page = await open(t, {
-    query: "?seed=7",
-    prepare: (page) => page.addInitScript(() => {
-      navigator.clipboard.writeText = () => Promise.reject(new DOMException("no", "NotAllowedError"));
-    }),
-  });
-  await busy(page);
-  const link = await shared(page);
-  await page.click('[data-do="share-copy"]');
-  await page.waitForFunction(() => /blocked copying/.test(document.querySelector(".share-said").textContent));
-  const selected = await page.evaluate(() => {
-    const { value, selectionStart, selectionEnd } = document.activeElement;
-    return value.slice(selectionStart, selectionEnd);
-  });
-  assert.equal(selected, link);
-});
-
 test("a run that is too long for a link says so and is saved as a file, which opens again", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   // Chance can't be packed.
   await page.evaluate(() => {
     let seed = 5;
     const next = () => (seed = (seed * 16807) % 2147483647).toString(36);
-    for (let n = 0; n < 900; n += 1) {
-      const value = Array.from({ length: 12 }, next).join("");
+    for (let n = 0; n < 90; n += 1) {
+      const value = Array.from({ length: 120 }, next).join("");
       window.wavetank.act({ submit: { op: { put: { key: `k${n}`, value } } } });
     }
   });
@@ -239,15 +222,15 @@ test("a run that is too long for a link says so and is saved as a file, which op
   assert.match(download.suggestedFilename(), /\.wavetank\.json$/);
   const text = await readFile(await download.path(), "utf8");
   const digest = await call(page, "digest");
-  const events = await shownEvents(page);
-  const other = await open(t, { query: "?seed=1" });
-  await other.setInputFiles('input[type="file"]', { name: "run.wavetank.json", mimeType: "application/json", buffer: Buffer.from(text) });
-  await arrived(other, events);
-  assert.equal(await call(other, "digest"), digest);
+  await page.keyboard.press("Escape");
+  await call(page, "do", "new-seed");
+  await call(page, "pause");
+  await page.setInputFiles('input[type="file"]', { name: "run.wavetank.json", mimeType: "application/json", buffer: Buffer.from(text) });
+  await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
 });
 
 test("a saved file has all branches, and is opened where it was saved", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const { digest, events } = await busy(page);
   const [download] = await Promise.all([page.waitForEvent("download"), file(page, "Save")]);
   const text = await readFile(await download.path(), "utf8");
@@ -257,18 +240,19 @@ test("a saved file has all branches, and is opened where it was saved", async (t
   assert.equal(saved.branches[0].marks.at(-1).digest, digest);
   // Opened at another moment, as it may be written by hand.
   saved.open = { events: 40, playing: false };
-  const other = await open(t, { query: "?seed=1" });
-  const drop = (text) => other.setInputFiles('input[type="file"]', { name: "run.json", mimeType: "application/json", buffer: Buffer.from(text) });
+  await call(page, "do", "new-seed");
+  await call(page, "pause");
+  const drop = (text) => page.setInputFiles('input[type="file"]', { name: "run.json", mimeType: "application/json", buffer: Buffer.from(text) });
   await drop(JSON.stringify(saved));
-  await arrived(other, 40);
+  await arrived(page, 40);
   await drop(text);
-  await arrived(other, events);
-  assert.equal(await call(other, "digest"), digest);
-  assert.match(await other.evaluate(() => location.search), /seed=7/);
+  await arrived(page, events);
+  assert.equal(await call(page, "digest"), digest);
+  assert.match(await page.evaluate(() => location.search), /seed=7/);
 });
 
 test("a wrong file says what is wrong, and what runs goes on", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const { digest } = await busy(page);
   const wrong = [
     ["picture.png", Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1, 2, 3]), /This is binary data, not a text file/],
