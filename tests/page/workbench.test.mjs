@@ -295,6 +295,10 @@ test("a right click offers what can be done to a server, a link or a message, be
   await menu.getByText("S5 → S4").waitFor();
   await page.mouse.click(5, 300);
   assert.equal(await menu.isVisible(), false);
+
+  await page.evaluate(() => document.addEventListener("keydown", ({ key }) => (window.lastKey = key), true));
+  await page.keyboard.press("Escape");
+  assert.equal(await page.evaluate(() => window.lastKey), "Escape", "a closed menu takes no key");
 });
 
 test("a term in the details explains itself in full, over everything", async (t) => {

@@ -11,6 +11,7 @@ const EDGE: f64 = 8.0;
 /// Calls `close` for Escape and for a tap outside of `place`, wherever the focus is, until the result is dropped.
 pub fn on_dismiss(place: Element, close: impl Fn() + Clone + 'static) -> [EventListener; 2] {
     let handle = move |event: &Event| match event.dyn_ref::<KeyboardEvent>() {
+        _ if place.matches("[popover]:not(:popover-open)").unwrap_or(false) => {}
         Some(key) if key.key() == "Escape" => {
             // It closes this and nothing else.
             event.stop_immediate_propagation();
