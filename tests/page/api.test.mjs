@@ -4,8 +4,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { call, harness, pauseAt, playUntil, started } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse } = withReuse(harness());
 
 /** The error that a call ends in, as plain data. */
 function failure(page, name, ...values) {
@@ -38,7 +39,7 @@ test("five servers elect a leader without being asked", async (t) => {
 });
 
 test("a command put to the cluster is committed and applied everywhere", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await elect(page);
   await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
   await call(page, "runFor", 1000);
@@ -51,7 +52,7 @@ test("a command put to the cluster is committed and applied everywhere", async (
 });
 
 test("when the leader crashes another follows, and the write is still there", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const { leader } = await elect(page);
   await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
   await call(page, "runFor", 1000);
@@ -66,7 +67,7 @@ test("when the leader crashes another follows, and the write is still there", as
 });
 
 test("a recording does the same run again, from an object or from its text", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const { leader } = await elect(page);
   await call(page, "act", { pause: { server: leader } });
   await call(page, "runFor", 2000);
@@ -82,7 +83,7 @@ test("a recording does the same run again, from an object or from its text", asy
 });
 
 test("what can't be done is an error with a code and a sentence, and changes nothing", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await elect(page);
   const state = await call(page, "state");
   const table = [
@@ -105,7 +106,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
 });
 
 test("a recording that can't be used is refused with a sentence, and what ran goes on", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await elect(page);
   const recording = await call(page, "recording");
   const digest = await call(page, "digest");
@@ -132,7 +133,7 @@ test("a recording that can't be used is refused with a sentence, and what ran go
 });
 
 test("the page goes to any moment and back, and gives the run with its branches", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const { leader } = await elect(page);
   const crash = await call(page, "act", { crash: leader });
   await call(page, "runFor", 2000);
@@ -152,7 +153,7 @@ test("the page goes to any moment and back, and gives the run with its branches"
 });
 
 test("a server that is not there and markup in a value do no harm in a recording", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await elect(page);
   const recording = await call(page, "recording");
   const markup = "<img src=x onerror=alert(1)>";
@@ -168,7 +169,7 @@ test("a server that is not there and markup in a value do no harm in a recording
 
 for (const servers of [1, 2, 9]) {
   test(`${servers} servers elect a leader and commit`, async (t) => {
-    const page = await open(t, { query: `?servers=${servers}&seed=3` });
+    const page = await reuse(t, { setup: { servers, seed: "3" } });
     await elect(page);
     await call(page, "act", { submit: { op: { set: { value: "5" } } } });
     await call(page, "runFor", 2000);
@@ -179,7 +180,7 @@ for (const servers of [1, 2, 9]) {
 }
 
 test("a program does what buttons and keys do, by the names of acts", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const state = () => call(page, "state");
   await call(page, "pause");
   await call(page, "do", "crash S2");
@@ -212,7 +213,7 @@ test("a program does what buttons and keys do, by the names of acts", async (t) 
 });
 
 test("everything that can be done has a name, and every button of an act bears it", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   const acts = await call(page, "acts");
   const named = Object.fromEntries(acts.map((act) => [act.name, act]));
   assert.equal(Object.keys(named).length, acts.length);

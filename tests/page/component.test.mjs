@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { call, harness, pauseAt } from "./lib.mjs";
+import { call, harness, pauseAt, withLong } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
 const { open, server } = harness();
@@ -16,6 +16,12 @@ const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const blocks = (language) => [...read("../../docs/teaching.md").matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, "gm"))].map(([, text]) => text);
 const EXAMPLES = blocks("html");
 const TYPES = { css: "text/css", html: "text/html", js: "text/javascript", json: "application/json" };
+
+/** A tab with nothing stored, which may visit other hosts. */
+async function emptyTab(t) {
+  const script = await open(t, { query: "wavetank-run.js", ready: false, reducedMotion: true, expected: [/favicon|404/] });
+  return script.context().newPage();
+}
 
 /** Opens a page that somebody else wrote, on another host than ours, with the files beside it. */
 async function foreign(t, html, files = {}) {
@@ -29,7 +35,7 @@ async function foreign(t, html, files = {}) {
   });
   await new Promise((ready) => host.listen(0, "127.0.0.1", ready));
   t.after(() => (host.closeAllConnections(), host.close()));
-  const page = await (await open(t)).context().newPage();
+  const page = await emptyTab(t);
   await page.goto(`http://127.0.0.1:${host.address().port}/`);
   return { page, run: page.frameLocator("iframe") };
 }
@@ -83,7 +89,7 @@ test("a saved run that is not there is named in a sentence", async (t) => {
 const onSlide = (page, index) => page.waitForFunction((h) => Reveal.getIndices().h === h, index);
 const slides = (...contents) => EXAMPLES[2].replace(/<section>[^]*<\/section>/, contents.map((html) => `<section>${html}</section>`).join(""));
 
-for (const clicks of [false, true]) {
+for (const clicks of withLong([true], [false])) {
   test(`in slides the arrow keys go through the steps, turn the slide and come back, ${clicks ? "after" : "without"} a click`, async (t) => {
     const { page, run } = await foreign(t, EXAMPLES[2]);
     await run.getByText("step 1 of 5").waitFor();
@@ -186,7 +192,7 @@ for (const [name, { build, chapter, files, built }] of Object.entries(BOOKS)) {
     execFileSync("micromamba", ["run", "-p", MAKERS, ...build], { cwd: folder, stdio: "ignore" });
     const book = await serve(folder);
     t.after(() => book.close());
-    const page = await (await open(t)).context().newPage();
+    const page = await emptyTab(t);
     const errors = [];
     page.on("pageerror", ({ message }) => errors.push(message));
     await page.goto(book.url + built);

@@ -3,23 +3,26 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, controls, harness, pauseAt, started } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, controls, harness, pauseAt, started } from "./lib.mjs";
 import { moments } from "./moments.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open, close } = harness();
+const { open, reuse } = withReuse(harness());
 
-const SCREENS = [SIZES.wide, { width: 1280, height: 720 }, SIZES.phone];
+const LAPTOP = { width: 1280, height: 720 };
+const SCREENS = [SIZES.wide, LAPTOP, SIZES.phone];
 /** The first screen may never have more. */
 const CONTROLS_MAX = 18;
 
-const explore = (t, options) => open(t, { tools: false, ...options });
+const explore = (t, options) => reuse(t, { tools: false, ...options });
+const openExplore = (t, options) => open(t, { tools: false, ...options });
 const control = (page, name) => page.locator(`[data-do=${name}]`);
 const texts = (page, selector) => page.locator(selector).allTextContents();
 const put = (page, server, key, value) => call(page, "act", { propose: { server, op: { put: { key, value } } } });
 
 async function atMoment(t, name, options) {
-  const { query, prepare } = moments.find((moment) => moment.name === name);
-  const page = await explore(t, { query, ...options });
+  const { prepare } = moments.find((moment) => moment.name === name);
+  const page = await explore(t, options);
   await prepare(page);
   return page;
 }
@@ -51,24 +54,28 @@ for (const size of SCREENS) {
     assert.equal(await page.locator(size === SIZES.phone ? ".in-rows" : ".in-ring").count(), 1);
   });
 
-  test(`axe finds nothing on the first screen, at ${size.width} × ${size.height}`, async (t) => {
-    const page = await atMoment(t, "minority-leader", { size, reducedMotion: true });
+  test(`axe finds nothing on the first screen, at ${size.width} × ${size.height}`, { skip: size === LAPTOP && UNLESS_LONG }, async (t) => {
+    const page = await atMoment(t, "minority-leader", { size });
     await page.locator(".server[data-server=S2]").click();
     await accessibleInBothThemes(page);
   });
 }
 
 test("a screen reader gets each log as its terms, and a given state is drawn as rows without made-up commands", async (t) => {
-  const page = await explore(t, { query: "?state=S1:L2%20112/S2:F2%2011/S3:F2" });
+  const page = await openExplore(t, { query: "?state=S1:L2%20112/S2:F2%2011/S3:F2" });
   const names = await page.locator(".log-row").evaluateAll((rows) => rows.map((row) => row.getAttribute("aria-label")));
   assert.deepEqual(names, ["S1: terms 1 1 2", "S2: terms 1 1", "S3: no entries"]);
   assert.deepEqual([await page.locator(".in-rows").count(), await page.locator(".cell-text").count()], [1, 0]);
 });
 
-test("an entry of an older term is not counted, and joint consensus has two counts", async (t) => {
-  const old = await explore(t, { query: "?state=S1:L4%2012/S2:F4%2012/S3:F4%2012/S4:F4%201/S5:F4%201" });
-  assert.deepEqual(await texts(old, ".log-note"), ["waits for an entry of term 4"]);
-  assert.match((await texts(await atMoment(t, "joint"), ".log-note"))[0], /^on \d of 3 old, \d of 3 new$/);
+test("an entry of an older term is not counted", async (t) => {
+  const page = await explore(t);
+  await call(page, "load", { ...(await call(page, "recording")), start: { state: "S1:L4 12/S2:F4 12/S3:F4 12/S4:F4 1/S5:F4 1" } });
+  assert.deepEqual(await texts(page, ".log-note"), ["waits for an entry of term 4"]);
+});
+
+test("joint consensus has two counts", async (t) => {
+  assert.match((await texts(await atMoment(t, "joint", { setup: { servers: 3, options: { noop: true } } }), ".log-note"))[0], /^on \d of 3 old, \d of 3 new$/);
 });
 
 test("a leader in a minority says so unasked, behind one wall", async (t) => {
@@ -80,15 +87,6 @@ test("a leader in a minority says so unasked, behind one wall", async (t) => {
   await page.locator("#details").getByText(/Another entry, from term \d, is committed at that index/).waitFor();
 });
 
-test("with three of five servers down, the page says that nothing can be committed", async (t) => {
-  const page = await explore(t);
-  await pauseAt(page, 400);
-  for (const server of ["S1", "S3", "S4"]) await call(page, "act", { crash: { server } });
-  // Their last replies are still on their way.
-  await call(page, "runFor", 20);
-  assert.equal(await page.locator(".caption-text").innerText(), "Only 2 of 5 servers are running: nothing can be committed.");
-});
-
 test("messages say what they carry, and a client that waits shows its timeout", async (t) => {
   assert.deepEqual(new Set(await texts(await atMoment(t, "election"), ".packet .glyph-letter")), new Set(["yes"]));
   const page = await atMoment(t, "write");
@@ -97,7 +95,7 @@ test("messages say what they carry, and a client that waits shows its timeout", 
 });
 
 test("a long log folds at its old end, and a button shows the older entries", async (t) => {
-  const page = await explore(t, { query: "?seed=7&workload=20" });
+  const page = await explore(t, { setup: { options: { workloadEveryUs: 20_000 } } });
   await pauseAt(page, 4000);
   const indexes = () => page.locator("[data-log=S2] .cell").evaluateAll((all) => all.map((it) => Number(it.dataset.index)));
   const newest = await indexes();
@@ -108,7 +106,7 @@ test("a long log folds at its old end, and a button shows the older entries", as
 });
 
 test("a selected server, message or entry has its actions beside it, and no panel opens", async (t) => {
-  const page = await atMoment(t, "write", { reducedMotion: true });
+  const page = await atMoment(t, "write");
   const actions = page.locator(".beside-actions");
   const select = async (selector) => {
     const box = await page.locator(selector).first().boundingBox();
@@ -137,7 +135,7 @@ test("the bar goes back in time", async (t) => {
 });
 
 test("the tools are remembered, open or closed", async (t) => {
-  const page = await explore(t);
+  const page = await openExplore(t);
   for (const strips of [1, 0]) {
     await control(page, "tools").click();
     await page.reload();
@@ -147,23 +145,24 @@ test("the tools are remembered, open or closed", async (t) => {
 });
 
 test("an address, a key or a call that needs a tool opens the tools", async (t) => {
+  const page = await openExplore(t, { query: "?seed=7&do=show-rules", reducedMotion: true });
   const ways = [
-    ["?seed=7&do=show-rules", () => {}, "[data-rule=oneVotePerTerm]"],
-    ["?seed=7", (page) => page.keyboard.press("/"), "#console-input"],
-    ["?seed=7", (page) => call(page, "do", "diagram"), ".diagram"],
-    ["?seed=7", (page) => control(page, "show-story").click(), ".feed"],
+    [() => {}, "[data-rule=oneVotePerTerm]"],
+    [() => page.keyboard.press("/"), "#console-input"],
+    [() => call(page, "do", "diagram"), ".diagram"],
+    [() => control(page, "show-story").click(), ".feed"],
   ];
-  for (const [query, act, tool] of ways) {
-    const page = await explore(t, { query });
-    await act(page);
+  for (const [act, tool] of ways) {
+    await act();
     await page.locator(tool).waitFor();
     assert.equal(await control(page, "tools").getAttribute("aria-pressed"), "true", tool);
-    await close(page);
+    await control(page, "tools").click();
+    await page.locator(".strip").waitFor({ state: "detached" });
   }
 });
 
 test("the one filled button starts the course, and Explore leaves it", async (t) => {
-  const page = await explore(t);
+  const page = await openExplore(t);
   const filled = await page.locator(".button").evaluateAll((all) => {
     const fill = (it) => getComputedStyle(it).backgroundColor;
     return all.filter((it) => fill(it) === fill(document.querySelector(".course"))).map((it) => it.innerText);

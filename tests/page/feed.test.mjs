@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, everything, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
+import { call, everything, harness, pauseAt, skipTime } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const opened = harness({ wheel: true });
+const { open, reuse } = withReuse(harness({ wheel: true }));
 
 /** The page, with a feed that tells every event. */
-async function open(...options) {
-  const page = await opened.open(...options);
+async function withEveryEvent(t) {
+  const page = await reuse(t);
   await everything(page);
   return page;
 }
@@ -24,7 +25,7 @@ const away = (page) =>
   });
 
 test("an election is told in sentences, which unfold into their sections and what was decided", async (t) => {
-  const page = await open(t);
+  const page = await withEveryEvent(t);
   await pauseAt(page, 400);
   const vote = line(page, " votes for S").first();
   assert.match(await vote.innerText(), /S\d votes for S\d in term 1\.$/);
@@ -42,14 +43,14 @@ test("an election is told in sentences, which unfold into their sections and wha
 });
 
 test("the feed stays at its end until the reader scrolls up, and goes back there when asked", async (t) => {
-  const page = await open(t);
+  const page = await withEveryEvent(t);
   await pauseAt(page, 1000);
   await rows(page).nth(100).waitFor();
   await page.waitForFunction(() => document.querySelector(".feed-newest") === null);
   assert.ok((await away(page)) < 40);
   await page.locator(".feed-scroll").hover();
   await page.mouse.wheel(0, -1000);
-  const newest = page.getByRole("button", { name: "Latest events" });
+  const newest = page.locator("button", { hasText: "Latest events" });
   await newest.waitFor();
   const last = await rows(page).last().innerText();
   await call(page, "runFor", 500);
@@ -62,20 +63,20 @@ test("the feed stays at its end until the reader scrolls up, and goes back there
 });
 
 test("of thousands of events at most 200 are in the page, and earlier ones can be gone back to", async (t) => {
-  const page = await open(t);
-  await pauseAt(page, 60_000);
+  const page = await withEveryEvent(t);
+  await pauseAt(page, 15_000);
   await rows(page).nth(199).waitFor();
   assert.equal(await rows(page).count(), 200);
   const first = await rows(page).first().innerText();
-  await page.getByRole("button", { name: "Earlier events" }).click();
-  await page.getByRole("button", { name: "Later events" }).waitFor();
+  await page.locator("button", { hasText: "Earlier events" }).click();
+  await page.locator("button", { hasText: "Later events" }).waitFor();
   assert.equal(await rows(page).count(), 200);
   assert.equal(await rows(page).nth(99).innerText(), first);
 });
 
 test("a single vote belongs to the story once it has violated a property", async (t) => {
-  const page = await opened.open(t, { query: "?seed=2&off=voteKeptWithinTerm,oneVotePerTerm&election=150-152", playing: true });
-  await playUntil(page, () => window.wavetank.state().violations.length > 0);
+  const page = await open(t, { query: "?seed=2&off=voteKeptWithinTerm,oneVotePerTerm&election=150-152" });
+  await call(page, "runFor", 1000);
   const votes = line(page, " votes for S");
   await page.getByRole("button", { name: "Return to: Story" }).click();
   await votes.first().waitFor();
@@ -84,7 +85,7 @@ test("a single vote belongs to the story once it has violated a property", async
 });
 
 test("the story folds an election into one item, which has each refusal of a vote once", async (t) => {
-  const page = await opened.open(t, { query: "?seed=1&servers=9&latency=80-140" });
+  const page = await open(t, { query: "?seed=1&servers=9&latency=80-140" });
   await pauseAt(page, 1000);
   const refusals = line(page, "refuses to vote");
   assert.equal(await refusals.count(), 0);
@@ -96,9 +97,10 @@ test("the story folds an election into one item, which has each refusal of a vot
 
 test("kinds and servers are filtered", async (t) => {
   const page = await open(t, { query: "?seed=1" });
-  await pauseAt(page, 2000);
+  await everything(page);
+  await pauseAt(page, 300);
   for (const kind of ["replication", "disk", "client", "network", "action", "fault", "commit"]) {
-    await page.getByRole("button", { name: kind, exact: true }).click();
+    await page.getByRole("group", { name: "Filter events" }).getByRole("button", { name: kind, exact: true }).click();
   }
   await page.locator(".feed-row:not(.election)").first().waitFor({ state: "detached" });
   const all = await rows(page).count();

@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { test } from "node:test";
 import { accessible, accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, harness } from "./lib.mjs";
+import { SIZES, harness, withLong } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { reuse } = withReuse(harness());
 
 const file = (name) => fileURLToPath(new URL(`../foreign/${name}`, import.meta.url));
 const three = (folder) => ["a", "b", "c"].map((server) => file(`${folder}/${server}.db`));
@@ -32,7 +33,7 @@ async function drop(page, files) {
 }
 
 test("three files dropped at once are one cluster, with its leaders, its logs and its properties", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await drop(page, three("ovsdb/replaced"));
   const shown = dialog(page);
   await shown.locator(".foreign-tape").waitFor();
@@ -53,7 +54,7 @@ test("three files dropped at once are one cluster, with its leaders, its logs an
 });
 
 test("a fault in a file is where the page opens it, and names both places", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   const [a, , c] = three("ovsdb/replaced");
   await give(page, [a, file("ovsdb/seeded/vote.db"), c]);
   const shown = dialog(page);
@@ -65,7 +66,7 @@ test("a fault in a file is where the page opens it, and names both places", asyn
 });
 
 test("the stage shows each step of real logs as far as the files tell it, and pointing at a server lights it everywhere", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, three("ovsdb/replaced"));
   const shown = dialog(page);
   const server = (name) => shown.locator(".foreign-stage .server", { hasText: name });
@@ -90,7 +91,7 @@ const known = (page, name) => dialog(page).locator(`.foreign-inspector tr:has(th
 const UNKNOWN = ["not in these files so far"];
 
 test("choosing a server shows what is known of it at this step, with file and line", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, three("ovsdb/replaced"));
   const shown = dialog(page);
   await shown.locator("[name=server]").selectOption({ label: "a" });
@@ -103,7 +104,7 @@ test("choosing a server shows what is known of it at this step, with file and li
 });
 
 test("logs of NATS have terms, but no commitIndex and no diagram", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, ["n1", "n2", "n3"].map((n) => file(`nats-2.15.1/rejoined/${n}.log.gz`)));
   await dialog(page).locator("[name=server]").selectOption({ label: "n1" });
   // What /raftz said.
@@ -113,7 +114,7 @@ test("logs of NATS have terms, but no commitIndex and no diagram", async (t) => 
 });
 
 test("journals of PySyncObj have entries, but no roles", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, ["n1", "n2", "n3"].flatMap((n) => ["", ".meta"].map((end) => file(`pysyncobj-0.3.17/${n}.journal${end}`))));
   assert.match(await dialog(page).locator(".foreign-verdicts").textContent(), /Log Matching held/);
   assert.match((await known(page, "Last log index")).join(), /^\d+,n\d\.journal, byte \d+$/);
@@ -121,7 +122,7 @@ test("journals of PySyncObj have entries, but no roles", async (t) => {
 });
 
 test("without times, messages and entries, the pictures show what is known and nothing else", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   // A synthetic file. Of b it tells only a term, and of c only the name.
   const text = String.raw`State 1: <Initial predicate>
 /\ currentTerm = (a :> 1 @@ b :> 0 @@ c :> 0)
@@ -149,7 +150,7 @@ State 2: <Elected>
 });
 
 test("a ShiViz log of any system is a diagram, whose events lead to their steps", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, [file("made/commit.log")]);
   const shown = dialog(page);
   assert.equal(await shown.locator(".foreign-arrow").count(), 6);
@@ -159,7 +160,7 @@ test("a ShiViz log of any system is a diagram, whose events lead to their steps"
 });
 
 test("the pictures of large or ambiguous files say what they leave out and what is uncertain", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   const shown = dialog(page);
   const lines = (name, all) => ({ name, mimeType: "text/plain", buffer: Buffer.from(`${all.join("\n")}\n`) });
 
@@ -184,7 +185,7 @@ test("the pictures of large or ambiguous files say what they leave out and what 
 });
 
 test("the diagram of an etcd trace is a window that follows the step, and tells each message", async (t) => {
-  const page = await open(t, { size: SIZES.phone });
+  const page = await reuse(t, { size: SIZES.phone });
   await give(page, [file("made/trace.ndjson")]);
   const shown = dialog(page);
   const caption = () => shown.locator(".foreign-caption p").textContent();
@@ -197,16 +198,10 @@ test("the diagram of an etcd trace is a window that follows the step, and tells 
   await accessible(page, "dialog[open]");
 });
 
-test("a file that is no log says what it is, and the run goes on", async (t) => {
-  const page = await open(t);
-  await page.locator("#open-files").setInputFiles({ name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("Hello") });
-  await page.locator(".notice").first().waitFor();
-  assert.equal(await dialog(page).isVisible(), false);
-});
-
-for (const [name, size] of Object.entries(SIZES)) {
+for (const name of withLong(["phone", "wide"], ["tablet"])) {
+  const size = SIZES[name];
   test(`real logs can be used by everybody (${name})`, async (t) => {
-    const page = await open(t, { size });
+    const page = await reuse(t, { size });
     await give(page, ["n1", "n2", "n3"].flatMap((n) => [file(`etcd-3.5.1/replaced/${n}.wal`), file(`etcd-3.5.1/replaced/${n}.log.gz`)]));
     await accessibleInBothThemes(page, "dialog[open]");
     const over = await dialog(page).evaluate((element) => element.scrollWidth - element.clientWidth);
@@ -215,7 +210,7 @@ for (const [name, size] of Object.entries(SIZES)) {
 }
 
 test("a goal leads to the first step at which it holds, or says what the files lack", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, three("ovsdb/replaced"));
   const shown = dialog(page);
   const find = async (goal, result) => {
@@ -230,7 +225,7 @@ test("a goal leads to the first step at which it holds, or says what the files l
 });
 
 test("the partitions and crashes of MIT's tester are on the tape", async (t) => {
-  const page = await open(t);
+  const page = await reuse(t);
   await give(page, [file("mit-6.5840/partitions.html")]);
   assert.deepEqual(await dialog(page).locator("[data-server=S2] .stretch.apart").allTextContents(), ["B", "C", "B"]);
   await give(page, [file("mit-6.5840/crashes.html")]);

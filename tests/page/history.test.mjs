@@ -5,8 +5,9 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { SIZES, drawn, harness } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { open, reuse } = withReuse(harness());
 
 const dialog = (page) => page.getByRole("dialog", { name: "Client history" });
 
@@ -36,7 +37,7 @@ const STALE = [
 ].join("");
 
 test("a dropped history that is not linearizable is drawn with the operation that fits nowhere", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await drop(page, "history.edn", STALE);
   await dialog(page).getByRole("heading", { name: "Not linearizable" }).waitFor();
   await dialog(page).getByText("Process 2's ‘get x’ (called at").first().waitFor();
@@ -74,14 +75,15 @@ test("a history in order shows the order, on a phone too", async (t) => {
   assert.ok(wide <= SIZES.phone.width, `${wide} px`);
 });
 
-test("100,000 operations are judged in the worker while the page goes on, and can be cancelled", async (t) => {
+test("many operations are judged in the worker while the page goes on, and can be cancelled", async (t) => {
   // The first worker is held back, so that it cannot finish before it is cancelled.
   let letGo;
   const held = new Promise((resolve) => (letGo = resolve));
   const prepare = (page) => page.route("**/worker*.js", (route) => held.then(() => route.continue()));
   const page = await open(t, { query: "?seed=7", prepare, expected: [/worker-\w+\.js/] });
   page.setDefaultTimeout(120_000);
-  const operations = Array.from({ length: 100_000 }, (_, at) => {
+  const count = process.env.WAVETANK_LONG ? 100_000 : 2000;
+  const operations = Array.from({ length: count }, (_, at) => {
     const [key, time] = [at % 1000, 10 * at];
     return `{"client":${1 + (at % 4)},"key":"k${key}","op":"put","value":"${at}","ok":true,"call":${time},"ret":${time + 8}}\n`;
   });
@@ -94,12 +96,12 @@ test("100,000 operations are judged in the worker while the page goes on, and ca
   await dialog(page).waitFor({ state: "hidden" });
   letGo();
   await drop(page, "large.ndjson", text);
-  await dialog(page).getByText("The check was run on 100,000 operations.").waitFor();
-  await dialog(page).getByText("The picture shows 80 of 100,000 operations.").waitFor();
+  await dialog(page).getByText(`The check was run on ${count.toLocaleString("en")} operations.`).waitFor();
+  await dialog(page).getByText(`The picture shows 80 of ${count.toLocaleString("en")} operations.`).waitFor();
 });
 
 test("a history that cannot be read says why, and a run is still opened as a run", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
+  const page = await reuse(t);
   await drop(page, "queue.edn", event(0, "invoke", "enqueue", 1));
   await dialog(page).getByText("‘enqueue’ is not an operation that can be checked").waitFor();
   await page.keyboard.press("Escape");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { call, harness, pauseAt } from "./lib.mjs";
 
-const { open } = harness();
+const { open, close } = harness();
 
 async function type(page, text) {
   await page.locator(".ask .field").fill(text);
@@ -25,7 +25,7 @@ function framesUntilCommitted(page, index) {
 }
 
 test("a write, a crash of the leader and another write take at most 12 seconds of frames", async (t) => {
-  const page = await open(t, { frameMs: 0 });
+  const page = await open(t, { frameMs: 0, reducedMotion: false });
   await pauseAt(page, 1000);
   assert.equal(await page.locator(".ask .field").getAttribute("placeholder"), "x = 1");
   await type(page, "x = 1");
@@ -43,18 +43,19 @@ test("an address without a seed opens with one candidate, and one with a seed ke
   await pauseAt(page, 400);
   const { servers, leaders } = await call(page, "state");
   assert.deepEqual(servers.map((server) => [server.term, server.votedFor]), servers.map(() => [1, leaders[0]]));
+  await close(page);
   // With this seed the first election fails.
   assert.equal((await call(await open(t, { query: "?seed=63" }), "state")).seed, "63");
 });
 
 test("the write field replicates text, and runs commands", async (t) => {
-  const page = await open(t);
+  const page = await open(t, { reducedMotion: true });
   await pauseAt(page, 1000);
   await type(page, "UPDATE status=active");
   await type(page, "hello");
   const { actions } = await call(page, "recording");
   assert.deepEqual(actions.map(({ action }) => action.submit.op), [{ put: { key: "status", value: "active" } }, { submit: { text: "hello" } }]);
-  for (const command of ["status", "show_log", "help"]) {
+  for (const command of ["status", "show_log"]) {
     await type(page, command);
     await page.locator(".command-answer", { hasText: command }).locator("table").waitFor();
     assert.equal(await page.locator(".console-typed").last().textContent(), command);

@@ -4,28 +4,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { call, harness, showPanel } from "./lib.mjs";
+import { withReuse } from "./reuse.mjs";
 
-const { open } = harness();
+const { reuse } = withReuse(harness());
 
 const runFor = (page, ms) => call(page, "runFor", ms);
 const act = (page, ...actions) => page.evaluate((actions) => actions.forEach((action) => window.wavetank.act(action)), actions);
 const timeOut = (server) => ({ fire: { server, timer: "election" } });
 const put = (value, to) => ({ submit: { op: { put: { key: "x", value } }, to } });
 const get = (mode, to) => ({ submit: { op: { get: { key: "x" } }, mode, to } });
-const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id}, `) });
+const server = (page, id) => page.locator(`.stage .server[data-server=${id}]`);
 const details = (page) => page.locator("#details");
 const says = (place, text) => place.getByText(text).first().waitFor();
 
-/** A paused run at its start, with three servers unless `query` says otherwise. */
-async function atStart(t, query = "") {
-  const page = await open(t, { query: `?seed=7&servers=3&noop=yes${query}` });
-  await call(page, "seek", "start");
-  return page;
-}
+/** A paused run at its start, with three servers unless `setup` says otherwise. */
+const atStart = (t, setup) => reuse(t, { query: "?seed=7&servers=3&noop=yes", setup });
 
 /** A paused run in which S1 leads and has committed its no-op. */
-async function elected(t, query) {
-  const page = await atStart(t, query);
+async function elected(t, setup) {
+  const page = await atStart(t, setup);
   await act(page, timeOut("S1"));
   await runFor(page, 150);
   assert.deepEqual((await call(page, "state")).leaders, ["S1"]);
@@ -70,7 +67,7 @@ async function selectMessage(page, pattern) {
 }
 
 test("the clients' lanes show a read that waits, and the details the rule by which a leader stepped down", async (t) => {
-  const page = await elected(t, "&checkQuorum=yes");
+  const page = await elected(t, { options: { checkQuorum: true } });
   await act(page, get("readIndex"), put("1"));
   await turnTo(page, "Clients");
   await says(page.locator(".lanes"), "1 queued");
@@ -89,7 +86,7 @@ test("the clients' lanes show a read that waits, and the details the rule by whi
 });
 
 test("the details say when an entry is acknowledged nowhere, and when an entry or a server is not there", async (t) => {
-  const page = await elected(t, "&election=20000-30000");
+  const page = await elected(t, { options: { election: { minUs: 20_000_000, maxUs: 30_000_000 } } });
   await act(page, { partition: { groups: [["S1"], ["S2", "S3"]] } }, put("1", "S1"), timeOut("S2"));
   await runFor(page, 100);
   await page.locator('[data-log=S1] [data-index="2"]').click();
@@ -125,7 +122,7 @@ test("the page shows the register, a snapshot, and a disk's faults", async (t) =
 });
 
 test("the page describes a link, a copy, a partition, and more messages than it can show", async (t) => {
-  const page = await elected(t, "&servers=5&latency=10-15");
+  const page = await elected(t, { servers: 5 });
   await runFor(page, 5);
   await page.locator("[data-link=S1-S2]").dispatchEvent("click");
   await shows(page, { Loss: "0%", "Messages in flight": /^\d$/ });
@@ -138,14 +135,14 @@ test("the page describes a link, a copy, a partition, and more messages than it 
   await page.locator(".table-wrap .messages").getByRole("button", { name: "S1 → S2" }).last().click();
   await shows(page, { Copy: "1" });
 
+  await turnTo(page, "State");
   await page.evaluate(() => {
-    while (window.wavetank.state().messages.length < 410) {
+    for (let sent = 0; sent < 410; sent += 4) {
       window.wavetank.act({ fire: { server: "S1", timer: "heartbeat" } });
       window.wavetank.runFor(0.01);
     }
   });
   const count = (await call(page, "state")).messages.length;
-  await turnTo(page, "State");
   await says(page.locator(".table-wrap"), new RegExp(`^and ${count - 60} more$`));
   await says(page.locator(".stage-more"), `and ${count - 400} more messages`);
 
@@ -158,6 +155,7 @@ test("the page describes a link, a copy, a partition, and more messages than it 
   const box = await server(page, "S5").boundingBox();
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 4 });
   await says(page.locator(".stage-hint"), /Drop here to put .*S3.*S5.* on one side, cut off from all other servers\./);
+  await page.mouse.up();
 });
 
 test("a key that can do nothing says why, and the glossary explains the dotted terms", async (t) => {

@@ -25,11 +25,7 @@ const noise = (count, salt = "") =>
 const rewind = async (page) => call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
 
 /** A page, paused before the first event of its run. */
-async function begun(t, query = "?seed=7", options = {}) {
-  const page = await open(t, { query, ...options });
-  await rewind(page);
-  return page;
-}
+const begun = (t, query, options) => open(t, { query, reducedMotion: true, ...options });
 
 /** Opens the page at another address. */
 async function visit(page, query) {
@@ -60,7 +56,7 @@ async function tips(page) {
 }
 
 test("the tape names each kind of mark under the pointer", async (t) => {
-  const page = await begun(t, "?seed=7&servers=3");
+  const page = await begun(t, "?seed=7&servers=3", { reducedMotion: false });
   await call(page, "runFor", 1000);
   const [leader] = (await call(page, "state")).leaders;
   const others = ["S1", "S2", "S3"].filter((id) => id !== leader);
@@ -94,7 +90,7 @@ test("the tape names each kind of mark under the pointer", async (t) => {
 });
 
 test("a run says when it has nothing to undo, to jump to or to do, and when its branches are alike or too many", async (t) => {
-  const page = await open(t, { query: "?seed=7&servers=1" });
+  const page = await begun(t, "?seed=7&servers=1");
   await page.keyboard.press("Control+z");
   await notice(page, "Nothing to undo.");
   await rewind(page);
@@ -176,7 +172,7 @@ test("forms refuse wrong input, and schedules and workloads can be stopped", asy
 });
 
 test("a violation by lying disks is marked on the tape, and can be neither repaired nor hunted", async (t) => {
-  const page = await begun(t, "?seed=7&servers=3");
+  const page = await begun(t, "?seed=7&servers=3", { reducedMotion: false });
   await call(page, "runFor", 1000);
   await page.evaluate(() => {
     const { wavetank } = window;
@@ -283,10 +279,11 @@ test("exports, links and files say what the browser refused", async (t) => {
 });
 
 test("missing or damaged words, lists, lessons and stored runs are explained", async (t) => {
-  const page = await begun(t, "?seed=7", { expected: [/language-zh/, /Failed to load resource/] });
-  await page.route("**/language-zh*", (route) => route.abort());
+  const page = await begun(t, "?seed=7", { expected: [/words-/, /Failed to load resource/] });
+  await page.route("**/words-*", (route) => route.abort());
   await does(page, "language").click();
   await notice(page, /^The page could not switch to /);
+  await page.unroute("**/words-*");
 
   const damaged = (route) => route.fulfill({ body: "damaged" });
   // A list that was read once is kept, so this one has to be damaged from the start.
@@ -305,14 +302,18 @@ test("missing or damaged words, lists, lessons and stored runs are explained", a
   await notice(page, "This file contains no lesson progress: it is some other JSON.");
 
   await page.route(/lessons\/en\/votes\.md/, damaged);
+  await visit(page, "?lesson=no.such");
+  await notice(page, "There is no such lesson.");
   for (const [lesson, text] of [
-    ["no.such", "There is no such lesson."],
     ["lab:nothing", "There is no such experiment."],
     ["own:0", "This lesson is no longer kept in this browser."],
     ["shared", "The address contains no lesson."],
     ["votes", /^This lesson can't be opened \(.+\)/],
   ]) {
-    await visit(page, `?lesson=${lesson}`);
+    await page.evaluate((lesson) => {
+      history.pushState(null, "", `?lesson=${lesson}`);
+      dispatchEvent(new PopStateEvent("popstate"));
+    }, lesson);
     await notice(page, text);
   }
 
@@ -374,7 +375,7 @@ test("the page obeys its earliest call, and says when something is gone and when
         value.do("keys");
       },
     });
-  const page = await begun(t, "?seed=7&servers=3", { stands: true, prepare: (page) => page.addInitScript(early) });
+  const page = await begun(t, "?seed=7&servers=3", { prepare: (page) => page.addInitScript(early) });
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
 
   // A line of the feed outlives its event, and is then folded and unfolded again.

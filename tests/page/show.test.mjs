@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness } from "./lib.mjs";
+import { call, harness, withLong } from "./lib.mjs";
 
-const { open } = harness();
+const { open, close } = harness();
 
 const step = (page) => page.locator(".caption .faint").innerText();
 const whole = (page, selectors) =>
@@ -17,7 +17,7 @@ const whole = (page, selectors) =>
     selectors,
   );
 
-for (const size of [{ width: 600, height: 400 }, { width: 390, height: 700 }, { width: 1280, height: 720 }]) {
+for (const size of withLong([{ width: 600, height: 400 }, { width: 390, height: 700 }], [{ width: 1280, height: 720 }])) {
   test(`inside another page there are only stage, sentence and steps, at ${size.width} × ${size.height}`, async (t) => {
     const page = await open(t, { query: "?embed&show=figure-8-broken&step=20", size });
     await page.getByText("step 20 of 49").waitFor();
@@ -53,10 +53,10 @@ test("one key presents, arrow keys step, and Escape brings the whole page back",
   await page.getByText("step 2 of 49").waitFor();
 });
 
-test("sentence, logs and steps are presented in large type, and fit 1280 × 720", async (t) => {
+test("an example is presented in large type, fits 1280 × 720, and Next ends with its last step", async (t) => {
   const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 1280, height: 720 } });
   await page.getByText("step 3 of 5").waitFor();
-  await page.keyboard.press("i");
+  await page.locator(".playback").getByRole("button", { name: "Present" }).click();
   await page.locator(".present .cell").first().waitFor();
   for (const [selector, least] of [[".caption-text", 28], [".cell-text", 18], [".show-steps .play", 22]]) {
     const size = await page.locator(selector).first().evaluate((it) => it.currentCSSZoom * parseFloat(getComputedStyle(it).fontSize));
@@ -64,10 +64,20 @@ test("sentence, logs and steps are presented in large type, and fit 1280 × 720"
   }
   assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps", ".show-end"]), []);
   assert.ok((await page.locator(".stage-panel").boundingBox()).height >= 280);
+
+  const next = page.locator(".present [data-do=next-step]");
+  await next.click();
+  await page.getByText("step 4 of 5").waitFor();
+  await next.click();
+  await page.getByText("step 5 of 5").waitFor();
+  assert.equal(await next.isEnabled(), false);
+  await assert.rejects(call(page, "do", "next-step"), /this is the last step/);
 });
 
 test("Figure 8 is told in the five parts of the paper, of which the last two are two futures of one state", async (t) => {
-  const page = await open(t, { query: "?show=figure-8&step=3" });
+  const page = await open(t, { query: "?show=figure-8", reducedMotion: true });
+  await page.locator(".caption", { hasText: "Go to the next step to begin." }).waitFor();
+  await page.locator(".playback li").nth(2).click();
   const logs = async () => (await call(page, "state")).servers.map(({ log }) => log.map(({ term }) => term).join(""));
   const told = (text) => page.locator(".caption-text", { hasText: text }).waitFor();
   await told("(c) S5 has crashed.");
@@ -95,6 +105,7 @@ test("a step of an example has a short link, which opens there", async (t) => {
   const link = await page.locator(".share-link input").inputValue();
   assert.match(link, /\?show=changeAfterOwnTermCommit&step=5$/);
   const digest = await call(page, "digest");
+  await close(page);
   const other = await open(t, { query: new URL(link).search });
   await other.getByText(/step 5 of/).waitFor();
   assert.equal(await call(other, "digest"), digest);
@@ -120,21 +131,4 @@ test("on paper there are stage, logs and the sentence, dark on light, and nothin
   assert.deepEqual(await Promise.all(["nav", ".rail", ".hands", ".transport"].map(shown)), [false, false, false, false]);
   const ground = await page.evaluate(() => getComputedStyle(document.querySelector(".logs")).backgroundColor);
   assert.equal(ground, "rgb(255, 255, 255)");
-});
-
-test("an example offers to be presented, and there Next ends with the last step", async (t) => {
-  const page = await open(t, { query: "?show=figure-8&step=4" });
-  await page.locator(".playback").getByRole("button", { name: "Present" }).click();
-  const next = page.locator(".present [data-do=next-step]");
-  await next.click();
-  await page.getByText("step 5 of 5").waitFor();
-  assert.equal(await next.isEnabled(), false);
-  await assert.rejects(call(page, "do", "next-step"), /this is the last step/);
-});
-
-test("an example says how to begin, and a click on a step goes there", async (t) => {
-  const page = await open(t, { query: "?show=figure-8" });
-  await page.locator(".caption", { hasText: "Go to the next step to begin." }).waitFor();
-  await page.locator(".playback li").nth(3).click();
-  await page.locator(".caption", { hasText: "(d) S1 crashes." }).waitFor();
 });

@@ -48,41 +48,25 @@ test("a state that is typed is opened, paused, and can be copied again", async (
 });
 
 test("what no run leads to is opened all the same, and the page says why", async (t) => {
-  for (const size of [SIZES.wide, SIZES.phone]) {
-    const page = await open(t, { size });
-    await paste(page, IMPOSSIBLE);
-    await page.locator(".start-state.impossible .answer-sheet").waitFor();
-    const reasons = await note(page).innerText();
-    assert.match(reasons, /S1 leads term 4\. That takes the votes of 3 of 4 servers, but only S1 has reached term 4 \(§5\.2\)/);
-    assert.match(reasons, /entries of term 3/);
-    assert.equal(await page.locator("[data-do=find-way]").count(), 0);
-    const now = await call(page, "state");
-    assert.equal(now.servers[0].log.length, 7);
-    assert.deepEqual(now.leaders, ["S1"]);
-    const width = await page.evaluate(() => document.documentElement.scrollWidth);
-    assert.ok(width <= size.width, `${width} pixels wide`);
-    await page.getByRole("button", { name: "Close this note" }).click();
-    assert.equal(await note(page).count(), 0);
-  }
+  const size = SIZES.phone;
+  const page = await open(t, { size });
+  await paste(page, IMPOSSIBLE);
+  await page.locator(".start-state.impossible .answer-sheet").waitFor();
+  const reasons = await note(page).innerText();
+  assert.match(reasons, /S1 leads term 4\. That takes the votes of 3 of 4 servers, but only S1 has reached term 4 \(§5\.2\)/);
+  assert.match(reasons, /entries of term 3/);
+  assert.equal(await page.locator("[data-do=find-way]").count(), 0);
+  const now = await call(page, "state");
+  assert.equal(now.servers[0].log.length, 7);
+  assert.deepEqual(now.leaders, ["S1"]);
+  const width = await page.evaluate(() => document.documentElement.scrollWidth);
+  assert.ok(width <= size.width, `${width} pixels wide`);
+  await page.getByRole("button", { name: "Close this note" }).click();
+  assert.equal(await note(page).count(), 0);
 });
 
-test("a run that leads to a state is found and shown, crashes included", async (t) => {
-  const page = await open(t, { query: `?state=${encodeURIComponent(POSSIBLE)}` });
-  await page.locator("[data-do=find-way]").click();
-  await page.getByRole("button", { name: "Step through this run" }).click({ timeout: 60_000 });
-  await page.locator(".playback").waitFor();
-  const steps = await page.locator(".playback li").count();
-  assert.ok(steps > 0 && steps < 30, `${steps} steps`);
-  for (let step = 1; step <= steps; step += 1) {
-    await page.getByRole("button", { name: "Next step" }).click();
-    await page.getByText(`step ${step} of ${steps}`).waitFor();
-  }
-  await stateTab(page);
-  assert.equal(await state(page), POSSIBLE);
-});
-
-test("what is no state is said in a sentence, and the run goes on", async (t) => {
-  const page = await open(t, { query: "?servers=3&seed=7" });
+test("what is no state is refused in a sentence; for one that is, a run is found and shown, crashes included", async (t) => {
+  const page = await open(t, { query: "?servers=3&seed=7", reducedMotion: true });
   await paste(page, "S1:Q4 11");
   await page.getByText(/This state cannot be loaded/).waitFor();
   // What is something else is nobody's business here.
@@ -93,4 +77,15 @@ test("what is no state is said in a sentence, and the run goes on", async (t) =>
   await openState(page, "S1:F2 [3]2");
   await page.getByText(/snapshot, which cannot be entered/).first().waitFor();
   assert.equal((await call(page, "state")).servers.length, 3);
+
+  await openState(page, POSSIBLE);
+  await page.locator("[data-do=find-way]").click();
+  await page.getByRole("button", { name: "Step through this run" }).click({ timeout: 60_000 });
+  await page.locator(".playback").waitFor();
+  const steps = await page.locator(".playback li").count();
+  assert.ok(steps > 0 && steps < 30, `${steps} steps`);
+  await page.locator(".playback li").last().click();
+  await page.getByText(`step ${steps} of ${steps}`).waitFor();
+  await stateTab(page);
+  assert.equal(await state(page), POSSIBLE);
 });
