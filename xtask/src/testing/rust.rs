@@ -82,6 +82,10 @@ pub fn wasm(selection: Selection) -> Outcome<Tally> {
     let runner = Tool::WasmBindgen.provide()?.with_file_name("wasm-bindgen-test-runner");
     let mut test = cargo();
     test.args(["test", "--no-fail-fast", "--test", "browser"]).args(setup::FOR_WASM);
+    // These tests hardly run these crates, so optimising them would only cost time.
+    for name in ["explain", "formats", "learn"] {
+        test.arg(format!("--config=profile.dev.package.wavetank-{name}.opt-level=0"));
+    }
     test.args(selection.filter)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         .env("CHROMEDRIVER", &browser.driver)

@@ -103,7 +103,6 @@ pub fn node_result(line: &str) -> Option<Tally> {
 
 #[cfg(test)]
 mod tests {
-    use super::slowest::FileTimes;
     use super::*;
     use crate::run::command;
 
