@@ -267,14 +267,9 @@ export async function eventually(question, what) {
 
 const isMounted = () => document.querySelector("#app > *") && !document.querySelector("#boot, .boot-top, .boot-rest");
 
-/** Waits until the page has replaced what it showed while loading. */
-export async function mounted(page) {
-  await page.waitForFunction(isMounted);
-}
-
 /** Waits until the page is mounted and drawn. */
 export async function started(page) {
-  await mounted(page);
+  await page.waitForFunction(isMounted);
   await drawn(page);
 }
 
