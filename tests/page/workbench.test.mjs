@@ -329,7 +329,7 @@ test("what stands under the stage stays while somebody points at it, and votes t
   assert.ok((await caption.innerText()).startsWith(before), "the sentence is still there");
   await page.mouse.move(5, 300);
   await page.waitForFunction((before) => !document.querySelector(".caption-text").textContent.startsWith(before), before);
-  await page.getByText("The vote is split: no candidate can win term 2.").waitFor();
+  await caption.filter({ hasText: "The vote is split: no candidate can win term 2." }).waitFor();
 });
 
 /** Runs until a deposed leader has just lost an entry, and returns that server. The rules in `off` are off by then. */

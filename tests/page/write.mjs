@@ -82,5 +82,6 @@ export const judge = (page, language, source, job) =>
 export async function watchItRun(page, how = "alone") {
   await control(page, "watch").click();
   await control(page, `watch-${how}`).click();
-  await control(page, "our-servers").waitFor();
+  // Like a verdict, this includes the start of Python.
+  await control(page, "our-servers").waitFor({ timeout: 300_000 });
 }
