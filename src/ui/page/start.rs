@@ -37,7 +37,7 @@ pub fn start() {
     wasm_bindgen_futures::spawn_local(open(kept::session()));
 }
 
-/// Starts the page when its run is there: one that was loaded again goes on with the tab's run.
+/// Starts the page once its run is ready. After a reload, it continues the tab's run.
 async fn open(session: Option<String>) {
     if let Some((tank, wanted)) = begin(session).await {
         mount(tank, wanted).await;
