@@ -16,6 +16,7 @@ export function installClock(frameMs) {
   let isRequested = false;
 
   function runFrame(passedMs) {
+    window.testClock.beforeFrame?.();
     nowMs += passedMs;
     for (const [id, callback] of Array.from(callbacks)) {
       if (callbacks.delete(id)) callback(nowMs);
@@ -87,7 +88,7 @@ export function installClock(frameMs) {
     }
   }
 
-  window.testClock = { frameMs, rendered, step, playUntil, waitUntil, skip };
+  window.testClock = { frameMs, beforeFrame: null, rendered, step, playUntil, waitUntil, skip };
 }
 
 /** Runs in the page before it loads, and makes the seeds that it draws repeatable. `window.name` counts them across reloads. */

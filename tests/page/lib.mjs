@@ -156,26 +156,28 @@ async function openPage(t, tabs, server, options) {
 /** Loads the page with a stepped clock, which stands still until the page has started. */
 async function loadStepped(page, url, { tools = true, playing = false, frameMs = 1000 / 60 }) {
   await page.addInitScript(`(${installClock})(${frameMs}); (${fixSeeds})();`);
-  const firstLoad = await page.addInitScript((tools) => {
+  const isNewRun = !url.hash && !["lesson", "show", "state", "write"].some((name) => url.searchParams.has(name));
+  const firstLoad = await page.addInitScript(([tools, pauses]) => {
     if (window !== window.top) return;
     window.name = "";
     window.testClock.frameMs = 0;
+    // The page counts its first frame as 16 ms on any clock, so it has to be paused before that.
+    if (pauses) window.testClock.beforeFrame = () => window.wavetank?.pause();
     try {
       // The page is then laid out only once.
       if (tools) localStorage.setItem("wavetank.tools", "on");
     } catch {
       // Without a storage, `openTools` opens them.
     }
-  }, tools && !url.searchParams.has("embed"));
+  }, [tools && !url.searchParams.has("embed"), isNewRun && !playing]);
   await page.goto(url.href);
   await firstLoad.dispose();
   // `waitForFunction` would first load 300 kB of Playwright into the page.
   await page.evaluate(`window.testClock.waitUntil(${isMounted})`);
-  const isNewRun = !url.hash && !["lesson", "show", "state", "write"].some((name) => url.searchParams.has(name));
-  await page.evaluate(([pauses, frameMs]) => {
-    if (pauses) window.wavetank.pause();
-    window.testClock.frameMs = frameMs;
-  }, [isNewRun && !playing, frameMs]);
+  await page.evaluate((frameMs) => {
+    window.testClock.beforeFrame?.();
+    Object.assign(window.testClock, { frameMs, beforeFrame: null });
+  }, frameMs);
   await drawn(page);
   if (tools) await openTools(page);
 }

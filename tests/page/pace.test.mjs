@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, pauseAt } from "./lib.mjs";
+import { call, harness, pauseAt, started } from "./lib.mjs";
 
 const { open, close } = harness();
 
@@ -90,4 +90,13 @@ test("one notice shows at a time, and each error of an address gets its turn", a
   }
   await notice.getByRole("button").click();
   await notice.waitFor({ state: "detached" });
+});
+
+test("a test's run is paused at its start, however late the harness looks", async (t) => {
+  function prepare(page) {
+    const goto = page.goto.bind(page);
+    page.goto = (url) => goto(url).then(() => started(page));
+  }
+  const page = await open(t, { prepare, newTab: true });
+  assert.equal((await call(page, "state")).nowUs, 0);
 });
