@@ -1,6 +1,8 @@
 // One learner's journey in each engine, with real clicks and keys, and the warning in an engine that cannot isolate code.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { after, beforeEach, describe, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ENGINES, TIMEOUT_MS } from "./engines.mjs";
@@ -142,10 +144,10 @@ describe("in a browser that ignores the sandbox's policy", () => {
 
   async function prepare(page) {
     await page.addInitScript(() => window === window.top && localStorage.setItem("wavetank.write.language", "javascript"));
-    await page.route("**/guest.html", async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, body: (await response.text()).replace("Content-Security-Policy", "ignored") });
-    });
+    // Read beforehand, since a fetch in the route could outlast the page.
+    const file = readdirSync(DIST, { recursive: true }).find((path) => path.endsWith("guest.html"));
+    const body = readFileSync(join(DIST, file), "utf8").replace("Content-Security-Policy", "ignored");
+    await page.route("**/guest.html", (route) => route.fulfill({ contentType: "text/html", body }));
   }
 
   for (const [language, warning] of [["en", /can't keep code away from the network/], ["zh", /无法把代码与网络/]]) {
