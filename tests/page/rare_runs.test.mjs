@@ -56,7 +56,7 @@ async function tips(page) {
 }
 
 test("the tape names each kind of mark under the pointer", async (t) => {
-  const page = await begun(t, "?seed=7&servers=3", { reducedMotion: false });
+  const page = await begun(t, "?seed=7&servers=3");
   await call(page, "runFor", 1000);
   const [leader] = (await call(page, "state")).leaders;
   const others = ["S1", "S2", "S3"].filter((id) => id !== leader);
@@ -172,7 +172,7 @@ test("forms refuse wrong input, and schedules and workloads can be stopped", asy
 });
 
 test("a violation by lying disks is marked on the tape, and can be neither repaired nor hunted", async (t) => {
-  const page = await begun(t, "?seed=7&servers=3", { reducedMotion: false });
+  const page = await begun(t, "?seed=7&servers=3");
   await call(page, "runFor", 1000);
   await page.evaluate(() => {
     const { wavetank } = window;

@@ -132,7 +132,7 @@ test("a click goes to that time, and dragging the lanes moves the tape only", as
 });
 
 test("the wheel zooms around the pointer, from the whole run to a round trip", async (t) => {
-  const page = await ran(t, 5000, { reducedMotion: false });
+  const page = await ran(t, 5000);
   await does(page, "zoom-whole").click();
   const box = await tape(page).boundingBox();
   await page.mouse.move(box.x + 400, box.y + 40);
@@ -150,6 +150,8 @@ test("the wheel zooms around the pointer, from the whole run to a round trip", a
   await does(page, "zoom-whole").click();
   await page.mouse.move(box.x + box.width - 8, box.y + 40);
   assert.ok(Number.parseFloat(await time()) > 4900);
+  await page.mouse.move(box.x + 2, box.y + 40);
+  assert.equal(Number.parseFloat(await time()), 0);
 });
 
 test("the tape is moved by keys, and Follow brings the moment back", async (t) => {

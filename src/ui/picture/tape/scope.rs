@@ -314,8 +314,9 @@ impl Scope {
     /// Shows the whole run.
     pub fn whole(&mut self, tank: &Tank) {
         let run = self.position(tank);
-        // With some room for what comes.
-        self.window = Window::whole(self.window.measure, run.places.end * 1.08, self.window.width);
+        // The end has to be left of `FOLLOWED_AT`, or following it would scroll the start out of sight.
+        let span = run.places.end / (FOLLOWED_AT - 0.02);
+        self.window = Window::whole(self.window.measure, span, self.window.width);
         (self.follows, self.grows) = (true, false);
     }
 
