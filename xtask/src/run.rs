@@ -55,6 +55,17 @@ pub fn run(command: &mut Command) -> Outcome {
     }
 }
 
+/// Runs a command in place of this process where the system can, so that ending this process ends the command.
+pub fn exec(command: &mut Command) -> Outcome {
+    #[cfg(unix)]
+    {
+        let error = std::os::unix::process::CommandExt::exec(command);
+        Err(format!("`{}` cannot be started: {error}.", line(command)))
+    }
+    #[cfg(not(unix))]
+    run(command)
+}
+
 /// What a command prints, if it can be run and succeeds.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;

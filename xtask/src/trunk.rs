@@ -1,7 +1,7 @@
 //! The commands that build the site. Trunk does the building, as `Trunk.toml` and `index.html` describe.
 
 use crate::options::Options;
-use crate::run::{Outcome, command, run, step};
+use crate::run::{Outcome, command, exec, run, step};
 use crate::tools::{self, Tool};
 use crate::{catalogue, project, setup};
 use std::net::TcpListener;
@@ -14,7 +14,7 @@ pub fn serve(options: &Options) -> Outcome {
     check_port(port)?;
     let mut trunk = prepare("serve", options.has("--release"))?;
     trunk.args(["--port", port, "--dist", "target/serve"]);
-    run(trunk.args(options.has("--open").then_some("--open")))
+    exec(trunk.args(options.has("--open").then_some("--open")))
 }
 
 /// `cargo xtask dist`: builds the site to publish, and prints its sizes.
