@@ -75,7 +75,8 @@ fn module(folder: &Path) -> Outcome {
     bind.args(["--target", "web", "--no-typescript", "--out-name", "core", "--out-dir"]);
     run(bind.arg(folder).arg(built))?;
     let wasm = folder.join("core_bg.wasm");
-    run(command(Tool::WasmOpt.provide()?).arg("-O3").arg(&wasm).arg("-o").arg(&wasm))
+    // Higher levels take much longer, for about the same size and speed.
+    run(command(Tool::WasmOpt.provide()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
 }
 
 /// A document of docs/ with its links as they are from the package's root.
