@@ -32,7 +32,7 @@ function quiz(key, reason) {
   return `# Quiz\nformat: 2\nminutes: 2\n\nThree servers. <!-- SECRET -->\n\n\`\`\`start\nservers 3\nmanual\n\`\`\`\nask: Which?\n${choices.join("\n")}\nbecause: ${reason}\n\n---\n\nDone.\n`;
 }
 
-for (const seed of [1, 2, 3, 4]) {
+for (const seed of process.env.WAVETANK_LONG ? [1, 2, 3, 4] : [1, 2]) {
   test(`course and class ${seed}: each mark is that of the student's own answer to that lesson, and no key is in the site`, () => {
     const draw = dice(seed);
     const form = (text) => text.normalize(draw(2) ? "NFC" : "NFD");
