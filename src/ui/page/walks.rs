@@ -273,9 +273,10 @@ impl WalkingTab {
 }
 
 #[test]
-fn a_thousand_walks_lose_no_work_and_leak_no_mode() {
+fn walks_lose_no_work_and_leak_no_mode() {
     let unused = create_tank(&NoKeeper);
-    for seed in 0..1000 {
+    let seeds = if std::env::var_os("WAVETANK_LONG").is_some() { 1000 } else { 250 };
+    for seed in 0..seeds {
         println!("seed {seed}");
         let mut random = Xoshiro256PlusPlus::seed_from_u64(seed);
         let storage = Rc::default();

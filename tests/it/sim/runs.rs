@@ -462,13 +462,21 @@ fn actions_out_of_order_and_absurd_ends_are_refused() {
     assert_eq!(changed(&|r| r.end.at_us = 1000), RecordingError::OutOfOrder(20));
     assert_eq!(changed(&|r| r.end.at_us = u64::MAX), RecordingError::RunsTooLong(u64::MAX));
     assert!(matches!(changed(&|r| r.actions[19].when.at_us = u64::MAX), RecordingError::OutOfOrder(_)));
-    let busy = |r: &mut Recording| {
-        r.setup = Setup::new(9, 1);
-        r.setup.options.heartbeat_us = 100;
-        r.actions.clear();
-        r.end.at_us = 7_200_000_000;
-    };
-    assert!(matches!(changed(&busy), RecordingError::TooManyEvents(_)));
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_recording_with_too_many_events_is_refused() {
+        let mut busy = twenty_actions().recording();
+        busy.setup = Setup::new(9, 1);
+        busy.setup.options.heartbeat_us = 100;
+        busy.actions.clear();
+        busy.end.at_us = 7_200_000_000;
+        assert_eq!(Recording::from_json(&busy.to_json()).is_err(), busy.check().is_err());
+        assert!(matches!(Run::replay(&busy), Err(RecordingError::TooManyEvents(_))));
+    }
 }
 
 proptest! {

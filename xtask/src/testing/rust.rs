@@ -83,7 +83,7 @@ pub fn wasm(selection: Selection) -> Outcome<Tally> {
     let mut test = cargo();
     test.args(["test", "--no-fail-fast", "--test", "browser"]).args(setup::FOR_WASM);
     // These tests hardly run these crates, so optimising them would only cost time.
-    for name in ["explain", "formats", "learn"] {
+    for name in ["explain", "explore", "formats", "learn"] {
         test.arg(format!("--config=profile.dev.package.wavetank-{name}.opt-level=0"));
     }
     test.args(selection.filter)
