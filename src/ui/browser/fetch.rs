@@ -18,7 +18,7 @@ pub async fn text(path: &str) -> Result<String, String> {
     })
 }
 
-/// Tells `static/boot.js` that a file did not arrive. It checks whether a new version has replaced this one.
+/// Tells `static/loader.js` that a file did not arrive. It checks whether a new version has replaced this one.
 pub fn report_missing() {
     if let Ok(event) = web_sys::Event::new("wavetank-missing") {
         let _ = gloo_utils::window().dispatch_event(&event);

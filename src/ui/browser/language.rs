@@ -53,7 +53,7 @@ impl Language {
     }
 }
 
-/// Takes over the language that `static/boot.js` has chosen and fetched.
+/// Takes over the language that `static/boot.js` has chosen and `loader.js` has fetched.
 pub fn begin() {
     let code = gloo_utils::document_element().get_attribute("lang").unwrap_or_default();
     let catalogue = files::get(&js_sys::global(), "wavetankWords").as_string().unwrap_or_default();
