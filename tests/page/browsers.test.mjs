@@ -1,13 +1,14 @@
 // One learner's journey in each engine, with real clicks and keys, and the warning in an engine that cannot isolate code.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, beforeEach, describe, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ENGINES, TIMEOUT_MS } from "./engines.mjs";
 import { DIST, harness } from "./lib.mjs";
 import { serve } from "./serve.mjs";
+import { listFiles } from "./sizes.mjs";
 import { SOLUTIONS, verdict } from "./write.mjs";
 
 const EDITOR = ".write-editor textarea";
@@ -145,7 +146,7 @@ describe("in a browser that ignores the sandbox's policy", () => {
   async function prepare(page) {
     await page.addInitScript(() => window === window.top && localStorage.setItem("wavetank.write.language", "javascript"));
     // Read beforehand, since a fetch in the route could outlast the page.
-    const file = readdirSync(DIST, { recursive: true }).find((path) => path.endsWith("guest.html"));
+    const file = (await listFiles(DIST)).find((path) => path.endsWith("guest.html"));
     const body = readFileSync(join(DIST, file), "utf8").replace("Content-Security-Policy", "ignored");
     await page.route("**/guest.html", (route) => route.fulfill({ contentType: "text/html", body }));
   }

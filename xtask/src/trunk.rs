@@ -51,7 +51,7 @@ pub fn build_release(public_url: Option<&str>) -> Outcome<PathBuf> {
     if let Some(url) = public_url {
         trunk.args(["--public-url", url]);
     }
-    step("building the optimised page into dist/", "10 minutes", || run(&mut trunk))?;
+    step("building the optimised page into dist/", "14 minutes on two busy cores", || run(&mut trunk))?;
     Ok(project::root().join("dist"))
 }
 
