@@ -6,7 +6,7 @@ import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: 
 import pythonStarter from "../../crates/guest/kits/server.py";
 import { createEditor } from "./editor.js";
 import { keepOffline } from "./files.js";
-import "./place.css";
+import "./screen.css";
 import { takenParts, takePart } from "./parts.js";
 import { createPool } from "./pool.js";
 import { watchPython } from "./python_loader.js";

@@ -7,7 +7,8 @@ const outdir = process.argv[2];
 
 rmSync(outdir, { recursive: true, force: true });
 await build({
-  entryPoints: ["static/page.css", "static/boot.js", "static/worker.js"],
+  entryPoints: ["static/styles/page.css", "static/boot.js", "static/worker.js"],
+  entryNames: "[name]",
   outdir,
   bundle: true,
   minify: true,

@@ -27,7 +27,7 @@ const APART: f64 = 0.08;
 const READABLE: f64 = 4.5;
 
 fn style() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/static/wavetank.css")).unwrap()
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/static/styles/base.css")).unwrap()
 }
 
 /// The hexadecimal colour after a text.

@@ -80,6 +80,6 @@ for (const [language, code] of Object.entries(SOLUTIONS)) {
 test("only a changed file starts another build, and the page then reloads", async (t) => {
   const page = await open(t, { query: "?lesson=votes" });
   assert.equal(log.match(/starting build/g).length, 1, log);
-  appendFileSync(join(checkout.cwd, "static/wavetank.css"), ":root { --edited: yes; }\n");
+  appendFileSync(join(checkout.cwd, "static/styles/base.css"), ":root { --edited: yes; }\n");
   await page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--edited") === "yes");
 });
