@@ -184,7 +184,7 @@ test("the state that a quiz asks about can't be changed", async (t) => {
 test("a step that only delivers offers no other act at a message", async (t) => {
   const page = await openLesson(t, "votes", 6);
   await findCard(page, "S2>S3").hover();
-  assert.equal(await page.locator(".mail-actions, .target").count(), 0);
+  assert.equal(await findCard(page, "S2>S3").locator("button").count(), 1, "the card is the only button");
 });
 
 test("a refused AppendEntries lines up with the follower's log, nextIndex moves, and the caption says so", async (t) => {

@@ -74,7 +74,7 @@ test("Python is fetched only once it is chosen, with a progress bar, while the l
 
 // These share a page, because each page starts Python anew.
 test("Python code that fails", async (t) => {
-  const page = await openWrite(open, t);
+  const page = await openWrite(open, t, { expected: [/^failed: blob:null.*ERR_ABORTED/, /^failed: .*\?write csp$/] });
   const starter = await editor(page).inputValue();
 
   await t.test("the keyboard alone types, tests and leaves the editor", async () => {
@@ -94,8 +94,10 @@ test("Python code that fails", async (t) => {
     await enter(page, patch(starter, "class Server:", "import helpers\nclass Server:"));
     assert.match(await verdict(page), /^Line \d+: ModuleNotFoundError: .*'helpers'.*runs one file/);
     const request = `const request = new XMLHttpRequest(); request.open('GET', '${page.url()}', false); request.send()`;
-    await enter(page, patch(starter, "class Server:", `import pyodide.code\npyodide.code.run_js("${request}")\nclass Server:`));
-    assert.match(await verdict(page), /^Line \d+: .*(ImportError|NetworkError)/);
+    // Python has no `js.eval` here, but any JavaScript object leads to `Function`.
+    const code = `import pyodide.ffi\npyodide.ffi.to_js([]).constructor.constructor("${request}")()`;
+    await enter(page, patch(starter, "class Server:", `${code}\nclass Server:`));
+    assert.match(await verdict(page), /^Line \d+: .*NetworkError/);
   });
 
   await t.test("errors point at their line", () => checkLines(page, starter, ERRORS));

@@ -365,7 +365,7 @@ test("a lesson of one's own says when it cannot be stored, solved, linked or jud
   await notice(page, "None of the answers fits what happened.");
 });
 
-test("the page obeys its earliest call, and says when something is gone and when a run reaches its limits", async (t) => {
+test("the page obeys its earliest call", async (t) => {
   // A program that calls the page as early as it can.
   const early = () =>
     Object.defineProperty(window, "wavetank", {
@@ -377,93 +377,116 @@ test("the page obeys its earliest call, and says when something is gone and when
     });
   const page = await begun(t, "?seed=7&servers=3", { prepare: (page) => page.addInitScript(early) });
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+});
 
-  // A line of the feed outlives its event, and is then folded and unfolded again.
-  await call(page, "runFor", 1000);
-  for (const action of ["crash", "restart"]) await act(page, { [action]: { server: "S1" } });
-  await page.locator(".feed-line").last().click();
-  await call(page, "runFor", 210_000);
-  await page.locator(".feed-line").last().click();
-  await page.locator(".feed-line").last().click();
-  await shows(page, "This event is no longer in memory.");
+// Each of these continues the run of the one before.
+test("a long session", async (t) => {
+  const page = await begun(t, "?seed=7&servers=3");
 
-  // A file that opens at the start of its run. The run between has another seed, to show when the file is open.
-  await call(page, "seek", "start");
-  const saved = JSON.stringify(await call(page, "document"));
-  const recording = await call(page, "recording");
-  await call(page, "load", { ...recording, setup: { ...recording.setup, seed: "8" } });
-  await choose(page, "start.wavetank.json", saved);
-  await page.waitForFunction(() => window.wavetank.state().seed === "7");
-  await does(page, "zoom-whole").click();
-  await page.locator(".tape-scope").hover();
-  await shows(page.locator(".tape-tip"), "not replayed yet; click to go there");
-
-  // The leader sends an entry to a crashed server again and again.
-  await rewind(page);
-  await call(page, "runFor", 1000);
-  const [leader] = (await call(page, "state")).leaders;
-  await act(page, { crash: { server: leader === "S1" ? "S2" : "S1" } });
-  await act(page, { submit: put("1") });
-  await call(page, "runFor", 12_000);
-  await does(page, "diagram").click();
-  for (const name of ["index", "term"]) await page.locator(`.diagram-tools [name=${name}]`).fill("1");
-  await does(page, "diagram-follow").click();
-  await shows(page.locator(".diagram-way"), /^And \d+ more steps\.$/);
-
-  // The selected event stays behind in another branch.
-  await page.locator(".diagram-step").last().click();
-  await does(page, "diagram").click();
-  await call(page, "seek", "start");
-  await act(page, { crash: { server: "S1" } });
-  await shows(page, "This event belongs to another run or another branch.");
-  await page.keyboard.press("Escape");
-
-  // A job is damaged on its way to the worker.
-  await page.evaluate(() => {
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = function (message) {
-      postMessage.call(this, { ...message, job: "damaged" });
-    };
+  await t.test("a feed line says that its event has left memory", async () => {
+    // A line of the feed outlives its event, and is then folded and unfolded again.
+    await call(page, "runFor", 1000);
+    for (const action of ["crash", "restart"]) await act(page, { [action]: { server: "S1" } });
+    await page.locator(".feed-line").last().click();
+    await call(page, "runFor", 210_000);
+    await page.locator(".feed-line").last().click();
+    await page.locator(".feed-line").last().click();
+    await shows(page, "This event is no longer in memory.");
   });
-  await showPanel(page, "Search");
-  await button(page, "Hunt from here").click();
-  await shows(page, "The worker could not read its job: expected value at line 1 column 1.");
 
-  // While all servers are down, two hours pass at once.
-  for (const server of ["S2", "S3"]) await act(page, { crash: { server } });
-  await call(page, "runFor", 7_200_000);
-  await call(page, "play");
-  await notice(page, "This run has reached its maximum length.");
-
-  // The list still has a run that the storage has lost.
-  await file(page, "Runs");
-  await page.evaluate(() => void (window.wavetankKept.text = async () => undefined));
-  await page.locator(".run-row").last().getByRole("button", { name: "Duplicate" }).click();
-  await shows(page, "This run no longer exists. Another tab may have deleted it.");
-  await page.keyboard.press("Escape");
-
-  // A branch of more than 400,000 events.
-  await rewind(page);
-  await call(page, "runFor", 4_010_000);
-  await call(page, "seek", "start");
-  await act(page, { crash: { server: "S1" } });
-  await showPanel(page, "Branches");
-  const busy = await page.locator(".compare").evaluate(async (panel) => {
-    panel.querySelector("[data-do=compare]").click();
-    await new Promise((done) => requestAnimationFrame(done));
-    return panel.querySelector("[role=status]").textContent;
+  await t.test("the tape says which part of a file is not replayed yet", async () => {
+    // A file that opens at the start of its run. The run between has another seed, to show when the file is open.
+    await call(page, "seek", "start");
+    const saved = JSON.stringify(await call(page, "document"));
+    const recording = await call(page, "recording");
+    await call(page, "load", { ...recording, setup: { ...recording.setup, seed: "8" } });
+    await choose(page, "start.wavetank.json", saved);
+    await page.waitForFunction(() => window.wavetank.state().seed === "7");
+    await does(page, "zoom-whole").click();
+    await page.locator(".tape-scope").hover();
+    await shows(page.locator(".tape-tip"), "not replayed yet; click to go there");
   });
-  assert.match(busy, /^Replaying both branches/);
-  await shows(page, "Only the first 400,000 events of each branch were compared.");
 
-  // Actions without an effect count as well.
-  await rewind(page);
-  await page.evaluate(() => {
-    const actions = Array.from({ length: 99_999 }, (_, k) => ({ when: { atUs: 0, k }, action: "heal" }));
-    window.wavetank.load({ ...window.wavetank.recording(), actions, end: { atUs: 0, k: actions.length } });
+  await t.test("the diagram shortens a long list of an entry's steps", async () => {
+    // The leader sends an entry to a crashed server again and again.
+    await rewind(page);
+    await call(page, "runFor", 1000);
+    const [leader] = (await call(page, "state")).leaders;
+    await act(page, { crash: { server: leader === "S1" ? "S2" : "S1" } });
+    await act(page, { submit: put("1") });
+    await call(page, "runFor", 12_000);
+    await does(page, "diagram").click();
+    for (const name of ["index", "term"]) await page.locator(`.diagram-tools [name=${name}]`).fill("1");
+    await does(page, "diagram-follow").click();
+    await shows(page.locator(".diagram-way"), /^And \d+ more steps\.$/);
   });
-  await act(page, { crash: { server: "S1" } });
-  await notice(page, "This run has reached the maximum of 100,000 actions.");
+
+  await t.test("a selected event says that it is in another branch", async () => {
+    // The selected event stays behind in another branch.
+    await page.locator(".diagram-step").last().click();
+    await does(page, "diagram").click();
+    await call(page, "seek", "start");
+    await act(page, { crash: { server: "S1" } });
+    await shows(page, "This event belongs to another run or another branch.");
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("the worker says that it cannot read a job", async () => {
+    // A job is damaged on its way to the worker.
+    await page.evaluate(() => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (message) {
+        postMessage.call(this, { ...message, job: "damaged" });
+      };
+    });
+    await showPanel(page, "Search");
+    await button(page, "Hunt from here").click();
+    await shows(page, "The worker could not read its job: expected value at line 1 column 1.");
+  });
+
+  await t.test("a run says that it has reached its maximum length", async () => {
+    // While all servers are down, two hours pass at once.
+    for (const server of ["S2", "S3"]) await act(page, { crash: { server } });
+    await call(page, "runFor", 7_200_000);
+    await call(page, "play");
+    await notice(page, "This run has reached its maximum length.");
+  });
+
+  await t.test("the list of runs says that one is gone", async () => {
+    // The list still has a run that the storage has lost.
+    await file(page, "Runs");
+    await page.evaluate(() => void (window.wavetankKept.text = async () => undefined));
+    await page.locator(".run-row").last().getByRole("button", { name: "Duplicate" }).click();
+    await shows(page, "This run no longer exists. Another tab may have deleted it.");
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("a comparison says where it stopped", async () => {
+    // A branch of more than 400,000 events.
+    await rewind(page);
+    await call(page, "runFor", 4_010_000);
+    await call(page, "seek", "start");
+    await act(page, { crash: { server: "S1" } });
+    await showPanel(page, "Branches");
+    const busy = await page.locator(".compare").evaluate(async (panel) => {
+      panel.querySelector("[data-do=compare]").click();
+      await new Promise((done) => requestAnimationFrame(done));
+      return panel.querySelector("[role=status]").textContent;
+    });
+    assert.match(busy, /^Replaying both branches/);
+    await shows(page, "Only the first 400,000 events of each branch were compared.");
+  });
+
+  await t.test("a run says that it has reached the maximum of actions", async () => {
+    // Actions without an effect count as well.
+    await rewind(page);
+    await page.evaluate(() => {
+      const actions = Array.from({ length: 99_999 }, (_, k) => ({ when: { atUs: 0, k }, action: "heal" }));
+      window.wavetank.load({ ...window.wavetank.recording(), actions, end: { atUs: 0, k: actions.length } });
+    });
+    await act(page, { crash: { server: "S1" } });
+    await notice(page, "This run has reached the maximum of 100,000 actions.");
+  });
 });
 
 test("a seek beyond the longest run stops there and says so", async (t) => {

@@ -76,12 +76,18 @@ test("Explore runs after a visit that began with practice, and stands still whil
 
 test("a lesson has neither the workbench nor the sides of a partition", async (t) => {
   const page = await open(t);
+  const choosing = page.locator("[data-do=cancel-partition]");
+  const workbench = page.locator(".workbench .ask");
   await click(page, "partition");
+  await choosing.waitFor();
   await click(page, "start-course");
   await atStep(page, 1);
   assert.ok((await controls(page)).length <= 9);
+  assert.equal(await workbench.count(), 0);
+  assert.equal(await choosing.count(), 0);
   await click(page, "explore");
-  await page.locator(".workbench .ask").waitFor();
+  await workbench.waitFor();
+  assert.equal(await choosing.count(), 0, "the lesson has ended the choice of sides");
 });
 
 test("a lesson that arrives after the user has moved on stays closed", async (t) => {
