@@ -1,5 +1,5 @@
-//! Runs for people: a sentence for each event ([`explain`]), answers to [`questions`], and the [`layout`] of pictures. Nothing here
-//! changes a run.
+//! Presents runs to people: a sentence for each event ([`explain`]), answers to [`questions`], and the
+//! [`layout`] of diagrams. Nothing here changes a run.
 //!
 //! ```
 //! use wavetank_explain::explain::{Scene, sentence};

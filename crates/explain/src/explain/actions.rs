@@ -1,4 +1,4 @@
-//! What people and schedules do, in words: the deed, and what follows from it.
+//! Sentences for the actions of users and fault schedules, and for their consequences.
 
 use super::claim::{Claim, Fate};
 use super::client::{appended, sent_to};
@@ -16,7 +16,7 @@ use crate::raft::{Change, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRa
 use crate::sim::options::{Choice, rows};
 use crate::sim::{Action, Brief, ClientId, Event, Fault, LinkPreset, Options, Refusal, Workload};
 
-/// Somebody has acted, or tried to; or a schedule has.
+/// Describes an action of a user or a schedule, or why it was refused.
 pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, scene: Scene) -> Draft {
     let by = if event.is_scheduled() { "schedule" } else { "done" };
     if let Some(why) = refused {
@@ -31,6 +31,7 @@ pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, s
         let draft = draft(Kind::Action, &[], text);
         return declined.into_iter().fold(draft, |draft, guard| draft.also(guard.rule.section()));
     }
+
     let (kind, sections) = about(action);
     let done = draft(kind, sections, deed(action, by));
     match action {
@@ -70,7 +71,7 @@ pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, s
     }
 }
 
-/// What kind of thing an action is, and where it stands.
+/// Returns an action's category, and the sections of the paper or dissertation to cite.
 fn about(action: &Action) -> (Kind, &'static [&'static str]) {
     match action {
         Action::Crash { .. } => (Kind::Fault, &["§5.5", "D3.8"]),
@@ -113,21 +114,24 @@ fn options_set(old: &Options, new: &Options) -> Said {
     say!("deed-options-set", options = all(changed))
 }
 
-/// A workload begins, or ends.
+/// Describes the start of a background workload, or its end if it has no clients.
 #[must_use]
 pub fn load(workload: &Workload) -> Said {
     let Workload { clients, every_us, reads_ppm, increments_ppm, keys, hot_ppm, mode } = *workload;
     if clients == 0 {
         return say!("deed-load-ends");
     }
+
     let writes_ppm = 1_000_000_u32.saturating_sub(reads_ppm + increments_ppm);
     let shares = [("reads", reads_ppm), ("increments", increments_ppm), ("writes", writes_ppm)];
     let shares = shares.into_iter().filter(|(_, ppm)| *ppm > 0);
     let mix = all(shares.map(|(op, ppm)| say!("deed-share", op, percent = percent(ppm))));
+
     let mut keys = say!("deed-keys", keys);
     if let Some(ppm) = hot_ppm {
         keys = say!("deed-keys-hot", keys, percent = percent(ppm));
     }
+
     let (last, every) = (ClientId(clients + 1), Arg::Time(every_us));
     let load = say!("deed-load", clients = u32::from(clients), last, every, mix, keys);
     let Some(mode) = mode else { return load };
@@ -135,12 +139,13 @@ pub fn load(workload: &Workload) -> Said {
     say!("event-more", first = load, next = reads)
 }
 
-/// Whoever is in no group is alone.
+/// Describes a partition. An isolated server that no group names is shown as a group of its own.
 fn partitioned(event: &Event, groups: &[ServerSet], by: By, scene: Scene) -> Draft {
     let hears_all = |id: &ServerId| event.cuts.as_ref().is_none_or(|cuts| cuts[id.slot()].is_empty());
     if ServerId::first(scene.servers).all(|id| hears_all(&id)) {
         return draft(Kind::Fault, &[], deed(&Action::Heal, by));
     }
+
     let named = groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group));
     let alone = ServerId::first(scene.servers).filter(|id| !named.contains(*id) && !hears_all(id));
     let alone = alone.map(|id| [id].into_iter().collect());
@@ -148,7 +153,7 @@ fn partitioned(event: &Event, groups: &[ServerSet], by: By, scene: Scene) -> Dra
     draft(Kind::Fault, &[], deed(&Action::Partition { groups }, by))
 }
 
-/// A disk is another from now on. What it was before is told by the last event of its kind.
+/// Describes how a disk's settings differ from those of the previous `SetDisk` action.
 fn disk(
     done: Draft,
     event: &Event,
@@ -160,9 +165,10 @@ fn disk(
     let Some((lied, took)) =
         disk_of(scene, event.id, server).or((lies || fsync.is_some()).then_some((false, None)))
     else {
-        // Nobody knows any more what it was before.
+        // The trace no longer has the previous settings.
         return done.also("D3.8").and(say!("deed-disk-unknown"));
     };
+
     let speed = (took != fsync).then(|| match fsync {
         Some(range) => say!("deed-disk-slow", time = span(range)),
         None => say!("deed-disk-usual"),
@@ -192,7 +198,7 @@ fn submitted(
 
 // Membership and leadership.
 
-/// A leader has taken up a change of the configuration.
+/// Describes a configuration change that the leader has accepted.
 fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
     let (Some(brief), Some(leader)) = (&event.change, event.server) else { return done.also("§6") };
     let (before, after) = (*brief.before, *brief.after);
@@ -205,6 +211,7 @@ fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
         };
         return done.also("D4.2.1").and(text);
     }
+
     let (how, server) = comes_into_force(event, change, leader, after);
     let section = match change {
         Change::Learner(_) => "D4.2.1",
@@ -212,6 +219,7 @@ fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
         Change::Add(_) | Change::Remove(_) => "D4.1",
         Change::Joint { .. } | Change::Leave => "§6",
     };
+
     let new = Claim::Configuration { server: leader, configuration: after.configuration, committed: false };
     let in_force = after.configuration != before.configuration;
     let appends = match change {
@@ -221,6 +229,7 @@ fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
             say!("deed-configuration", sent = !to.is_empty(), leader, members, index, to)
         }
     };
+
     done.also(section)
         .and(appends)
         .and(say!("deed-in-force", how, server))
@@ -230,7 +239,7 @@ fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
         .claim(role_change(event))
 }
 
-/// From when on a configuration that was appended is in force, as messages select by it, and whom that is about.
+/// Returns the catalogue selector for when an appended configuration takes effect, and the server to mention.
 fn comes_into_force(event: &Event, change: &Change, leader: ServerId, after: Brief) -> (By, ServerId) {
     let is_off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
     match change {
@@ -262,7 +271,7 @@ fn proposed(done: Draft, event: &Event, server: ServerId) -> Draft {
         .claim(appended(event, index))
 }
 
-// Servers that go down and come up.
+// Crashes and restarts.
 
 fn to_server(done: Draft, event: &Event, action: &Action) -> Draft {
     let Some(change) = &event.change else { return done };
@@ -300,6 +309,7 @@ fn crashed(done: Draft, server: ServerId, before: Brief, after: Brief) -> Draft 
             fate: Fate::Lost,
         }]);
     }
+
     let vote_is_lost = (before.term, before.voted_for) != (after.term, after.voted_for);
     if vote_is_lost {
         done.and(say!("deed-lost-vote"))
@@ -310,7 +320,7 @@ fn crashed(done: Draft, server: ServerId, before: Brief, after: Brief) -> Draft 
     }
 }
 
-/// A server has lost its disk.
+/// Describes the loss of a server's disk.
 fn wiped(done: Draft, event: &Event, server: ServerId) -> Draft {
     if refused(event, Rule::FreshIdentity).is_none() {
         return done.also("D3.8").and(say!("deed-wiped-same"));
@@ -318,7 +328,7 @@ fn wiped(done: Draft, event: &Event, server: ServerId) -> Draft {
     done.also("D3.8").also("D4.1").and(say!("deed-wiped-other", server))
 }
 
-/// What a server has after a restart.
+/// Lists the term, vote, snapshot and entries that a server has after a restart.
 fn found(server: ServerId, now: Brief) -> Arg {
     let covered = now.first_index.prev();
     let vote =

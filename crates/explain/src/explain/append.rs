@@ -1,4 +1,4 @@
-//! AppendEntries in words, and its answers (§5.3).
+//! Sentences for AppendEntries requests and replies (§5.3).
 
 use super::claim::{Claim, Fate};
 use super::draft::{Draft, bare, does, draft};
@@ -15,12 +15,14 @@ use crate::raft::{
 };
 use crate::sim::Event;
 
-/// The request's name.
+/// The name of the RPC, as sentences show it.
 const REQUEST: &str = "AppendEntries";
 
+/// Describes the arrival of an AppendEntries with the entries after `prev`, up to `last`.
 pub(super) fn came(event: &Event, said: &Message, prev: Index, last: Index, scene: Scene) -> Draft {
     let (_, after) = change_of(event);
     let (to, from) = (said.to, said.from);
+
     if let Some(guard) = refused(event, Rule::RefuseStaleAppend) {
         let text = say!("event-rejects-old-append", to, from, sent = said.term, term = after.term);
         return draft(Kind::Replication, &[guard.rule.section()], text);
@@ -28,7 +30,8 @@ pub(super) fn came(event: &Event, said: &Message, prev: Index, last: Index, scen
     if after.role == RoleName::Leader {
         return leads_itself(event, said, REQUEST);
     }
-    // With its rule off, a heartbeat is taken whatever the check has said.
+
+    // With `HeartbeatChecked` off, a heartbeat is accepted even if the consistency check fails.
     let unchecked = of(event, Rule::HeartbeatChecked).is_some_and(Guard::broken);
     match mismatch(event, prev).filter(|_| !unchecked) {
         Some(why) => {
@@ -41,30 +44,34 @@ pub(super) fn came(event: &Event, said: &Message, prev: Index, last: Index, scen
     }
 }
 
-/// Why a log does not agree with the leader's at `prev`, if it doesn't.
+/// Returns why the consistency check failed at `prev`, or `None` if it passed.
 fn mismatch(event: &Event, prev: Index) -> Option<Said> {
     if refused(event, Rule::PrevLogIndex).is_some() {
         let (before, _) = change_of(event);
         return Some(say!("event-log-too-short", prev, last = before.last_index));
     }
+
     let guard = refused(event, Rule::PrevLogTerm)?;
     Some(say!("event-other-term", prev, own = term_of(guard.left), leaders = term_of(guard.right)))
 }
 
-/// The term of an entry that a decision looked at.
+/// Returns the entry's term in a guard's operand, or term 0 if there is no such entry.
 fn term_of(value: Value) -> Term {
     if let Value::EntryTerm(Some(term)) = value { term } else { Term(0) }
 }
 
+/// Describes an AppendEntries that the follower accepts.
 fn taken(event: &Event, said: &Message, prev: Index, last: Index, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
     let (to, from) = (said.to, said.from);
+
     let rises = after.commit > before.commit;
     let mut claims = stored(event, to, prev, last);
     if rises {
         claims.push(Claim::Commit { server: to, from: before.commit, to: after.commit });
     }
-    // A loss of entries is bigger news than a change of role.
+
+    // Deleted entries matter more than a change of role, so they are mentioned first.
     let loses = matches!(claims.first(), Some(Claim::Entries { fate: Fate::Deleted | Fate::Cut, .. }));
     let mut parts: Vec<Said> =
         claims.iter().filter_map(|claim| part(event, claim, from, scene, loses)).collect();
@@ -79,12 +86,13 @@ fn taken(event: &Event, said: &Message, prev: Index, last: Index, scene: Scene) 
     if let Some(gives_up) = gives_up(event) {
         parts.insert(if loses { parts.len() } else { 0 }, gives_up);
     }
+
     claims.push(Claim::Append { follower: to, leader: from, accepted: true });
     let draft = draft(kind, &[section], does(to, parts)).claim(claims).claim(role_change(event)).waits(event);
     if last > prev || rises { draft.at(last.max(after.commit)) } else { draft }
 }
 
-/// The clause for what became of entries, or of commitIndex.
+/// Returns the clause for a claim about entries or commitIndex, or `None` for any other claim.
 fn part(event: &Event, claim: &Claim, leader: ServerId, scene: Scene, loses: bool) -> Option<Said> {
     Some(match *claim {
         Claim::Commit { from, to, .. } => {
@@ -111,11 +119,12 @@ fn part(event: &Event, claim: &Claim, leader: ServerId, scene: Scene, loses: boo
     })
 }
 
-/// What became of the entries of an AppendEntries, and of those that were there.
+/// Returns claims about which entries the follower stored, deleted or already had.
 fn stored(event: &Event, server: ServerId, prev: Index, last: Index) -> Vec<Claim> {
     let (before, _) = change_of(event);
     let broken = |rule| of(event, rule).filter(|guard| guard.broken());
-    // With the rule of prevLogIndex off, entries go to the log's end, wherever they belong.
+
+    // With `PrevLogIndex` off, entries that would leave a gap go to the end of the log.
     let first = prev.min(before.last_index).next();
     let last = Index(first.prev().0 + (last.0 - prev.0));
     let conflict = match broken(Rule::DeleteConflicts).map(|guard| guard.left) {
@@ -138,10 +147,12 @@ fn stored(event: &Event, server: ServerId, prev: Index, last: Index) -> Vec<Clai
     some.map(|(from, to, fate)| Claim::Entries { server, from, to, fate }).collect()
 }
 
+/// Describes the arrival of a reply to an AppendEntries of term `asked`.
 pub(super) fn answered(event: &Event, said: &Message, asked: Term, outcome: AppendOutcome) -> Draft {
     if let Some(draft) = only_a_term(event, said).or_else(|| stale_reply(event, said, asked, REQUEST)) {
         return Draft { kind: Kind::Replication, ..draft };
     }
+
     let (before, _) = change_of(event);
     let (leader, follower) = (said.to, said.from);
     if before.role != RoleName::Leader {
@@ -163,7 +174,7 @@ pub(super) fn answered(event: &Event, said: &Message, asked: Term, outcome: Appe
     }
 }
 
-/// A rejection with a conflict hint, and what the leader makes of it (end of §5.3).
+/// Describes a rejection with a conflict hint, and how the leader uses it (end of §5.3).
 fn hinted(said: &Message, hint: ConflictHint) -> Said {
     let (leader, follower, index) = (said.to, said.from, hint.index);
     match hint.term {
@@ -172,34 +183,39 @@ fn hinted(said: &Message, hint: ConflictHint) -> Said {
     }
 }
 
-/// A follower's reply has reached a server that leads no more.
+/// Describes a reply that reaches a server which is no longer leader.
 pub(super) fn leads_no_more(said: &Message, request: &str) -> Said {
     say!("event-leads-no-more", follower = said.from, leader = said.to, request)
 }
 
-/// A follower has refused a request because of its term, which the leader has left behind since.
+/// Describes the rejection of a request that the leader sent in an earlier term.
 pub(super) fn stale_refusal(said: &Message) -> Said {
     say!("event-stale-refusal", follower = said.from, leader = said.to)
 }
 
-/// Whether a leader asks a follower once more because of its answer. That is not known where reads wait, for
-/// which it may have begun a round of requests as well, or answered the follower.
+/// Returns whether the leader sends the follower another request because of its reply.
+///
+/// `None` if pending reads make that ambiguous: the message may confirm leadership, or answer a ReadIndex
+/// request.
 pub(super) fn asks_again(event: &Event, follower: ServerId) -> Option<bool> {
     let sends = event.waiting > 0 || event.sent.iter().any(|name| name.to.server() == Some(follower));
     (!sends || of(event, Rule::ReadConfirmed).is_none()).then_some(sends)
 }
 
+/// Describes a successful reply that commits nothing.
 fn acknowledged(event: &Event, said: &Message) -> Draft {
     let (leader, follower) = (said.to, said.from);
     let Body::AppendEntriesReply { prev_index, count, .. } = said.body else {
         return bare(Kind::Replication, "§5.3");
     };
     let upto = Index(prev_index.0.saturating_add(count));
+
     if let Some(guard) = refused(event, Rule::CommitOnlyCurrentTerm) {
         let (old, term) = (term_of(guard.left), change_of(event).1.term);
         let text = say!("event-commits-no-old-term", leader, follower, upto, old, term);
         return draft(Kind::Commit, &["§5.4.2"], text).at(upto);
     }
+
     let text = match (count, upto) {
         (0, Index(0)) => say!("event-heartbeat-answered", leader, follower),
         (0, _) => say!("event-log-matches", leader, follower, upto),

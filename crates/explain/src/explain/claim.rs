@@ -1,132 +1,130 @@
-//! What a sentence claims, as data: so that a program can read it, and a test can hold it against what
-//! happened.
+//! The facts that a sentence states, as data, so that programs can read them and tests can verify them.
 
 use crate::raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
 use crate::sim::ClientId;
 use serde::Serialize;
 
-/// A fact that a sentence claims of its event. Whatever a claim calls new is so after the event, and was not so
-/// before it.
+/// A fact that a sentence states about its event. If it states a change, that event made the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "claim", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Claim {
-    /// A server has become that, in this term.
+    /// A server has taken a new role, or started another election.
     Role {
         /// Which server.
         server: ServerId,
-        /// What it is now.
+        /// The new role.
         role: RoleName,
-        /// Its term now.
+        /// The server's term after the event.
         term: Term,
-        /// Why.
+        /// The cause of the change.
         because: Because,
     },
     /// A server's term has risen.
     Term {
         /// Which server.
         server: ServerId,
-        /// From here.
+        /// The old term.
         from: Term,
-        /// To here.
+        /// The new term.
         to: Term,
     },
-    /// A server answers a candidate.
+    /// A server grants or refuses a vote.
     Vote {
-        /// Who answers.
+        /// The server that replies.
         voter: ServerId,
-        /// Who had asked.
+        /// The server that requested the vote.
         candidate: ServerId,
-        /// In which term the candidate stands or would stand.
+        /// The term of the election; for a pre-vote, the proposed term.
         asked: Term,
-        /// Whether the answer is yes.
+        /// Whether the vote is granted.
         granted: bool,
-        /// Whether the question was only whether it would vote so (D9.6).
+        /// Whether this is a pre-vote (D9.6).
         pre: bool,
     },
-    /// What a candidate has counted so far.
+    /// The votes that a candidate has counted so far.
     Votes {
-        /// Who counts.
+        /// The candidate.
         candidate: ServerId,
-        /// Whose votes, each once.
+        /// The servers whose votes were counted.
         voters: ServerSet,
-        /// Those of them that answered a request of an older term.
+        /// The voters that replied to a request of an older term.
         stale: ServerSet,
-        /// How many it has counted, copies included.
+        /// The number of votes counted, including duplicates.
         counted: u32,
         /// Whether these voters are a majority of the candidate's configuration.
         majority: bool,
-        /// Whether they have only said that they would vote so (D9.6).
+        /// Whether these are pre-votes (D9.6).
         pre: bool,
     },
-    /// A follower answers an AppendEntries, other than that its term is old.
+    /// A follower replies to an AppendEntries that it does not reject as stale.
     Append {
-        /// Who answers.
+        /// The receiver of the request.
         follower: ServerId,
-        /// Who had sent it.
+        /// The sender of the request.
         leader: ServerId,
-        /// Whether its log agrees, and has the entries now.
+        /// Whether the follower accepted the request.
         accepted: bool,
     },
-    /// What became of entries in a server's log, the first and the last of them included.
+    /// What happened to the entries `from..=to` of a server's log.
     Entries {
-        /// Whose log.
+        /// The owner of the log.
         server: ServerId,
-        /// The first.
+        /// The index of the first entry.
         from: Index,
-        /// The last.
+        /// The index of the last entry.
         to: Index,
-        /// What.
+        /// What happened to the entries.
         fate: Fate,
     },
     /// A server's commitIndex has risen.
     Commit {
         /// Which server.
         server: ServerId,
-        /// From here.
+        /// The old commitIndex.
         from: Index,
-        /// To here.
+        /// The new commitIndex.
         to: Index,
     },
-    /// On which servers a leader counts the log up to an entry.
+    /// The servers that a leader counts as having its log up to an index.
     Copies {
-        /// Who counts.
+        /// The leader.
         leader: ServerId,
-        /// Up to here.
+        /// The last replicated index.
         index: Index,
-        /// On these.
+        /// The servers that the leader counts.
         on: ServerSet,
-        /// Whether they are a majority of the leader's configuration.
+        /// Whether those servers are a majority of the leader's configuration.
         majority: bool,
     },
-    /// Whether a leader lowers a follower's nextIndex, and asks it again; or it has done so already.
+    /// After a rejection, a leader lowers a follower's nextIndex and retries, or has done so already.
     Retries {
-        /// Who leads.
+        /// The leader.
         leader: ServerId,
-        /// Whose log differs.
+        /// The follower whose log differs.
         follower: ServerId,
-        /// Whether it is lowered now.
+        /// Whether this event lowered nextIndex.
         lowered: bool,
     },
-    /// Whom a leader counts as heard since its last check of the quorum (D6.2).
+    /// The servers that a leader has heard from since its last quorum check (D6.2).
     Heard {
-        /// Who leads.
+        /// The leader.
         leader: ServerId,
-        /// The voters among those, the leader itself included if it is one.
+        /// The voters heard from, including the leader if it is a voter.
         heard: ServerSet,
-        /// Whether they are a majority.
+        /// Whether those voters are a majority.
         majority: bool,
     },
-    /// A server's election timer has started again.
+    /// A server's election timer was reset.
     ElectionTimer {
-        /// Whose.
+        /// The owner of the timer.
         server: ServerId,
     },
-    /// Nothing has changed at a server, and nothing leaves it.
+    /// A server neither changes its state nor sends anything.
     Unchanged {
         /// Which server.
         server: ServerId,
     },
-    /// What a server says waits for its disk.
+    /// A server's outgoing messages wait for a disk write.
     Waits {
         /// Which server.
         server: ServerId,
@@ -135,151 +133,151 @@ pub enum Claim {
     Sends {
         /// Which server.
         server: ServerId,
-        /// To whom.
+        /// The recipients.
         to: ServerSet,
     },
-    /// A server has written to its disk, or its disk has said so.
+    /// A server's disk reports that a write is durable.
     Durable {
         /// Which server.
         server: ServerId,
-        /// What is on the disk now.
+        /// What was written.
         what: Written,
-        /// Whether the disk only says so.
+        /// Whether the disk reports writes as durable before they are.
         lies: bool,
     },
-    /// A server goes by a new configuration, or knows that it is committed.
+    /// A server adopts a new configuration, or learns that its configuration is committed.
     Configuration {
         /// Which server.
         server: ServerId,
         /// The configuration.
         configuration: Configuration,
-        /// Whether the news is that it is committed.
+        /// `true` if the event committed the configuration, `false` if the server adopted it.
         committed: bool,
     },
-    /// A server's state machine is what a snapshot up to that entry holds: its own, or a leader's.
+    /// A server takes a snapshot, or installs the leader's.
     Snapshot {
         /// Which server.
         server: ServerId,
-        /// The last entry that it covers.
+        /// The last index that the snapshot covers.
         upto: Index,
-        /// Whether it is a leader's, and was installed.
+        /// Whether the snapshot came from the leader.
         installed: bool,
     },
-    /// A leader hands its leadership over.
+    /// A leader transfers its leadership.
     Transfer {
-        /// Who hands it over.
+        /// The current leader.
         leader: ServerId,
-        /// To whom.
+        /// The target of the transfer.
         to: ServerId,
-        /// Whether that server has the leader's whole log, as the leader knows.
+        /// Whether the leader knows that the target has its whole log.
         caught_up: bool,
     },
     /// A server answers a client's read.
     Read {
         /// Which server.
         server: ServerId,
-        /// Whose read.
+        /// The client that requested the read.
         client: ClientId,
-        /// Whether a majority has confirmed that it leads since it was asked.
+        /// Whether a majority has confirmed the server's leadership since the request arrived.
         confirmed: bool,
     },
-    /// A client asks a server.
+    /// A client sends a request to a server.
     Asks {
         /// Which client.
         client: ClientId,
-        /// Whom.
+        /// The recipient.
         server: ServerId,
-        /// Whether it asks the same again, since nobody has answered in time.
+        /// Whether this is a retry.
         again: bool,
     },
-    /// A server goes down, or comes up.
+    /// A server crashes or restarts.
     Up {
         /// Which server.
         server: ServerId,
-        /// Whether it runs now.
+        /// Whether the server is running after the event.
         up: bool,
     },
 }
 
-/// Why a server has become something else.
+/// Why a server changed its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "why", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Because {
-    /// It saw this term, which is above its own (§5.1).
+    /// The server saw a term higher than its own (§5.1).
     HigherTerm {
-        /// The term that it saw.
+        /// The higher term.
         saw: Term,
-        /// The term that it was in.
+        /// The server's previous term.
         own: Term,
     },
-    /// It heard from a leader of its own term, or of one that it takes for its own (§5.2).
+    /// The server heard from a leader whose term it accepts as current (§5.2).
     Leader {
         /// The leader.
         leader: ServerId,
-        /// The term of what it heard.
+        /// The term of the leader's message.
         term: Term,
     },
-    /// It has the votes that it needs, or the words to give them (§5.2, D9.6).
+    /// The server received enough votes or pre-votes (§5.2, D9.6).
     Votes,
-    /// It has given its own vote to another one.
+    /// The server voted for another candidate.
     Voted {
-        /// To whom.
+        /// The candidate that got the vote.
         candidate: ServerId,
     },
-    /// Its election timer ran out, or was made to (§5.2).
+    /// The election timer expired, or was fired manually (§5.2).
     Timeout,
-    /// The leader has asked it to stand (D3.10).
+    /// The leader sent TimeoutNow (D3.10).
     Asked {
         /// The leader.
         leader: ServerId,
     },
-    /// It heard from no majority (D6.2).
+    /// The leader did not hear from a majority (D6.2).
     NoQuorum,
-    /// It has no place in its configuration (§6).
+    /// The server was removed from the configuration (§6).
     Removed,
-    /// Somebody wanted it so.
+    /// A manual action caused the change.
     Hand,
 }
 
-/// What became of entries in a log.
+/// What happened to a range of log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Fate {
-    /// They are new.
+    /// The entries were appended.
     Stored,
-    /// They were there already.
+    /// The log already had the entries.
     Present,
-    /// They are gone: the first of them conflicts with the leader's.
+    /// The entries were deleted, because the first one conflicts with the leader's.
     Deleted,
-    /// They are gone, though none need conflict.
+    /// The entries were truncated without regard to conflicts, because a rule is off.
     Cut,
-    /// They are still there, though they conflict with the leader's.
+    /// The entries remain, although they conflict with the leader's.
     Kept,
-    /// A crash has taken them.
+    /// The entries were lost in a crash.
     Lost,
 }
 
-/// What a write was about.
+/// The content of a disk write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "of", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Written {
-    /// Entries, the last of them at that index.
+    /// Log entries.
     Log {
-        /// Their last index.
+        /// The log's last index after the write.
         upto: Index,
     },
-    /// A term, and the vote in it if there was one.
+    /// currentTerm and votedFor.
     Term {
         /// The term.
         term: Term,
         /// The vote.
         vote: Option<ServerId>,
     },
-    /// A snapshot up to there.
+    /// A snapshot.
     Snapshot {
-        /// The last entry that it covers.
+        /// The last index that the snapshot covers.
         upto: Index,
     },
-    /// Something else, or something that is not known any more.
+    /// Other state, or a write whose origin is no longer in the trace.
     Other,
 }

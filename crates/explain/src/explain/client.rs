@@ -1,4 +1,4 @@
-//! Clients in words: requests, redirections, answers, and what is known in the end.
+//! Sentences for clients' requests, redirects, responses and final outcomes.
 
 use super::claim::{Claim, Fate};
 use super::draft::{Draft, bare, draft};
@@ -18,7 +18,7 @@ use crate::sim::{
 /// Whether an event is a step of a request that an action submitted, as opposed to one of the background workload.
 pub(super) fn is_step_of_submitted(event: &Event, scene: Scene) -> bool {
     let Some(client) = step_of(event) else { return false };
-    // Any other client may have sent either kind, so its latest request decides.
+    // Clients other than the user's also run the workload, so check where the latest request came from.
     let by_action = |other: &Event| match other.what {
         What::Acted { action: Action::Submit { client: Some(by), .. }, refused: None } if by == client => {
             Some(true)
@@ -29,7 +29,8 @@ pub(super) fn is_step_of_submitted(event: &Event, scene: Scene) -> bool {
     client == ClientId::PERSON || scene.before(event.id).find_map(by_action) == Some(true)
 }
 
-/// The client whose request arrives, is held up or lost, or ends in an event. A reply that redirects it only repeats the server's decision.
+/// Returns the client whose request arrives, is queued, is lost or ends in this event. A redirect does not
+/// count, since it only repeats the server's decision.
 fn step_of(event: &Event) -> Option<ClientId> {
     let (What::Delivered { message, content: Content::Request { .. } }
     | What::Dropped { message, .. }
@@ -43,13 +44,14 @@ fn step_of(event: &Event) -> Option<ClientId> {
     }
 }
 
-/// A request has reached a server.
+/// Describes the arrival of a client's request at a server.
 pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) -> Draft {
     let (client, server) = (name.from, name.to);
     let (request, command) = (request(op, mode), command(op, mode));
     let Some(change) = &event.change else {
         return draft(Kind::Client, &["§8"], say!("deed-submitted", client, server, command));
     };
+
     let now = *change.after;
     if mode == ReadMode::Local && matches!(op, Op::Get { .. }) {
         let text = say!("deed-read-local", server, client, request, applied = now.applied);
@@ -58,6 +60,7 @@ pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) ->
     if now.role == RoleName::Leader {
         return by_leader(event, name, op, mode, *change.before, now);
     }
+
     let text = match now.leader {
         Some(leader)
             if asks(event, Endpoint::Server(leader)) || (mode == ReadMode::Follower && event.waiting > 0) =>
@@ -77,7 +80,7 @@ pub(super) fn asked(event: &Event, name: PacketName, op: &Op, mode: ReadMode) ->
     draft(Kind::Client, &["§8"], text)
 }
 
-/// Whether something has left for there.
+/// Whether the event sent a message to `to`.
 fn asks(event: &Event, to: Endpoint) -> bool {
     event.sent.iter().any(|sent| sent.to == to)
 }
@@ -94,13 +97,14 @@ fn by_leader(event: &Event, name: PacketName, op: &Op, mode: ReadMode, before: B
         let text = say!("deed-waits-for-transfer", server, to, client, request);
         return draft(Kind::Client, &["D3.10"], text);
     }
+
     let (index, to) = (now.last_index, sent_to(event));
     let sent = !to.is_empty();
     let text = say!("deed-appended", sent, server, command, index, to);
     draft(Kind::Client, &["§5.3"], text).at(index).claim(appended(event, index))
 }
 
-/// A follower asks its leader for a ReadIndex (D6.4).
+/// Describes the arrival of a follower's ReadIndex request (D6.4).
 pub(super) fn index_asked(event: &Event, said: &Message) -> Draft {
     let (before, now) = change_of(event);
     let how = if now.role != RoleName::Leader || now.term != said.term {
@@ -111,16 +115,18 @@ pub(super) fn index_asked(event: &Event, said: &Message) -> Draft {
     } else {
         "noted"
     };
+
     let (leader, follower, term, commit) = (said.to, said.from, said.term, now.commit);
     let text = say!("deed-index-asked", how, follower, leader, term, commit);
     draft(Kind::Client, &["D6.4"], text).at(now.commit).claim(role_change(event))
 }
 
-/// The leader's answer to a follower (D6.4).
+/// Describes the arrival of the leader's reply to a ReadIndex request (D6.4).
 pub(super) fn index_came(event: &Event, said: &Message, asked: Term, index: Option<Index>) -> Draft {
     if let Some(draft) = only_a_term(event, said) {
         return draft;
     }
+
     let (_, now) = change_of(event);
     let answers = event.sent.iter().any(|name| matches!(name.to, Endpoint::Client(_)));
     let how = match index {
@@ -129,13 +135,14 @@ pub(super) fn index_came(event: &Event, said: &Message, asked: Term, index: Opti
         Some(_) => "late",
         None => "none",
     };
+
     let (leader, follower, applied) = (said.from, said.to, now.applied);
     let index = index.unwrap_or_default();
     let text = say!("deed-index-came", how, leader, follower, index, applied, term = asked);
     draft(Kind::Client, &["D6.4"], text)
 }
 
-/// A read past the log has reached a leader.
+/// Describes how a leader handles a read that bypasses the log.
 fn read(event: &Event, name: PacketName, request: Said, mode: ReadMode, now: Brief) -> Draft {
     let (client, server, commit) = (name.from, name.to, now.commit);
     let (done, to) = (asks(event, client), sent_to(event));
@@ -150,32 +157,35 @@ fn read(event: &Event, name: PacketName, request: Said, mode: ReadMode, now: Bri
     } else {
         ("D6.4", if mode == ReadMode::Lease { "noLease" } else { "round" })
     };
+
     let text = say!("deed-read", how, server, client, request, commit, to);
     draft(Kind::Client, &[section], text).at(commit)
 }
 
-/// An entry is new at the end of a leader's log.
+/// Returns the claim that the event's server appended an entry at `index`.
 pub(super) fn appended(event: &Event, index: Index) -> Option<Claim> {
     event.server.map(|server| Claim::Entries { server, from: index, to: index, fate: Fate::Stored })
 }
 
-/// The other servers for which something left.
+/// Returns the servers to which the event sent messages.
 pub(super) fn sent_to(event: &Event) -> ServerSet {
     event.sent.iter().filter_map(|name| name.to.server()).collect()
 }
 
-/// An answer has reached a client.
+/// Describes the arrival of a response at a client.
 pub(super) fn answered(event: &Event, name: PacketName, answer: &Answer, scene: Scene) -> Draft {
     let (server, client) = (name.from, name.to);
     let ended = matches!(answer, Answer::Done(Output::NoSession | Output::Outdated));
     if let Some(finished) = &event.finished {
         return last_answer(server, finished, ended);
     }
+
     let next = event.sent.first().map(|name| name.to);
     let done = matches!(answer, Answer::Done(_));
     if next.is_none() && (done || asked_last(scene, event, client) != Some(server)) {
         return draft(Kind::Client, &["§8"], say!("deed-answered-late", server, client));
     }
+
     let text = match (answer, next) {
         (Answer::NotLeader(Some(leader)), Some(next)) => {
             say!("deed-told-leader", server, client, leader = *leader, next)
@@ -185,11 +195,12 @@ pub(super) fn answered(event: &Event, name: PacketName, answer: &Answer, scene: 
         (Answer::Done(_), Some(next)) => say!("deed-told-session", server, client, next),
         _ => say!("deed-told-erased", server, client),
     };
+
     let sections = if done { &["D6.3"] } else { &["§8"] };
     draft(Kind::Client, sections, text).claim(claim_of_request(event, false))
 }
 
-/// After this answer the client asks no more.
+/// Describes the response that ends a client's request.
 fn last_answer(server: Endpoint, finished: &Finished, ended: bool) -> Draft {
     let client = finished.client;
     if ended {
@@ -200,6 +211,7 @@ fn last_answer(server: Endpoint, finished: &Finished, ended: bool) -> Draft {
         let text = say!("deed-answered-last", server, client);
         return draft(Kind::Client, &["§8"], text).and(known(finished));
     };
+
     let how = match output {
         Output::Done => "done",
         Output::Value(None) => "nothing",
@@ -209,7 +221,7 @@ fn last_answer(server: Endpoint, finished: &Finished, ended: bool) -> Draft {
     draft(Kind::Client, &["§8"], say!("deed-answered", how, server, client, command, output))
 }
 
-/// Whom a client has asked last, if it waits for an answer still.
+/// Returns the server that the client contacted last, or `None` if its request has ended.
 fn asked_last(scene: Scene, event: &Event, client: Endpoint) -> Option<Endpoint> {
     let over =
         |other: &Event| other.finished.as_ref().is_some_and(|over| Endpoint::Client(over.client) == client);
@@ -217,7 +229,7 @@ fn asked_last(scene: Scene, event: &Event, client: Endpoint) -> Option<Endpoint>
     scene.before(event.id).find_map(|other| asked(other).map(Some).or(over(other).then_some(None))).flatten()
 }
 
-/// A client asks a server.
+/// Returns the claim that a client sent a request in this event, if one did.
 fn claim_of_request(event: &Event, again: bool) -> Option<Claim> {
     event.sent.first().and_then(|name| match (name.from, name.to) {
         (Endpoint::Client(client), Endpoint::Server(server)) => Some(Claim::Asks { client, server, again }),
@@ -225,7 +237,7 @@ fn claim_of_request(event: &Event, again: bool) -> Option<Claim> {
     })
 }
 
-/// What a client knows of a request that is over.
+/// Describes the outcome of a finished request, as the client knows it.
 fn known(finished: &Finished) -> Said {
     let (outcome, output) = match &finished.outcome {
         Outcome::Done(output) => ("done", result(output)),
@@ -236,7 +248,7 @@ fn known(finished: &Finished) -> Said {
     say!("deed-outcome", outcome, client = finished.client, command, output)
 }
 
-/// A client has waited long enough.
+/// Describes the expiry of a client's timer: it retries or gives up.
 pub(super) fn woke(event: &Event, client: ClientId, timed_out: bool) -> Draft {
     if let Some(finished) = &event.finished {
         return draft(Kind::Client, &["§8"], known(finished));
@@ -247,7 +259,7 @@ pub(super) fn woke(event: &Event, client: ClientId, timed_out: bool) -> Draft {
     draft(Kind::Client, &["§8"], text).claim(claim_of_request(event, true))
 }
 
-/// The background client wants something new.
+/// Describes a tick of the workload: the client sends a new request, unless one is pending.
 pub(super) fn ticked(event: &Event, client: ClientId) -> Draft {
     let text = match event.sent.first() {
         Some(name) => say!("deed-ticked", client, server = name.to),

@@ -1,4 +1,4 @@
-//! Commitment in words (§5.3, §5.4.2).
+//! Sentences for a leader that advances its commitIndex (§5.3, §5.4.2).
 
 use super::claim::Claim;
 use super::draft::{Draft, draft};
@@ -12,30 +12,33 @@ use crate::i18n::say;
 use crate::raft::{RoleName, Rule, ServerId, Value, quorum};
 use crate::sim::Event;
 
-/// Whether this has made a leader commit.
+/// Whether a leader's commitIndex rises in this event.
 pub(super) fn commits(event: &Event) -> bool {
     let (before, after) = change_of(event);
     before.role == RoleName::Leader && after.commit > before.commit
 }
 
-/// A leader's commitIndex has risen.
+/// Describes which entries the leader commits, and on which servers it counted them.
 pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
     let index = after.commit;
     let configuration = before.configuration;
     let rise = Claim::Commit { server: leader, from: before.commit, to: index };
+
     if let Some(guard) = of(event, Rule::CommitAfterQuorum).filter(|guard| guard.broken()) {
         let counted = if let Value::Index(stored) = guard.left { stored } else { before.commit };
         let entries = entries(before.commit.max(counted).next(), index);
         let text = say!("event-commits-early", leader, entries);
         return draft(Kind::Commit, &["§5.3", "§5.4.2"], text).at(index).claim([rise]);
     }
+
     let quorums::Copies { on, complete, assumed } = quorums::acknowledged(scene, event, leader, index);
     let single = before.commit.next() == index;
     let entries = match single.then(|| command_before(event, index, scene)).flatten() {
         Some((_, command)) => say!("event-command-at", command, index),
         None => entries(before.commit.next(), index),
     };
+
     let off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
     let mut counted = configuration.all_voters();
     if off(Rule::LearnersNotCounted) {
@@ -46,7 +49,8 @@ pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft 
     }
     let on = on.and(counted);
     let majority = quorum::is_quorum(&configuration, on);
-    // What counts is what the leader believes: with a rule off, a copy need not be there.
+
+    // Report the leader's count: with a rule off, a counted server may lack the entry.
     let text = if complete || majority {
         say!("event-commits", leader, entries, on, share = share(&configuration, on), majority, assumed)
     } else {

@@ -1,4 +1,4 @@
-//! What differs at the ends of two runs, in words.
+//! Sentences for the differences between the final states of two runs.
 
 use super::words::{request, result, short};
 use crate::i18n::{Arg, Said, say};
@@ -6,7 +6,7 @@ use crate::raft::{ReadMode, RoleName, ServerId, Term};
 use crate::sim::{Outcome, notation};
 use crate::timeline::compare::{Difference, Is, Knows, Pair};
 
-/// A difference in a sentence. `names` are what the two runs are called.
+/// Describes a difference between the two runs called `names`.
 #[must_use]
 pub fn difference(difference: &Difference, names: Pair<&str>) -> String {
     told(difference, names).into()
@@ -71,7 +71,7 @@ fn is(server: Option<Is>) -> Said {
     say!("why-state", role, term = server.map(|server| server.term).unwrap_or_default())
 }
 
-/// Entries by their terms, and how many there are.
+/// Describes `count` entries, of which the first have these terms.
 fn log(terms: &[Term], count: u64) -> Said {
     if count == 0 {
         return say!("why-no-entries");

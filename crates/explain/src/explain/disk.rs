@@ -1,4 +1,4 @@
-//! Disks in words: what has reached one, and what leaves because of that (§5.1, D3.8).
+//! Sentences for completed disk writes, and for the messages that they release (§5.1, D3.8).
 
 use super::claim::{Claim, Written};
 use super::commit::{commits, committed};
@@ -27,6 +27,7 @@ pub(super) fn synced(event: &Event, scene: Scene) -> Draft {
     if commits(event) {
         return committed(event, server, scene);
     }
+
     let lies = disk_of(scene, event.id, server).is_some_and(|(lies, _)| lies);
     if after.role == RoleName::Leader && before.role == RoleName::Candidate {
         let (won, claim) = votes::won(event, scene, server);
@@ -36,6 +37,7 @@ pub(super) fn synced(event: &Event, scene: Scene) -> Draft {
             .claim(claim)
             .claim(role_change(event));
     }
+
     let (what, written) = written(event, server, scene);
     let draft = if after.first_index > before.first_index {
         let upto = after.first_index.prev();
@@ -47,6 +49,7 @@ pub(super) fn synced(event: &Event, scene: Scene) -> Draft {
     } else {
         draft(Kind::Disk, &["§5.1", "D3.8"], say!("event-written", server, what, lies))
     };
+
     let draft = draft.claim([Claim::Durable { server, what: written, lies }]);
     match leaving(event, server, after, scene) {
         Some(leaves) => {
@@ -57,7 +60,7 @@ pub(super) fn synced(event: &Event, scene: Scene) -> Draft {
     }
 }
 
-/// Whether a server's disk lied before that event and how long its writes took, if that was ever said.
+/// Returns `lies` and `fsync` of the server's last `SetDisk` action before an event, if the trace has one.
 pub(super) fn disk_of(scene: Scene, before: EventId, id: ServerId) -> Option<(bool, Option<TimerRange>)> {
     scene.before(before).find_map(|event| match &event.what {
         What::Acted { action: Action::SetDisk { server, lies, fsync }, refused: None } if *server == id => {
@@ -85,10 +88,11 @@ pub(super) fn is_slow(event: &Event, scene: Scene) -> bool {
         }
         _ => None,
     };
+
     scene.before(event.id).take(LOOKED_AT_MAX).find_map(sign) == Some(true)
 }
 
-/// What was written, by the event that asked for it.
+/// Describes the content of a write, based on the event that started it.
 fn written(event: &Event, id: ServerId, scene: Scene) -> (Arg, Written) {
     let other = || (say!("event-write-some").into(), Written::Other);
     let Some((cause, change)) = asked_by(event, scene) else { return other() };
@@ -99,9 +103,10 @@ fn written(event: &Event, id: ServerId, scene: Scene) -> (Arg, Written) {
     {
         return (say!("event-write-snapshot", from = said.from, upto).into(), Written::Snapshot { upto });
     }
+
     let (term, vote) = (now.term, now.voted_for);
     match change.log_from {
-        // With its rule off, term and vote are written one after the other.
+        // With `TermAndVoteTogether` off, the term and the vote are separate writes.
         _ if cause.wrote > Some(token(event)) && of(cause, Rule::TermAndVoteTogether).is_none() => other(),
         _ if cause.wrote > Some(token(event)) => {
             (say!("event-write-term-first", term).into(), Written::Term { term, vote: None })
@@ -131,25 +136,27 @@ fn token(event: &Event) -> Token {
     }
 }
 
-/// The event that asked for the write, with its change.
+/// Returns the event that started the write, and its state change.
 fn asked_by<'a>(event: &Event, scene: Scene<'a>) -> Option<(&'a Event, &'a Change)> {
     let cause = scene.event(event.causes[0]?)?;
     Some((cause, cause.change.as_ref()?))
 }
 
-/// What leaves now that had waited for the disk.
+/// Describes the messages that waited for this write. `None` if there are none.
 fn leaving(event: &Event, id: ServerId, now: Brief, scene: Scene) -> Option<Said> {
     if event.sent.is_empty() {
         return None;
     }
+
     let to = all(Set::from_iter(event.sent.iter().map(|name| name.to)));
-    // Where another event has left something waiting too, all that is known is to whom it goes.
+    // If another event also left messages waiting, only the recipients are known.
     let alone = |cause: &Event| {
         let others = scene.before(event.id).take_while(|other| other.id > cause.id);
         cause.waiting as usize == event.sent.len()
             && others.filter(|other| other.server == Some(id)).all(|other| other.waiting == 0)
     };
     let cause = asked_by(event, scene).filter(|(cause, _)| alone(cause));
+
     Some(match cause {
         Some((_, change)) if stood(id, *change.before, *change.after) => say!("event-requests-votes", to),
         Some((cause, _)) => match &cause.what {

@@ -1,4 +1,4 @@
-//! Which events are told.
+//! A filter for the event list: by server, by category, or key events only.
 
 use super::{Kind, Sentence, matters};
 use crate::raft::ServerId;
@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Filter {
-    /// Only those that concern this server.
+    /// Show only events that concern this server.
     pub server: Option<ServerId>,
-    /// Only what matters to the story of the run.
+    /// Show only [key events](matters).
     #[serde(default)]
     pub story: bool,
     /// A bit for each kind that is hidden, in the order of [`Kind::ALL`].
@@ -18,9 +18,9 @@ pub struct Filter {
 }
 
 impl Filter {
-    /// Everything.
+    /// Shows all events.
     pub const ALL: Filter = Filter { server: None, story: false, hidden: 0 };
-    /// The story of the run.
+    /// Shows only key events.
     pub const STORY: Filter = Filter { story: true, ..Filter::ALL };
 
     const fn bit(kind: Kind) -> u8 {
@@ -39,13 +39,13 @@ impl Filter {
         Filter { hidden: self.hidden ^ Filter::bit(kind), ..self }
     }
 
-    /// The same filter, for the story alone if it was for everything, and the other way round.
+    /// Returns the filter switched between all events and key events only.
     #[must_use]
     pub fn retold(self) -> Filter {
         Filter { story: !self.story, ..self }
     }
 
-    /// The same filter, for this server alone, or for all.
+    /// Returns the filter restricted to `server`, or for all servers if that is `None`.
     #[must_use]
     pub fn of(self, server: Option<ServerId>) -> Filter {
         Filter { server, ..self }

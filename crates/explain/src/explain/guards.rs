@@ -1,11 +1,11 @@
-//! What a decision compared, in words, and which decision of an event was the one that counted.
+//! Describes guards, the recorded checks of Raft's rules, and finds the one that decided an event's outcome.
 
 use super::rule_words::{self, anyway, refusal};
 use crate::i18n::{Arg, Said, say};
 use crate::raft::{Guard, Rule};
 use crate::sim::Event;
 
-/// What a decision compared and what came of it, in words and with both values. It begins like a clause, and has no full stop.
+/// Describes the two values that a guard compared, and the consequence, as a clause without a full stop.
 #[must_use]
 pub fn because(guard: &Guard) -> String {
     let reason = reason(guard);
@@ -17,13 +17,14 @@ pub fn because(guard: &Guard) -> String {
     said.to_string()
 }
 
-/// Why something went as it did, as a clause: what the decision compared, and not what came of it.
+/// Describes what a guard compared, as a clause that leaves out the consequence.
 #[must_use]
 pub fn reason(guard: &Guard) -> Said {
     rule_words::reason(guard)
 }
 
-/// How a vote went or would go, as messages select by it, and why. With a rule off it may be given against all reason.
+/// Returns the catalogue selector for a vote's outcome, and the reason. "anyway" means that the vote was
+/// granted only because a rule is off.
 pub(super) fn verdict(guard: Option<&Guard>) -> (&'static str, Arg) {
     let Some(guard) = guard else { return ("unexplained", "".into()) };
     let how = match () {
@@ -34,16 +35,16 @@ pub(super) fn verdict(guard: Option<&Guard>) -> (&'static str, Arg) {
     (how, reason(guard).into())
 }
 
-/// The rule that decided what came of an event: the one without which it would have come out
-/// differently. Where a rule was off and let something pass, that one; else the first that refused; else
-/// the choice that mattered most. Nothing where no rule was needed.
+/// Returns the rule that decided the event's outcome, or `None` if no rule affected it.
+///
+/// A rule that is off and let something pass comes first. Otherwise a rule that rejects the whole input takes
+/// precedence over one that decides a detail.
 #[must_use]
 pub fn decided_by(event: &Event) -> Option<Rule> {
     deciding(event).map(|guard| guard.rule)
 }
 
-/// Whether it is right to say that this rule decided what came of the event: it is the one that
-/// [`decided_by`] names, or one that mattered just as much.
+/// Whether `rule` is the one that [`decided_by`] returns, or mattered just as much.
 #[must_use]
 pub fn decides(event: &Event, rule: Rule) -> bool {
     let Some(best) = deciding(event) else { return false };
@@ -52,24 +53,24 @@ pub fn decides(event: &Event, rule: Rule) -> bool {
     })
 }
 
-/// The decision that [`decided_by`] names.
+/// Returns the guard of the rule that [`decided_by`] names.
 pub(super) fn deciding(event: &Event) -> Option<&Guard> {
     let candidates = event.guards.iter().filter(|guard| counts(guard));
     candidates.min_by_key(|guard| (!guard.broken(), weight(guard.rule)))
 }
 
-/// Whether the event could have come out differently by this decision. That timeouts are drawn at random and
-/// that votes are kept is always so, and counts only where it was not.
+/// Whether the guard could have changed the event's outcome. Randomising a timeout and keeping a vote happen
+/// all the time, so they count only when their rule is off.
 fn counts(guard: &Guard) -> bool {
     let ordinary = matches!(guard.rule, Rule::RandomisedTimeouts | Rule::VoteKeptWithinTerm);
     guard.broken() || (guard.refused() && !ordinary)
 }
 
-/// Among several decisions of one event, those with the least weight here are the ones that count.
+/// Ranks the rules of one event: the lowest number explains the outcome best.
 fn weight(rule: Rule) -> u8 {
     use Rule::*;
     match rule {
-        // What turns a whole message, or what somebody asks for, away.
+        // Rules that reject a whole message or request.
         RefuseStaleVoteRequest
         | OneVotePerTerm
         | LogUpToDate
@@ -87,7 +88,7 @@ fn weight(rule: Rule) -> u8 {
         | ChangeAfterOwnTermCommit
         | SnapshotOnlyIfNewer
         | FreshIdentity => 0,
-        // What says how it is judged, and what becomes of log, configuration and commitIndex.
+        // Rules that refine a check, or decide what happens to the log, the configuration and commitIndex.
         LastTermFirst
         | LengthBreaksTies
         | HeartbeatChecked
@@ -113,14 +114,16 @@ fn weight(rule: Rule) -> u8 {
         | LeaseGivenUpOnTransfer
         | LeaseNeedsStickiness
         | TransferWaitsForCatchUp => 1,
+        // Rules that change the server's role or its right to vote.
         StepDownOnHigherTerm | CandidateStepsBack | ConfigurationOnAppend | RestartedVoterWaits => 2,
+        // Rules for counting a quorum.
         QuorumOfAll
         | CommitAfterQuorum
         | LeaderCountsSelfWhenDurable
         | LearnersNotCounted
         | LeaderOutsideNotCounted => 3,
         ReplyAfterFsync => 4,
-        // What follows from the decisions above.
+        // Consequences of the decisions above.
         VoteTimerOnlyOnGrant
         | AppendTimerOnlyCurrent
         | RandomisedTimeouts
@@ -129,17 +132,17 @@ fn weight(rule: Rule) -> u8 {
     }
 }
 
-/// The decision of that rule, if it was taken.
+/// Returns the event's first guard for `rule`, if the rule was evaluated.
 pub(super) fn of(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule)
 }
 
-/// The decision of that rule, if the step went on by it: since the condition held, or since it is off.
+/// Returns a guard for `rule` that passed, because its condition held or the rule is off.
 pub(super) fn passed(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule && !guard.refused())
 }
 
-/// The decision of that rule, if it turned the step.
+/// Returns a guard for `rule` that refused: the rule is on, and its condition did not hold.
 pub(super) fn refused(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule && guard.refused())
 }

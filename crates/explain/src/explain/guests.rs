@@ -1,4 +1,5 @@
-//! A step of a server whose code is not ours. Its reasons are unknown, so the sentence says only what changed.
+//! Sentences for the steps of guests, which are servers that run a user's code. Their reasons are unknown, so
+//! a sentence says only what changed.
 
 use super::claim::{Because, Claim};
 use super::draft::{Draft, draft};
@@ -9,7 +10,7 @@ use crate::i18n::say;
 use crate::raft::{Index, RoleName, Timer};
 use crate::sim::{Action, Brief, Content, Event, What};
 
-/// Nothing, unless a guest takes the step or has sent a message of its own kind.
+/// Describes a guest's step, or the delivery of a guest's custom message. `None` for other events.
 pub(super) fn step(event: &Event) -> Option<Draft> {
     let is_unknown =
         matches!(&event.what, What::Delivered { content: Content::Raft(it), .. } if it.is_unknown());
@@ -31,13 +32,15 @@ fn told(event: &Event) -> Option<Draft> {
         What::Acted { action: Action::Propose { .. }, .. } => (Kind::Client, input("command")),
         _ => (Kind::Action, input("start")),
     };
+
     let (Brief { role, term, voted_for, last_index, commit, paused, .. }, before) =
         (*change.after, *change.before);
     let mut add = |news: Kind, does| {
         text = say!("event-more", first = text.clone(), next = say!("event-does-too", does));
         kind = news;
     };
-    // The claim makes a new role news. Its cause is the one that Figure 4 has for such a step.
+
+    // A `Role` claim makes this a key event. The cause is inferred from the transitions of Figure 4.
     let is_black_box = event.is_black_box_step();
     let because = match (role, role != before.role, term > before.term) {
         (RoleName::Follower, ..) if is_black_box => None,
@@ -47,6 +50,7 @@ fn told(event: &Event) -> Option<Draft> {
         _ => None,
     };
     let claim = because.map(|because| Claim::Role { server, role, term, because });
+
     if (role, term) != (before.role, before.term) {
         let role = match role {
             RoleName::Leader => "leader",
@@ -59,6 +63,7 @@ fn told(event: &Event) -> Option<Draft> {
     if let Some(candidate) = voted_for.filter(|_| (voted_for, term) != (before.voted_for, before.term)) {
         add(Kind::Election, say!("event-votes", again = false, candidate, term));
     }
+
     let from = change.log_from.unwrap_or(Index(u64::MAX));
     for (deed, news, from, to) in [
         ("deletes", Kind::Replication, from, before.last_index),

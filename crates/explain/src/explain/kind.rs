@@ -1,8 +1,8 @@
-//! The kinds of what happens.
+//! The categories by which users filter events.
 
 use serde::{Deserialize, Serialize};
 
-/// What kind of thing happened, to filter by.
+/// The category of an event, for filtering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Kind {
@@ -10,17 +10,17 @@ pub enum Kind {
     Election,
     /// AppendEntries, heartbeats, and their answers.
     Replication,
-    /// A commitIndex rises, or does not though one may have hoped so.
+    /// A commitIndex rises, or a rule keeps it from rising.
     Commit,
-    /// Clients ask and are answered.
+    /// Clients' requests and responses.
     Client,
     /// Messages that do not arrive.
     Network,
     /// Writes that become durable.
     Disk,
-    /// Somebody acts: timers and messages by hand, rules, options.
+    /// Manual actions on timers, messages, rules and options.
     Action,
-    /// Somebody makes trouble, or ends it: crashes, restarts, pauses, cuts.
+    /// Faults and repairs: crashes, restarts, pauses, cut links.
     Fault,
 }
 
@@ -37,7 +37,7 @@ impl Kind {
         Kind::Fault,
     ];
 
-    /// Its name for programs.
+    /// Returns the category's name in JSON.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -1,5 +1,5 @@
-//! The story of a run: elections, refused votes, commits, losses, faults, what people do, and the steps of their requests. Heartbeats,
-//! granted votes and acknowledgements do not belong to it.
+//! Selects the key events of a run: elections, refused votes, commits, lost entries, faults, and users'
+//! actions and requests. Heartbeats, granted votes and acknowledgements are not key events.
 
 use super::claim::{Claim, Fate};
 use super::kind::Kind;
@@ -10,11 +10,13 @@ use crate::raft::{Body, RoleName, ServerId, Term, Timer};
 use crate::sim::{Change, Content, Event, EventId, Finished, Outcome, What};
 use crate::timeline::Run;
 
-/// The most events that are put into words in the search for a headline. Routine ones do not count.
+/// The most events that [`headline`] describes before it gives up. Routine events do not count.
 const TOLD_MAX: usize = 1000;
 
-/// Whether an event is one of the many that keep a cluster as it is: a heartbeat, its reply, or the loss of a message between servers.
-/// Such an event never [`matters`], and recognising it takes no sentence, so a reader can skip thousands of them in a frame.
+/// Whether an event is a heartbeat, its reply, or a lost message between servers, and changes no state.
+///
+/// Such an event is never a [key event](matters). This check builds no sentence, so callers can skip
+/// thousands of events in a frame.
 #[must_use]
 pub fn is_routine(event: &Event) -> bool {
     let usual = match &event.what {
@@ -26,6 +28,7 @@ pub fn is_routine(event: &Event) -> bool {
         What::Dropped { content, .. } | What::Queued { content, .. } => matches!(content, Content::Raft(_)),
         _ => false,
     };
+
     let same = |change: &Change| change.log_from.is_none() && change.before == change.after;
     // During a transfer, any reply may be the one that sets off TimeoutNow (D3.10).
     usual && event.change.as_ref().is_none_or(|change| same(change) && change.after.transferring.is_none())
@@ -36,6 +39,7 @@ pub fn is_routine(event: &Event) -> bool {
 pub fn is_repeated_refusal(event: &Event, scene: Scene) -> bool {
     let Some((voter, candidate, term)) = refusal(event) else { return false };
     let same_role = event.change.as_ref().is_none_or(|change| change.before.role == change.after.role);
+
     // The search ends where the candidate was still in an earlier term.
     let in_term = |other: &&Event| {
         other.server != Some(candidate)
@@ -63,6 +67,7 @@ pub fn headline(run: &Run, since: EventId) -> Headline {
             return Headline::Found(said);
         }
     }
+
     let forgotten = run.events().front().is_some_and(|first| first.id > since);
     if forgotten { Headline::Unknown } else { Headline::NoNews }
 }
@@ -70,15 +75,15 @@ pub fn headline(run: &Run, since: EventId) -> Headline {
 /// The result of [`headline`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Headline {
-    /// The latest one.
+    /// The sentence of the latest headline.
     Found(Sentence),
-    /// There has been none, so an earlier one still stands.
+    /// There is no new headline, so the previous one remains valid.
     NoNews,
-    /// There may have been one, too long ago to find.
+    /// There may be a headline, but it is too far back to find.
     Unknown,
 }
 
-/// Whether an event belongs to the story of a run.
+/// Whether the sentence describes a key event, such as an election, a commit, a fault or a user's action.
 #[must_use]
 pub fn matters(sentence: &Sentence) -> bool {
     sentence.acted
@@ -88,8 +93,10 @@ pub fn matters(sentence: &Sentence) -> bool {
         || sentence.claims.iter().any(is_news)
 }
 
-/// Whether an event deserves to stand alone as the latest news. The aftermath of an election does not, since it would hide the result:
-/// a rival that is refused a vote, or that follows the winner. Nor does the reply to a write, which would hide the commit.
+/// Whether an event should be shown alone as the run's latest headline.
+///
+/// Excluded are events that would hide a more important one just before them: a losing candidate that is
+/// refused a vote or steps down, and the response to a committed write.
 #[must_use]
 pub fn is_headline(event: &Event, sentence: &Sentence, run: &Run) -> bool {
     let is_late = |claim: &Claim| matches!(claim, Claim::Vote { asked, .. } if run.checker().leader_of(*asked).is_some());
@@ -114,18 +121,18 @@ fn gives_up(event: &Event) -> bool {
     event.change.as_ref().is_some_and(stood) && matches!(event.what, What::Delivered { .. })
 }
 
-/// Whether a fact belongs to the story, rather than to Raft's routine.
+/// Whether a claim makes its event a key event.
 fn is_news(claim: &Claim) -> bool {
     match claim {
         Claim::Role { role, .. } => *role != RoleName::PreCandidate,
         // A refusal explains an election that fails. A server that is cut off from the leader asks for pre-votes without end.
         Claim::Vote { granted, pre, .. } => !granted && !pre,
-        // Followers learn of it by the next heartbeat.
+        // Only the leader's commit counts. Followers learn of it with the next heartbeat.
         Claim::Copies { majority, .. } => *majority,
         Claim::Entries { fate, .. } => !matches!(fate, Fate::Stored | Fate::Present),
         Claim::Configuration { committed, .. } => *committed,
         Claim::Snapshot { installed, .. } => *installed,
-        // A command may stand in the log twice because of it.
+        // A retry may put the command into the log twice.
         Claim::Asks { again, .. } => *again,
         Claim::Transfer { .. } | Claim::Up { .. } => true,
         _ => false,

@@ -1,11 +1,11 @@
-//! From events and guards to words: every event in one sentence, every decision with what it compared,
-//! and answers to why, why not, and what if.
+//! Describes a run in natural language: a sentence for each event, the values that each guard compared, and
+//! the reasons for votes and commits.
 //!
-//! Beside each sentence stand the facts that it claims, as data ([`Claim`]), from the code that writes the words:
-//! `tests/storms/claims.rs` holds them against what happened.
+//! Each sentence comes with the facts that it states, as data ([`Claim`]). `tests/storms/claims.rs` checks
+//! them against the run.
 //!
-//! **Words never influence a run.** They are made from events when somebody looks; no digest, recording or
-//! check knows them.
+//! **Text never influences a run.** It is generated from events on demand, and no digest, recording or check
+//! depends on it.
 
 mod actions;
 mod append;

@@ -1,4 +1,4 @@
-//! Actions and messages in a few words; and messages that do not arrive.
+//! Short phrases for actions and messages, and sentences for dropped and queued messages.
 
 use super::draft::{Draft, draft};
 use super::kind::Kind;
@@ -23,16 +23,16 @@ pub(super) fn links(cuts: &Cuts, servers: u8) -> Vec<String> {
     links.collect()
 }
 
-/// The subject of a deed, by which messages select: "done", "schedule", or "ask" for a request that is quoted.
+/// The catalogue selector for an action's wording: "done", "schedule", or "ask" for the imperative.
 pub(super) type By = &'static str;
 
-/// An action as one would ask for it: "crash S1".
+/// Returns an action in the imperative: "crash S1".
 #[must_use]
 pub fn phrase(action: &Action) -> String {
     deed(action, "ask").into()
 }
 
-/// A deed in a sentence: "S1 crashes". It names no actor, since a person, a lesson and a recording act alike.
+/// Returns an action's phrase: "S1 crashes". It names no actor, since users, lessons and recordings all act.
 pub(super) fn deed(action: &Action, by: By) -> Said {
     match action {
         Action::Crash { server } => say!("deed-crash", by, server = *server),
@@ -83,7 +83,7 @@ pub(super) fn deed(action: &Action, by: By) -> Said {
     }
 }
 
-/// A deed that concerns messages and links.
+/// Returns the phrase for an action on messages or links, or `None` for any other action.
 fn of_network(action: &Action, by: By) -> Option<Said> {
     Some(match action {
         Action::Send { from, to, empty: true } => say!("deed-send-heartbeat", by, from = *from, to = *to),
@@ -110,7 +110,7 @@ fn of_network(action: &Action, by: By) -> Option<Said> {
     })
 }
 
-/// A deed that concerns the whole run.
+/// Returns the phrase for an action that affects the whole run.
 fn of_world(action: &Action, by: By) -> Said {
     match action {
         Action::Schedule { fault, every_us: 0, .. } => {
@@ -129,7 +129,7 @@ fn of_world(action: &Action, by: By) -> Said {
         Action::SetRules { off } => say!("deed-rules", by, rules = rules_off(*off)),
         Action::Manual { on: true } => say!("deed-manual", by),
         Action::Manual { on: false } => say!("deed-automatic", by),
-        // Options; everything else has its words above.
+        // Only `SetOptions` is left.
         _ => say!("deed-options", by),
     }
 }
@@ -147,7 +147,7 @@ pub fn option_value(row: &Row, options: &mut Options) -> Arg {
     }
 }
 
-/// What a schedule does each time.
+/// Returns the phrase for a scheduled fault.
 fn happens(fault: Fault) -> Said {
     let preset = match fault {
         Fault::Links(preset) => preset.title().into(),
@@ -156,7 +156,7 @@ fn happens(fault: Fault) -> Said {
     say!("deed-fault", fault = fault.name(), preset)
 }
 
-/// A change of the configuration as one would ask for it.
+/// Returns a configuration change in the imperative.
 fn wanted(change: &Change) -> Said {
     match change {
         Change::Add(server) => say!("deed-change-add", server = *server),
@@ -192,7 +192,7 @@ fn speed(ppm: i32) -> Said {
     say!("deed-speed", speed, percent = percent(ppm.unsigned_abs()))
 }
 
-/// Millionths as people read them: "10.5", without the sign.
+/// Formats parts per million as a percentage without the percent sign: "10.5".
 pub(super) fn percent(ppm: u32) -> String {
     let rest = format!("{:04}", ppm % 10_000);
     let rest = rest.trim_end_matches('0');
@@ -200,7 +200,7 @@ pub(super) fn percent(ppm: u32) -> String {
     format!("{}{point}{rest}", ppm / 10_000)
 }
 
-/// A message that never arrives.
+/// Describes a dropped message.
 pub(super) fn dropped(name: PacketName, content: &Content, reason: DropReason) -> Draft {
     let why = match reason {
         DropReason::Lost => "lost",
@@ -209,7 +209,7 @@ pub(super) fn dropped(name: PacketName, content: &Content, reason: DropReason) -
         DropReason::ByHand => "byHand",
     };
     let text = say!("deed-dropped", reason = why, from = name.from, what = noun(content), to = name.to);
-    // Whoever asked will ask again: because the other one is down (§5.5), or since no answer comes (§5.1).
+    // Cite the section on retries: after a crash (§5.5), or after a missing reply (§5.1).
     let section = if reason == DropReason::Down { "§5.5" } else { "§5.1" };
     let lost = draft(Kind::Network, &[section], text);
     match content {
@@ -218,13 +218,13 @@ pub(super) fn dropped(name: PacketName, content: &Content, reason: DropReason) -
     }
 }
 
-/// A message has come to a paused server.
+/// Describes a message that is queued at a paused server.
 pub(super) fn queued(name: PacketName, content: &Content) -> Draft {
     let text = say!("deed-queued", from = name.from, what = noun(content), to = name.to);
     draft(Kind::Network, &["§5.1"], text)
 }
 
-/// What a message is, in a few words.
+/// Returns a noun phrase for a message.
 pub(super) fn noun(content: &Content) -> Said {
     match content {
         Content::Request { op, mode, .. } => request(op, *mode),
@@ -258,7 +258,7 @@ fn noun_of(message: &Message) -> Said {
     say!("deed-message", kind, term)
 }
 
-/// An AppendEntries by what it carries.
+/// Returns the phrase for an AppendEntries, with the range of its entries.
 fn carried(prev: Index, some: &Entries) -> Said {
     let entries = entries(prev.next(), Index(prev.0 + some.len() as u64));
     say!("deed-message-append", entries)

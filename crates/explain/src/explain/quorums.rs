@@ -1,5 +1,5 @@
-//! Who had granted and who had acknowledged by then: read back from the trace, so that a sentence about
-//! the past says what was so in the past. What counts is what the server counted, whatever rule was off.
+//! Reconstructs from the trace which votes and acknowledgements a server had counted at a past event. The
+//! result is the server's own count, which may be wrong if a rule is off.
 
 use super::claim::Claim;
 use super::guards::{self, passed};
@@ -12,7 +12,7 @@ use crate::raft::{
 };
 use crate::sim::{Brief, Content, Event, EventId, What};
 
-/// How many of a configuration's voters these are: "3 of 5 servers"; of a joint one, of the new and of the old voters.
+/// Formats the share of voters: "3 of 5 servers". For a joint configuration, gives both shares.
 pub(super) fn share(of: &Configuration, servers: ServerSet) -> Said {
     let count = |voters: ServerSet| (servers.and(voters).len(), voters.len());
     let ((some, all), (some_old, all_old)) = (count(of.voters), count(of.outgoing));
@@ -23,10 +23,11 @@ pub(super) fn share(of: &Configuration, servers: ServerSet) -> Said {
     }
 }
 
-/// How many events are looked back through.
+/// The most earlier events that are searched.
 const LOOK_BACK: usize = 4000;
 
-/// The events of that server up to and with this one, newest first.
+/// Returns the server's events up to and including `event`, newest first, with its state before and after
+/// each.
 fn back<'a>(
     scene: Scene<'a>,
     event: &'a Event,
@@ -41,7 +42,7 @@ fn back<'a>(
     )
 }
 
-/// What has arrived with this event.
+/// Returns the Raft message that this event delivers, if any.
 pub(super) fn reply(event: &Event) -> Option<&Message> {
     match &event.what {
         What::Delivered { content: Content::Raft(message), .. } => Some(message),
@@ -49,21 +50,21 @@ pub(super) fn reply(event: &Event) -> Option<&Message> {
     }
 }
 
-/// What a candidate has counted.
+/// The votes or pre-votes that a candidate has counted.
 #[derive(Default)]
 pub(super) struct Tally {
-    /// Whose votes, each once.
+    /// The servers whose votes were counted.
     pub(super) voters: ServerSet,
-    /// Those of them that answered a request of an older term.
+    /// The voters that replied to a request of an older term.
     pub(super) stale: ServerSet,
-    /// How many copies it has counted besides.
+    /// The number of duplicate votes that were counted as well.
     pub(super) again: u32,
-    /// Whether everything since the candidacy began is still known.
+    /// Whether the trace reaches back to the start of the election.
     pub(super) complete: bool,
 }
 
 impl Tally {
-    /// The same as a claim, if it is known whole.
+    /// Converts the count to a claim. `None` if it is incomplete.
     pub(super) fn claim(&self, candidate: ServerId, of: &Configuration, pre: bool) -> Option<Claim> {
         let Tally { voters, stale, again, complete } = *self;
         let (counted, majority) = (voters.len() + again, quorum::is_quorum(of, voters));
@@ -71,14 +72,15 @@ impl Tally {
     }
 
     fn take(&mut self, from: ServerId, event: &Event) {
-        // Without the decision there was no candidate any more.
+        // Without this guard, the reply was dropped or the server was no longer a candidate.
         let Some(guard) = passed(event, Rule::DropStaleReplies) else { return };
         if guards::refused(event, Rule::CountVotesOnce).is_some() {
             return;
         }
+
         self.again += u32::from(passed(event, Rule::CountVotesOnce).is_some());
         self.voters.insert(from);
-        // Of several answers of one server the first was counted, and it is the last one here.
+        // A voter's earliest reply is the one that counted. We go backwards, so it is seen last.
         if guard.broken() {
             self.stale.insert(from);
         } else {
@@ -90,7 +92,7 @@ impl Tally {
 /// The votes that a candidate had counted, after this event.
 pub(super) fn granted(scene: Scene, event: &Event, candidate: ServerId) -> Tally {
     let mut tally = Tally::default();
-    // Its own vote counts once a write is done that was asked for when it stood, or later.
+    // The candidate's own vote counts once a write completes that began with the election or later.
     let mut written: Option<EventId> = None;
     for (event, before, after) in back(scene, event, candidate) {
         if let Some(Message { from, body: Body::RequestVoteReply { granted: true, .. }, .. }) = reply(event) {
@@ -107,20 +109,21 @@ pub(super) fn granted(scene: Scene, event: &Event, candidate: ServerId) -> Tally
             break;
         }
     }
+
     if !tally.complete && from_the_start(scene) {
-        // Who is a candidate when a run begins has voted for itself.
+        // A server that starts the run as a candidate has voted for itself.
         tally.complete = true;
         tally.voters.insert(candidate);
     }
     tally
 }
 
-/// Whether the run is known from its first event on.
+/// Whether the trace begins with the run's first event, and is short enough to search in full.
 pub(super) fn from_the_start(scene: Scene) -> bool {
     scene.trace.len() <= LOOK_BACK && scene.trace.front().is_some_and(|event| event.id == EventId(0))
 }
 
-/// The servers that had said by then that they would vote for a server, itself included (D9.6).
+/// Returns the pre-votes that a server had counted after this event, including its own (D9.6).
 pub(super) fn promised(scene: Scene, event: &Event, candidate: ServerId) -> Tally {
     let mut tally = Tally { voters: [candidate].into_iter().collect(), ..Tally::default() };
     for (event, ..) in back(scene, event, candidate) {
@@ -136,13 +139,12 @@ pub(super) fn promised(scene: Scene, event: &Event, candidate: ServerId) -> Tall
     tally
 }
 
-/// Where a leader counts its log up to `index`, after this event.
+/// The servers that a leader counts as having an entry.
 pub(super) struct Copies {
-    /// The servers.
     pub(super) on: ServerSet,
-    /// Whether everything since it leads, or has the entry, is still known.
+    /// Whether the trace reaches back to the leader's election, or to when it appended the entry.
     pub(super) complete: bool,
-    /// Whether a rule was off, so that the leader may count what nobody has confirmed.
+    /// Whether a rule was off, so that the leader may count unconfirmed replicas.
     pub(super) assumed: bool,
 }
 
@@ -152,6 +154,7 @@ pub(super) fn acknowledged(scene: Scene, event: &Event, leader: ServerId, index:
     if in_memory {
         copies.on.insert(leader);
     }
+
     for (event, before, after) in back(scene, event, leader) {
         if after.durable_index >= index {
             copies.on.insert(leader);
@@ -164,11 +167,12 @@ pub(super) fn acknowledged(scene: Scene, event: &Event, leader: ServerId, index:
             break;
         }
     }
+
     copies.complete |= from_the_start(scene);
     copies
 }
 
-/// The server that the leader believes, because of this event, to have its log up to there.
+/// Returns the follower whose reply in this event makes the leader count it as having `index`.
 fn stored(event: &Event, index: Index) -> Option<ServerId> {
     let message = reply(event)?;
     let (Body::AppendEntriesReply { outcome: AppendOutcome::Success, .. }
@@ -176,33 +180,36 @@ fn stored(event: &Event, index: Index) -> Option<ServerId> {
     else {
         return None;
     };
+
     let believed = guards::of(event, Rule::MatchFromRequest)?;
     let Value::Index(upto) = (if believed.on { believed.left } else { believed.right }) else { return None };
     (upto >= index).then_some(message.from)
 }
 
-/// Whether the entry with the configuration that the server goes by was committed there by this event.
+/// Whether this event committed the entry with the server's current configuration.
 pub(super) fn commits_configuration(scene: Scene, event: &Event, server: ServerId) -> bool {
     let Some(change) = &event.change else { return false };
     let (was, now) = (change.before.commit, change.after.commit);
     if now <= was {
         return false;
     }
+
     let mut rewritten = None;
     for (event, before, after) in back(scene, event, server) {
-        // The entry can't have been there before the log was so long.
+        // The log did not reach the newly committed range yet, so earlier events cannot have written there.
         if after.last_index <= was {
             return false;
         }
         if before.configuration != after.configuration {
-            // With its rule off, a configuration is in force for another reason than that it is in the log.
+            // With `ConfigurationOnAppend` off, a configuration does not take effect when it is appended.
             let in_log = guards::of(event, Rule::ConfigurationOnAppend).is_some_and(|guard| guard.on);
             let index = configuration_in(event, before, after).filter(|_| in_log);
             return index.is_some_and(|index| {
                 was < index && index <= now && rewritten.is_none_or(|from| from > index)
             });
         }
-        // What was written since may have brought the same configuration to another place.
+
+        // A later AppendEntries may have put an equal configuration at another index.
         let from = event.change.as_ref().and_then(|change| change.log_from);
         if from.is_some_and(|from| {
             reply(event).is_some() && configuration_in(event, before, after) >= Some(from)
@@ -214,7 +221,7 @@ pub(super) fn commits_configuration(scene: Scene, event: &Event, server: ServerI
     false
 }
 
-/// Where the configuration stands in the log that this event has brought.
+/// Returns the index at which this event wrote the server's new configuration, if that is known.
 fn configuration_in(event: &Event, before: Brief, after: Brief) -> Option<Index> {
     match reply(event).map(|message| &message.body) {
         Some(Body::AppendEntries { prev_index, entries, .. }) => {
@@ -224,7 +231,7 @@ fn configuration_in(event: &Event, before: Brief, after: Brief) -> Option<Index>
             places.filter(|index| *index <= after.last_index).last()
         }
         Some(Body::InstallSnapshot { .. }) => None,
-        // A leader has just put it there, if it has put nothing else there.
+        // A leader appended the configuration. Its index is certain only if nothing else was appended.
         _ => Some(after.last_index).filter(|last| *last == before.last_index.next()),
     }
 }

@@ -1,11 +1,11 @@
-//! What makes a server something else, and its words: what it gives up, and because of which term.
+//! Detects a server's change of role in an event, and describes its cause.
 
 use super::claim::{Because, Claim};
 use crate::i18n::{Said, say};
 use crate::raft::{Body, Message, RoleName, ServerId, Timer};
 use crate::sim::{Brief, Content, Event, What};
 
-/// What a server has become by this event, if it has become something else.
+/// Returns the claim that the event's server changed its role or started another election, if it did.
 pub(super) fn role_change(event: &Event) -> Option<Claim> {
     let (server, change) = (event.server?, event.change.as_ref()?);
     let (before, after) = (*change.before, *change.after);
@@ -51,7 +51,7 @@ fn because_of(message: &Message, before: Brief, after: Brief) -> Because {
     }
 }
 
-/// The clause for what a server gives up because of a message, and why, where it gives up anything.
+/// Returns a clause that says why the server became a follower, or `None` if it did not.
 pub(super) fn gives_up(event: &Event) -> Option<Said> {
     let Some(Claim::Role { role: RoleName::Follower, because, .. }) = role_change(event) else { return None };
     let (before, after) = event.change.as_ref().map(|change| (*change.before, *change.after))?;

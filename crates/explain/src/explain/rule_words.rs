@@ -1,11 +1,11 @@
-//! Every rule's decision in words: what was compared, what came of it where the rule turned the step, and what came of it
-//! because the rule was off. The messages select by the rule, by whether the condition held, and by the values.
+//! Clauses for each rule's guard: the values compared, the effect of a refusal, and the effect of the rule
+//! being off. The catalogue selects the wording by rule, result and values.
 
 use super::words::value;
 use crate::i18n::{Said, say};
 use crate::raft::{Guard, Index, Rule, Term, Value};
 
-/// What a decision compared, with both values, in a clause.
+/// Describes the two values that a guard compared.
 pub(super) fn reason(guard: &Guard) -> Said {
     if let (Value::End(term, index), Value::End(own_term, own)) = (guard.left, guard.right) {
         return logs(guard.held, (term, index), (own_term, own));
@@ -14,17 +14,17 @@ pub(super) fn reason(guard: &Guard) -> Said {
     say!("why-reason", rule = name(guard), held = guard.held, left, right)
 }
 
-/// What came of it where the rule turned the step.
+/// Describes the effect of a guard that refused.
 pub(super) fn refusal(guard: &Guard) -> Said {
     say!("why-refusal", rule = name(guard), left = value(guard.left), right = value(guard.right))
 }
 
-/// What came of it because the rule was off.
+/// Describes the effect of a guard that passed only because its rule is off.
 pub(super) fn anyway(guard: &Guard) -> Said {
     say!("why-anyway", rule = name(guard), left = value(guard.left), right = value(guard.right))
 }
 
-/// What messages select by: the rule's name, with more to it where a rule decides several things.
+/// Returns the catalogue selector: the rule's name, with a suffix if the rule has several cases.
 fn name(guard: &Guard) -> &'static str {
     match guard.rule {
         Rule::PreVote if matches!(guard.left, Value::Flag(_)) => "preVoteAsked",
@@ -34,7 +34,7 @@ fn name(guard: &Guard) -> &'static str {
     }
 }
 
-/// The ends of a candidate's log and the voter's, by the difference that decides (§5.4.1).
+/// Compares the last entries of the candidate and the voter, and names the deciding difference (§5.4.1).
 fn logs(held: bool, candidate: (Term, Index), voter: (Term, Index)) -> Said {
     let [(candidate_term, candidate_index), (voter_term, voter_index)] = [candidate, voter];
     let which = match (candidate_index.0, voter_index.0) {
@@ -45,13 +45,15 @@ fn logs(held: bool, candidate: (Term, Index), voter: (Term, Index)) -> Said {
         _ if candidate_term == voter_term => "lengths",
         _ => "terms",
     };
-    // With another rule off, terms or lengths are not looked at.
+
+    // With `LastTermFirst` or `LengthBreaksTies` off, the guard may disagree with the correct comparison.
     let verdict = match (held, candidate >= voter) {
         (true, true) => "upToDate",
         (true, false) => "passes",
         (false, true) => "fails",
         (false, false) => "behind",
     };
+
     let ends = say!("why-log-ends", which, candidate_term, candidate_index, voter_term, voter_index);
     say!("why-logs", ends, verdict = say!("why-log-verdict", verdict))
 }

@@ -1,34 +1,33 @@
-//! What a sentence may consult: a server before and after the event, and the events that went before.
+//! Access to earlier events, which are needed to describe the current one.
 
 use crate::sim::{Brief, Change, Event, EventId};
 use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// What a sentence may consult besides the event itself: how many servers there are, and what went
-/// before.
+/// The context for describing an event: the size of the cluster and the trace.
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
     /// How many servers there are.
     pub servers: u8,
-    /// The events that are known, oldest first.
+    /// The retained events, oldest first.
     pub trace: &'a VecDeque<Arc<Event>>,
 }
 
 impl<'a> Scene<'a> {
-    /// What a run knows.
+    /// Returns the context of a run.
     #[must_use]
     pub fn of(run: &'a Run) -> Scene<'a> {
         Scene { servers: run.world().servers().len() as u8, trace: run.events() }
     }
 
-    /// An event, if it is still known.
+    /// Returns an event, or `None` if it is not in the trace.
     #[must_use]
     pub fn event(self, id: EventId) -> Option<&'a Event> {
         self.trace.get(self.place(id)?).map(|event| &**event)
     }
 
-    /// The events before that one, newest first.
+    /// Returns the events before `id`, newest first.
     pub fn before(self, id: EventId) -> impl Iterator<Item = &'a Event> {
         let known = self.place(id).unwrap_or(0).min(self.trace.len());
         self.trace.range(..known).rev().map(|event| &**event)
@@ -40,7 +39,7 @@ impl<'a> Scene<'a> {
     }
 }
 
-/// The server that an event has happened to, before and after it.
+/// Returns the server's state before and after the event. Panics if the event is not a server's step.
 pub(super) fn change_of(event: &Event) -> (Brief, Brief) {
     let Change { before, after, .. } = event.change.as_ref().expect("an event of a server has its change");
     (**before, **after)

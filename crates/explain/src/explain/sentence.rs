@@ -1,4 +1,4 @@
-//! Every event in one plain sentence.
+//! Turns an event into a sentence. [`sentence`] picks the module that describes each kind of event.
 
 use super::claim::Claim;
 use super::draft::{Draft, draft};
@@ -12,21 +12,21 @@ use crate::sim::{Content, Event, EventId, PacketName, What};
 use serde::Serialize;
 use std::fmt;
 
-/// An event in words.
+/// The description of an event, with its citations and the facts that it states.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Sentence {
     /// The sentence, without sections and without a full stop.
     pub text: Said,
-    /// Where it stands: sections of the paper (§) or of the dissertation (D).
+    /// The cited sections of the Raft paper (§) or the dissertation (D).
     pub sections: Vec<&'static str>,
-    /// What kind of thing happened.
+    /// The event's category, for filtering.
     pub kind: Kind,
-    /// The servers that it concerns.
+    /// The servers that the event concerns.
     pub servers: ServerSet,
-    /// What it speaks of.
+    /// The event, server, message and entry that the sentence refers to.
     pub about: About,
-    /// What it claims.
+    /// The facts that the text states.
     pub claims: Vec<Claim>,
     /// Whether the event is an action, of a person or of a schedule.
     #[serde(skip)]
@@ -39,13 +39,13 @@ pub struct Sentence {
     pub commits: bool,
 }
 
-/// What a sentence speaks of: where a click on it leads.
+/// The objects that a sentence refers to. A click on the sentence selects them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct About {
     /// The event.
     pub event: EventId,
-    /// The server that it happened to.
+    /// The server at which the event happened.
     pub server: Option<ServerId>,
     /// The message.
     pub message: Option<PacketName>,
@@ -54,7 +54,7 @@ pub struct About {
 }
 
 impl Sentence {
-    /// The sections as they stand behind the sentence, "§5.2, §5.4.1"; empty where there are none.
+    /// Returns the cited sections as text, such as "§5.2, §5.4.1". Empty if there are none.
     #[must_use]
     pub fn citation(&self) -> String {
         self.sections.join(", ")
@@ -71,16 +71,19 @@ impl fmt::Display for Sentence {
     }
 }
 
-/// An event in one sentence.
+/// Describes an event.
 #[must_use]
 pub fn sentence(event: &Event, scene: Scene) -> Sentence {
     let draft = guests::step(event).unwrap_or_else(|| own_step(event, scene));
+
+    // A rule may cite several sections in one string. Cite each once.
     let mut sections: Vec<&'static str> = Vec::new();
     for section in draft.sections.iter().flat_map(|sections| sections.split(", ")) {
         if !sections.contains(&section) {
             sections.push(section);
         }
     }
+
     Sentence {
         servers: concerned(event, &draft.text),
         text: draft.text,
@@ -99,7 +102,7 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
     }
 }
 
-/// An event in which our own code has decided, with its reasons.
+/// Describes an event of the built-in Raft or the simulator, with reasons and side effects.
 fn own_step(event: &Event, scene: Scene) -> Draft {
     let mut draft = match &event.what {
         What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
@@ -115,6 +118,7 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
         What::Woke { client, timed_out, .. } => client::woke(event, *client, *timed_out),
         What::Ticked { client } => client::ticked(event, *client),
     };
+
     side_effects::add(&mut draft, event, scene);
     if let Some(guard) = deciding(event).filter(|guard| guard.broken()) {
         draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
@@ -123,11 +127,12 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
     draft
 }
 
-/// A message of one server has reached another.
+/// Describes the delivery of a message from one server to another.
 fn delivered(event: &Event, said: &Message, scene: Scene) -> Draft {
     if let Some(nothing) = nothing(event) {
         return nothing;
     }
+
     match &said.body {
         Body::RequestVote { .. } => votes::asked(event, said, scene),
         Body::RequestVoteReply { asked, granted } => votes::came(event, said, *asked, *granted, scene),
@@ -156,8 +161,8 @@ fn nothing(event: &Event) -> Option<Draft> {
     event.change.is_none().then(|| draft(Kind::Election, &[], say!("event-bare")))
 }
 
-/// The servers that an event concerns: where it happened, the ends of its message, and whom the sentence
-/// names. That a leader also sent something to everyone concerns not everyone.
+/// Returns the servers that an event concerns: its own, the endpoints of its message, an action's targets,
+/// and those named in `text`. Recipients of a broadcast count only if the text names them.
 fn concerned(event: &Event, text: &Said) -> ServerSet {
     let ends = message_of(event).into_iter().flat_map(|name| [name.from.server(), name.to.server()]);
     let mut named = ServerSet::EMPTY;

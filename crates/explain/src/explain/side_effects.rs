@@ -1,5 +1,5 @@
-//! What an event brought about besides what its sentence is about: configurations that come into force
-//! or are committed, reads that are answered, commands that come twice, leadership that is handed over.
+//! Adds an event's secondary effects to its sentence: configuration changes, answered reads, skipped
+//! duplicate commands, snapshots and leadership transfers.
 
 use super::claim::{Because, Claim};
 use super::disk::is_slow;
@@ -14,14 +14,15 @@ use crate::i18n::{Said, all, say};
 use crate::raft::{Body, Entries, Guard, Payload, ReadMode, RoleName, Rule, ServerId};
 use crate::sim::{Brief, ClientId, Content, Endpoint, Event, What};
 
-/// Appends what there is to say.
+/// Appends a sentence for each side effect of the event.
 pub(super) fn add(draft: &mut Draft, event: &Event, scene: Scene) {
     let Some(change) = &event.change else { return };
     let Some(server) = event.server else { return };
     let (before, after) = (*change.before, *change.after);
     let by_hand = matches!(event.what, What::Acted { .. });
+
     if before.role != RoleName::Follower && after.role == RoleName::Follower && after.term > before.term {
-        // It gives up what it was for a higher term.
+        // The server stepped down because of a higher term.
         draft.sections.insert(0, "§5.1");
     }
     if after.up && !by_hand {
@@ -31,6 +32,7 @@ pub(super) fn add(draft: &mut Draft, event: &Event, scene: Scene) {
     if !matches!(&event.what, What::Delivered { content: Content::Request { .. }, .. }) {
         answers(draft, event, scene, server, (before, after));
     }
+
     if draft.claims.contains(&Claim::Waits { server }) && is_slow(event, scene) {
         draft.say("D3.8", say!("event-waits-for-disk", server), []);
     }
@@ -45,7 +47,7 @@ pub(super) fn add(draft: &mut Draft, event: &Event, scene: Scene) {
 }
 
 impl Draft {
-    /// One more thing that the event brought about, with its section.
+    /// Appends a sentence with its citation and claims.
     fn say(&mut self, section: &'static str, text: Said, claims: impl IntoIterator<Item = Claim>) {
         self.text = more(self.text.clone(), text);
         self.sections.push(section);
@@ -53,7 +55,7 @@ impl Draft {
     }
 }
 
-/// Configurations that come into force or are committed.
+/// Describes configurations that take effect or are committed.
 fn configurations(
     draft: &mut Draft,
     event: &Event,
@@ -65,6 +67,7 @@ fn configurations(
     if let Some(text) = configuration(event, server, before, after) {
         draft.say("§6", text, [new(false)]);
     }
+
     let steps_down = role_change(event).filter(|claim| {
         matches!(claim, Claim::Role { because: Because::Removed, role: RoleName::Follower, .. })
     });
@@ -80,7 +83,7 @@ fn configurations(
     }
 }
 
-/// Leadership that is handed over.
+/// Describes the start of a leadership transfer, and the sending of TimeoutNow.
 fn transfers(draft: &mut Draft, event: &Event, leader: ServerId, (before, after): (Brief, Brief)) {
     let catches_up = passed(event, Rule::TransferWaitsForCatchUp);
     let claim = |to| Claim::Transfer { leader, to, caught_up: catches_up.is_some_and(|guard| guard.held) };
@@ -92,7 +95,7 @@ fn transfers(draft: &mut Draft, event: &Event, leader: ServerId, (before, after)
     }
 }
 
-/// Whom a server answers by the way.
+/// Describes the responses to clients that were waiting for this event.
 fn answers(
     draft: &mut Draft,
     event: &Event,
@@ -113,6 +116,7 @@ fn answers(
             .filter(|client| asked(client).is_some_and(|mode| modes.contains(&mode)))
             .collect::<Vec<_>>()
     };
+
     if before.role == RoleName::Leader && after.role == RoleName::Leader {
         let confirmed = passed(event, Rule::ReadConfirmed);
         let by_lease = passed(event, Rule::LeaseGivenUpOnTransfer).is_some();
@@ -144,7 +148,8 @@ fn reads(draft: &mut Draft, server: ServerId, clients: &[ClientId], confirmed: b
     draft.say("D6.4", text, clients.iter().map(|&client| Claim::Read { server, client, confirmed }));
 }
 
-/// What the client asked of that server last: a read past the log, in that mode, or something for the log.
+/// Returns the read mode of the client's last request to the server: `Some(None)` if the request goes through
+/// the log, and `None` if the trace has no request.
 fn asked_for(scene: Scene, event: &Event, server: ServerId, client: ClientId) -> Option<Option<ReadMode>> {
     scene.before(event.id).filter(|other| other.server == Some(server)).find_map(|other| match &other.what {
         What::Delivered { message, content: Content::Request { mode, .. } }
@@ -156,11 +161,12 @@ fn asked_for(scene: Scene, event: &Event, server: ServerId, client: ClientId) ->
     })
 }
 
-/// A configuration has come into force.
+/// Describes why the server's configuration changed. `None` if it did not.
 fn configuration(event: &Event, server: ServerId, before: Brief, after: Brief) -> Option<Said> {
     if before.configuration == after.configuration {
         return None;
     }
+
     let (old, new) = (before.configuration, after.configuration);
     let members = members(&new);
     let promoted = new.voters.minus(old.voters).and(old.learners);
@@ -178,7 +184,7 @@ fn configuration(event: &Event, server: ServerId, before: Brief, after: Brief) -
     Some(say!("event-configuration", server, members, why))
 }
 
-/// What became of a command that its client's session keeps from being applied.
+/// Describes why the client's session prevented a command from being applied.
 fn in_session(guard: &Guard) -> Said {
     let why = match () {
         () if guard.left == guard.right => "applied",
@@ -188,7 +194,7 @@ fn in_session(guard: &Guard) -> Said {
     say!("event-command-skipped", why)
 }
 
-/// Whether the event has put a snapshot of the server's own on its way to the disk.
+/// Whether the server started to write its own snapshot in this event.
 fn takes_snapshot(event: &Event, before: Brief, after: Brief) -> bool {
     let hard = (before.term, before.voted_for) != (after.term, after.voted_for);
     let log = event.change.as_ref().is_some_and(|change| change.log_from.is_some());

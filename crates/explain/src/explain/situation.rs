@@ -1,4 +1,4 @@
-//! What stands in the cluster's way now, as opposed to what happened last.
+//! Detects ongoing problems of the cluster, such as a lost majority or a split vote.
 //!
 //! **If a situation says that something is impossible, it stays so until the next action** (`tests/storms/claims/situations.rs`).
 
@@ -14,7 +14,7 @@ use crate::raft::{
 };
 use crate::sim::{ClientId, Content, Endpoint, Server, World};
 
-/// A state of the cluster that matters for as long as it lasts.
+/// An ongoing condition that blocks or endangers the cluster's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Situation {
@@ -48,7 +48,7 @@ pub enum Situation {
         /// The running servers with which it exchanges messages, itself included.
         reached: ServerSet,
     },
-    /// The person's client waits for a reply from a server that is down.
+    /// The user's client waits for a reply from a server that is down.
     ClientWaits {
         /// The server.
         server: ServerId,
@@ -67,6 +67,7 @@ pub fn situation(world: &World) -> Option<Situation> {
     let by_rules = world.rules() == Rules::ALL_ON;
     let impaired = world.network().any_cut() || !world.servers().iter().all(Server::is_active);
     let lacks_majority = if by_rules && impaired { lacks_majority(world) } else { None };
+
     let leaders = world.leaders();
     let two_leaders = match leaders[..] {
         [new, old, ..] if old.node.term() < new.node.term() => {
@@ -74,8 +75,9 @@ pub fn situation(world: &World) -> Option<Situation> {
         }
         _ => None,
     };
+
     match lacks_majority {
-        // That another server leads by now is the bigger news.
+        // A newer leader is more important to report than an isolated one.
         Some(Situation::LeaderCutOff { .. }) | None => two_leaders.or(lacks_majority),
         _ => lacks_majority,
     }
@@ -94,6 +96,7 @@ fn lacks_majority(world: &World) -> Option<Situation> {
     if blocked && !any_quorum(world, running) {
         return Some(Situation::TooFewRunning { running });
     }
+
     let leaders = world.leaders();
     let cannot_commit = |server: &Server, index| {
         let supporters = supporters(world, server, index);
@@ -108,6 +111,7 @@ fn lacks_majority(world: &World) -> Option<Situation> {
         let (leader, index) = (server.node.id(), server.node.log().last_index());
         return Some(Situation::StuckWrite { leader, index, reached: reached(world, leader) });
     }
+
     if blocked {
         return Some(Situation::NoMajorityConnected);
     }
@@ -126,7 +130,7 @@ fn any_quorum(world: &World, servers: ServerSet) -> bool {
     })
 }
 
-/// Whether a leader may make a new server a voter, which changes its quorum without anybody acting.
+/// Whether the leader is catching up a new server, whose promotion would change the quorum without an action.
 fn promotes(server: &Server) -> bool {
     server.node.leadership().is_some_and(|leading| leading.catch_up.is_some())
 }
@@ -148,14 +152,15 @@ pub fn reached(world: &World, id: ServerId) -> ServerSet {
     world.ids().filter(|other| can_reach(world, id, *other)).collect()
 }
 
-/// Whom a server can still count for its election or for the entry at `index`: those that it reaches, that have answered already, or
-/// whose answer is on its way.
+/// Returns the servers that may still count towards a server's election or its entry at `index`: those that
+/// are reachable, have replied, or have a reply in flight.
 fn supporters(world: &World, server: &Server, index: Index) -> ServerSet {
     let (node, id) = (&server.node, server.node.id());
     let counted = match node.role() {
         Role::Candidate { granted, .. } => *granted,
         _ => world.ids().filter(|peer| node.progress(*peer).is_some_and(|it| it.matched >= index)).collect(),
     };
+
     let flying = world.network().packets().filter(|packet| packet.doomed.is_none());
     let flying = flying.filter_map(|packet| match &packet.content {
         Content::Raft(message) => Some(message),
@@ -171,6 +176,7 @@ fn supporters(world: &World, server: &Server, index: Index) -> ServerSet {
         );
         is_answer && message.to == id && hears(world, id, message.from)
     };
+
     reached(world, id).or(counted).or(flying
         .chain(waiting)
         .filter(answers)
@@ -194,7 +200,8 @@ fn split_vote(world: &World) -> Option<Situation> {
 }
 
 impl Situation {
-    /// The situation in the world in which it was found: a headline, and mostly a second sentence. There is no final full stop.
+    /// Describes the problem in one or two sentences, without the final full stop. `world` must be the state
+    /// in which it was detected.
     #[must_use]
     pub fn said(self, world: &World) -> Said {
         let term = |id| world.server(id).map(|server| server.node.term()).unwrap_or_default();

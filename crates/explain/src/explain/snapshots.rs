@@ -1,4 +1,4 @@
-//! InstallSnapshot in words (§7).
+//! Sentences for InstallSnapshot requests and replies (§7).
 
 use super::append::{asks_again, leads_no_more, stale_refusal};
 use super::claim::Claim;
@@ -12,7 +12,7 @@ use crate::i18n::{Arg, say};
 use crate::raft::{Body, Index, Message, RoleName, Rule, SnapshotOutcome, Term};
 use crate::sim::Event;
 
-/// The request's name.
+/// The name of the RPC, as sentences show it.
 const REQUEST: &str = "InstallSnapshot";
 
 pub(super) fn came(event: &Event, said: &Message) -> Draft {
@@ -21,6 +21,7 @@ pub(super) fn came(event: &Event, said: &Message) -> Draft {
     };
     let (_, after) = change_of(event);
     let (to, from, upto) = (said.to, said.from, *last_index);
+
     if refused(event, Rule::RefuseStaleAppend).is_some() {
         let text = say!("event-rejects-snapshot", to, from, upto, sent = said.term, term = after.term);
         return draft(Kind::Replication, &["§5.1"], text);
@@ -28,6 +29,7 @@ pub(super) fn came(event: &Event, said: &Message) -> Draft {
     if after.role == RoleName::Leader {
         return leads_itself(event, said, REQUEST);
     }
+
     let mut claim = None;
     let (first, then) = if refused(event, Rule::SnapshotOnlyIfNewer).is_some() {
         (say!("event-receives-snapshot", from, upto), say!("event-ignores-snapshot"))
@@ -45,6 +47,7 @@ pub(super) fn came(event: &Event, said: &Message) -> Draft {
         let piece = say!("event-receives-piece", from, upto, first_byte, last_byte = Arg::Number(last_byte));
         (piece, say!("event-asks-for-rest"))
     };
+
     let clauses = gives_up(event).into_iter().chain([first, then]);
     draft(Kind::Replication, &["§7"], does(to, clauses))
         .claim(claim)
@@ -63,12 +66,14 @@ pub(super) fn answered(
     if let Some(draft) = only_a_term(event, said).or_else(|| stale_reply(event, said, asked, REQUEST)) {
         return Draft { kind: Kind::Replication, ..draft };
     }
+
     let (before, _) = change_of(event);
     let (leader, follower) = (said.to, said.from);
     if before.role != RoleName::Leader {
         let text = leads_no_more(said, REQUEST);
         return draft(Kind::Replication, &["§7"], text).claim([Claim::Unchanged { server: leader }]).at(last);
     }
+
     let sends = match asks_again(event, follower) {
         Some(true) => "yes",
         Some(false) => "no",

@@ -8,8 +8,8 @@ use std::cmp::Ordering;
 /// The most events that are searched for the servers' states.
 const LOOKED_AT_MAX: usize = 2000;
 
-/// The newest term, if its votes are split: no candidate has a majority, or can get one from the servers that run. A server that is
-/// down and has not voted in that term may be left out.
+/// Returns the newest term if its vote is split: no candidate has a majority, or can get one from the running
+/// servers. `servers` may omit a crashed server that has not voted in that term.
 #[must_use]
 pub fn split_term(servers: &[(ServerId, Brief)]) -> Option<Term> {
     let states = || servers.iter().map(|(_, state)| state);
@@ -18,6 +18,7 @@ pub fn split_term(servers: &[(ServerId, Brief)]) -> Option<Term> {
     if in_term().any(|state| state.leader.is_some()) {
         return None;
     }
+
     let those = |counts: &dyn Fn(&Brief) -> bool| -> ServerSet {
         servers.iter().filter(|(_, state)| counts(state)).map(|(id, _)| *id).collect()
     };
@@ -27,6 +28,7 @@ pub fn split_term(servers: &[(ServerId, Brief)]) -> Option<Term> {
         // A crashed server in a later term no longer shows how it voted in this one.
         Ordering::Greater => true,
     };
+
     // Every server that has a vote counts as a candidate, since a winner may have crashed.
     let mut votes = in_term().filter_map(|state| Some((state.voted_for?, &state.configuration))).peekable();
     // Without a running majority, the election fails for another reason.
@@ -44,6 +46,7 @@ pub(super) fn follows_split_vote(event: &Event, scene: Scene) -> bool {
     let Some(server) = event.server.filter(|_| before.term > Term(0) && before.leader.is_none()) else {
         return false;
     };
+
     let mut states = vec![(server, before)];
     let mut unseen = before.configuration.all_voters();
     unseen.remove(server);
@@ -62,5 +65,6 @@ pub(super) fn follows_split_vote(event: &Event, scene: Scene) -> bool {
             break;
         }
     }
+
     unseen.minus(down).is_empty() && split_term(&states) == Some(before.term)
 }

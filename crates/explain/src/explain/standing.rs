@@ -1,10 +1,10 @@
-//! Whether a run that was written down runs here as it did there, in words.
+//! The warning for a stored run that may replay differently in this version.
 
 use crate::i18n::{Arg, say};
 use crate::timeline::{Differs, Place, SEMANTICS, Standing};
 
-/// Where a run that was written down by that meaning (`made_by`) runs differently here, and why; nothing where
-/// it runs as it did, as far as anybody knows yet.
+/// Describes where and why a run recorded with semantics version `made_by` diverges on replay, or that this
+/// cannot be checked. `None` if no divergence is known.
 #[must_use]
 pub fn standing(standing: Standing, made_by: u32) -> Option<String> {
     let said = match standing {

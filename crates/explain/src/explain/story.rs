@@ -1,4 +1,4 @@
-//! The story of a run, with each election folded into one item.
+//! Groups a run's key events so that each election appears as one item.
 
 use super::claim::{Claim, Fate};
 use super::sentence::Sentence;
@@ -6,8 +6,8 @@ use crate::i18n::{Said, say};
 use crate::raft::{RoleName, ServerSet, Term};
 use crate::sim::Event;
 
-/// The term of the election of which an event is a step: a candidacy, a refused vote, the win, or a rival that gives up. A leader that
-/// steps down and a lost entry are news of their own.
+/// Returns the term of the election that an event belongs to: a candidacy, a refused vote, the win, or a
+/// rival that gives up. `None` for a deposed leader or a deleted entry, which are listed separately.
 #[must_use]
 pub fn election_of(event: &Event, sentence: &Sentence) -> Option<Term> {
     let before = &event.change.as_ref()?.before;
@@ -23,15 +23,15 @@ pub fn election_of(event: &Event, sentence: &Sentence) -> Option<Term> {
     })
 }
 
-/// One line of the story, or an election of several.
+/// A single key event, or all key events of one election.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StoryItem {
-    /// The places of its lines, in order.
+    /// The indexes of the group's events in the input, in order.
     pub lines: Vec<usize>,
-    /// The line in whose place the item stands: the win, or else the first.
+    /// The index of the event that represents the group: the win, or else the first.
     pub main: usize,
-    /// What stands for an election with several candidates and no winner, instead of the main line's sentence.
+    /// For an election with several candidates and no winner: the text to show instead of the main event's.
     pub summary: Option<Said>,
 }
 
@@ -45,6 +45,7 @@ pub fn fold_elections(lines: &[(&Sentence, Option<Term>)]) -> Vec<StoryItem> {
         })
     };
     let wins = |at: usize| becomes(at, RoleName::Leader).is_some();
+
     let mut items: Vec<StoryItem> = Vec::new();
     for (at, (_, term)) in lines.iter().enumerate() {
         let same = term.and_then(|term| items.iter().rposition(|item| lines[item.main].1 == Some(term)));
@@ -59,6 +60,7 @@ pub fn fold_elections(lines: &[(&Sentence, Option<Term>)]) -> Vec<StoryItem> {
             _ => items.push(StoryItem { lines: vec![at], main: at, summary: None }),
         }
     }
+
     for item in items.iter_mut().filter(|item| !wins(item.main)) {
         let candidates: ServerSet =
             item.lines.iter().filter_map(|at| becomes(*at, RoleName::Candidate)).collect();

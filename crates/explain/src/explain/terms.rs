@@ -1,4 +1,5 @@
-//! Terms in words: an answer that brings a higher one or is of an older one, and a leader that hears another.
+//! Sentences for term checks: a reply with a higher or stale term, and a leader that hears from another
+//! leader.
 
 use super::claim::Claim;
 use super::draft::{Draft, draft};
@@ -10,12 +11,13 @@ use crate::i18n::say;
 use crate::raft::{Message, RoleName, Rule, ServerId, Term};
 use crate::sim::Event;
 
-/// A server has learnt of a higher term from an answer, and that is all there is to it.
+/// Describes a reply whose only effect is to raise the receiver's term. `None` for other replies.
 pub(super) fn only_a_term(event: &Event, said: &Message) -> Option<Draft> {
     let (before, after) = change_of(event);
     if after.term <= before.term || said.term <= before.term {
         return None;
     }
+
     let (to, from, term) = (said.to, said.from, after.term);
     let then = match (before.role, after.role) {
         (RoleName::Leader, RoleName::Follower) => "leader",
@@ -29,7 +31,7 @@ pub(super) fn only_a_term(event: &Event, said: &Message) -> Option<Draft> {
     Some(draft(Kind::Election, &["§5.1"], text).claim([claim]))
 }
 
-/// A reply of an older term to a request of that name.
+/// Describes a reply that is dropped because its request is from an older term. `None` for other replies.
 pub(super) fn stale_reply(event: &Event, said: &Message, asked: Term, request: &str) -> Option<Draft> {
     refused(event, Rule::DropStaleReplies)?;
     let (to, term) = (said.to, change_of(event).1.term);
@@ -37,7 +39,7 @@ pub(super) fn stale_reply(event: &Event, said: &Message, asked: Term, request: &
     Some(draft(Kind::Election, &["§5.1"], text).claim([Claim::Unchanged { server: to }]))
 }
 
-/// A leader hears what only another leader sends, in its own term or, with a rule off, in an older one.
+/// Describes a leader that receives another leader's request and remains leader.
 pub(super) fn leads_itself(event: &Event, said: &Message, request: &str) -> Draft {
     let (before, after) = change_of(event);
     let (to, from, term) = (said.to, said.from, after.term);

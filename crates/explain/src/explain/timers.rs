@@ -1,4 +1,4 @@
-//! Timers in words: what a server or a client does that has waited long enough.
+//! Sentences for a server's expired timers.
 
 use super::claim::{Claim, Fate};
 use super::draft::{Draft, bare, draft};
@@ -38,12 +38,12 @@ fn is_manual(event: &Event) -> bool {
     event.causes[1].is_some()
 }
 
-/// New servers have not caught up within a round.
+/// Describes a catch-up round that ended before the new servers had caught up.
 fn round(event: &Event, leader: ServerId) -> Draft {
     let Some(guard) = of(event, Rule::LearnersCatchUpFirst) else {
         return bare(Kind::Replication, "D4.2.1");
     };
-    // Of several learners some may be there to stay.
+    // Some learners may be permanent, so the slow one is known only if there is just one.
     let learners = change_of(event).1.configuration.learners;
     let single = learners.len() == 1;
     let text = if guard.refused() {
@@ -62,6 +62,7 @@ fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
         let text = say!("event-starts-election", server, term = now.term, manual, again);
         return draft(Kind::Election, &["§5.2"], text).starts_election(event, scene);
     }
+
     let expired = say!("event-election-timeout", server, manual);
     let draft = |sections| draft(Kind::Election, sections, expired);
     if refused(event, Rule::Stickiness).is_some() {
@@ -76,6 +77,7 @@ fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
     if before.configuration.members().is_empty() {
         return draft(&["D4.2.1"]).and(say!("event-knows-no-cluster"));
     }
+
     let has_no_vote = draft(&["D4.2.1"]).and(say!("event-has-no-vote"));
     match before.leader {
         Some(leader) => has_no_vote.and(say!("event-forgets-leader", server, leader)).also("D6.2"),
@@ -88,13 +90,14 @@ fn heartbeat(event: &Event, server: ServerId) -> Draft {
     let to: ServerSet = event.sent.iter().filter_map(|name| name.to.server()).collect();
     let alone = to.is_empty();
     let pre = now.role == RoleName::PreCandidate;
+
     let (kind, sections, text): (_, &[&str], _) = match now.role {
         RoleName::Leader if alone => {
             let text = say!("event-no-heartbeats", server, waits = event.waiting > 0);
             (Kind::Replication, &["§5.2"], text)
         }
         RoleName::Leader => {
-            // A follower whose log lacks what the leader no longer has gets a piece of a snapshot.
+            // Followers that need compacted entries get a snapshot chunk instead.
             let text = say!("event-heartbeats", server, to, snapshots = now.first_index.0 > 1);
             (Kind::Replication, &["§5.2"], text)
         }
@@ -111,7 +114,7 @@ fn heartbeat(event: &Event, server: ServerId) -> Draft {
     draft(kind, sections, text).claim((!alone).then_some(Claim::Sends { server, to }))
 }
 
-/// A candidate's heartbeat timer has run out, and no request leaves.
+/// Describes why a candidate repeats no vote request when its heartbeat timer expires.
 fn asks_nobody(event: &Event, server: ServerId, pre: bool) -> Said {
     let (_, now) = change_of(event);
     let others = now.configuration.all_voters().minus([server].into_iter().collect());
@@ -131,6 +134,7 @@ fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
     let (Value::Servers(heard), Value::Servers(voters)) = (guard.left, guard.right) else {
         return bare(Kind::Election, "D6.2");
     };
+
     let heard = heard.and(voters);
     let share = share(&change_of(event).0.configuration, heard);
     let leads_on = passed(event, Rule::CheckQuorum).is_some();
@@ -144,6 +148,7 @@ fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
     );
     let draft =
         draft(Kind::Election, sections, text).claim([Claim::Heard { leader, heard, majority: guard.held }]);
+
     let (before, now) = change_of(event);
     if now.term > before.term {
         draft.becomes_candidate(event, scene)
@@ -163,7 +168,8 @@ fn transfer(event: &Event, server: ServerId) -> Draft {
     )
     .and(say!("event-transfer-ends", server, leads_on))
     .claim(role_change(event));
-    // A change of the configuration may have waited as well.
+
+    // The new entries may include a deferred configuration change, which has its own sentence.
     if now.last_index == before.last_index || now.configuration != before.configuration {
         return draft;
     }

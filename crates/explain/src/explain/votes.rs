@@ -1,4 +1,4 @@
-//! Votes in words: asked for, given, counted; and what is asked before (D9.6, D3.10).
+//! Sentences for RequestVote (§5.2), PreVote (D9.6) and TimeoutNow (D3.10).
 
 use super::claim::Claim;
 use super::draft::{Draft, does, draft, more};
@@ -13,7 +13,7 @@ use crate::i18n::{Said, all, say};
 use crate::raft::{Body, Guard, Index, Message, RoleName, Rule, ServerId, Term, Value, quorum};
 use crate::sim::{Action, Content, Event, What, vote_refused};
 
-/// Why a vote, or the word to give one, was refused: a clause about the voter.
+/// Returns a clause that says why the voter refused a vote or pre-vote.
 fn refusal(event: &Event, guard: &Guard, candidate: ServerId, scene: Scene) -> Said {
     let (before, after) = change_of(event);
     match (guard.rule, guard.left, guard.right) {
@@ -39,7 +39,7 @@ fn behind(
 ) -> Said {
     let voter = all(voter);
     if (term, last) >= (own_term, own_last) {
-        // With another rule off, terms or lengths are not looked at.
+        // Only possible with `LastTermFirst` or `LengthBreaksTies` off.
         return say!("event-log-taken-for-old", candidate);
     }
     let how = if last == Index(0) {
@@ -52,7 +52,7 @@ fn behind(
     more(say!("event-log-behind", candidate), how)
 }
 
-/// Whether a server withholds its vote because it has heard from a leader; else because it was just started.
+/// Returns why a server withholds its vote: `true` if it heard from a leader, `false` if it has just started.
 pub(super) fn heard_leader(event: &Event, scene: Scene) -> bool {
     change_of(event).0.leader.is_some()
         || scene
@@ -81,6 +81,7 @@ pub(super) fn asked(event: &Event, said: &Message, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
     let refusal_by = vote_refused(&event.guards);
     let answer = Claim::Vote { voter, candidate, asked: term, granted: refusal_by.is_none(), pre: false };
+
     let Some(guard) = refusal_by else {
         let votes = if after.term > term {
             say!("event-votes-in-own-term", candidate, asked = term, term = after.term)
@@ -100,6 +101,7 @@ pub(super) fn asked(event: &Event, said: &Message, scene: Scene) -> Draft {
             None => draft,
         };
     };
+
     let why = refusal(event, guard, candidate, scene);
     let text = if guard.rule == Rule::Stickiness {
         say!("event-ignores-vote-request", voter, candidate, term, own = after.term, why)
@@ -110,8 +112,7 @@ pub(super) fn asked(event: &Event, said: &Message, scene: Scene) -> Draft {
     draft(Kind::Election, &[guard.rule.section()], text).claim([answer]).claim(role_change(event))
 }
 
-/// What is said of a candidate that has won: whose votes it has; and where a rule is off, why they are enough
-/// though they are no majority.
+/// Describes a won election: the voters and, if a rule is off, why a minority was enough.
 pub(super) fn won(event: &Event, scene: Scene, candidate: ServerId) -> (Said, Option<Claim>) {
     let tally = quorums::granted(scene, event, candidate);
     enough(event, candidate, &tally, false)
@@ -129,6 +130,7 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
         };
         return (text, None);
     }
+
     // A candidate outside its configuration does not count its own vote (D4.2.2).
     let counted = tally.voters.and(configuration.voters.or(configuration.outgoing));
     let majority = quorum::is_quorum(&configuration, counted);
@@ -139,6 +141,7 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
     } else {
         say!("event-wins", candidate, term, voters, share, majority)
     };
+
     let answered = of(event, Rule::QuorumOfAll).filter(|guard| guard.broken()).map(|guard| guard.right);
     if let (false, Some(Value::Servers(answered))) = (majority, answered) {
         text = more(text, say!("event-majority-of-answers", answered));
@@ -146,7 +149,7 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
     (doubts(text, tally), claim)
 }
 
-/// The same, with what is wrong with the votes: some are not for this term, or copies are counted as well.
+/// Appends remarks on stale and duplicate votes that were counted.
 fn doubts(mut text: Said, tally: &Tally) -> Said {
     if !tally.stale.is_empty() {
         text = more(text, say!("event-stale-votes", voters = tally.stale));
@@ -161,6 +164,7 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
     if let Some(draft) = only_a_term(event, said).or_else(|| stale_reply(event, said, asked, "RequestVote")) {
         return draft;
     }
+
     let (before, after) = change_of(event);
     let (voter, candidate, term) = (said.from, said.to, after.term);
     let draft = |text| draft(Kind::Election, &["§5.2"], text);
@@ -173,6 +177,7 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
         return draft(say!("event-vote-without-effect", voter, candidate, granted, why))
             .claim([Claim::Unchanged { server: candidate }]);
     }
+
     if after.role == RoleName::Leader {
         let (won, claim) = won(event, scene, candidate);
         return draft(won).claim(claim).claim(role_change(event));
@@ -180,6 +185,7 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
     if !granted {
         return draft(say!("event-vote-refused", voter, candidate, term = asked));
     }
+
     let tally = quorums::granted(scene, event, candidate);
     match tally.claim(candidate, &before.configuration, false) {
         Some(claim) => {
@@ -197,7 +203,7 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
     }
 }
 
-// Before an election (D9.6).
+// PreVote (D9.6).
 
 pub(super) fn would_be_asked(event: &Event, said: &Message, asked: Term, scene: Scene) -> Draft {
     let (voter, candidate) = (said.to, said.from);
@@ -227,6 +233,7 @@ pub(super) fn would_be_came(
     if let Some(draft) = only_a_term(event, said) {
         return draft;
     }
+
     let (before, after) = change_of(event);
     let (voter, candidate) = (said.from, said.to);
     let sections = &["D9.6"];
@@ -242,7 +249,7 @@ pub(super) fn would_be_came(
     draft(Kind::Election, sections, text)
 }
 
-/// The leader has asked a server to take over (D3.10).
+/// Describes the arrival of TimeoutNow, with which a leader transfers leadership (D3.10).
 pub(super) fn told_to_stand(event: &Event, said: &Message, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
     let (to, from) = (said.to, said.from);
@@ -251,6 +258,7 @@ pub(super) fn told_to_stand(event: &Event, said: &Message, scene: Scene) -> Draf
     if after.term > said.term && after.role == RoleName::Candidate && before.term <= said.term {
         return draft(does(to, [receives])).becomes_candidate(event, scene);
     }
+
     let why = match after.role {
         _ if before.term > said.term => "old",
         RoleName::Leader => "leads",
@@ -261,14 +269,14 @@ pub(super) fn told_to_stand(event: &Event, said: &Message, scene: Scene) -> Draf
 }
 
 impl Draft {
-    /// One more sentence: the server that this is about has begun an election.
+    /// Appends a sentence saying that the server starts an election.
     pub(super) fn becomes_candidate(self, event: &Event, scene: Scene) -> Draft {
         let (before, after) = change_of(event);
         let again = before.role == RoleName::Candidate;
         self.and(say!("event-becomes-candidate", term = after.term, again)).starts_election(event, scene)
     }
 
-    /// What goes with the start of an election: its claims, and the split vote before it.
+    /// Adds the claims for the start of an election, and mentions a preceding split vote.
     pub(super) fn starts_election(self, event: &Event, scene: Scene) -> Draft {
         let term = change_of(event).0.term;
         let split = follows_split_vote(event, scene).then(|| say!("event-after-split-vote", term));

@@ -1,4 +1,4 @@
-//! What has not happened, tried on clones: who would vote for whom, and who could win.
+//! Predicts votes and elections by stepping clones of the servers.
 
 use super::guards::{reason, verdict};
 use super::situation::can_reach;
@@ -12,11 +12,11 @@ use crate::sim::{Anyone, Audience, Event, Stepped, World, vote_refused};
 /// How a voter would answer a candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether it would grant its vote.
+    /// Whether the voter would grant its vote.
     pub granted: bool,
-    /// What it would decide, in order.
+    /// The guards that the voter would evaluate, in order.
     pub guards: Vec<Guard>,
-    /// The decision by which it would refuse.
+    /// The rule by which the voter would refuse.
     pub refused_by: Option<Rule>,
     /// The answer in one sentence, with its reason.
     pub sentence: String,
@@ -27,24 +27,24 @@ pub struct Verdict {
 pub struct Ballot {
     /// The term of the election: the first in which nobody has voted yet.
     pub term: Term,
-    /// Who would grant; the candidate itself too.
+    /// The servers that would grant their vote, including the candidate.
     pub granted: ServerSet,
-    /// Who would refuse, each with its reason.
+    /// The servers that would refuse, each with its reason.
     pub refused: Vec<(ServerId, Said)>,
-    /// Who can't be asked or can't answer, being down, paused or cut off.
+    /// The voters that are down, paused or cut off.
     pub silent: ServerSet,
-    /// Whether those who would grant are a majority of all; of old and new voters, where both decide (§6).
-    /// With `unanimous`, whether all voters would.
+    /// Whether `granted` is a majority, in both halves of a joint configuration (§6). With `unanimous`,
+    /// whether it includes every voter.
     pub wins: bool,
-    /// Whether it needs every vote: see [`Node::needs_every_vote`].
+    /// Whether the candidate needs every vote: see [`Node::needs_every_vote`].
     pub unanimous: bool,
-    /// The decision that keeps it from winning though somebody could lead, if it is that a leader is heard
-    /// (D9.6, D4.2.3): then leadership can be handed over.
+    /// Whether a voter would refuse because it still hears from a leader (D9.6, D4.2.3). A leadership
+    /// transfer could then succeed instead.
     pub led: bool,
 }
 
 impl Ballot {
-    /// Why the candidate could not win, in words that follow a colon; nothing where it could.
+    /// Returns why the candidate would lose, as text to follow a colon. `None` if it would win.
     #[must_use]
     pub fn why_not(&self) -> Option<Said> {
         if self.wins {
@@ -61,11 +61,11 @@ impl Ballot {
     }
 }
 
-/// How `voter` would answer if `candidate` stood for election now, whatever the network does. Tried on
-/// clones: nothing happens to the world.
+/// Predicts how `voter` would reply if `candidate` started an election now, ignoring the network. The world
+/// is not changed.
 ///
 /// # Errors
-/// A sentence, when one of them is not there or is down.
+/// A sentence, if either server does not exist or is down.
 pub fn would_vote(world: &World, voter: ServerId, candidate: ServerId) -> Result<Verdict, String> {
     let candidate = node(world, candidate)?;
     if voter == candidate.id() {
@@ -79,7 +79,7 @@ pub fn would_vote(world: &World, voter: ServerId, candidate: ServerId) -> Result
 /// How an election of `candidate` would go if it were held now.
 ///
 /// # Errors
-/// A sentence, when the candidate is not there or is down.
+/// A sentence, if the candidate does not exist or is down.
 pub fn ballot(world: &World, candidate: ServerId) -> Result<Ballot, String> {
     let node = node(world, candidate)?;
     let term = world.servers().iter().map(|server| server.node.term()).max().unwrap_or_default().next();
@@ -93,6 +93,7 @@ pub fn ballot(world: &World, candidate: ServerId) -> Result<Ballot, String> {
         unanimous: node.needs_every_vote(),
         led: false,
     };
+
     let configuration = node.configuration();
     for voter in configuration.all_voters().iter().filter(|&voter| voter != candidate) {
         if !can_reach(world, candidate, voter) {
@@ -108,6 +109,7 @@ pub fn ballot(world: &World, candidate: ServerId) -> Result<Ballot, String> {
             }
         }
     }
+
     let lacks_one = ballot.unanimous && !configuration.all_voters().minus(ballot.granted).is_empty();
     ballot.wins = quorum::is_quorum(configuration, ballot.granted) && !lacks_one;
     Ok(ballot)
@@ -122,7 +124,7 @@ fn node(world: &World, id: ServerId) -> Result<&Node, String> {
     if server.up { Ok(&server.node) } else { Err(say!("why-server-down", server = id).into()) }
 }
 
-/// One who asks what would be decided, of nodes without a world.
+/// An event sink that only turns on the recording of guards, for nodes stepped outside a world.
 struct Asking;
 
 impl Audience for Asking {
@@ -140,6 +142,7 @@ fn answer(world: &World, voter: ServerId, candidate: &Node, term: Term) -> Resul
         .rpc_for(voter)
         .map(|message| in_term(message, term))
         .ok_or_else(|| say!("why-not-a-voter", voter, candidate = name))?;
+
     let (mut guards, mut effects) = (Vec::new(), Vec::new());
     voting.step(
         Input::Received(request),
@@ -154,6 +157,7 @@ fn answer(world: &World, voter: ServerId, candidate: &Node, term: Term) -> Resul
             Body::RequestVoteReply { granted: true, .. } | Body::PreVoteReply { granted: true, .. }
         )
     });
+
     let refusal = vote_refused(&guards);
     let why = refusal.or_else(|| {
         guards.iter().rev().find(|guard| matches!(guard.rule, Rule::LogUpToDate | Rule::PreVoteLogUpToDate))
@@ -163,7 +167,7 @@ fn answer(world: &World, voter: ServerId, candidate: &Node, term: Term) -> Resul
     Ok(Verdict { granted, refused_by: refusal.map(|guard| guard.rule), guards, sentence })
 }
 
-/// A server as it would be if it stood for election now, or asked first whether it would be elected.
+/// Returns a clone of the server after an election timeout: a candidate or pre-candidate.
 fn candidacy(world: &World, server: &Node) -> Result<Node, String> {
     let (mut candidate, id) = (server.clone(), server.id());
     let (mut guards, mut effects) = (Vec::new(), Vec::new());
@@ -174,6 +178,7 @@ fn candidacy(world: &World, server: &Node) -> Result<Node, String> {
         &mut Anyone::of(&mut Asking, &mut guards),
         &mut effects,
     );
+
     match candidate.role().name() {
         RoleName::Follower if vote_refused(&guards).is_some_and(|guard| guard.rule == Rule::Stickiness) => {
             Err(say!("why-lease-silence", server = id).into())
@@ -183,10 +188,10 @@ fn candidacy(world: &World, server: &Node) -> Result<Node, String> {
     }
 }
 
-/// What it asks, in that term.
+/// Rewrites a vote request so that it is for an election in `term`.
 fn in_term(message: Message, term: Term) -> Message {
     match message.body {
-        // Asked before the term begins (D9.6): what leaves is of the one before.
+        // A PreVote carries the proposed term in its body, and keeps the sender's own term (D9.6).
         Body::PreVote { last_index, last_term, .. } => {
             Message { body: Body::PreVote { asked: term, last_index, last_term }, ..message }
         }

@@ -1,4 +1,5 @@
-//! Answers about what is: why a vote went so, why an entry is not committed, who believes who leads.
+//! Explains why a vote was granted or refused, why an entry is not committed, and whom each server considers
+//! leader.
 
 use super::guards::verdict;
 use crate::i18n::{Arg, Said, all, say};
@@ -8,20 +9,19 @@ use crate::sim::{Content, Endpoint, Event, Server, What, World, vote_refused};
 /// How a vote went, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Vote {
-    /// Who was asked.
+    /// The receiver of the vote request.
     pub voter: ServerId,
-    /// Who asked.
+    /// The sender of the vote request.
     pub candidate: ServerId,
     /// Whether the vote was given.
     pub granted: bool,
-    /// The decision that counted: the first that refused, or the last that let it pass.
+    /// The deciding guard: the first that refused, or else the log comparison.
     pub guard: Option<Guard>,
     /// The answer in one sentence.
     pub sentence: String,
 }
 
-/// Why the vote went so that was asked for in this event, or the word to give one (D9.6); nothing where
-/// nobody was asked.
+/// Explains the vote or pre-vote (D9.6) in this event. `None` if the event delivers no such request.
 #[must_use]
 pub fn why_vote(event: &Event) -> Option<Vote> {
     let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
@@ -30,6 +30,7 @@ pub fn why_vote(event: &Event) -> Option<Vote> {
         Body::PreVote { .. } => true,
         _ => return None,
     };
+
     let (voter, candidate) = (message.to, message.from);
     let refusal = vote_refused(&event.guards);
     let passed = || {
@@ -40,6 +41,7 @@ pub fn why_vote(event: &Event) -> Option<Vote> {
             .find(|guard| guard.rule == Rule::LogUpToDate || guard.rule == Rule::PreVoteLogUpToDate)
     };
     let guard = refusal.or_else(passed).copied();
+
     let granted = refusal.is_none();
     let (how, reason) = verdict(guard.as_ref());
     let sentence = match pre {
@@ -49,9 +51,8 @@ pub fn why_vote(event: &Event) -> Option<Vote> {
     Some(Vote { voter, candidate, granted, guard, sentence: sentence.into() })
 }
 
-/// Why an entry is not committed, in one sentence: the acknowledgements that are missing, by name, of both
-/// majorities where two are needed (§6); or that it is on a majority, but of an old term (§5.4.2). Where it
-/// is committed, that.
+/// Explains why an entry is not committed: acknowledgements are missing (from either majority of a joint
+/// configuration, §6), or the entry is from an old term (§5.4.2). If it is committed, says so.
 #[must_use]
 pub fn why_not_committed(world: &World, index: Index) -> String {
     let furthest =
@@ -60,12 +61,14 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
         let (server, commit) = (server.node.id(), server.node.commit());
         return say!("why-committed", index, server, commit).into();
     }
+
     let Some(server) = world.leader() else { return say!("why-no-leader", index).into() };
     let node = &server.node;
     let (leader, term, last) = (node.id(), node.term(), node.log().last_index());
     let Some(entry_term) = node.log().term_at(index).filter(|_| index.0 > 0) else {
         return say!("why-no-entry", leader, index, last).into();
     };
+
     let configuration = node.configuration();
     let have = holders(server, configuration.members(), index);
     let voters = have.and(configuration.all_voters());
@@ -73,6 +76,7 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
         let on = world.rules().is_on(Rule::CommitOnlyCurrentTerm);
         return say!("why-old-term", index, voters, entry_term, leader, term, on).into();
     }
+
     let mut said = vec![
         say!("why-not-stored", known = !have.is_empty(), leader, index, servers = have),
         needed(configuration, all_absent(world, leader, configuration.all_voters().minus(have))),
@@ -84,11 +88,12 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
     if !configuration.all_voters().contains(leader) && world.rules().is_on(Rule::LeaderOutsideNotCounted) {
         said.push(say!("why-leader-outside", leader));
     }
+
     let sentences = said.into_iter().reduce(|first, next| say!("why-more", first, next));
     sentences.map(String::from).unwrap_or_default()
 }
 
-/// How many acknowledgements it takes, of both majorities where two are needed, and who has sent none.
+/// Describes how many acknowledgements a commit needs, and whose are missing.
 fn needed(configuration: &Configuration, missing: Arg) -> Said {
     let (enough, of) = quorum::needed(configuration);
     let old = configuration.outgoing.len();
@@ -103,7 +108,7 @@ fn needed(configuration: &Configuration, missing: Arg) -> Said {
     )
 }
 
-/// Servers as a list, with what keeps them out of another one's reach. A reason that all share is given once.
+/// Lists servers with the reason why `from` cannot reach each. A shared reason is given once.
 pub(crate) fn all_absent(world: &World, from: ServerId, servers: ServerSet) -> Arg {
     let mut reasons = servers.iter().map(|server| absence(world, from, server));
     match reasons.next().flatten() {
@@ -114,7 +119,7 @@ pub(crate) fn all_absent(world: &World, from: ServerId, servers: ServerSet) -> A
     }
 }
 
-/// A server by its name, with what keeps it out of another one's reach if anything does: "S4 (down)".
+/// Returns a server's name, with the reason if `from` cannot reach it: "S4 (down)".
 #[must_use]
 pub fn absent(world: &World, from: ServerId, server: ServerId) -> Arg {
     absence(world, from, server).map_or(server.into(), |why| say!("why-absent", server, why).into())
@@ -140,7 +145,7 @@ fn holders(leader: &Server, among: ServerSet, index: Index) -> ServerSet {
     among.iter().filter(|&id| reached(id)).collect()
 }
 
-/// Who believes who leads: one sentence for each server.
+/// Returns a sentence for each server that says whom it considers leader.
 #[must_use]
 pub fn who_believes(world: &World) -> Vec<String> {
     world.servers().iter().map(belief).collect()

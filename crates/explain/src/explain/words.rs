@@ -1,4 +1,4 @@
-//! Small words: lists of names, ranges, requests, configurations, values.
+//! Formats the parts of sentences: lists, ranges, requests, configurations and guards' values.
 
 use crate::i18n::{Arg, Said, all, say};
 use crate::kv::{Op, Output};
@@ -6,7 +6,7 @@ use crate::raft::{Configuration, Index, ReadMode, Round, Rules, ServerSet, Timer
 use crate::sim::options::Choice;
 use std::fmt::Display;
 
-/// The longest piece of somebody's text in a sentence, in characters.
+/// The most characters of a user's text that a sentence quotes.
 const QUOTED_MAX: usize = 40;
 
 /// Names with commas and a last "and"; "no server" for none.
@@ -28,7 +28,7 @@ pub fn span(TimerRange { min_us, max_us }: TimerRange) -> Said {
     say!("rule-span", fixed = min_us == max_us, from = Arg::Time(min_us), to = Arg::Time(max_us))
 }
 
-/// "entry 3", "entries 3–5".
+/// Formats a range of indexes: "entry 3", "entries 3–5".
 pub(super) fn entries(from: Index, to: Index) -> Said {
     say!("deed-entries", one = from == to, from, to)
 }
@@ -39,7 +39,7 @@ pub fn rules_off(rules: Rules) -> Arg {
     all(rules.off().map(|rule| say!("quoted", text = rule.title())))
 }
 
-/// What a client asks: "x = 1", "‘get x’ (by ReadIndex)".
+/// Formats a client's command: "x = 1", "‘get x’ (by ReadIndex)".
 pub(super) fn command(op: &Op, mode: ReadMode) -> Said {
     let kind = match op {
         Op::Register { .. } => "session",
@@ -49,12 +49,12 @@ pub(super) fn command(op: &Op, mode: ReadMode) -> Said {
     say!("deed-command", kind, op = op.in_sentence(short(&op.as_typed())))
 }
 
-/// The same after "C1's" or "the": "request x = 1".
+/// Formats a command as a noun phrase to follow "C1's" or "the": "request x = 1".
 pub(super) fn request(op: &Op, mode: ReadMode) -> Said {
     say!("deed-request", session = matches!(op, Op::Register { .. }), command = command(op, mode))
 }
 
-/// What the store has answered: "‘OK’", "nothing".
+/// Formats the key-value store's output: "‘OK’", "nothing".
 pub(super) fn result(output: &Output) -> String {
     output.in_sentence(short(&output.to_string()))
 }
@@ -73,7 +73,7 @@ pub fn members(configuration: &Configuration) -> Said {
     say!("rule-members", kind, voters = servers(voters), outgoing = servers(outgoing), learners)
 }
 
-/// Somebody's text, cut short where it is long.
+/// Truncates a user's text to [`QUOTED_MAX`] characters.
 pub(super) fn short(text: &str) -> String {
     match text.char_indices().nth(QUOTED_MAX) {
         Some((cut, _)) => format!("{}…", &text[..cut]),
@@ -81,8 +81,8 @@ pub(super) fn short(text: &str) -> String {
     }
 }
 
-/// The first sentence of a text without its full stop, and the rest. Every sentence of an event begins with its news, so the first can
-/// stand alone.
+/// Splits a text into its first sentence, without the full stop, and the rest. An event's description begins
+/// with the main point, so its first sentence works as a headline.
 #[must_use]
 pub fn split_headline(text: &str) -> (&str, &str) {
     let between = say!("event-more", first = "", next = "").to_string();
@@ -107,7 +107,7 @@ pub fn split_headline(text: &str) -> (&str, &str) {
     (text.strip_suffix(between.trim_end()).unwrap_or(text), "")
 }
 
-/// A value that a decision looked at. Messages say what it is, and select by "none" where there is none.
+/// Converts a guard's operand to a message argument. An absent value becomes the selector "none".
 pub(super) fn value(value: Value) -> Arg {
     match value {
         Value::Flag(flag) => flag.into(),

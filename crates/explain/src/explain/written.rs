@@ -1,4 +1,4 @@
-//! Which entry a log holds at an index, read back from the events that wrote it.
+//! Recovers past log entries from the events that wrote them.
 
 use super::scene::Scene;
 use super::words::command;
@@ -17,6 +17,7 @@ pub(crate) fn written(event: &Event, index: Index) -> Option<(Term, Option<Op>)>
     if !(from..=change.after.last_index).contains(&index) {
         return None;
     }
+
     let said = match &event.what {
         What::Delivered { content, .. } => Some(content),
         _ => None,
@@ -28,12 +29,13 @@ pub(crate) fn written(event: &Event, index: Index) -> Option<(Term, Option<Op>)>
         let entry = entries.get(usize::try_from(at).ok()?)?;
         return Some((entry.term, op_of(&entry.payload)));
     }
+
     let op = match (said, &event.what) {
         (Some(Content::Request { op, .. }), _) => Some(op.clone()),
         (_, What::Acted { action: Action::Propose { op, .. }, .. }) => Some(op.clone()),
         _ => None,
     };
-    // Apart from that only leaders write to their own logs.
+    // Apart from AppendEntries, only a leader appends to its own log.
     (change.after.role == RoleName::Leader).then_some((change.after.term, op))
 }
 
@@ -54,6 +56,7 @@ pub(super) fn command_before(event: &Event, index: Index, scene: Scene) -> Optio
     };
     let earlier = scene.before(event.id).take(LOOKED_AT_MAX);
     let wrote = earlier.filter(|other| other.server == event.server).find(decides)?;
+
     // With a rule off, entries need not land where their message puts them.
     if wrote.guards.iter().any(Guard::broken) {
         return None;

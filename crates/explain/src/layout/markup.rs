@@ -1,8 +1,8 @@
-//! What every writer of SVG needs.
+//! Helpers for writing SVG.
 
 use std::fmt::Write;
 
-/// Writes a line. To write into a text never fails.
+/// Appends a formatted line. Writing to a `String` cannot fail.
 pub(super) fn line(out: &mut String, text: std::fmt::Arguments) {
     let _ = out.write_fmt(text);
     out.push('\n');

@@ -1,5 +1,5 @@
-//! Pictures of runs, computed: what of a tape or of a stretch of events is seen in a window, and where. They are data; the page
-//! paints them on a canvas or as SVG.
+//! Computes the geometry of the term history, the space-time diagram and client histories. The results are
+//! plain data, which the page draws on a canvas or as SVG.
 
 pub mod diagram;
 pub mod history;

@@ -1,4 +1,4 @@
-//! An answer: sentences, the rule and the line of Figure 2 that decide, events to look at, and what to ask next.
+//! The answer to a question: text, the deciding rule, supporting events and follow-up questions.
 
 use super::figure2::Line;
 use super::{Asked, Question};
@@ -19,29 +19,29 @@ pub struct Answer {
     pub rule: Option<Rule>,
     /// The line of the paper's Figure 2 that decides, if it is there.
     pub line: Option<Line>,
-    /// The events that show it, the decisive one first.
+    /// The events that support the answer, the decisive one first.
     pub events: Vec<EventId>,
-    /// What to ask next.
+    /// Suggested follow-up questions.
     pub then: Vec<Asked>,
-    /// A run that shows it, which has not happened.
+    /// A hypothetical run that demonstrates the answer.
     pub run: Option<Box<Shown>>,
     /// The name of an example that shows what has not happened in this run.
     pub example: Option<&'static str>,
 }
 
-/// A run that shows an answer.
+/// A hypothetical continuation of a run that demonstrates an answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shown {
     /// The run.
     pub recording: Recording,
-    /// What happens in it that matters.
+    /// Captions for the key events.
     pub marks: Vec<Caption>,
-    /// After how many events it begins to differ.
+    /// The number of events shared with the original run.
     pub from: u64,
 }
 
 impl Shown {
-    /// What has happened in this run after its first `from` events.
+    /// Records `run`, with captions for the key events after the first `from` events.
     pub(super) fn since(run: &Run, from: u64) -> Shown {
         let scene = Scene::of(run);
         let mut marks: Vec<Caption> = Vec::new();
@@ -59,7 +59,6 @@ impl Shown {
 }
 
 impl Answer {
-    /// An answer in these words.
     pub(super) fn new(text: impl Into<String>) -> Answer {
         Answer {
             text: text.into(),
@@ -73,13 +72,13 @@ impl Answer {
         }
     }
 
-    /// One more sentence.
+    /// Appends a sentence.
     pub(super) fn and(mut self, text: impl Into<String>) -> Answer {
         self.text = say!("why-more", first = self.text, next = text.into()).into();
         self
     }
 
-    /// One more sentence, if there is one.
+    /// Appends a sentence, if there is one.
     pub(super) fn and_some(self, text: Option<Said>) -> Answer {
         match text {
             Some(text) => self.and(text),
@@ -87,7 +86,7 @@ impl Answer {
         }
     }
 
-    /// This answer, and then another one.
+    /// Appends another answer. This answer's rule and line of Figure 2 take precedence.
     pub(super) fn join(self, other: Answer) -> Answer {
         let mut answer = self.and(other.text).show(other.events);
         answer.rule = answer.rule.or(other.rule);
@@ -96,26 +95,25 @@ impl Answer {
         other.then.into_iter().fold(answer, Answer::ask)
     }
 
-    /// One more detail.
     pub(super) fn point(mut self, text: impl Into<String>) -> Answer {
         self.points.push(text.into());
         self
     }
 
-    /// The rule that decides, with its line of Figure 2 if it has one.
+    /// Sets the deciding rule, and its line of Figure 2 if it has one.
     pub(super) fn by(mut self, rule: impl Into<Option<Rule>>) -> Answer {
         self.rule = rule.into();
         self.line = self.rule.and_then(Line::of).or(self.line);
         self
     }
 
-    /// The line of Figure 2 that decides, where no rule that can be switched off does.
+    /// Sets the deciding line of Figure 2, for answers without a switchable rule.
     pub(super) fn line(mut self, line: Line) -> Answer {
         self.line = Some(line);
         self
     }
 
-    /// Events that show it.
+    /// Adds supporting events.
     pub(super) fn show(mut self, events: impl IntoIterator<Item = EventId>) -> Answer {
         for event in events {
             if !self.events.contains(&event) {
@@ -125,7 +123,7 @@ impl Answer {
         self
     }
 
-    /// What to ask next.
+    /// Suggests a follow-up question.
     pub(super) fn then(self, question: Question) -> Answer {
         self.ask(question.into())
     }
@@ -137,12 +135,12 @@ impl Answer {
         self
     }
 
-    /// What to ask next, as of an event.
+    /// Suggests a follow-up question, to be answered as of `event`.
     pub(super) fn then_at(self, question: Question, event: EventId) -> Answer {
         self.ask(Asked::at(question, event))
     }
 
-    /// Says which rule is off where the event would have come out differently with it.
+    /// Appends a remark if a rule that is off decided the event.
     pub(super) fn broken(self, event: &Event) -> Answer {
         let off = |rule: &Rule| event.guards.iter().any(|guard| guard.rule == *rule && Guard::broken(guard));
         match decided_by(event).filter(off) {

@@ -1,4 +1,4 @@
-//! Clients: what one knows about its last request, and what became of the command.
+//! Answers questions about a client's last request and its log entry.
 
 use super::answer::Answer;
 use super::entries::term_of;
@@ -41,14 +41,16 @@ pub(super) fn client(view: View, id: ClientId) -> Answer {
         }
         (None, None) => return Answer::new(say!("answer-client-idle", client = id)),
     };
+
     let answer = Answer::new(text).show(life(view.run, id, serial));
     let Some(place) = place_of(view, id, serial) else {
-        // A read need not go through the log, and what has failed is in none.
+        // Reads may bypass the log, and failed requests are in no log, so mention only pending writes.
         let waits = client.call.is_some() && !matches!(op, Op::Get { .. });
         return if waits { answer.and(say!("answer-command-nowhere")) } else { answer };
     };
+
     let Place { index, servers, committed, term } = place;
-    // Whose log is meant matters only where the leader's has something else there.
+    // Name a server's log only if the leader has a different entry at that index.
     let leaders = term_of(view, Slot { index, log: None });
     let slot = Slot { index, log: servers.iter().next().filter(|_| leaders != Some(term)) };
     answer.and(say!("answer-command-in-log", index, servers, committed)).then(Question::Committed(slot))
@@ -60,18 +62,19 @@ struct Place {
     committed: bool,
     term: Term,
     index: Index,
-    /// The servers that have it.
+    /// The servers that have the entry.
     servers: ServerSet,
 }
 
-/// Where a client's command stands in the logs. A client that asked again may have it there twice: the committed entry counts,
-/// else the one from the newest term.
+/// Finds a client's command in the logs. After a retry it may be there twice: prefers the committed entry,
+/// then the newest term.
 fn place_of(view: View, client: ClientId, serial: u32) -> Option<Place> {
     let theirs = |entry: &Entry| match &entry.payload {
         Payload::Command(bytes) => Command::decode(bytes)
             .is_some_and(|command| (command.client, command.serial) == (client.0, serial)),
         _ => false,
     };
+
     let mut best: Option<Place> = None;
     for server in view.world().servers() {
         let log = server.node.log();
@@ -92,8 +95,8 @@ fn place_of(view: View, client: ClientId, serial: u32) -> Option<Place> {
     best
 }
 
-/// The life of a client's request, oldest event first: when it and its reply were sent, where they arrived or were lost, and when the
-/// client gave up waiting.
+/// Returns the events of a client's request, oldest first: the sending, delivery or loss of the request and
+/// its response, and the client's timeouts.
 #[must_use]
 pub fn life(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
     let concerns = |event: &&std::sync::Arc<Event>| match &event.what {
@@ -109,18 +112,20 @@ pub fn life(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
         What::Woke { client: who, serial: of, .. } => (*who, *of) == (client, serial),
         _ => false,
     };
+
     let mut events: Vec<EventId> = Vec::new();
     for event in run.events().iter().filter(concerns) {
         // The first cause of a message's arrival is the event that sent it.
         events.extend(event.causes[0].filter(|sent| run.event(*sent).is_some()));
         events.push(event.id);
     }
+
     crate::collections::sort(&mut events);
     events.dedup();
     events
 }
 
-/// The number of a client's last request, if it has asked for anything.
+/// Returns the serial number of the client's last request, if it has sent any.
 pub(super) fn last_serial(client: &Client) -> Option<u32> {
     client.call.as_ref().map(|call| call.serial).or_else(|| client.finished.back().map(|done| done.serial))
 }

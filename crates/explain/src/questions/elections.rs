@@ -1,4 +1,5 @@
-//! Votes and elections: why a vote went so, who leads and why, who could win.
+//! Answers questions about votes and elections: why a vote was refused, why a server leads, and who could
+//! win.
 
 use super::answer::Answer;
 use super::figure2::Line;
@@ -13,20 +14,20 @@ use crate::raft::{
 use crate::sim::{Brief, Content, Event, EventId, Server, What};
 use crate::timeline::Run;
 
-/// The most refused votes that a candidate is asked about.
+/// The most refused votes for which questions are suggested.
 const REFUSALS_MAX: usize = 4;
 
 impl AboutServer {
-    /// Why does it lead, or why not?
+    /// Why is the server leader, or why not?
     pub const LEADS: AboutServer = AboutServer { name: "leads", answer: leads, fits: |_, _| true };
-    /// Why was it elected?
+    /// Why was the server elected?
     pub const ELECTED: AboutServer = AboutServer { name: "elected", answer: elected, fits: |_, _| false };
-    /// Could it win an election now, and with whose votes?
+    /// Could the server win an election now, and with whose votes?
     pub const WINS: AboutServer =
         AboutServer { name: "wins", answer: wins, fits: |_, server| server.up && !server.node.is_leader() };
 }
 
-/// The term in which the candidate of a vote request stands, or would stand.
+/// Returns the term of the election that a RequestVote or PreVote is for.
 fn asked_term(event: &Event) -> Term {
     match &event.what {
         What::Delivered { content: Content::Raft(message), .. } => match message.body {
@@ -37,13 +38,13 @@ fn asked_term(event: &Event) -> Term {
     }
 }
 
-/// How a voter voted when that candidate asked last, if it did.
+/// Returns whether the voter granted the candidate's last request. `None` if there was none.
 pub(super) fn voted(view: View, voter: ServerId, candidate: ServerId) -> Option<bool> {
     let theirs = |event| why_vote(event).filter(|vote| vote.voter == voter && vote.candidate == candidate);
     view.events().find_map(theirs).map(|vote| vote.granted)
 }
 
-/// Why a voter voted as it did when that candidate asked last; and how it would vote now, if no request has reached it.
+/// Explains the voter's reply to the candidate's last request, or predicts it if no request has arrived.
 pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
     let theirs =
         |event: &Event| why_vote(event).filter(|vote| vote.voter == voter && vote.candidate == candidate);
@@ -56,6 +57,7 @@ pub(super) fn vote(view: View, voter: ServerId, candidate: ServerId) -> Answer {
             .then_at(Question::Server(AboutServer::TIMED_OUT, candidate), event.id)
             .then(Question::Server(AboutServer::WINS, candidate));
     }
+
     let asked = say!("answer-not-asked", candidate, voter, whole = view.is_whole());
     match would_vote(view.world(), voter, candidate) {
         Ok(verdict) => {
@@ -75,7 +77,7 @@ pub fn split_vote(run: &Run) -> Option<Term> {
     split_term(&states).filter(|_| world.rules() == Rules::ALL_ON)
 }
 
-/// Why a server leads; or what it is instead, and who leads.
+/// Explains why a server is leader, or else its role and who leads instead.
 fn leads(view: View, id: ServerId) -> Answer {
     let Some(server) = view.server(id) else { return servers::missing(view, id) };
     let newest = view.world().leader();
@@ -89,6 +91,7 @@ fn leads(view: View, id: ServerId) -> Answer {
         });
         return elected(view, id).and_some(newer);
     }
+
     let stands = candidacy(server);
     match newest {
         Some(leader) => {
@@ -106,7 +109,7 @@ fn leads(view: View, id: ServerId) -> Answer {
     }
 }
 
-/// Why those who refused a candidate their vote did so.
+/// Returns a question about each vote that the candidate was refused.
 pub(super) fn refusals(server: &Server) -> impl Iterator<Item = Question> {
     let refused = match server.node.role() {
         Role::Candidate { refused, .. } | Role::PreCandidate { refused, .. } => *refused,
@@ -116,7 +119,8 @@ pub(super) fn refusals(server: &Server) -> impl Iterator<Item = Question> {
     refused.iter().take(REFUSALS_MAX).map(move |voter| Question::Vote { voter, candidate })
 }
 
-/// How many "votes" or "voters" it takes: every one, or a majority. A joint configuration needs two (§6).
+/// Describes how many "votes" or "voters" are needed: all, or a majority. A joint configuration needs two
+/// majorities (§6).
 pub(super) fn needed(configuration: &Configuration, what: &str, every: bool) -> Said {
     let enough = |of| if every { of } else { quorum::majority_of(of) };
     let (of, of_old) = (configuration.voters.len(), configuration.outgoing.len());
@@ -127,7 +131,7 @@ pub(super) fn needed(configuration: &Configuration, what: &str, every: bool) -> 
     }
 }
 
-/// What a candidate still needs.
+/// Describes the votes that a candidate has and needs. `None` for other roles.
 fn candidacy(server: &Server) -> Option<Said> {
     let Role::Candidate { granted, .. } = server.node.role() else { return None };
     let needed = needed(server.node.configuration(), "votes", server.node.needs_every_vote());
@@ -136,7 +140,7 @@ fn candidacy(server: &Server) -> Option<Said> {
     Some(say!("answer-is-candidate", server = id, term, none, voters = *granted, needed))
 }
 
-/// Whether an election timer expired by itself.
+/// Whether the event is an election timeout.
 fn is_by_timer(event: &Event) -> bool {
     matches!(event.what, What::Fired { timer: Timer::Election })
 }
@@ -151,6 +155,7 @@ fn elected(view: View, id: ServerId) -> Answer {
         let leads = server.up && server.node.is_leader();
         return Answer::new(say!("answer-not-elected", server = id, leads, whole = view.is_whole()));
     };
+
     let counted = view.told(event).claims.into_iter().find_map(|claim| match claim {
         Claim::Votes { voters, majority, .. } => Some((voters, majority)),
         _ => None,
@@ -165,16 +170,18 @@ fn elected(view: View, id: ServerId) -> Answer {
         }
         None => say!("answer-elected-somehow", server = id, term = after.term, at),
     };
+
     let stood = view.until(event.id).of(id).find(|(_, before, after)| stands(id, before, after));
     let rivals = candidates(view.until(event.id), after.term).into_iter().filter(|rival| rival.id != id);
     let mut rivals = rivals.peekable();
-    // Why no other server: chance, as it is meant to be.
+    // Without rivals, the server won because its randomised timer expired first.
     let first = rivals.peek().is_none() && stood.is_some_and(|(event, ..)| is_by_timer(event));
     let first = first.then(|| say!("answer-timer-first", server = id));
     let answer = first.into_iter().fold(Answer::new(answer), Answer::point);
     let answer = rivals.fold(answer, |answer, Candidacy { id, at_us, voters, .. }| {
         answer.point(say!("answer-rival", server = id, term = after.term, at = Arg::Moment(at_us), voters))
     });
+
     let answer = answer.by(Rule::QuorumOfAll).broken(event).show([event.id]);
     match stood {
         Some((stood, ..)) => {
@@ -220,6 +227,7 @@ pub(super) fn elections(view: View) -> Answer {
             points.push(say!("answer-would-lose", server = id, term = ballot.term, why));
         }
     }
+
     let text = say!("answer-winners", none = winners.is_empty(), one = winners.len() == 1, servers = winners);
     let answer = points.into_iter().fold(Answer::new(text), Answer::point).line(Line::CandidateWins);
     if winners.is_empty() { answer.then(Question::Progress) } else { answer.then(Question::Believes) }
@@ -228,7 +236,7 @@ pub(super) fn elections(view: View) -> Answer {
 /// A server that started an election, with the votes that it received.
 struct Candidacy {
     id: ServerId,
-    /// The event with which it became a candidate.
+    /// The event in which the server became a candidate.
     event: EventId,
     at_us: u64,
     configuration: Configuration,
@@ -254,12 +262,14 @@ fn candidates(view: View, term: Term) -> Vec<Candidacy> {
             });
             votes.get_or_insert(id, ServerSet::EMPTY).insert(id);
         }
+
         let is_vote = matches!(&event.what, What::Delivered { content: Content::Raft(message), .. }
             if message.term == term && matches!(message.body, Body::RequestVote { .. }));
         if let Some(vote) = why_vote(event).filter(|vote| is_vote && vote.granted) {
             votes.get_or_insert(vote.candidate, ServerSet::EMPTY).insert(vote.voter);
         }
     }
+
     for candidate in &mut candidates {
         candidate.voters = votes.get(&candidate.id).copied().unwrap_or(ServerSet::EMPTY);
     }
@@ -267,7 +277,7 @@ fn candidates(view: View, term: Term) -> Vec<Candidacy> {
     candidates
 }
 
-/// Who led a term; or why nobody did.
+/// Explains who was elected in a term, or why nobody was.
 pub(super) fn term(view: View, term: Term) -> Answer {
     let leader = view.run.checker().leader_of(term);
     let elected_in = |id| {
@@ -282,12 +292,14 @@ pub(super) fn term(view: View, term: Term) -> Answer {
             None => Answer::new(say!("answer-led-term", server = leader, term)),
         };
     }
+
     let candidates = candidates(view, term);
     let newest = view.world().servers().iter().map(|server| server.node.term()).max().unwrap_or_default();
     if candidates.is_empty() {
         let later = term > newest;
         return Answer::new(say!("answer-empty-term", term, later));
     }
+
     let needed = needed(&candidates[0].configuration, "votes", false);
     let text = say!("answer-no-leader-in-term", term, over = term < newest, needed);
     let unanimous = view.world().options().unanimous_start.then(|| say!("answer-every-vote"));
@@ -298,7 +310,7 @@ pub(super) fn term(view: View, term: Term) -> Answer {
     answer.show(candidates.iter().map(|it| it.event)).then(Question::Elections)
 }
 
-/// When the next election timer of these servers expires.
+/// Returns the server among `of` whose election timer expires first, and when.
 pub(super) fn next_election(view: View, of: ServerSet) -> Option<(ServerId, Arg)> {
     let timers = of.iter().filter_map(|id| Some((view.server(id)?.timer(Timer::Election)?.fires_us, id)));
     timers.min().map(|(fires_us, id)| (id, Arg::Moment(fires_us)))

@@ -1,4 +1,5 @@
-//! Entries: who wrote them, where they are, why they are committed or not, and why they were deleted.
+//! Answers questions about log entries: their origin and replicas, and why they are committed, uncommitted or
+//! deleted.
 
 use super::answer::Answer;
 use super::elections::needed;
@@ -13,7 +14,7 @@ use crate::raft::{Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Te
 use crate::sim::{Content, Event, EventId, Server, What};
 use crate::timeline::{Recording, Run};
 
-/// The term of the entry that is meant: of a server's own log, or of the newest leader's, or else of any.
+/// Returns the entry's term from the named log, or else from the newest leader's, or else from any.
 pub(super) fn term_of(view: View, slot: Slot) -> Option<Term> {
     let at = |server: &Server| server.node.log().term_at(slot.index).filter(|_| slot.index.0 > 0);
     if let Some(id) = slot.log {
@@ -23,13 +24,13 @@ pub(super) fn term_of(view: View, slot: Slot) -> Option<Term> {
     of_leader.or_else(|| view.world().servers().iter().filter_map(at).max())
 }
 
-/// Whether the entry that is meant is committed.
+/// Whether the referenced entry is committed.
 pub(super) fn is_committed(run: &Run, slot: Slot) -> bool {
     let own = term_of(View { run, upto: None }, slot);
     run.checker().committed_at(slot.index).is_some_and(|(term, _)| own.is_none_or(|own| own == term))
 }
 
-/// The event by which a leader committed an entry first.
+/// Returns the first event in which a leader committed `index`.
 fn committing(view: View<'_>, index: Index) -> Option<&Event> {
     let commits = |event: &&Event| {
         event.change.as_ref().is_some_and(|change| {
@@ -37,7 +38,7 @@ fn committing(view: View<'_>, index: Index) -> Option<&Event> {
             before.role == RoleName::Leader && before.commit < index && index <= after.commit
         })
     };
-    // Newest first: the last of them is the first that did.
+    // Events come newest first, so the last match is the earliest.
     view.events().filter(commits).last()
 }
 
@@ -67,6 +68,7 @@ fn is(view: View, slot: Slot) -> Answer {
         None => Answer::new(say!("answer-committed-before", index, whole = view.is_whole()))
             .line(Line::LeaderCommits),
     };
+
     let behind = slot.log.and_then(|id| view.server(id)).filter(|server| server.node.commit() < index);
     let behind = behind.map(|server| {
         say!("answer-does-not-know", server = server.node.id(), commit = server.node.commit(), up = server.up)
@@ -107,6 +109,7 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
             .then(Question::Server(AboutServer::ELECTED, leader));
         }
     }
+
     let answer = Answer::new(why_not_committed(view.world(), index)).line(Line::LeaderCommits);
     let Some(leader) = leader else { return answer.then(Question::Progress) };
     let behind = |server: &&Server| {
@@ -115,6 +118,7 @@ fn is_not(view: View, slot: Slot, own: Option<Term>) -> Answer {
     };
     let members = leader.node.configuration().members();
     let behind = view.world().servers().iter().filter(|it| members.contains(it.node.id())).find(behind);
+
     let answer = answer.then(Question::Safe(slot)).then(Question::Progress);
     match behind {
         Some(server) => answer.then(Question::Server(AboutServer::NEXT, server.node.id())),
@@ -142,18 +146,18 @@ fn outlook(view: View, own: Term) -> Said {
 /// What is known of an entry's origin and its copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
-    /// The leader that appended it, when, and by which event. Nothing where that is not known any more, or it was there from the
-    /// start.
+    /// The leader that appended the entry, the time, and the event. `None` if the trace no longer has the
+    /// event, or the entry is from the initial state.
     pub created: Option<(ServerId, u64, EventId)>,
-    /// The command, if it is one that is known.
+    /// The entry's command, if known.
     pub op: Option<Op>,
-    /// The servers whose logs have or had it.
+    /// The servers whose logs have or had the entry.
     pub copies: ServerSet,
-    /// When a leader committed it, and by which event.
+    /// The time and event of the commit.
     pub committed: Option<(u64, EventId)>,
 }
 
-/// The story of the entry of that term at an index.
+/// Returns the history of the entry with this index and term.
 #[must_use]
 pub fn story(run: &Run, index: Index, term: Term) -> Story {
     told(View { run, upto: None }, index, term)
@@ -171,15 +175,16 @@ fn told(view: View, index: Index, term: Term) -> Story {
             story.created = Some((server, event.at_us, event.id));
         }
     }
+
     let is_committed = view.run.checker().committed_at(index).is_some_and(|(of, _)| of == term);
     story.committed = committing(view, index).filter(|_| is_committed).map(|event| (event.at_us, event.id));
     story
 }
 
-/// The rule by which a message takes entries from a log. A crash loses them by no rule of Raft.
+/// Returns the rule by which a message deleted entries. `None` for other events, such as a crash.
 fn erasing_rule(event: &Event) -> Option<Rule> {
     let erases = |guard: &&Guard| match guard.rule {
-        // It holds where the log lacks the snapshot's last entry.
+        // This guard holds if the log lacks the snapshot's last entry.
         Rule::SnapshotKeepsSuffix => guard.held || !guard.on,
         Rule::TruncateOnlyOnConflict => guard.broken(),
         _ => false,
@@ -221,7 +226,7 @@ pub(super) fn last_erased(view: View, log: Option<ServerId>) -> Option<Slot> {
     })
 }
 
-/// How a log lost the entry at an index: to which other entry, where it was one.
+/// Describes how a log lost the entry at `index`, and which entry replaced it.
 fn deletion(view: View, event: &Event, server: ServerId, index: Index) -> Said {
     let conflict = erasing_rule(event) == Some(Rule::DeleteConflicts);
     let from = match &event.what {
@@ -236,7 +241,7 @@ fn deletion(view: View, event: &Event, server: ServerId, index: Index) -> Said {
     }
 }
 
-/// The entry that a log had at an index right before an event: its term, and what it said.
+/// Returns the term and command text of the entry that a server had at `index` just before an event.
 #[must_use]
 pub fn had(run: &Run, server: ServerId, index: Index, event: EventId) -> Option<(Term, String)> {
     let view = View { run, upto: event.0.checked_sub(1).map(EventId) };
@@ -244,7 +249,8 @@ pub fn had(run: &Run, server: ServerId, index: Index, event: EventId) -> Option<
     if let Some((term, op)) = known {
         return Some((term, op.map_or_else(String::new, |op| op.as_typed())));
     }
-    // It was there from the start.
+
+    // No event wrote the entry, so look in the initial state.
     let Recording { setup, start, .. } = run.recording();
     let world = start.world(&setup).ok().filter(|_| view.is_whole())?;
     let entry = world.server(server)?.node.log().get(index)?;
@@ -263,10 +269,12 @@ pub(super) fn erased(view: View, slot: Slot) -> Answer {
         let (server, whole) = (slot.server(), view.is_whole());
         return Answer::new(say!("answer-nothing-erased", server, index, whole));
     };
+
     let answer = Answer::new(deletion(view, event, server, index))
         .by(erasing_rule(event))
         .broken(event)
         .show([event.id]);
+
     let before = EventId(event.id.0.saturating_sub(1));
     let was = view.until(before).of(server).find_map(|(event, ..)| written(event, index));
     let Some((term, _)) = was.filter(|_| event.id.0 > 0) else { return answer };
@@ -289,9 +297,11 @@ pub(super) fn erased(view: View, slot: Slot) -> Answer {
         }
         None => answer.and(say!("answer-entry-had", term)),
     };
+
     let lost = view.run.checker().committed_at(index).is_none_or(|(of, _)| of != term);
     let answer =
         answer.and(say!("answer-honest-loss", lost)).then(Question::Committed(Slot { index, log: None }));
+
     // A deposed leader learns of the newer term by the very message that replaces its entry.
     let led = event
         .change
@@ -300,7 +310,7 @@ pub(super) fn erased(view: View, slot: Slot) -> Answer {
     if led { answer.then_at(Question::Server(AboutServer::STEPPED_DOWN, server), event.id) } else { answer }
 }
 
-/// Where a command was written last, by its text: `x=1` or `x←1`.
+/// Returns the index at which a command such as `x=1` or `x←1` was last written.
 pub(super) fn place_of(view: View, text: &str) -> Option<Index> {
     let text = text.replace('=', "←");
     view.events().find_map(|event| {

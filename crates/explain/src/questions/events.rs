@@ -1,4 +1,4 @@
-//! Why an event happened: by which decision, and because of which events before it.
+//! Answers why an event happened: its deciding guard, and the events that caused it.
 
 use super::Question;
 use super::answer::Answer;
@@ -9,7 +9,7 @@ use crate::i18n::say;
 use crate::raft::{Guard, Rule};
 use crate::sim::{Event, EventId};
 
-/// An event in its sentence, with the decision that counted and what caused it.
+/// Explains an event, and suggests a question about each of its causes.
 pub(super) fn event(view: View, id: EventId) -> Answer {
     let Some(event) = view.run.event(id) else { return Answer::new(say!("answer-event-forgotten")) };
     let answer = Answer::new(say!("answer-told", event = view.told(event).text)).show([id]);
@@ -20,8 +20,9 @@ pub(super) fn event(view: View, id: EventId) -> Answer {
         Some(guard) => answer.and(say!("answer-because", reason = because(guard))).by(rule),
         None => answer,
     };
+
     causes(view, event).into_iter().fold(answer, |answer, cause| {
-        // An election that a message is about says more than the message.
+        // Prefer a specific question, such as one about an election, to the generic one.
         let why = about_event(view.run, cause).map_or(Question::Event(cause.id), |asked| asked.question);
         answer.show([cause.id]).then_at(why, cause.id)
     })
@@ -32,7 +33,7 @@ fn causes<'a>(view: View<'a>, event: &Event) -> Vec<&'a Event> {
     earlier.filter_map(|cause| view.run.event(cause)).map(|event| &**event).collect()
 }
 
-/// Whether a decision only keeps or counts what the event's sentence has named already.
+/// Whether describing the guard would only repeat the event's sentence.
 fn is_no_reason(guard: &Guard) -> bool {
     use Rule::*;
     let keeps = matches!(guard.rule, TermSurvivesCrash | VoteSurvivesCrash | LogSurvivesCrash);

@@ -1,4 +1,4 @@
-//! The lines of the paper's Figure 2, its summary of the algorithm, and which rule is which line.
+//! Maps rules to the lines of the Raft paper's Figure 2.
 
 use crate::i18n::{Said, say};
 use crate::raft::Rule;
@@ -12,7 +12,7 @@ pub enum Line {
     AppendTerm,
     /// AppendEntries, receiver, 2: the consistency check.
     AppendCheck,
-    /// AppendEntries, receiver, 3: conflicting entries go.
+    /// AppendEntries, receiver, 3: delete conflicting entries.
     AppendConflict,
     /// AppendEntries, receiver, 5: commitIndex.
     AppendCommit,
@@ -37,7 +37,7 @@ pub enum Line {
 }
 
 impl Line {
-    /// The line that a rule stands in. Rules from elsewhere have none.
+    /// Returns the line that states a rule. `None` for rules outside Figure 2.
     #[must_use]
     pub fn of(rule: Rule) -> Option<Line> {
         Some(match rule {
@@ -67,13 +67,13 @@ impl Line {
         })
     }
 
-    /// Where the line stands, and what it says in our words.
+    /// Returns the line's location in the figure, and a paraphrase.
     #[must_use]
     pub fn said(self) -> Said {
         say!("figure2-line", line = self.name())
     }
 
-    /// Its name, as the catalogue selects by it.
+    /// Returns the selector for the message catalogue.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Finding what somebody means: words in any order, begun or misspelled.
+//! Fuzzy search over questions: words may be in any order, incomplete or misspelled.
 
 use super::Asked;
 use super::entries::place_of;
@@ -11,12 +11,12 @@ use crate::timeline::Run;
 
 /// From this length on, a word may be misspelled.
 const MISSPELLED_MIN: usize = 4;
-/// How many times a name or a number counts: whoever writes “S2” means no other server.
+/// The extra weight of names and numbers, since a query with “S2” is about no other server.
 const NAME: u32 = 6;
-/// So much of what was typed has to be found, in hundredths.
+/// The minimum score of a match, as a percentage of the best possible score.
 const FOUND_MIN: u32 = 55;
 
-/// Something that a text may mean.
+/// A result of [`find`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meant {
     /// A question about the run.
@@ -39,7 +39,8 @@ pub fn find(run: &Run, text: &str, others: impl IntoIterator<Item = String>) -> 
     rank(text, &texts).into_iter().map(meant).collect()
 }
 
-/// The text with the index of each command that it names: “why was x=1 lost” asks about the entry with `x=1`.
+/// Replaces each command in the query by its log index, so that “why was x=1 lost” finds that entry's
+/// questions.
 fn by_index(run: &Run, text: &str) -> String {
     let view = View { run, upto: None };
     let word = |word: &str| {
@@ -51,8 +52,8 @@ fn by_index(run: &Run, text: &str) -> String {
     text.replace(" = ", "=").split_whitespace().map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// The places of the texts in which most of what was typed is found, the best first. What stands before a `|` counts for more
-/// than what stands behind it. Words that many texts have count for little, whatever the language.
+/// Returns the indexes of the texts that match the query, best first. Words before a `|` weigh more than the
+/// keywords after it. Common words weigh little, in any language.
 fn rank(typed: &str, texts: &[String]) -> Vec<usize> {
     let mut vocabulary = Vocabulary::default();
     let split = |text: &String| {
@@ -65,27 +66,29 @@ fn rank(typed: &str, texts: &[String]) -> Vec<usize> {
             [name, more].map(|part| words(&part).into_iter().map(|word| vocabulary.number(word)).collect())
         })
         .collect();
+
     let (mut scores, mut most) = (vec![0_u32; texts.len()], 0);
     let small = words(&say!("ask-small-words").to_string());
-    // “a” says nothing.
+    // Ignore one-letter words such as “a”.
     for word in words(typed).into_iter().filter(|word| word.len() > 1 || is_name(word)) {
         let alike: Vec<u32> = vocabulary.words.iter().map(|other| alike(&word, other)).collect();
         let best = |part: &Vec<usize>| part.iter().map(|number| alike[*number]).max().unwrap_or(0);
         let found: Vec<u32> = texts.iter().map(|[name, more]| best(name).max(best(more) * 3 / 4)).collect();
         let rare = found.iter().filter(|found| **found == 0).count() as u32;
-        // What no text has is a word like “did”, unless it is a name.
+        // A word that no text contains is probably filler, such as “did”.
         let says_little = rare as usize == texts.len() || small.contains(&word);
         let weight = if says_little { 1 } else { 1 + 8 * rare / texts.len() as u32 };
         let weight = if is_name(&word) { weight * NAME } else { weight };
         most += 4 * weight;
         scores.iter_mut().zip(found).for_each(|(score, found)| *score += weight * found);
     }
+
     let places = (0..texts.len()).filter(|at| scores[*at] > 0 && scores[*at] * 100 >= most * FOUND_MIN);
-    // Of equal ones the shorter text is nearer to what was typed.
+    // On a tie, prefer the shorter text.
     collections::by_key(places, |at| (u32::MAX - scores[*at], texts[*at][0].len()))
 }
 
-/// All words of some texts, each once: most stand in many of them.
+/// Gives each distinct word an id, so that words shared by many texts are compared once.
 #[derive(Default)]
 struct Vocabulary {
     numbers: Map<String, usize>,
@@ -93,7 +96,7 @@ struct Vocabulary {
 }
 
 impl Vocabulary {
-    /// The number of a word.
+    /// Returns the word's id, adding the word if it is new.
     fn number(&mut self, word: String) -> usize {
         if let Some(number) = self.numbers.get(&word) {
             return *number;
@@ -115,12 +118,12 @@ fn alike(typed: &str, other: &str) -> u32 {
     }
 }
 
-/// Whether a word is a name or a number, such as S2 or 5, which means only itself.
+/// Whether a word is a name or a number, such as S2 or 5, which must match exactly.
 fn is_name(word: &str) -> bool {
     word.bytes().any(|byte| byte.is_ascii_digit())
 }
 
-/// The words of a text in small letters. Scripts without spaces have a word for each letter.
+/// Splits a text into lowercase words. In CJK scripts, each character is a word.
 fn words(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     let mut goes_on = false;

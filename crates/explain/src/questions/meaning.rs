@@ -1,9 +1,10 @@
-//! What the terms of Raft mean: the glossary.
+//! The glossary of Raft's terminology.
 
 use super::answer::Answer;
 use crate::i18n::{Said, say};
 
-/// All terms, by the names that the glossary selects by: the ideas first, then Raft's own names, which are the same everywhere.
+/// The catalogue selectors of all glossary entries: first concepts, then Raft's identifiers, which are not
+/// translated.
 pub const TERMS: [&str; 44] = [
     "term",
     "leader",
@@ -51,18 +52,18 @@ pub const TERMS: [&str; 44] = [
     "TimeoutNow",
 ];
 
-/// A term as it stands in a question: of two names the first.
+/// Returns the entry's display name, or the first if it has two.
 pub(super) fn name(term: &'static str) -> String {
     let names = say!("term-name", term).to_string();
     names.split(" / ").next().unwrap_or_default().to_owned()
 }
 
-/// More words by which people look for a term.
+/// Returns the entry's search keywords.
 pub(super) fn keywords(term: &'static str) -> Said {
     say!("term-keywords", term)
 }
 
-/// What a term means, and where the paper has it.
+/// Returns the entry's definition and its source in the paper.
 pub(super) fn meaning(term: &'static str) -> Answer {
     Answer::new(say!("term-sentence", term)).point(say!("term-source", term))
 }

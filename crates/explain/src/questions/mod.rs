@@ -45,45 +45,44 @@ use crate::timeline::Run;
 use std::hash::{Hash, Hasher};
 use view::View;
 
-/// An entry: its index, and whose log is meant. Without one, the log of the newest leader is.
+/// Refers to a log entry by index and server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
     /// The index.
     pub index: Index,
-    /// Whose log.
+    /// The server whose log is meant. `None` for the newest leader's.
     pub log: Option<ServerId>,
 }
 
 impl Slot {
-    /// Whose log is meant, as the catalogue selects by it.
+    /// Returns the server as a message argument, or the selector "none".
     fn server(self) -> Arg {
         self.log.map_or_else(|| "none".into(), Arg::from)
     }
 }
 
-/// What may happen to a message instead.
+/// A hypothetical change to a message's delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fate {
-    /// It never arrives.
+    /// The message never arrives.
     Dropped,
-    /// It arrives only after the shortest election timeout.
+    /// The message is delayed by the minimum election timeout.
     Late,
-    /// It arrives now, before all others.
+    /// The message arrives now, before all others.
     First,
 }
 
 /// A question about a server. Each is a constant beside its answer; [`AboutServer::ALL`] lists them.
 #[derive(Clone, Copy, Debug)]
 pub struct AboutServer {
-    /// Its name, as the catalogue selects by it.
+    /// The selector for the message catalogue.
     name: &'static str,
-    /// Answers it.
     answer: fn(View, ServerId) -> Answer,
-    /// Whether it is offered beside the server now. In words it can always be asked.
+    /// Whether to suggest the question for this server now. A search finds it regardless.
     fits: fn(View, &Server) -> bool,
 }
 
-/// Questions are told apart by their names.
+/// Questions are compared by name.
 impl PartialEq for AboutServer {
     fn eq(&self, other: &AboutServer) -> bool {
         self.name == other.name
@@ -98,10 +97,10 @@ impl Hash for AboutServer {
     }
 }
 
-/// What can be asked.
+/// A question about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Question {
-    /// Why is there no progress, or is there?
+    /// Can the cluster make progress, and if not, why not?
     Progress,
     /// Which server does each server consider the leader?
     Believes,
@@ -120,7 +119,7 @@ pub enum Question {
     Committed(Slot),
     /// Can this entry still be lost?
     Safe(Slot),
-    /// Why was the entry that stood here deleted?
+    /// Why was the entry at this index deleted?
     Erased(Slot),
     /// What does this client know about its last request?
     Client(ClientId),
@@ -136,12 +135,12 @@ pub enum Question {
     Meaning(&'static str),
 }
 
-/// A question, and up to which event it looks back: causes of the past are asked for as of then.
+/// A question, and the event as of which it is answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Asked {
     /// The question.
     pub question: Question,
-    /// The last event that counts; without one, everything up to now does.
+    /// The last event to consider. `None` for all events up to now.
     pub upto: Option<EventId>,
 }
 
@@ -152,16 +151,16 @@ impl From<Question> for Asked {
 }
 
 impl Asked {
-    /// The same question as of that event.
+    /// Asks `question` as of `event`.
     #[must_use]
     pub fn at(question: Question, event: EventId) -> Asked {
         Asked { question, upto: Some(event) }
     }
 
-    /// The answer, for the moment at which the run is.
+    /// Answers the question for the run's current state.
     #[must_use]
     pub fn answer(self, run: &Run) -> Answer {
-        // Answers quote our servers' decisions, or try our code on a copy.
+        // Answers rely on the built-in Raft's guards, or run it on a copy. Neither works for a user's server.
         if run.start().has_guests() && !matches!(self.question, Question::Meaning(_)) {
             return Answer::new(say!("why-unknown-of-guests"));
         }
@@ -186,7 +185,7 @@ impl Asked {
 }
 
 impl Asked {
-    /// The question as a sentence, for the moment at which the run is.
+    /// Returns the question's text, worded for the run's current state.
     #[must_use]
     pub fn label(self, run: &Run) -> Said {
         let world = run.world();
@@ -219,7 +218,7 @@ impl Asked {
         }
     }
 
-    /// More words by which people look for the question.
+    /// Returns the question's search keywords.
     fn keywords(self, run: &Run) -> Said {
         let view = View { run, upto: self.upto };
         let question = match self.question {
@@ -234,7 +233,7 @@ impl Asked {
 }
 
 impl Question {
-    /// What kind of question it is, as the catalogue selects by it.
+    /// Returns the selector for the message catalogue.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -257,10 +256,10 @@ impl Question {
 }
 
 impl Fate {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Fate; 3] = [Fate::Dropped, Fate::Late, Fate::First];
 
-    /// Its name, as the catalogue selects by it.
+    /// Returns the selector for the message catalogue.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

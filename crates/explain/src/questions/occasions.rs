@@ -1,4 +1,5 @@
-//! Questions that name no server and no entry, such as “why was the vote refused”. They mean the last time that it happened.
+//! Questions that name no server or entry, such as “why was the vote refused”. They refer to the last
+//! occurrence.
 
 use super::answer::Answer;
 use super::elections::voted;
@@ -11,7 +12,7 @@ use crate::i18n::say;
 use crate::raft::{RoleName, ServerId};
 use crate::sim::{Brief, Event};
 
-/// Something that may have happened in a run.
+/// A kind of event whose last occurrence can be asked about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Occasion {
     /// A server started an election.
@@ -31,7 +32,7 @@ pub enum Occasion {
 }
 
 impl Occasion {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Occasion; 7] = [
         Occasion::Election,
         Occasion::Refusal,
@@ -55,7 +56,7 @@ impl Occasion {
         }
     }
 
-    /// An example in which it happens, by the name of its file in `static/figures`.
+    /// Returns the name of an example in `static/figures` that has such an event.
     fn example(self) -> &'static str {
         match self {
             Occasion::Election | Occasion::Victory => "split-vote",
@@ -65,7 +66,7 @@ impl Occasion {
         }
     }
 
-    /// The question about the last time that it happened, if it has.
+    /// Returns the specific question about the last occurrence, if there was one.
     pub(super) fn last(self, view: View) -> Option<Asked> {
         let leads = |brief: &Brief| brief.up && brief.role == RoleName::Leader;
         let last = |about, happens: &dyn Fn(&Event, ServerId, &Brief, &Brief) -> bool| {
@@ -75,6 +76,7 @@ impl Occasion {
                     .then_some(Question::Server(about, server))
             })
         };
+
         let question = match self {
             Occasion::Election => {
                 last(AboutServer::TIMED_OUT, &|_, id, before, after| stands(id, before, after))
@@ -96,7 +98,7 @@ impl Occasion {
         question.map(Asked::from)
     }
 
-    /// Why it happened the last time; or that it has not happened, with an example in which it does.
+    /// Explains the last occurrence. If there was none, points to an example.
     pub(super) fn answer(self, view: View) -> Answer {
         match self.last(view) {
             Some(asked) => asked.answer(view.run),
@@ -108,7 +110,8 @@ impl Occasion {
     }
 }
 
-/// The last refused vote. It is asked about as of then if the voter has granted the same candidate a vote since.
+/// Returns the question about the last refused vote. If the voter has since voted for that candidate, the
+/// question is pinned to the refusal's event.
 fn last_refusal(view: View) -> Option<Asked> {
     let refused = |event: &Event| Some((event.id, why_vote(event).filter(|vote| !vote.granted)?));
     let (event, vote) = view.events().find_map(refused)?;

@@ -1,4 +1,4 @@
-//! Which questions there are: about a thing, and about the moment.
+//! Suggests questions about an event, server, entry, message or client, or about the current state.
 
 use super::clients::last_serial;
 use super::elections::refusals;
@@ -11,10 +11,11 @@ use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
 use crate::sim::{Client, ClientId, Event, EventId, PacketName, Server, What};
 use crate::timeline::Run;
 
-/// How many of the last votes are offered to be asked about.
+/// The number of recent votes for which questions are offered.
 const VOTES_MAX: usize = 48;
 
-/// The question that an event answers, as of then; nothing where none fits better than why it happened.
+/// Returns the specific question that explains an event, as of that event. `None` if only the generic one
+/// applies.
 #[must_use]
 pub fn about_event(run: &Run, event: &Event) -> Option<Asked> {
     let as_of = |question| Some(Asked::at(question, event.id));
@@ -42,6 +43,7 @@ pub fn about_event(run: &Run, event: &Event) -> Option<Asked> {
             return as_of(Question::Committed(Slot { index: after.commit, log: None }));
         }
     }
+
     let finished = event.finished.as_ref()?;
     let is_last =
         |client: &Client| client.id == finished.client && last_serial(client) == Some(finished.serial);
@@ -56,7 +58,7 @@ pub fn why(run: &Run, id: EventId) -> Asked {
     fits.unwrap_or_else(|| Question::Event(id).into())
 }
 
-/// Why the last thing happened that mattered; nothing where that is long ago.
+/// Returns the question about the latest headline. `None` if there is no recent one.
 #[must_use]
 pub fn latest(run: &Run) -> Option<Asked> {
     let Headline::Found(said) = headline(run, EventId(0)) else { return None };
@@ -81,7 +83,7 @@ pub fn about_entry(log: ServerId, index: Index) -> Vec<Question> {
     vec![Question::Committed(slot), Question::Safe(slot)]
 }
 
-/// Questions about a message on its way.
+/// Questions about a message in flight.
 #[must_use]
 pub fn about_message(message: PacketName) -> Vec<Question> {
     Fate::ALL.map(|fate| Question::WhatIf(message, fate)).into()
@@ -93,7 +95,7 @@ pub fn about_client(client: ClientId) -> Vec<Question> {
     vec![Question::Client(client), Question::Progress]
 }
 
-/// The questions of the moment, before anybody has typed.
+/// Returns the questions to suggest while the search field is empty.
 #[must_use]
 pub fn now(run: &Run) -> Vec<Question> {
     let view = View { run, upto: None };
@@ -120,13 +122,13 @@ fn uncommitted(view: View) -> Option<Index> {
     view.world().leader().and_then(last).or_else(|| view.world().servers().iter().filter_map(last).max())
 }
 
-/// The first client that has asked for anything.
+/// Returns the first client that has sent a request.
 fn client(view: View) -> Option<ClientId> {
     view.world().clients().iter().find(|client| last_serial(client).is_some()).map(|client| client.id)
 }
 
-/// Everything that can be asked now: about every server and client, about the entries and terms whose numbers a text names, and
-/// about the last ones.
+/// Returns the candidates for a search: questions about every server and client, about the latest entries and
+/// term, and about those whose numbers `text` contains.
 pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
     let view = View { run, upto: None };
     let words = || text.split(|letter: char| !letter.is_ascii_alphanumeric());
@@ -139,6 +141,7 @@ pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
     questions
         .extend(view.world().ids().flat_map(|id| AboutServer::ALL.map(|about| Question::Server(about, id))));
     questions.extend(votes(view, &named).map(|(voter, candidate)| Question::Vote { voter, candidate }));
+
     let committed = run.checker().committed();
     let last = [uncommitted(view), Some(committed).filter(|index| index.0 > 0)];
     for index in numbers.iter().map(|number| Index(*number)).chain(last.into_iter().flatten()) {
@@ -152,17 +155,20 @@ pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
             );
         }
     }
+
     let newest = view.world().servers().iter().map(|server| server.node.term().0).max();
     questions.extend(numbers.iter().copied().chain(newest).map(|term| Question::Term(Term(term))));
     questions.extend(view.world().clients().iter().map(|client| Question::Client(client.id)));
     questions.extend(TERMS.map(Question::Meaning));
-    // There is no entry 0 and no election in term 0. What is named and also the last is asked about once.
+
+    // There is no entry 0, and no election in term 0.
     let is_there = |question: &Question| match question {
         Question::Committed(slot) | Question::Erased(slot) | Question::Safe(slot) => slot.index.0 > 0,
         Question::Term(term) => term.0 > 0,
         _ => true,
     };
-    // Of questions that fit equally well, the first is found first: the one about what happened last.
+
+    // Earlier questions win ties in the search, so those about the latest events go first.
     let latest = Occasion::ALL.map(|it| it.last(view).unwrap_or_else(|| Question::Last(it).into()));
     let others = questions.into_iter().filter(is_there).map(Asked::from);
     let mut known: Vec<Asked> = Vec::new();
@@ -174,7 +180,8 @@ pub(super) fn possible(run: &Run, text: &str) -> Vec<Asked> {
     known
 }
 
-/// Refusals by voters that have granted the same candidate a vote since, each as of then.
+/// Returns questions about refusals whose voter has since voted for the same candidate, each pinned to its
+/// event.
 fn earlier_refusals(view: View) -> Vec<Asked> {
     let mut seen = Vec::new();
     let mut earlier = Vec::new();
@@ -189,7 +196,7 @@ fn earlier_refusals(view: View) -> Vec<Asked> {
     earlier
 }
 
-/// The last votes, by voter and candidate; and those between servers that are named, whether or not there was one.
+/// Returns (voter, candidate) for every pair of `named` servers, and for the recent votes.
 fn votes(view: View<'_>, named: &[ServerId]) -> impl Iterator<Item = (ServerId, ServerId)> {
     let of = move |voter: ServerId| named.iter().map(move |candidate| (voter, *candidate));
     let between = named.iter().flat_map(move |voter| of(*voter)).filter(|(a, b)| a != b);

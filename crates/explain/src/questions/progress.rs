@@ -1,4 +1,4 @@
-//! Whether entries can be committed now, and what is in the way.
+//! Answers whether the cluster can commit entries now, and what prevents it.
 
 use super::answer::Answer;
 use super::elections::{needed, next_election};
@@ -11,7 +11,6 @@ use crate::raft::quorum::is_quorum;
 use crate::raft::{Rule, ServerSet, Term};
 use crate::sim::Server;
 
-/// Whether there is progress, or what is in its way.
 pub(super) fn progress(view: View) -> Answer {
     let manual = view.world().is_manual().then(|| say!("answer-manual"));
     let leaders = view.world().leaders();
@@ -20,6 +19,7 @@ pub(super) fn progress(view: View) -> Answer {
     let serves =
         |leader: &Server| leader.is_active() && is_quorum(leader.node.configuration(), followers(leader));
     let serving = leaders.iter().find(|leader| serves(leader));
+
     let answer = match (serving, leaders.first()) {
         (None, Some(server)) if !server.is_active() => {
             let (leader, term) = (server.node.id(), server.node.term());
@@ -51,6 +51,7 @@ pub(super) fn progress(view: View) -> Answer {
         }
         (None, None) => without_leader(view),
     };
+
     match manual {
         Some(manual) => Answer::new(manual).join(answer),
         None => answer,
@@ -75,12 +76,13 @@ fn without_leader(view: View) -> Answer {
             .and_some(split)
             .then(Question::Elections);
     }
+
     let text = say!("answer-no-leader-yet", one = winners.len() == 1, servers = winners);
     let next = next_election(view, winners).map(|(server, at)| say!("answer-next-election", server, at));
     Answer::new(text).and_some(split).and_some(next).then(Question::Elections)
 }
 
-/// Terms that ended without a leader since one led last: candidates shared the votes, or their messages were lost.
+/// Lists the terms without a leader since the last successful election. `None` if there are none.
 fn split(view: View) -> Option<Said> {
     let newest = view.world().servers().iter().map(|server| server.node.term()).max()?;
     let mut terms: Vec<Term> = Vec::new();
@@ -97,6 +99,7 @@ fn split(view: View) -> Option<Said> {
             terms.push(term);
         }
     }
+
     terms.reverse();
     (!terms.is_empty())
         .then(|| say!("answer-terms-without-leader", one = terms.len() == 1, terms = all(terms)))

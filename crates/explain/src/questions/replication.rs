@@ -11,13 +11,13 @@ use crate::raft::{Body, Guard, Index, Rule, ServerId, ServerSet, Timer};
 use crate::sim::{Content, Event, What};
 
 impl AboutServer {
-    /// What does the leader send to it next?
+    /// What does the leader send to the server next?
     pub const NEXT: AboutServer = AboutServer {
         name: "next",
         answer: next,
         fits: |view, server| view.world().leader().is_some_and(|leader| leader.node.id() != server.node.id()),
     };
-    /// Why did it reject an AppendEntries?
+    /// Why did the server reject an AppendEntries?
     pub const REJECTED: AboutServer = AboutServer {
         name: "rejected",
         answer: rejected,
@@ -25,23 +25,25 @@ impl AboutServer {
     };
 }
 
-/// The decision by which a server rejected an AppendEntries, if this event is one.
+/// Returns the guard that rejected an AppendEntries in this event, if any.
 pub(super) fn rejection(event: &Event) -> Option<&Guard> {
     let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
     if !matches!(message.body, Body::AppendEntries { .. }) {
         return None;
     }
+
     let of = |rule| event.guards.iter().find(move |guard| guard.rule == rule);
     if let Some(stale) = of(Rule::RefuseStaleAppend).filter(|guard| guard.refused()) {
         return Some(stale);
     }
-    // With its rule off, a heartbeat is taken whatever the check has said.
+
+    // With `HeartbeatChecked` off, a heartbeat is accepted even if the consistency check fails.
     let unchecked = of(Rule::HeartbeatChecked).is_some_and(Guard::broken);
     let check = of(Rule::PrevLogIndex).into_iter().chain(of(Rule::PrevLogTerm)).find(|guard| guard.refused());
     check.filter(|_| !unchecked)
 }
 
-/// Why a server rejected an AppendEntries when it did so last.
+/// Explains the server's last rejection of an AppendEntries.
 fn rejected(view: View, id: ServerId) -> Answer {
     if view.server(id).is_none() {
         return servers::missing(view, id);
@@ -50,6 +52,7 @@ fn rejected(view: View, id: ServerId) -> Answer {
     let Some((event, guard)) = found else {
         return Answer::new(say!("answer-nothing-rejected", server = id, whole = view.is_whole()));
     };
+
     let answer = Answer::new(say!("answer-told", event = view.told(event).text)).by(guard.rule);
     let answer = match guard.rule {
         Rule::RefuseStaleAppend => answer,
@@ -75,6 +78,7 @@ fn next(view: View, to: ServerId) -> Answer {
     else {
         return Answer::new(say!("answer-not-a-member", leader, to));
     };
+
     let next = progress.next;
     let text = match &request.body {
         Body::AppendEntries { entries, .. } if entries.is_empty() => {
@@ -92,6 +96,7 @@ fn next(view: View, to: ServerId) -> Answer {
         }
         _ => say!("answer-nobody-sends", to),
     };
+
     let heartbeat = server.timer(Timer::Heartbeat).filter(|_| !view.world().is_manual());
     let at = heartbeat.map(|timer| say!("answer-sends-at", at = Arg::Moment(timer.fires_us)));
     let alone: ServerSet = [to].into_iter().collect();

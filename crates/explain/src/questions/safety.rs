@@ -1,4 +1,4 @@
-//! Whether an entry can still be lost. That it can is shown by a run, found on copies.
+//! Answers whether an entry can still be lost, by trying to construct a run that loses it.
 
 use super::answer::{Answer, Shown};
 use super::entries::{is_committed, term_of};
@@ -13,9 +13,9 @@ use crate::raft::{Body, Index, Message, Rule, ServerId, Term, Timer};
 use crate::sim::{Action, Content, Packet, Server, World};
 use crate::timeline::Run;
 
-/// How often a server stands on the way to a loss.
+/// The most elections that a server starts in an attempt to overwrite the entry.
 const ELECTIONS_MAX: u32 = 6;
-/// For how many election timeouts the others are given time to follow.
+/// How many election timeouts to wait for the followers to delete the entry.
 const PATIENCE: u64 = 8;
 
 /// Whether an entry is safe, could still be lost, or neither is known.
@@ -25,13 +25,14 @@ pub(super) fn safe(view: View, slot: Slot) -> Answer {
     let sound = was_always_sound(view.run);
     let Some(term) = term_of(view, slot) else {
         if sound && slot.log.is_none() && view.run.checker().committed_at(index).is_some() {
-            // Every server that has it has it in a snapshot.
+            // The entry exists only in snapshots.
             return Answer::new(say!("answer-safe", index))
                 .by(Rule::LogUpToDate)
                 .then(Question::Committed(slot));
         }
         return Answer::new(say!("answer-no-entry", index)).then(Question::Erased(slot));
     };
+
     let committed = is_committed(view.run, slot);
     if !committed && view.run.checker().committed_at(index).is_some() {
         return Answer::new(say!("answer-will-be-lost")).join(super::entries::committed(view, slot));
@@ -39,6 +40,7 @@ pub(super) fn safe(view: View, slot: Slot) -> Answer {
     if committed && sound {
         return Answer::new(say!("answer-safe", index)).by(Rule::LogUpToDate).then(Question::Committed(slot));
     }
+
     let causes = causes(world);
     let answer = match loss(view.run, index, term) {
         Some((winner, shown)) => {
@@ -51,7 +53,8 @@ pub(super) fn safe(view: View, slot: Slot) -> Answer {
     answer.line(Line::VoteGrant).then(Question::Committed(slot))
 }
 
-/// Why a run was not always sound: the rules that are off and the disks that lie, or else its past.
+/// Lists why Raft's guarantees may not apply: rules that are off, disks that lie, or earlier faults of that
+/// kind.
 fn causes(world: &World) -> Arg {
     if is_sound(world) {
         return say!("answer-cause-earlier").into();
@@ -90,16 +93,17 @@ fn leads(run: &Run, id: ServerId) -> bool {
     run.world().server(id).is_some_and(|server| server.up && server.node.is_leader())
 }
 
-/// That server wins an election and overwrites the entry, if it can. What it needs are ordinary faults and repairs.
+/// Tries to elect `winner` and have it overwrite the entry, using only ordinary faults and repairs.
 fn lost_to(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<Shown> {
     let from = run.world().events();
     let mut run = run.clone();
     let options = run.world().options();
     let patience_us = options.election.max_us;
-    // A request, its reply, and the writes on the way. Whoever waits longer lets others stand.
+    // One round trip with its disk writes. Waiting longer would let other servers start elections.
     let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;
+
     bring_back(&mut run);
-    // A leader that has the entry would go on with it.
+    // Crash the other leaders, which would keep replicating the entry.
     let leaders = run.world().servers().iter().filter(|it| it.up && it.node.is_leader());
     let leaders: Vec<ServerId> = leaders.map(|it| it.node.id()).filter(|id| *id != winner).collect();
     for server in &leaders {
@@ -110,6 +114,7 @@ fn lost_to(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<Show
     for message in on_the_way {
         run.act(Action::Drop { message }).ok()?;
     }
+
     for _ in 0..ELECTIONS_MAX {
         if leads(&run, winner) {
             break;
@@ -131,6 +136,7 @@ fn lost_to(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<Show
     if !leads(&run, winner) {
         return None;
     }
+
     for server in leaders {
         run.act(Action::Restart { server }).ok()?;
     }
@@ -138,6 +144,7 @@ fn lost_to(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<Show
         let op = Op::Put { key: "x".into(), value: "2".into() };
         run.act(Action::Propose { server: winner, op }).ok()?;
     }
+
     let until_us = run.world().now_us() + PATIENCE * patience_us;
     let kept = |run: &Run| run.world().servers().iter().any(|it| it.up && has(it, index, term));
     while kept(&run) {
@@ -149,7 +156,7 @@ fn lost_to(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<Show
     Some(Shown::since(&run, from))
 }
 
-/// Every server runs, every link works, and time goes by.
+/// Restarts and resumes all servers, restores all links, stops fault schedules and leaves manual mode.
 fn bring_back(run: &mut Run) {
     let world = run.world();
     let mut actions = Vec::new();
@@ -170,8 +177,9 @@ fn bring_back(run: &mut Run) {
             actions.push(Action::Resume { server: id });
         }
     }
+
     for action in actions {
-        // What is refused was not needed.
+        // A refused repair was not needed.
         let _ = run.act(action);
     }
 }

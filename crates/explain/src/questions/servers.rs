@@ -1,4 +1,5 @@
-//! Servers: what they believe, why they stepped down, and what a crash would leave.
+//! Answers questions about servers: whom they consider leader, why they stepped down, and what survives a
+//! crash.
 
 use super::answer::Answer;
 use super::figure2::Line;
@@ -23,24 +24,23 @@ impl AboutServer {
         AboutServer::SURVIVES,
     ];
 
-    /// Why did it step down?
+    /// Why did the server step down?
     pub const STEPPED_DOWN: AboutServer = AboutServer {
         name: "steppedDown",
         answer: stepped_down,
         fits: |view, server| view.of(server.node.id()).any(|of| stops_leading(&of)),
     };
-    /// What would it still know after a crash now?
+    /// Which of the server's state would survive a crash now?
     pub const SURVIVES: AboutServer =
         AboutServer { name: "survives", answer: survives, fits: |_, server| !server.retired };
 }
 
-/// There is no such server.
 pub(super) fn missing(view: View, id: ServerId) -> Answer {
     let last = view.world().ids().last().map_or_else(String::new, |last| last.to_string());
     Answer::new(say!("console-no-server", server = id, last))
 }
 
-/// A server is down, and since when.
+/// Answers that the server is down, and since when.
 pub(super) fn down(view: View, id: ServerId) -> Answer {
     let retired = view.server(id).is_some_and(|server| server.retired);
     let crash = view.of(id).find(|(_, before, after)| before.up && !after.up);
@@ -83,12 +83,12 @@ pub(super) fn believes(view: View) -> Answer {
     }
 }
 
-/// Whether a server has stopped leading by this.
+/// Whether the server stops being leader in this event.
 fn stops_leading((_, before, after): &(&Event, Brief, Brief)) -> bool {
     before.role == RoleName::Leader && before.up && (after.role != RoleName::Leader || !after.up)
 }
 
-/// Why a server stopped leading when it did so last.
+/// Explains why the server last stopped being leader.
 fn stepped_down(view: View, id: ServerId) -> Answer {
     let Some(server) = view.server(id) else { return missing(view, id) };
     let Some((event, _, after)) = view.of(id).find(stops_leading) else {
@@ -96,6 +96,7 @@ fn stepped_down(view: View, id: ServerId) -> Answer {
         let answer = say!("answer-never-stepped-down", server = id, leads, whole = view.is_whole());
         return Answer::new(answer).then(Question::Server(AboutServer::LEADS, id));
     };
+
     let said = view.told(event);
     let because = said.claims.iter().find_map(|claim| match claim {
         Claim::Role { server, because, .. } if *server == id => Some(*because),
@@ -106,6 +107,7 @@ fn stepped_down(view: View, id: ServerId) -> Answer {
         Some(Because::HigherTerm { saw, own }) => say!("answer-saw-higher-term", server = id, at, saw, own),
         _ => say!("answer-told", event = said.text.clone()),
     };
+
     let answer = Answer::new(text).show([event.id]);
     match because.filter(|_| after.up) {
         Some(Because::HigherTerm { saw, .. }) => {
@@ -139,6 +141,7 @@ fn survives(view: View, id: ServerId) -> Answer {
     if server.retired {
         return down(view, id);
     }
+
     let (up, before) = (server.up, server.brief());
     let mut run = view.run.clone();
     if up && run.act(Action::Crash { server: id }).is_err()
@@ -147,12 +150,14 @@ fn survives(view: View, id: ServerId) -> Answer {
         return down(view, id);
     }
     let Some(after) = run.world().server(id).map(crate::sim::Server::brief) else { return missing(view, id) };
+
     let vote = after.voted_for.map_or_else(|| "none".into(), Arg::from);
     let answer = say!("answer-survives", server = id, up, term = after.term, vote, last = after.last_index);
     let mut answer = Answer::new(answer).line(Line::Persistent);
     if !up {
         return answer;
     }
+
     let disk = &server.disk.durable;
     if after.last_index < before.last_index {
         let on_disk = disk.log.last_index() > after.last_index;
@@ -169,6 +174,7 @@ fn survives(view: View, id: ServerId) -> Answer {
         answer = answer.and(say!("answer-loses-vote", candidate, on_disk));
         answer = if on_disk { answer.by(Rule::VoteSurvivesCrash) } else { answer };
     }
+
     let leads = before.role == RoleName::Leader;
     answer.and(say!("answer-volatile", leads, commit = before.commit, base = after.commit))
 }

@@ -19,7 +19,8 @@ pub(super) fn was_always_sound(run: &Run) -> bool {
     run.world().setup().rules_off == Rules::ALL_ON && !run.actions().iter().any(|done| harms(&done.action))
 }
 
-/// Whether a sentence tells of entries that were deleted as Raft allows: they cannot have been committed.
+/// Whether a sentence describes a deletion of entries that Raft allows, since they cannot have been
+/// committed.
 #[must_use]
 pub fn is_harmless_deletion(run: &Run, said: &Sentence) -> bool {
     let deletes = |claim: &Claim| matches!(claim, Claim::Entries { fate: Fate::Deleted, .. });

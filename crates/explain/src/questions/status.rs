@@ -1,4 +1,4 @@
-//! The one thing to say about a run: a headline, a second line, and the question that explains them.
+//! The caption of a run's current state: a headline, a detail, and the question that explains them.
 
 use super::offers::why;
 use super::sound::is_harmless_deletion;
@@ -13,9 +13,9 @@ use crate::timeline::Run;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Status {
-    /// The news.
+    /// The headline.
     pub text: String,
-    /// One more sentence, or nothing.
+    /// A second sentence. May be empty.
     pub detail: String,
     question: Question,
 }
@@ -26,7 +26,7 @@ impl Status {
         Status { text: headline.into(), detail: split_headline(rest).0.into(), question }
     }
 
-    /// What an event's sentence begins with.
+    /// Builds the caption from the first two sentences of an event's description.
     #[must_use]
     pub fn of_event(run: &Run, said: &Sentence) -> Status {
         let mut status = Status::new(&said.text.to_string(), Question::Event(said.about.event));
@@ -36,7 +36,7 @@ impl Status {
         status
     }
 
-    /// A situation that holds now.
+    /// Builds the caption for an ongoing problem of the cluster.
     #[must_use]
     pub fn of_situation(run: &Run, situation: Situation) -> Status {
         let question = match situation {
@@ -51,7 +51,7 @@ impl Status {
         Status::new(&situation.said(run.world()).to_string(), question)
     }
 
-    /// A violated property.
+    /// Builds the caption for a violated property.
     #[must_use]
     pub fn of_violation(violation: &Violation) -> Status {
         let (property, what) = (violation.property.name(), violation.sentence.clone());

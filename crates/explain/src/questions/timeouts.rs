@@ -11,7 +11,7 @@ use crate::sim::{Brief, Content, DropReason, Event, EventId, Running, What};
 use crate::timeline::Run;
 
 impl AboutServer {
-    /// Why did it start an election?
+    /// Why did the server start an election?
     pub const TIMED_OUT: AboutServer = AboutServer {
         name: "timedOut",
         answer: timed_out,
@@ -19,7 +19,7 @@ impl AboutServer {
     };
 }
 
-/// Why a server's election timer expired when it did so last.
+/// Explains the server's last election timeout.
 fn timed_out(view: View, id: ServerId) -> Answer {
     let Some(server) = view.server(id) else { return servers::missing(view, id) };
     let Some((event, before, _)) = view.of(id).find(|(event, ..)| begins_election(event)) else {
@@ -29,9 +29,10 @@ fn timed_out(view: View, id: ServerId) -> Answer {
         return Answer::new(answer).and_some(fires);
     };
     if !matches!(event.what, What::Fired { .. }) {
-        // The leader has asked it to (D3.10).
+        // The election began with the leader's TimeoutNow (D3.10).
         return Answer::new(say!("answer-told", event = view.told(event).text)).show([event.id]);
     }
+
     let stood = before.role == RoleName::Candidate;
     let line = if stood { Line::CandidateTimeout } else { Line::FollowerTimeout };
     let at = Arg::Moment(event.at_us);
@@ -39,18 +40,21 @@ fn timed_out(view: View, id: ServerId) -> Answer {
         let answer = say!("answer-timed-out-by-hand", server = id, at);
         return Answer::new(answer).line(line).show([event.id, by_hand]);
     }
+
     let reset =
         event.causes[0].and_then(|cause| resetting(view.run, id, cause)).filter(|it| it.id < event.id);
     if event.causes[0].is_some_and(|cause| view.run.event(cause).is_none()) {
         // The trace no longer has the event that reset the timer.
         return Answer::new(say!("answer-told", event = view.told(event).text)).line(line).show([event.id]);
     }
+
     let from_us = reset.map_or(0, |reset| reset.at_us);
     let (why, from) = reset.map_or(("began", None), cause_of);
     let from = from.map_or_else(|| "none".into(), Arg::from);
     let after = Arg::Time(event.at_us - from_us);
     let answer = say!("answer-timed-out", server = id, at, after, why, from);
     let answer = Answer::new(answer).line(line).show([event.id]).show(reset.map(|reset| reset.id));
+
     if stood {
         return answer
             .and(say!("answer-no-majority", term = before.term))
@@ -62,7 +66,7 @@ fn timed_out(view: View, id: ServerId) -> Answer {
     }
 }
 
-/// Whether a server starts an election, or asks whether it would win one.
+/// Whether a server starts an election or a pre-vote.
 fn begins_election(event: &Event) -> bool {
     // A server that is no voter lets its timer run out, and remains a follower.
     let Some(change) = event.change.as_ref().filter(|change| change.after.role != RoleName::Follower) else {
@@ -77,29 +81,30 @@ fn begins_election(event: &Event) -> bool {
     }
 }
 
-/// The event that reset a server's timer. What started the timers of a new run has none of its own.
+/// Returns the event that reset the server's timer. The initial timers have no such event.
 fn resetting(run: &Run, id: ServerId, cause: EventId) -> Option<&Event> {
     run.event(cause).map(|event| &**event).filter(|event| event.server == Some(id))
 }
 
-/// What reset a server's election timer, as the catalogue selects by it, and who had sent that.
+/// Returns the catalogue selector for what reset the election timer, and the sender if it was a message.
 #[must_use]
 pub fn reset_by(run: &Run, id: ServerId, timer: &Running) -> (&'static str, Option<ServerId>) {
-    // In manual mode, much can happen at time 0.
+    // Check the cause too: in manual mode, many events happen at time 0.
     if timer.from_us == 0 && timer.cause == EventId(0) {
         return ("began", None);
     }
-    // A server that replaces a wiped one starts in that one's event.
+    // The replacement of a wiped server starts in an event of the wiped server.
     let otherwise = if run.event(timer.cause).is_some() { "started" } else { "unknown" };
     resetting(run, id, timer.cause).map_or((otherwise, None), cause_of)
 }
 
 fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
     let change = event.change.as_ref();
-    // A leader that steps down waits for the next one, whether it votes for the candidate or not.
+    // A leader that steps down starts its election timer, whether or not it grants the vote.
     let stepped_down = change.is_some_and(|change| change.before.role == RoleName::Leader && change.after.up);
     let stands = change.is_some_and(|change| change.after.role != RoleName::Follower);
     let voted = |from| change.is_some_and(|change| change.after.voted_for == Some(from));
+
     match &event.what {
         What::Delivered { content: Content::Raft(message), .. } => match message.body {
             Body::AppendEntries { .. } | Body::InstallSnapshot { .. } => ("heard", Some(message.from)),
@@ -134,6 +139,7 @@ fn silence(view: View, answer: Answer, leader: ServerId, server: ServerId, since
         }
         _ => dropped(view, leader, server, since_us).unwrap_or(("late", None)),
     };
+
     let Some(event) = event else {
         let interval = Arg::Time(view.world().options().heartbeat_us);
         return answer.and(say!("answer-late-heartbeat", leader, interval));
@@ -161,6 +167,7 @@ fn dropped(
         }
         _ => None,
     });
+
     let (reason, event) = lost.next()?;
     let why = match reason {
         DropReason::Cut => "cut",

@@ -1,11 +1,11 @@
-//! What an answer looks at: the world as it is, and the events up to a moment.
+//! The data from which answers are computed: the current world, and the events up to a given one.
 
 use crate::explain::{Scene, Sentence, reached, sentence};
 use crate::raft::{RoleName, ServerId, ServerSet, quorum};
 use crate::sim::{Brief, Event, EventId, Server, World};
 use crate::timeline::Run;
 
-/// A run, and the last event that counts.
+/// A run, and the last event to consider.
 #[derive(Clone, Copy)]
 pub(super) struct View<'a> {
     pub(super) run: &'a Run,
@@ -13,22 +13,20 @@ pub(super) struct View<'a> {
 }
 
 impl<'a> View<'a> {
-    /// The world at the moment.
     pub(super) fn world(self) -> &'a World {
         self.run.world()
     }
 
-    /// A server that is there.
     pub(super) fn server(self, id: ServerId) -> Option<&'a Server> {
         self.world().server(id)
     }
 
-    /// The same run, as of an event.
+    /// Returns a context that ignores the events after `event`.
     pub(super) fn until(self, event: EventId) -> View<'a> {
         View { upto: Some(event), ..self }
     }
 
-    /// The events that are known, newest first.
+    /// Returns the retained events up to `upto`, newest first.
     pub(super) fn events(self) -> impl Iterator<Item = &'a Event> {
         let events = self.run.events();
         let first = events.front().map_or(0, |event| event.id.0);
@@ -44,12 +42,11 @@ impl<'a> View<'a> {
         })
     }
 
-    /// Whether everything since the beginning is known.
+    /// Whether the trace still begins with the run's first event.
     pub(super) fn is_whole(self) -> bool {
         self.run.events().front().is_none_or(|event| event.id == EventId(0))
     }
 
-    /// An event in words.
     pub(super) fn told(self, event: &Event) -> Sentence {
         sentence(event, Scene::of(self.run))
     }
@@ -65,7 +62,7 @@ impl<'a> View<'a> {
     }
 }
 
-/// Whether a server has begun an election by this.
+/// Whether the state change is the start of an election.
 pub(super) fn stands(id: ServerId, before: &Brief, after: &Brief) -> bool {
     after.term > before.term && after.role != RoleName::Follower && after.voted_for == Some(id)
 }

@@ -1,4 +1,5 @@
-//! What has not happened to a message, tried on copies of the run.
+//! Answers what would happen if a message were dropped, delayed or delivered first, by simulating copies of
+//! the run.
 
 use super::answer::{Answer, Shown};
 use super::view::View;
@@ -10,20 +11,21 @@ use crate::timeline::compare::{Comparing, Difference};
 use crate::timeline::{RUN_US_MAX, Run};
 use std::sync::Arc;
 
-/// For how many election timeouts both runs go on: long enough for an election, and short enough to see what was held up.
+/// How many election timeouts to simulate: enough for an election, but few enough that a delay still shows.
 const TIMEOUTS: u64 = 2;
-/// How many events are looked back through for a message that has arrived.
+/// The most events that are searched for a message's delivery.
 const LOOK_BACK: usize = 4000;
-/// How many differences are told.
+/// The most differences that an answer lists.
 const TOLD_MAX: usize = 12;
 
-/// What would be different a little later if that happened to a message on its way.
+/// Simulates the run with and without the change to a message in flight, and lists the differences.
 pub(super) fn what_if(view: View, message: PacketName, fate: Fate) -> Answer {
     let run = view.run;
     let world = run.world();
     if world.network().packet(message).is_none() {
         return Answer::new(say!("answer-not-on-its-way"));
     }
+
     let timeout_us = world.options().election.max_us;
     let until_us = (world.now_us() + TIMEOUTS * timeout_us).min(RUN_US_MAX);
     let mut other = run.clone();
@@ -37,12 +39,14 @@ pub(super) fn what_if(view: View, message: PacketName, fate: Fate) -> Answer {
     }
     if fate == Fate::Late {
         other.run_until(world.now_us() + world.options().election.min_us);
-        // Where time stands still, it is late for ever.
+        // In manual mode no time passes, so the message never arrives.
         let _ = other.act(Action::Release { message });
     }
     other.run_until(until_us);
+
     let mut usual = run.clone();
     usual.run_until(until_us);
+
     let differences = compare(run, &usual, &other);
     let (count, after) = (differences.len(), Arg::Time(until_us - world.now_us()));
     let names = [say!("answer-run-usual"), say!("answer-run-other", fate = fate.name())].map(String::from);
@@ -51,13 +55,14 @@ pub(super) fn what_if(view: View, message: PacketName, fate: Fate) -> Answer {
     let told = differences.iter().take(TOLD_MAX);
     let mut answer = told.fold(answer, |answer, it| answer.point(difference(it, names)));
     answer.run = Some(Box::new(Shown::since(&other, world.events())));
+
     Fate::ALL
         .into_iter()
         .filter(|other| *other != fate)
         .fold(answer, |answer, fate| answer.then(Question::WhatIf(message, fate)))
 }
 
-/// What differs at the ends of two runs that part at this moment. That one has more events than the other is no news.
+/// Compares the final states of two continuations of `from`, ignoring their lengths.
 fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<Difference> {
     let mut comparing = Comparing::onwards(from, [usual.recording(), other.recording()]);
     let result = comparing.go_on(u64::MAX);
@@ -66,8 +71,8 @@ fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<Difference> {
     differences
 }
 
-/// The event by which a message arrived, and the reply to it that is on its way. Nothing where it has not arrived, or that is
-/// long ago.
+/// Returns the event that delivered a message, and its reply if that is in flight. `None` if the message was
+/// not delivered recently.
 #[must_use]
 pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<PacketName>)> {
     let arrived = |event: &Arc<Event>| match &event.what {
@@ -75,6 +80,7 @@ pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<Packe
         _ => None,
     };
     let (event, request) = run.events().iter().rev().take(LOOK_BACK).find_map(arrived)?;
+
     let answers = |packet: &&Packet| {
         let back = packet.name.from == message.to && packet.name.to == message.from;
         back && match (&request, &packet.content) {
@@ -93,7 +99,7 @@ pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<Packe
 /// What would happen if a message arrived now: the event, and its sentence. Nothing happens to the run.
 ///
 /// # Errors
-/// Why it can't arrive, as a clause without a full stop.
+/// Why the message cannot be delivered, as a clause without a full stop.
 pub fn arrival(run: &Run, message: PacketName) -> Result<(Arc<Event>, String), String> {
     let mut copy = run.clone();
     copy.act(Action::Deliver { message }).map_err(|refusal| refusal.to_string())?;

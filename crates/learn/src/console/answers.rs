@@ -1,4 +1,4 @@
-//! Answers: tables of servers, logs and rules, and what became of requests.
+//! Formats the console's tables of servers, logs, schedules and rules, and the outcomes of requests.
 
 use super::line::{Line, error, table, text};
 use super::members;
@@ -12,10 +12,10 @@ use crate::sim::{Finished, LinkPreset, Outcome, Schedule, Server, World, notatio
 const SHOWN_MAX: u64 = 100;
 /// How many entries of each log are shown side by side, from the end.
 const ABREAST_MAX: u64 = 10;
-/// How many letters of an entry are shown.
+/// The most characters shown of an entry's command.
 const TEXT_SHOWN: usize = 60;
 
-/// Every server in a row.
+/// Returns a table with each server's role, term and status.
 pub(super) fn status(world: &World) -> Line {
     let columns = ["server", "role", "term", "status", "heard", "leader"];
     table(&columns, world.servers().iter().map(|server| row(world, server)))
@@ -37,6 +37,7 @@ fn row(world: &World, server: &Server) -> Vec<String> {
             leader.to_string()
         }
     });
+
     let nobody = || "–".to_string();
     vec![
         node.id().to_string(),
@@ -48,7 +49,7 @@ fn row(world: &World, server: &Server) -> Vec<String> {
     ]
 }
 
-/// A number in a cell.
+/// Formats a number for a table cell.
 fn number(number: impl Into<Arg>) -> String {
     number.into().to_string()
 }
@@ -95,12 +96,14 @@ pub(super) fn log(world: &World, id: ServerId) -> Vec<Line> {
         };
         return vec![text(said)];
     }
+
     let first = (last.0 + 1).saturating_sub(SHOWN_MAX).max(log.first_index().0);
     let rows = (first..=last.0).filter_map(|index| {
         let entry = log.get(Index(index))?;
         Some(vec![number(index), number(entry.term), command(entry), fate(server, Index(index)).into()])
     });
     let table = table(&["index", "term", "command", "state"], rows);
+
     let covered = (base.0 > 0).then(|| say!("console-log-covered", index = base));
     let before = (first > log.first_index().0)
         .then(|| say!("console-log-last", shown = SHOWN_MAX, count = last.0 - base.0));
@@ -137,13 +140,13 @@ fn command(entry: &Entry) -> String {
     }
 }
 
-/// All ways in which links fail that have a name.
+/// Returns the table of presets for link failures.
 pub(super) fn link_presets() -> Line {
     let row = |preset: &LinkPreset| vec![preset.name().into(), preset.sentence().into()];
     table(&["preset", "does"], LinkPreset::ALL.iter().map(row))
 }
 
-/// All schedules in force.
+/// Returns the table of active fault schedules.
 pub(super) fn schedules(world: &World) -> Line {
     let running = world.schedules().running();
     if running.is_empty() {
@@ -165,7 +168,7 @@ pub(super) fn schedules(world: &World) -> Line {
     table(&["fault", "every", "lasts", "next"], running.iter().map(row))
 }
 
-/// What background clients ask.
+/// Describes the background workload.
 pub(super) fn workload(world: &World) -> Line {
     let every_us = world.options().workload_every_us;
     text(match world.workload() {
@@ -175,7 +178,7 @@ pub(super) fn workload(world: &World) -> Line {
     })
 }
 
-/// All rules.
+/// Returns the table of rules, and whether each is on.
 pub(super) fn rules(rules: Rules) -> Line {
     let row = |rule: &Rule| {
         let on = if rules.is_on(*rule) { "on" } else { "off" };
@@ -184,7 +187,7 @@ pub(super) fn rules(rules: Rules) -> Line {
     table(&["name", "value", "rule", "source"], Rule::ALL.iter().map(row))
 }
 
-/// What became of a request.
+/// Describes the outcome of a finished request.
 pub(super) fn finished(finished: &Finished) -> Line {
     let Finished { op, called_us, returned_us, outcome, .. } = finished;
     let (op, took) = (spelled(op), Arg::Time(returned_us - called_us));

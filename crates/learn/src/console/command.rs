@@ -7,81 +7,81 @@ use crate::kv::Op;
 use crate::raft::{Change, ReadMode, Rule, ServerId, ServerSet, TimerRange};
 use crate::sim::{Fault, LinkPreset, Workload};
 
-/// What a server is to become, by legal means.
+/// The role that the `state` command gives a server, using only legal Raft steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// It steps down.
+    /// The server steps down.
     Follower,
-    /// It times out.
+    /// The server times out once.
     Candidate,
-    /// It times out until it wins.
+    /// The server times out until it wins an election.
     Leader,
 }
 
-/// What is to be different about a disk.
+/// A change to a disk's behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DiskChange {
-    /// It says that writes are done before they are, or does not.
+    /// Whether the disk reports writes as durable before they are.
     Lies(bool),
-    /// How long a write takes on it; None: as long as on any other.
+    /// The duration of a write. `None` restores the run's default.
     Fsync(Option<TimerRange>),
-    /// It stands still for that long, in microseconds.
+    /// Stalls the disk for this many microseconds.
     Stall(u64),
 }
 
-/// A command that was understood.
+/// A parsed console command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// All servers in a table.
+    /// Shows a table of all servers.
     Status,
-    /// Something for the cluster, asked through client C1; of a certain server first, or of whoever the
-    /// client believes to lead; a read in that mode, or as the options say.
+    /// Submits a request through client C1. The server to try first defaults to the presumed leader, and the
+    /// read mode to the run's option.
     Ask(Op, Option<ServerId>, Option<ReadMode>),
     /// The logs of all servers, or one log entry by entry.
     ShowLog(Option<ServerId>),
-    /// Servers crash.
+    /// Crashes the servers.
     Kill(Vec<ServerId>),
     /// Servers restart from their disks.
     Restart(Vec<ServerId>),
-    /// Servers stand still.
+    /// Pauses the servers.
     Pause(Vec<ServerId>),
-    /// Servers go on.
+    /// Resumes the servers.
     Resume(Vec<ServerId>),
     /// A server's election timer fires now.
     Timeout(Vec<ServerId>),
-    /// A server becomes something.
+    /// Drives a server into a role.
     State(ServerId, Target),
-    /// The state of all servers in shorthand.
+    /// Prints the state of all servers in shorthand notation.
     Shorthand,
-    /// A new run begins in this state, in shorthand.
+    /// Starts a new run from this state, in shorthand notation.
     Open(String),
-    /// The network falls apart into these groups.
+    /// Partitions the network into these groups.
     Partition(Vec<ServerSet>),
-    /// The second no longer hears the first.
+    /// Cuts the link from the first server to the second.
     Cut(ServerId, ServerId),
-    /// The second hears the first again.
+    /// Restores the link from the first server to the second.
     Mend(ServerId, ServerId),
-    /// A fault is brought about that often, for that long each time, in microseconds; 0: no longer.
+    /// Schedules a recurring fault, with its period and duration in microseconds. A period of 0 stops it.
     Schedule(Fault, u64, Option<u64>),
-    /// All schedules in a table.
+    /// Shows a table of the fault schedules.
     Schedules,
-    /// All schedules end.
+    /// Stops all fault schedules.
     Calm,
-    /// Background clients ask that from now on; nothing: what they ask is shown.
+    /// Sets the background workload, or shows it if `None`.
     Workload(Option<Workload>),
-    /// The first sends the second its request of the moment, or a heartbeat.
+    /// Makes the first server send its current RPC to the second, or a heartbeat if the flag is set.
     Send(ServerId, ServerId, bool),
-    /// Everyone hears everyone.
+    /// Restores all links.
     Heal,
-    /// The links fail in that way; without one, all ways in a table.
+    /// Applies a preset of link failures, or lists the presets if `None`.
     Links(Option<LinkPreset>),
-    /// The configuration changes; servers that join and are not there start first.
+    /// Changes the configuration, first booting any new servers.
     Change(Change),
-    /// A new, empty server starts: that one, or the next.
+    /// Boots an empty server with this id, or with the next free one.
     Boot(Option<ServerId>),
-    /// The configuration that each server goes by.
+    /// Shows each server's current configuration.
     Configurations,
-    /// Somebody else is to lead.
+    /// Transfers leadership to this server.
     Transfer(ServerId),
     /// Servers take snapshots.
     Snapshot(Vec<ServerId>),
@@ -91,7 +91,7 @@ pub enum Command {
     Wipe(Vec<ServerId>),
     /// A server's clock runs fast or slow, by this many parts per million.
     Clock(ServerId, i32),
-    /// A server's disk is to be different in this; it stays as it is in everything else.
+    /// Changes one setting of a server's disk.
     Disk(ServerId, DiskChange),
     /// An option is set.
     Set(Setting),
@@ -103,24 +103,24 @@ pub enum Command {
     Rule(Rule, bool),
     /// All rules in a table.
     Rules,
-    /// What was typed.
+    /// Shows the command history.
     History,
-    /// All commands, or one.
+    /// Shows the help for one command, or for all.
     Help(Option<&'static Help>),
-    /// An empty console.
+    /// Clears the console.
     Clear,
-    /// Nothing was typed.
+    /// An empty line.
     Nothing,
 }
 
-/// What `help` knows of a command.
+/// The names and syntax of a command, for `help`.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Help {
-    /// Its name.
+    /// The command's name.
     pub name: &'static str,
-    /// Other names for it.
+    /// Other names for the command.
     pub aliases: &'static [&'static str],
-    /// The ways to write it.
+    /// The accepted forms of the command.
     forms: &'static [&'static str],
 }
 
@@ -191,14 +191,14 @@ impl Help {
         COMMANDS.iter().find(|help| is(help.name) || help.aliases.iter().any(|alias| is(alias)))
     }
 
-    /// How it is written.
+    /// Returns the command's syntax.
     #[must_use]
     pub fn usage(&self) -> String {
         let forms = self.forms.iter().map(ToString::to_string);
         forms.reduce(|some, next| say!("console-or", some, next).into()).unwrap_or_default()
     }
 
-    /// What it does.
+    /// Returns the command's description.
     #[must_use]
     pub fn does(&self) -> Said {
         say!("console-help", command = self.name)

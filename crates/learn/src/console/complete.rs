@@ -1,4 +1,4 @@
-//! Completing a line: commands, servers, rules, keys.
+//! Tab completion of commands, servers, rules and keys.
 
 use super::command::Help;
 use super::members;
@@ -10,10 +10,10 @@ use crate::sim::options::Choice;
 use crate::sim::{Fault, LinkPreset};
 use crate::timeline::Run;
 
-/// How many ways to go on are offered.
+/// The most completions offered.
 const OFFERED_MAX: usize = 50;
 
-/// The lines that this one may become, by completing its last word.
+/// Returns each line that results from completing the last word of `prefix`.
 #[must_use]
 pub fn complete(prefix: &str, run: &Run) -> Vec<String> {
     let Ok(words) = split(prefix) else { return Vec::new() };
@@ -22,6 +22,7 @@ pub fn complete(prefix: &str, run: &Run) -> Vec<String> {
     if begun.contains(['"', '\'']) {
         return Vec::new();
     }
+
     let kept = &prefix[..prefix.len() - begun.len()];
     let before: Vec<&str> =
         words[..words.len() - usize::from(!fresh)].iter().map(|word| word.text.as_str()).collect();
@@ -29,6 +30,7 @@ pub fn complete(prefix: &str, run: &Run) -> Vec<String> {
         let start = candidate.get(..begun.len());
         start.is_some_and(|start| start.eq_ignore_ascii_case(begun)) && candidate.len() > begun.len()
     };
+
     let mut offers: Vec<String> = candidates(&before, begun, run).into_iter().filter(fits).collect();
     offers.truncate(OFFERED_MAX);
     offers.into_iter().map(|offer| format!("{kept}{offer}")).collect()
@@ -43,6 +45,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         let fits = main.iter().any(|name| name.starts_with(&begun.to_ascii_lowercase()));
         return if fits { main } else { Help::names().map(ToString::to_string).collect() };
     };
+
     let Some(help) = Help::of(name) else { return Vec::new() };
     match (help.name, arguments.len()) {
         ("kill" | "restart" | "pause" | "resume" | "timeout" | "snapshot" | "tear" | "wipe", _) => servers(),
@@ -88,7 +91,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
     }
 }
 
-/// Servers, and the one that does not exist yet.
+/// Appends the next free server id.
 fn with_next(servers: Vec<String>, run: &Run) -> Vec<String> {
     let next = members::next_name(run.world()).map(|id| id.to_string());
     servers.into_iter().chain(next).collect()

@@ -1,4 +1,4 @@
-//! `state S2 leader`, by legal means: it times out again and again until it wins.
+//! Implements `state S2 leader` with legal Raft steps: the server times out repeatedly until it wins.
 
 use super::hands::Hands;
 use super::line::refused;
@@ -8,22 +8,23 @@ use crate::raft::{RoleName, ServerId, Timer};
 use crate::sim::{Action, World};
 use crate::timeline::RUN_US_MAX;
 
-/// How often it stands at most.
+/// The most elections that the server starts.
 const ELECTIONS_MAX: u32 = 60;
-/// How much may happen meanwhile.
+/// The most events simulated before giving up.
 const EVENTS_MAX: u64 = 100_000;
 /// The longest that one election is waited for, in microseconds.
 const PATIENCE_US_MAX: u64 = 5_000_000;
 
-/// Makes a server the leader, letting time go by. Says how that went.
+/// Advances the run until the server is leader, and returns a summary.
 ///
 /// # Errors
-/// Why it can't be, in one sentence: who would refuse and why, or who can't be reached.
+/// Why the server cannot win: who would refuse and why, or who is unreachable.
 pub(super) fn elect(hands: &mut Hands, server: ServerId) -> Result<Said, Said> {
     let (began_us, events) = (hands.run.run().world().now_us(), hands.run.run().world().events());
     if leads(hands.run.run().world(), server) {
         return Ok(say!("console-leads", server));
     }
+
     let timeout = Action::Fire { server, timer: Timer::Election };
     for elections in 1..=ELECTIONS_MAX {
         hands.run.run().world().check(&timeout).map_err(|refusal| refused(&refusal))?;
@@ -32,10 +33,12 @@ pub(super) fn elect(hands: &mut Hands, server: ServerId) -> Result<Said, Said> {
         if let Some(why) = ballot.why_not() {
             return Err(say!("console-cannot-win", server, why, led = ballot.led));
         }
+
         hands.act(timeout.clone()).map_err(|refusal| refused(&refusal))?;
         if hands.run.run().world().is_manual() && !leads(hands.run.run().world(), server) {
             return Ok(say!("console-manual-election", server));
         }
+
         wait(hands, server);
         let world = hands.run.run().world();
         if leads(world, server) {
@@ -54,7 +57,7 @@ fn leads(world: &World, id: ServerId) -> bool {
     world.server(id).is_some_and(|server| server.up && server.node.is_leader())
 }
 
-/// Lets time go by until the election is over one way or the other.
+/// Advances the run until the server is no longer a candidate, or the wait times out.
 fn wait(hands: &mut Hands, id: ServerId) {
     let world = hands.run.run().world();
     let options = world.options();
@@ -62,6 +65,7 @@ fn wait(hands: &mut Hands, id: ServerId) {
     let patience_us = round_us.max(options.election.max_us).min(PATIENCE_US_MAX);
     let until_us = (world.now_us() + patience_us).min(RUN_US_MAX);
     let events = world.events() + EVENTS_MAX;
+
     while hands.run.next_us().is_some_and(|next_us| next_us <= until_us) {
         hands.run.step();
         let world = hands.run.run().world();

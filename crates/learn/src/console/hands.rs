@@ -1,4 +1,4 @@
-//! What the console does to a run: actions, each noted before it is done, and told after.
+//! Applies the console's actions to a run, and describes their results.
 
 use super::line::{Line, why_not};
 use crate::explain::{Scene, sentence};
@@ -6,14 +6,14 @@ use crate::i18n::say;
 use crate::sim::{Action, EventId, Refusal};
 use crate::timeline::{Actor, Stamp};
 
-/// What somebody does through the console, and who wants to know of it before it is done.
+/// The run that commands act on, and a callback that sees each action before it is applied.
 pub(super) struct Hands<'a> {
     pub(super) run: &'a mut dyn Actor,
     pub(super) note: &'a mut dyn FnMut(Stamp, &Action),
 }
 
 impl Hands<'_> {
-    /// Does something to the world. Where time stands still, disks finish their writes at once.
+    /// Applies an action. In manual mode, disk writes complete at once.
     pub(super) fn act(&mut self, action: Action) -> Result<EventId, Refusal> {
         (self.note)(self.run.run().stamp(), &action);
         let result = self.run.act(action);
@@ -24,7 +24,7 @@ impl Hands<'_> {
         result
     }
 
-    /// Does something, and says what came of it. `skip` events of it say nothing new.
+    /// Applies an action, and describes its event, or the one `skip` events later.
     pub(super) fn act_and_say(&mut self, action: Action, skip: u64) -> Line {
         match self.act(action) {
             Ok(id) => Line::Text(self.say(EventId(id.0 + skip))),
@@ -32,7 +32,7 @@ impl Hands<'_> {
         }
     }
 
-    /// An event as a sentence.
+    /// Returns the sentence for an event.
     pub(super) fn say(&self, id: EventId) -> String {
         let event = self.run.run().event(id);
         event.map_or_else(

@@ -1,38 +1,36 @@
-//! What the console says, line by line, and how it says that nothing was done.
+//! The console's output, and the wording of refused actions.
 
 use crate::explore::Plan;
 use crate::i18n::{Said, say};
 use crate::raft::{ChangeError, Refused};
 use crate::sim::Refusal;
 
-/// Something that the console says. Text is text, never markup.
+/// An item of console output. All text is plain, never markup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
     /// A sentence.
     Text(String),
-    /// A sentence about what was not done.
+    /// An error message.
     Error(String),
     /// A table.
     Table {
-        /// What the columns are.
+        /// The column headings.
         head: Vec<String>,
         /// The rows, each as long as the head.
         rows: Vec<Vec<String>>,
     },
-    /// Everything said before goes away.
+    /// Asks the caller to clear the console.
     Clear,
-    /// A new run is to begin in this state, in shorthand. Whoever has the run does it.
+    /// Asks the caller to start a new run from this state, in shorthand notation.
     Begin(String),
-    /// A hunt of this many runs begins here. The page leaves it to its worker.
+    /// Asks the caller to fuzz this many runs from the current state. The page does that in its worker.
     Hunt(Plan, u64),
 }
 
-/// A sentence.
 pub(super) fn text(said: Said) -> Line {
     Line::Text(said.into())
 }
 
-/// A sentence about what was not done.
 pub(super) fn error(said: Said) -> Line {
     Line::Error(said.into())
 }
@@ -43,7 +41,7 @@ pub(super) fn table(columns: &[&str], rows: impl Iterator<Item = Vec<String>>) -
     Line::Table { head: head.collect(), rows: rows.collect() }
 }
 
-/// Why nothing was done, and what to do instead where that is known.
+/// Describes why an action was refused, with advice if there is any.
 pub(super) fn refused(refusal: &Refusal) -> Said {
     let hint = match refusal {
         Refusal::Already => "already",
@@ -59,7 +57,7 @@ pub(super) fn refused(refusal: &Refusal) -> Said {
     say!("console-refused", why = refusal.to_string(), hint)
 }
 
-/// What [`refused`] says, as a line.
+/// Returns [`refused`] as an error line.
 pub(super) fn why_not(refusal: &Refusal) -> Line {
     error(refused(refusal))
 }

@@ -1,5 +1,4 @@
-//! Who the cluster is made of: changes, as several actions where servers have to start first, and a table
-//! of what everybody goes by.
+//! The console's commands for membership changes, and its table of configurations.
 
 use super::hands::Hands;
 use super::line::{Line, table, why_not};
@@ -8,8 +7,8 @@ use crate::raft::quorum::majority_of;
 use crate::raft::{Change, Configuration, Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Unobserved};
 use crate::sim::{Action, Anyone, Refusal, Server, World};
 
-/// Asks the leader for a change. Servers that are to join and are not there start first; nothing is done if
-/// the leader would not do it.
+/// Boots any new servers, and requests the change from the leader. Does nothing if any of these actions would
+/// be refused.
 pub(super) fn change(hands: &mut Hands, change: Change) -> Vec<Line> {
     let world = hands.run.run().world();
     let known: ServerSet = world.ids().collect();
@@ -18,6 +17,7 @@ pub(super) fn change(hands: &mut Hands, change: Change) -> Vec<Line> {
         Change::Joint { voters, learners, .. } => voters.or(*learners),
         Change::Remove(_) | Change::Leave => ServerSet::EMPTY,
     };
+
     let boots = named.minus(known).iter().map(|server| Action::Boot { server });
     let actions: Vec<Action> = boots.chain([Action::Change { change, at: None }]).collect();
     match tried(world, &actions) {
@@ -26,7 +26,7 @@ pub(super) fn change(hands: &mut Hands, change: Change) -> Vec<Line> {
     }
 }
 
-/// A new server, under that name or the next one.
+/// Boots a server with the given id, or with the next free one.
 pub(super) fn boot(hands: &mut Hands, server: Option<ServerId>) -> Line {
     match server.or_else(|| next_name(hands.run.run().world())) {
         Some(server) => hands.act_and_say(Action::Boot { server }, 0),
@@ -34,13 +34,13 @@ pub(super) fn boot(hands: &mut Hands, server: Option<ServerId>) -> Line {
     }
 }
 
-/// The first name that nobody has had yet.
+/// Returns the first unused server id. `None` if the cluster is full.
 pub(super) fn next_name(world: &World) -> Option<ServerId> {
     let next = world.servers().len() as u8 + 1;
     ServerId::new(next).filter(|_| next <= MAX_SERVERS)
 }
 
-/// What would come of these actions, tried on a copy.
+/// Checks on a copy of the world that all actions would be accepted.
 fn tried(world: &World, actions: &[Action]) -> Result<(), Refusal> {
     let mut world = world.clone();
     actions
@@ -48,15 +48,15 @@ fn tried(world: &World, actions: &[Action]) -> Result<(), Refusal> {
         .try_for_each(|action| world.act(action, &mut Anyone::of(&mut Unobserved, &mut Vec::new())).map(drop))
 }
 
-/// The configuration that counts: that of whoever leads the latest term, else the one that stands furthest
-/// in a log.
+/// Returns the newest leader's configuration, or else the one with the highest log index among running
+/// servers.
 fn in_force(world: &World) -> Configuration {
     let up = world.servers().iter().filter(|server| server.up);
     let server = world.leader().or_else(|| up.max_by_key(|server| server.node.log().configuration_index()));
     server.map(|server| *server.node.configuration()).unwrap_or_default()
 }
 
-/// What a server is: its role, and whether it is a voter.
+/// Returns a server's role, and its membership status if it is not a voter.
 pub(super) fn state(world: &World, server: &Server) -> String {
     let node = &server.node;
     let configuration = in_force(world);
@@ -70,6 +70,7 @@ pub(super) fn state(world: &World, server: &Server) -> String {
         RoleName::Candidate => "candidate",
         RoleName::Leader => "leader",
     };
+
     let standing = match () {
         () if configuration.all_voters().contains(id) => return named(role).into(),
         () if configuration.learners.contains(id) => "learner",
@@ -82,7 +83,7 @@ pub(super) fn state(world: &World, server: &Server) -> String {
     }
 }
 
-/// What everybody goes by.
+/// Returns a table of each server's current configuration.
 pub(super) fn configurations(world: &World) -> Line {
     let columns = ["server", "voters", "since", "joint", "learners", "quorum"];
     table(&columns, world.servers().iter().map(row))
@@ -105,6 +106,7 @@ fn row(server: &Server) -> Vec<String> {
         (_, true) => quorum(voters).into(),
         _ => say!("console-quorums", new = quorum(voters), old = quorum(outgoing)).into(),
     };
+
     let [voters, learners] = [voters, learners].map(|servers| Arg::from(servers).to_string());
     vec![node.id().to_string(), voters, since.into(), joint, learners, needed]
 }

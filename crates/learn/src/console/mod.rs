@@ -1,7 +1,7 @@
-//! Typed commands: what small Raft programs taught people to type, as actions on a run and as answers.
+//! The text console: parses typed commands, applies them to a run, and formats the output.
 //!
-//! **A line never panics and never half-happens**: it is a command, or one sentence that says why it is
-//! none. Text from people stays text; nothing here knows markup.
+//! **A line never panics and is never half executed**: it parses as a command, or yields one error sentence.
+//! Users' input stays plain text, and is never treated as markup.
 
 mod answers;
 mod command;

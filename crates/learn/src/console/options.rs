@@ -1,4 +1,4 @@
-//! Options by name: all of them in a table, one of them set.
+//! Parses, sets and lists the simulator's options in the console.
 
 use super::line::{self, Line};
 use super::words::{shown, unknown};
@@ -16,7 +16,7 @@ pub(super) fn pick<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T
     names.iter().find(|(name, _)| name.eq_ignore_ascii_case(text)).map(|(_, value)| *value)
 }
 
-/// One option, and what it is to be.
+/// An option and its new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
     row: &'static Row,
@@ -25,8 +25,8 @@ pub struct Setting {
     ways: Vec<(ServerId, ServerId)>,
 }
 
-/// Which option a word names, and whether a bare number behind it is in the small unit. Names of
-/// recordings are taken as well: `heartbeatUs`, `lossPpm`.
+/// Looks up an option, and returns whether a bare number means microseconds or ppm. Also accepts the field
+/// names of recordings: `heartbeatUs`, `lossPpm`.
 fn row_of(word: &str) -> Option<(&'static Row, bool)> {
     let find = |word: &str| rows().find(|row| row.name.eq_ignore_ascii_case(word));
     let small = word.to_ascii_lowercase();
@@ -49,7 +49,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
     rows().map(|row| row.name)
 }
 
-/// What may stand behind an option, where that is a word.
+/// Returns the keywords that an option accepts. Empty for numeric options.
 pub(super) fn values_of(word: &str) -> Vec<&'static str> {
     match row_of(word).map(|(row, _)| row.field) {
         Some(Field::Flag(_)) => SWITCH.map(|(name, _)| name).to_vec(),
@@ -59,14 +59,15 @@ pub(super) fn values_of(word: &str) -> Vec<&'static str> {
 }
 
 impl Setting {
-    /// An option by name, and what was typed as its value.
+    /// Parses an option's name and value.
     ///
     /// # Errors
-    /// When there is no such option, or it can't be that.
+    /// If there is no such option, or the value is invalid.
     pub(super) fn read(word: &str, value: &str) -> Result<Setting, Said> {
         let Some((row, small)) = row_of(word) else {
             return Err(unknown("option", word, nearest(word, names())));
         };
+
         let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
         let unit = if let Field::Share(_) = row.field { "ppm" } else { "us" };
         let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
@@ -82,7 +83,7 @@ impl Setting {
         Ok(Setting { ways, value: value.into(), ..setting })
     }
 
-    /// Whether it is about one link, and no option of the whole run.
+    /// Whether this sets one link's latency rather than a global option.
     pub(crate) fn is_of_link(&self) -> bool {
         !self.ways.is_empty()
     }
@@ -98,7 +99,7 @@ impl Setting {
         self.ways.iter().map(action).collect()
     }
 
-    /// Changes that one option.
+    /// Writes the value into `options`.
     pub(crate) fn put(&self, options: &mut Options) -> Result<(), Said> {
         let (row, text) = (self.row, self.value.trim());
         let off = text.eq_ignore_ascii_case("off");
@@ -110,6 +111,7 @@ impl Setting {
             Field::Range(of) => (store(of(options), span(text)), "range"),
             Field::Choice(of) => (of(options).choose(text), "choice"),
         };
+
         let wrong = || {
             let takes = say!("console-takes", kind, names = all(values_of(row.name)));
             say!("console-wrong-value", option = row.name, takes, value = shown(text), does = does(row))
@@ -117,14 +119,14 @@ impl Setting {
         done.then_some(()).ok_or_else(wrong)
     }
 
-    /// What the option is now, in a sentence.
+    /// Describes the option's current value.
     pub(super) fn told(&self, options: &Options) -> Said {
         let value = option_value(self.row, &mut options.clone());
         say!("console-option-set", option = self.row.name, value, does = does(self.row))
     }
 }
 
-/// What an option does, and where that is written.
+/// Returns an option's description, with its section of the paper.
 fn does(row: &Row) -> Said {
     match row.section {
         "" => row.about(),
@@ -136,7 +138,7 @@ fn store<T>(slot: &mut T, value: Option<T>) -> bool {
     value.map(|value| *slot = value).is_some()
 }
 
-/// All options.
+/// Returns the table of all options.
 pub(super) fn table(options: &Options) -> Line {
     let mut options = options.clone();
     let row =
@@ -144,7 +146,7 @@ pub(super) fn table(options: &Options) -> Line {
     line::table(&["option", "value", "does"], rows().map(row))
 }
 
-/// The options that are not as usual, each as the line that sets it.
+/// Returns the console command for each option that differs from its default.
 #[must_use]
 pub fn changed(options: &Options) -> Vec<String> {
     let (mut options, mut usual) = (options.clone(), Options::default());
@@ -155,7 +157,7 @@ pub fn changed(options: &Options) -> Vec<String> {
     rows().filter_map(line).collect()
 }
 
-/// A value as it is typed.
+/// Formats an option's value in console syntax.
 fn typed(row: &Row, options: &mut Options) -> String {
     match row.field {
         Field::Count(of) => of(options).to_string(),
@@ -169,14 +171,14 @@ fn typed(row: &Row, options: &mut Options) -> String {
     }
 }
 
-// Amounts.
+// Numbers with units.
 
-/// A time as it is typed.
+/// Formats a duration in console syntax.
 pub(crate) fn amount(us: u64) -> String {
     if us.is_multiple_of(1000) { format!("{}ms", us / 1000) } else { format!("{us}us") }
 }
 
-/// Digits, with a point and up to six more, in millionths.
+/// Parses a decimal number with up to six decimals, and returns it times a million.
 fn millionths(text: &str) -> Option<u64> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
@@ -190,7 +192,7 @@ fn whole(text: &str) -> Option<u32> {
     Some(text).filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()
 }
 
-/// "5%", "200ppm" or "0", in millionths.
+/// Parses "5%", "200ppm" or "0" into parts per million.
 pub(super) fn share(text: &str) -> Option<u32> {
     let text = text.to_ascii_lowercase();
     let millionth = |text: &str, by: u64| {
@@ -212,7 +214,7 @@ fn unit(text: &str) -> (&str, &str) {
     (number.trim(), unit)
 }
 
-/// "50ms", "1.5s", "800us"; a bare number is milliseconds.
+/// Parses "50ms", "1.5s" or "800us" into microseconds. A bare number means milliseconds.
 pub(crate) fn time(text: &str) -> Option<u64> {
     let (number, unit) = unit(text);
     let us = match unit.to_lowercase().as_str() {
@@ -224,7 +226,7 @@ pub(crate) fn time(text: &str) -> Option<u64> {
     Some(millionths(number)?.checked_mul(us)? / 1_000_000)
 }
 
-/// "150-300ms", "150ms 300ms", or one time for both ends.
+/// Parses "150-300ms", "150ms 300ms", or a single duration for both bounds.
 pub(super) fn span(text: &str) -> Option<TimerRange> {
     let (from, to) = text.trim().split_once(['-', '–', ' ']).unwrap_or((text, text));
     let from = if unit(from).1.is_empty() { format!("{from}{}", unit(to).1) } else { from.to_string() };

@@ -1,4 +1,4 @@
-//! From a line to a command, or to a sentence that says why it is none.
+//! Parses a console line into a command, or into an error that helps the user.
 
 use super::command::{COMMANDS, Command, DiskChange, Help, Target};
 use super::options::{self, Setting, is_option, pick, share};
@@ -14,18 +14,19 @@ use crate::spelling::nearest;
 /// The longest line, in bytes.
 pub const LINE_MAX: usize = 2 * TEXT_MAX + 200;
 
-/// How many runs `fuzz` has where no number is given, and at most.
+/// The default and the maximum number of runs for `fuzz`.
 const RUNS: u64 = 1000;
 const RUNS_MAX: u64 = 1_000_000;
 
-/// Reads one line.
+/// Parses one line.
 ///
 /// # Errors
-/// One sentence that says what is wrong and how it is written.
+/// A sentence that says what is wrong, and shows the correct syntax.
 pub fn parse(line: &str) -> Result<Command, Said> {
     if line.len() > LINE_MAX {
         return Err(say!("console-line-too-long", bytes = line.len(), max = LINE_MAX));
     }
+
     let words = split(line)?;
     let Some((first, rest)) = words.split_first() else { return Ok(Command::Nothing) };
     if let Some(op) = in_short(line, &words, |key| Help::of(key).is_some()).or_else(|| update(line, &words)) {
@@ -35,13 +36,14 @@ pub fn parse(line: &str) -> Result<Command, Said> {
     Line { help, words: rest, line }.command()
 }
 
-/// What a client is asked for in a word: `x=1` writes, `x?` reads, and a text in quotes is replicated as it is. Names of
-/// options are no keys, nor are the reserved ones.
+/// Parses a short request: `x=1` writes, `x?` reads, and quoted text is replicated verbatim. Option names and
+/// reserved words are not accepted as keys.
 fn in_short(line: &str, words: &[Word], is_reserved: fn(&str) -> bool) -> Option<Op> {
     let text = words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
     if line.trim_start().starts_with(['"', '\'']) {
         return (words.len() == 1).then_some(Op::Submit { text });
     }
+
     let key = |key: &str| {
         let key = key.trim();
         let known = is_reserved(key) || options::name(key).is_some();
@@ -60,7 +62,7 @@ fn update(line: &str, words: &[Word]) -> Option<Op> {
     Line { help: Help::of("set")?, words, line }.op().ok()
 }
 
-/// A client's request: what is asked, whom first, and how a read is answered.
+/// A client's request: the operation, the server to try first, and the read mode.
 pub type Request = (Op, Option<ServerId>, Option<ReadMode>);
 
 /// Reads a client's request, in the same language as the console's. Other text is replicated as it is.
@@ -74,11 +76,13 @@ pub fn request(line: &str) -> Result<Request, Said> {
         Err(why) if line.len() > LINE_MAX => return Err(why),
         Err(why) => why,
     };
+
     let words = split(line)?;
     // `status = active` is no valid command, so here it writes a key.
     if let Some(op) = in_short(line, &words, |_| false) {
         return Ok((op, None, None));
     }
+
     let Some((first, rest)) = words.split_first() else { return Err(why) };
     if Help::of(&first.text).is_some() || meant_option(first, rest).is_some() {
         return Err(why);
@@ -100,8 +104,8 @@ fn corrected(line: &str) -> Option<String> {
     parse(&near).is_ok().then_some(near)
 }
 
-/// What the same words mean in small Raft programs, where `set 1 FOLLOWER` makes a server something; here it sets a key. How to
-/// say the other thing.
+/// Returns a hint for a write such as `set 1 FOLLOWER`, which changes a role in other Raft demos but sets a
+/// key here.
 #[must_use]
 pub fn other_meaning(op: &Op) -> Option<Said> {
     let Op::Put { key, value } = op else { return None };
@@ -111,7 +115,7 @@ pub fn other_meaning(op: &Op) -> Option<Said> {
     Some(say!("console-taken-as-key", key = key.as_str(), value = value.as_str(), server, role))
 }
 
-/// What to write where a line begins with no command.
+/// Returns the error for an unknown command, with a suggestion.
 fn no_command(word: &Word, rest: &[Word]) -> Said {
     let option = meant_option(word, rest);
     unknown("command", &word.text, option.as_deref().or_else(|| nearest(&word.text, Help::names())))
@@ -128,12 +132,12 @@ fn meant_option(word: &Word, rest: &[Word]) -> Option<String> {
     (value.chars().count() <= SHOWN_MAX).then(|| format!("option {option} {value}"))
 }
 
-/// Whether that is a value as only an option is likely to have.
+/// Whether the text is on, off, yes or no, which suggests that an option was meant.
 fn is_switch(text: &str) -> bool {
     ["on", "off", "yes", "no"].iter().any(|known| known.eq_ignore_ascii_case(text))
 }
 
-/// A line whose command is known.
+/// Parses the arguments of a recognised command.
 struct Line<'a> {
     help: &'static Help,
     words: &'a [Word],
@@ -201,12 +205,12 @@ impl Line<'_> {
         }
     }
 
-    /// What to write instead.
+    /// Returns the error that shows the command's syntax.
     fn usage(&self) -> Said {
         say!("console-usage", usage = self.help.usage(), does = self.help.does())
     }
 
-    /// The same, where a text without quotes may be what is wrong.
+    /// Returns the usage error with a hint about missing quotes.
     fn usage_of_text(&self) -> Said {
         say!("console-usage-text", usage = self.help.usage(), does = self.help.does())
     }
@@ -249,7 +253,7 @@ impl Line<'_> {
             [first, rest @ ..] if !rest.is_empty() && looks_like_server(first) => {
                 Ok(ask(rest, Some(self.server(first)?)))
             }
-            // Without quotes the text is what stands there, spaces and all.
+            // Unquoted text is taken verbatim, including its spaces.
             words if words.iter().all(|word| !word.quoted) => {
                 let text =
                     self.line.trim().split_once(char::is_whitespace).map_or("", |(_, rest)| rest.trim());
@@ -266,6 +270,7 @@ impl Line<'_> {
             words if words.iter().any(|word| word.text.contains([':', '/'])) => return self.whole_state(),
             _ => return Err(self.usage()),
         };
+
         let server = self.server(server)?;
         let target = match target.text.to_ascii_lowercase().as_str() {
             "follower" => Target::Follower,
@@ -319,7 +324,7 @@ impl Line<'_> {
         }
     }
 
-    /// `get KEY`, with what stands behind dashes anywhere.
+    /// Parses `get KEY`, with `--mode` and `--at` in any position.
     fn read(&self) -> Result<Command, Said> {
         let (mut keys, mut mode, mut at) = (Vec::new(), None, None);
         let mut words = self.words.iter();
@@ -340,6 +345,7 @@ impl Line<'_> {
                 _ => return Err(self.usage()),
             }
         }
+
         match <[String; 1]>::try_from(keys) {
             Ok([key]) => Ok(Command::Ask(Op::Get { key }, at, mode)),
             Err(_) => Err(self.usage_of_text()),
@@ -353,7 +359,7 @@ impl Line<'_> {
         !word.quoted && is_option(word.text.split('=').next().unwrap_or_default())
     }
 
-    /// Whether `set` is about a key, and not about an option that is spelled wrong.
+    /// Fails if the key of `set` looks like a misspelled option.
     fn is_meant_as_key(&self) -> Result<(), Said> {
         let (word, value) = match self.words {
             [one] => match one.text.split_once('=') {
@@ -363,6 +369,7 @@ impl Line<'_> {
             [word, value] if !word.quoted && !value.quoted => (word.text.as_str(), value.text.as_str()),
             _ => return Ok(()),
         };
+
         let near = nearest(word, options::names());
         if near.is_none() && !is_switch(value) {
             return Ok(());
@@ -387,7 +394,7 @@ impl Line<'_> {
 
     // Servers.
 
-    /// One server, for what is done to one at a time.
+    /// Parses exactly one server.
     fn one_server(&self) -> Result<ServerId, Said> {
         match (self.servers()?.as_slice(), self.help.name) {
             ([one], _) => Ok(*one),
@@ -484,7 +491,7 @@ impl Line<'_> {
         Ok((one, other))
     }
 
-    /// The words, where these letters stand for spaces.
+    /// Returns the arguments, further split at these separators.
     fn listed(&self, spaces: &[char]) -> Vec<Word> {
         let parts = self.words.iter().flat_map(|word| word.text.split(spaces));
         parts.filter(|part| !part.is_empty()).map(|part| Word { text: part.into(), quoted: false }).collect()
@@ -496,13 +503,14 @@ impl Line<'_> {
         let (fault, rest) = match words.as_slice() {
             [] => return Ok(Command::Schedules),
             [stop] if is(stop, "stop") => return Ok(Command::Calm),
-            // The schedule of links ends whatever its preset is.
+            // Any preset will do to stop the schedule of link failures.
             [links, stop] if is(links, "links") && is(stop, "stop") => {
                 (Fault::Links(LinkPreset::Halves), &words[1..])
             }
             [links, preset, rest @ ..] if is(links, "links") => (Fault::Links(link_preset(preset)?), rest),
             [fault, rest @ ..] => (fault_of(fault)?, rest),
         };
+
         match rest {
             [stop] if is(stop, "stop") => Ok(Command::Schedule(fault, 0, None)),
             [every] => Ok(Command::Schedule(fault, span_of(every)?, None)),
@@ -522,6 +530,7 @@ impl Line<'_> {
             [n, clients, every, rest @ ..] if is(clients, &["client", "clients"]) => (n, every, rest),
             _ => return Err(self.usage()),
         };
+
         let number = |text: &str| text.parse::<u32>().map_err(|_| self.usage());
         let part = |text: &str| share(text).ok_or_else(|| say!("console-not-a-share", word = shown(text)));
         let clients = u8::try_from(number(clients)?).unwrap_or(u8::MAX);
@@ -548,6 +557,7 @@ impl Line<'_> {
         else {
             return Err(self.usage());
         };
+
         let (one, other) = Line { words: ends, ..*self }.two_servers()?;
         let ways = [(one, other), (other, one)][..if is_oneway { 1 } else { 2 }].to_vec();
         let value: Vec<&str> = value.iter().map(|word| word.text.as_str()).collect();
@@ -578,7 +588,7 @@ impl Line<'_> {
     }
 }
 
-/// A fault that can be scheduled, without what follows its name.
+/// Parses the name of a schedulable fault that takes no argument.
 fn fault_of(text: &str) -> Result<Fault, Said> {
     let names = Fault::PLAIN.map(|fault| (fault.name(), fault));
     pick(&names, text).ok_or_else(|| {
@@ -587,12 +597,12 @@ fn fault_of(text: &str) -> Result<Fault, Said> {
     })
 }
 
-/// How often, or for how long, in microseconds.
+/// Parses a positive duration into microseconds.
 fn span_of(text: &str) -> Result<u64, Said> {
     options::time(text).filter(|&us| us > 0).ok_or_else(|| say!("console-not-a-time", word = shown(text)))
 }
 
-/// A way in which links fail.
+/// Parses the name of a preset of link failures.
 pub(super) fn link_preset(text: &str) -> Result<LinkPreset, Said> {
     let names = LinkPreset::ALL.map(|preset| (preset.name(), preset));
     pick(&names, text).ok_or_else(|| {
@@ -613,7 +623,7 @@ fn looks_like_server(word: &Word) -> bool {
             .is_some_and(|n| !n.is_empty() && n.len() <= 2 && n.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-/// All names of commands: used by whoever completes a line.
+/// Returns the names of all commands, without aliases.
 pub(super) fn command_names() -> impl Iterator<Item = &'static str> {
     COMMANDS.iter().map(|help| help.name)
 }

@@ -1,4 +1,4 @@
-//! The console without its looks: lines in, answers out, and what was typed before.
+//! The console without its user interface: executes lines, and keeps the command history.
 
 use super::command::{COMMANDS, Command, DiskChange, Help, Target};
 use super::hands::Hands;
@@ -12,37 +12,37 @@ use crate::raft::{ServerId, ServerSet, Timer};
 use crate::sim::{Action, Refusal};
 use crate::timeline::{Actor, Run, Stamp};
 
-/// How many lines are remembered.
+/// The most lines in the history.
 const HISTORY_MAX: usize = 500;
 
-/// The console of one person.
+/// The state of a console session.
 #[derive(Clone, Debug, Default)]
 pub struct Shell {
     history: Vec<String>,
-    /// Where in the history the person is; and what they had typed before they went there.
+    /// While the user browses the history: the current index, and the unsent input.
     place: Option<(usize, String)>,
-    /// The last request of C1 whose end was told.
+    /// The serial number of C1's last request whose outcome was reported.
     told: u32,
 }
 
 impl Shell {
-    /// A console in which nothing was typed yet.
+    /// Creates a console with an empty history.
     #[must_use]
     pub fn new() -> Shell {
         Shell::default()
     }
 
-    /// From now on it is about this run: what C1 knows by now is not told any more.
+    /// Switches to this run. Requests that have already finished will not be reported.
     pub fn attach(&mut self, run: &Run) {
         self.told = last_finished(run);
     }
 
-    /// Does what a line says.
+    /// Executes a line, and returns its output.
     pub fn execute(&mut self, line: &str, run: &mut dyn Actor) -> Vec<Line> {
         self.execute_noting(line, run, &mut |_, _| ())
     }
 
-    /// Does what a line says, and calls `note` with each action before it is applied.
+    /// Executes a line, and calls `note` with each action before it is applied.
     pub fn execute_noting(
         &mut self,
         line: &str,
@@ -121,10 +121,10 @@ impl Shell {
         }
     }
 
-    /// What C1 has learnt since this was last asked: one line for each request that is over.
+    /// Returns a line for each of C1's requests that has finished since the last call.
     pub fn poll(&mut self, run: &Run) -> Vec<Line> {
         let last = last_finished(run);
-        // After a reset or a step back there is less to know: what comes then is news again.
+        // After a reset or a step back, requests that finish again are reported again.
         let told = std::mem::replace(&mut self.told, last).min(last);
         let Some(client) = run.world().clients().first() else { return Vec::new() };
         let news: Vec<Line> =
@@ -134,7 +134,7 @@ impl Shell {
         missed.into_iter().chain(news).collect()
     }
 
-    // What was typed.
+    // Command history.
 
     fn remember(&mut self, line: &str) {
         self.place = None;
@@ -148,8 +148,7 @@ impl Shell {
         self.history.push(line.to_string());
     }
 
-    /// What was typed before the line that is shown; `typed` is what stands there now. Nothing at the
-    /// beginning.
+    /// Returns the previous line of the history, or `None` at its start. `typed` is the current input.
     pub fn older(&mut self, typed: &str) -> Option<String> {
         let (place, draft) = match self.place.take() {
             Some((place, draft)) => (place, draft),
@@ -160,7 +159,7 @@ impl Shell {
         self.history.get(older?).cloned()
     }
 
-    /// What was typed after the line that is shown; at the end, what stood there before one went back.
+    /// Returns the next line of the history, or at its end the input from before the user browsed it.
     pub fn newer(&mut self) -> Option<String> {
         let (place, draft) = self.place.take()?;
         match self.history.get(place + 1) {
@@ -182,7 +181,7 @@ fn each(hands: &mut Hands, servers: Vec<ServerId>, action: fn(ServerId) -> Actio
     servers.into_iter().map(|server| hands.act_and_say(action(server), 0)).collect()
 }
 
-/// Where nothing is being written, how to come by a write is said as well.
+/// Crashes a server during a write. If no write is pending, explains how to get one.
 fn tear(hands: &mut Hands, server: ServerId) -> Line {
     match hands.act(Action::Tear { server }) {
         Ok(id) => Line::Text(hands.say(id)),
@@ -196,7 +195,7 @@ fn tear(hands: &mut Hands, server: ServerId) -> Line {
     }
 }
 
-/// Sets one option. What that brings with it that one may not want is said as well.
+/// Sets an option, and reports any new warnings about the options.
 fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
     let before = hands.run.run().world().options().clone();
     let mut options = before.clone();
@@ -206,6 +205,7 @@ fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
     if options == before {
         return vec![why_not(&Refusal::Already)];
     }
+
     let known = before.warnings();
     let told = setting.told(&options);
     match hands.act(Action::SetOptions { options: options.clone().into() }) {
@@ -217,7 +217,7 @@ fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
     }
 }
 
-/// Changes one thing about a disk. What a slow one brings with it that one may not want is said as well.
+/// Changes one setting of a disk, and warns if the disk is now too slow.
 fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
     let world = hands.run.run().world();
     let options = world.options().clone();
@@ -228,6 +228,7 @@ fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
         DiskChange::Fsync(fsync) => Action::SetDisk { server, lies, fsync },
         DiskChange::Stall(for_us) => Action::StallDisk { server, for_us },
     };
+
     let line = hands.act_and_say(action, 0);
     let warnings = match (change, &line) {
         (DiskChange::Fsync(Some(range)), Line::Text(_)) => options.warnings_of_disk(range),
@@ -236,7 +237,7 @@ fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
     std::iter::once(line).chain(warnings.into_iter().map(Line::Text)).collect()
 }
 
-/// A single group stands against all others.
+/// Partitions the network. A single group is separated from all other servers.
 fn partition(hands: &mut Hands, mut groups: Vec<ServerSet>) -> Line {
     if let [one] = groups.as_slice() {
         let others = hands.run.run().world().ids().collect::<ServerSet>().minus(*one);

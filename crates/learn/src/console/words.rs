@@ -1,19 +1,19 @@
-//! The words of a typed line, and how a wrong one is repeated.
+//! Splits a console line into words, and quotes unknown words in errors.
 
 use crate::i18n::{Said, say};
 
-/// How much of a wrong word is repeated.
+/// The most characters of a word that an error quotes.
 pub(super) const SHOWN_MAX: usize = 30;
 
 /// A word of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Word {
     pub(super) text: String,
-    /// Whether any of it stood in quotes: then it is text and nothing else.
+    /// Whether any part was quoted, which makes the word a literal.
     pub(super) quoted: bool,
 }
 
-/// The words of a line: apart by spaces, together in quotes.
+/// Splits a line at whitespace outside quotes.
 ///
 /// # Errors
 /// When a quote is never closed.
@@ -36,12 +36,12 @@ pub(super) fn split(line: &str) -> Result<Vec<Word>, Said> {
     Ok(words)
 }
 
-/// An apostrophe in the middle of a word is a letter.
+/// Whether an apostrophe opens a quote here. Within a word, it does not.
 fn opens(word: Option<&Word>) -> bool {
     word.is_none_or(|word| word.text.is_empty())
 }
 
-/// Takes what stands in quotes. A backslash before the quote or another backslash is left out.
+/// Reads up to the closing quote. A backslash escapes the quote or another backslash.
 fn quoted(quote: char, letters: &mut std::str::Chars, text: &mut String) -> Result<(), Said> {
     while let Some(letter) = letters.next() {
         match letter {
@@ -57,7 +57,7 @@ fn quoted(quote: char, letters: &mut std::str::Chars, text: &mut String) -> Resu
     Err(say!("console-open-quote", quote = quote.to_string()))
 }
 
-/// A wrong word, short enough to be repeated.
+/// Truncates a word for an error message.
 pub(super) fn shown(word: &str) -> String {
     match word.char_indices().nth(SHOWN_MAX) {
         Some((cut, _)) => format!("{}…", &word[..cut]),
@@ -65,7 +65,7 @@ pub(super) fn shown(word: &str) -> String {
     }
 }
 
-/// That there is no command, option, rule or preset of that name, and which one was probably meant.
+/// Returns the error for an unknown command, option, rule or preset, suggesting `near`.
 pub(super) fn unknown(kind: &str, word: &str, near: Option<&str>) -> Said {
     let word = shown(word);
     match near {

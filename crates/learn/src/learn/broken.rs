@@ -1,15 +1,15 @@
-//! What each rule is good for. With the rule off, a scripted recording violates a property or [costs availability](costs_only_availability).
-//! With the rule on, in the same recording a visible step refuses, and every property holds.
+//! Lists the recordings that show why each rule is needed. With the rule off, its recording violates a
+//! property or [costs availability](costs_only_availability). With the rule on, a visible step refuses and
+//! every property holds.
 //!
-//! This is the list of those recordings. They themselves are files beside the page
-//! (`static/broken/<name>.json`), so that who never breaks a rule need not load them. `tests/broken_rules`
-//! writes them, and `tests/it/learn/kill_matrix.rs` judges them.
+//! The recordings are separate files (`static/broken/<name>.json`), so that the page loads them only on
+//! demand. `tests/it/learn/broken_rules` generates them, and `tests/it/learn/kill_matrix.rs` checks them.
 
 use crate::check::Property;
 use crate::i18n::{Said, say};
 use crate::raft::Rule;
 
-/// One recording, and what it shows.
+/// Describes a recording that shows the effect of turning a rule off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broken {
     /// The rule that is off.
@@ -17,9 +17,9 @@ pub struct Broken {
     /// The property that the rule protects, or `None` if the rule is harmless. The recording violates it, unless the missing rule
     /// [costs only availability](costs_only_availability).
     pub falls: Option<Property>,
-    /// What sets this recording apart, where the rule has another one.
+    /// A suffix that distinguishes several recordings of one rule.
     pub variant: Option<&'static str>,
-    /// What is off as well, with the rule and without: else it would hide the damage.
+    /// Other rules that are off throughout, because they would mask the damage.
     pub besides: &'static [Rule],
     /// The options that the recording depends on, by their names in recordings.
     pub options: &'static [&'static str],
@@ -37,7 +37,7 @@ impl Broken {
         }
     }
 
-    /// What happens in it; of a harmless rule, why it is harmless.
+    /// Describes what happens in the recording, or why the rule is harmless.
     #[must_use]
     pub fn story(&self) -> Said {
         say!("recording-without-rule", recording = self.name().replace('.', "-"))
@@ -68,7 +68,7 @@ const fn harmless(rule: Rule) -> Broken {
     Broken { rule, falls: None, variant: None, besides: &[], options: &[], comes: None }
 }
 
-/// What is known of a rule: at least one row.
+/// Returns a rule's rows of [`TABLE`]. There is at least one.
 pub fn of(rule: Rule) -> impl Iterator<Item = &'static Broken> {
     TABLE.iter().filter(move |row| row.rule == rule)
 }

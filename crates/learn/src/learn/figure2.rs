@@ -2,7 +2,7 @@
 
 use crate::raft::Rule;
 
-/// The parts of the figure, and the rules of each in the order in which a server asks them.
+/// The boxes of Figure 2, each with its rules in the order in which a server checks them.
 pub const PARTS: [(&str, &[Rule]); 7] = [
     (
         "state",
@@ -55,7 +55,7 @@ pub const PARTS: [(&str, &[Rule]); 7] = [
 /// The files of `crates/raft/src` that apply these rules. The build copies them beside the page (`index.html`).
 pub const SOURCES: [&str; 5] = ["election.rs", "replication.rs", "node.rs", "requests.rs", "persistence.rs"];
 
-/// The part of the figure that contains a rule; nothing for a rule from elsewhere.
+/// Returns the box of Figure 2 that contains a rule. `None` for rules outside the figure.
 #[must_use]
 pub fn part_of(rule: Rule) -> Option<(&'static str, &'static [Rule])> {
     PARTS.into_iter().find(|(_, rules)| rules.contains(&rule))
@@ -74,9 +74,10 @@ pub struct Excerpt {
 #[must_use]
 pub fn excerpts(source: &str, rule: Rule) -> Vec<Excerpt> {
     let lines: Vec<&str> = source.lines().take_while(|line| *line != "#[cfg(test)]").collect();
-    // The comma distinguishes a decision from a look at the switch.
+    // The comma matches a guard's or choice's argument, but not a plain `is_on(rule)`.
     let argument = format!("rule::{},", rule.name()).to_ascii_lowercase();
     let decides = |line: &str| line.to_ascii_lowercase().contains(&argument);
+
     let around = |at: usize| {
         let head =
             lines[..at].iter().rposition(|line| line.split_whitespace().take(2).any(|word| word == "fn"))?;
@@ -87,6 +88,7 @@ pub fn excerpts(source: &str, rule: Rule) -> Vec<Excerpt> {
         let shown = |line: &&str| (line.strip_prefix(indent).unwrap_or(line).to_owned(), decides(line));
         Some(Excerpt { line: first + 1, lines: lines[first..=last].iter().map(shown).collect() })
     };
+
     let mut found: Vec<Excerpt> =
         (0..lines.len()).filter(|at| decides(lines[*at])).filter_map(around).collect();
     found.dedup();

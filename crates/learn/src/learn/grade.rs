@@ -1,5 +1,5 @@
-//! Grades what learners hand in. **Nothing in a record is believed**: the simulator decides which answers are right, and each run is
-//! replayed to see whether it reaches its goals.
+//! Grades learners' submissions. **A submission is never trusted**: the simulator decides which answers are
+//! right, and each run is replayed to check that it reaches its goals.
 
 use super::lesson::{AnswerKind, Flaw, Foul, Lesson, MeasureStep, Presentation, ResultsCache, Task, Watch};
 use super::record::{Progress, Work};
@@ -10,7 +10,7 @@ use std::sync::{Mutex, PoisonError};
 /// The most events of a learner's run that are replayed.
 const EVENTS_MAX: u64 = 200_000;
 
-/// What a lesson asks for, with the right answers.
+/// A lesson's questions and tasks with the right answers, ready for grading.
 #[derive(Debug)]
 pub struct Assignment {
     lesson: Lesson,
@@ -22,13 +22,13 @@ pub struct Assignment {
     measured: Mutex<ResultsCache>,
 }
 
-/// What came of the goals of a step.
+/// The result of grading a step's goals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", tag = "outcome")]
 pub enum Outcome {
-    /// The run reaches them.
+    /// All goals are reached.
     Reached,
-    /// There is no run for all of them.
+    /// No run was submitted for one of the goals.
     Missing,
     /// The run begins in another state than the step, so it belongs to another assignment.
     Elsewhere,
@@ -36,56 +36,56 @@ pub enum Outcome {
     OtherRules,
     /// The run uses a tool that the task does not offer.
     OtherTools,
-    /// The run does not reach them.
+    /// The run does not reach the goals.
     NotReached,
     /// The run can't be replayed.
     Broken {
-        /// Why not.
+        /// The error message.
         why: String,
     },
 }
 
-/// What came of an assignment.
+/// One student's results for an assignment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Grade {
-    /// What was predicted, for each question; nothing where nothing was.
+    /// The answer to each question. `None` if it was not answered.
     pub answers: Vec<Option<usize>>,
-    /// What came of the goals, for each step that has some.
+    /// The outcome of each step that has goals.
     pub tasks: Vec<Outcome>,
 }
 
-/// How a question went for everyone.
+/// Statistics of one question over a class.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Item {
-    /// The number of its step, from 1.
+    /// The number of the question's step, from 1.
     pub step: usize,
-    /// How many have answered it.
+    /// The number of students who answered.
     pub answered: usize,
-    /// How many of them rightly.
+    /// The number of correct answers.
     pub right: usize,
     /// The wrong answer that was given most often, and how often. A single choice counts from 1.
     pub favourite: Option<(usize, usize)>,
-    /// How well it tells those who are strong in the other questions from the weak: from −1 to 1, the correlation of a right answer with
-    /// the number of right answers to the others. Nothing where all were alike.
+    /// The discrimination index, from −1 to 1: the correlation between a correct answer and the score on the
+    /// other questions. `None` if either does not vary.
     pub tells: Option<f64>,
 }
 
 impl Assignment {
-    /// The assignment of a lesson.
+    /// Prepares a lesson for grading, with single-choice questions and default points.
     ///
     /// # Errors
-    /// What can't be done in the lesson, and where.
+    /// The first command of the lesson that fails.
     pub fn new(lesson: Lesson) -> Result<Assignment, Flaw> {
         let presentation = Presentation::plain(&lesson);
         Assignment::presented(lesson, presentation)
     }
 
-    /// The same with the lesson's kinds of answers and its points.
+    /// Prepares a lesson for grading, with its own kinds of answers and points.
     ///
     /// # Errors
-    /// What can't be done in the lesson, and where.
+    /// The first command of the lesson that fails.
     pub fn presented(lesson: Lesson, presentation: Presentation) -> Result<Assignment, Flaw> {
         let (mut questions, mut tasks) = (Vec::new(), Vec::new());
         for (number, step) in lesson.steps.iter().enumerate() {
@@ -107,7 +107,7 @@ impl Assignment {
         &self.presentation
     }
 
-    /// Whether all that some progress records could be of this lesson: its keys, its goals and the beginnings of its runs.
+    /// Whether the progress could be from this lesson: its right answers, goals and initial states all match.
     #[must_use]
     pub fn fits(&self, progress: &Progress) -> bool {
         let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
@@ -120,7 +120,8 @@ impl Assignment {
             && progress.works.iter().all(begins)
     }
 
-    /// What each question and then each task is worth, and whether a grade earns that. Without `points:`, it is 1.
+    /// Returns the points of each question and then each task, and whether the student earned them. The
+    /// default is 1 point.
     #[must_use]
     pub fn points(&self, grade: &Grade) -> Vec<(u32, bool)> {
         let steps = &self.presentation.steps;
@@ -145,7 +146,7 @@ impl Assignment {
         }
     }
 
-    /// What came of a step's goals: each has to be reached by one of the runs that are said to reach it.
+    /// Grades a step. Each goal must be reached by one of the runs submitted for it.
     fn outcome(&self, step: usize, task: &Task, works: &[Work]) -> Outcome {
         for goal in 0..self.lesson.steps[step].goals.len() {
             let mut last = Outcome::Missing;
@@ -169,6 +170,7 @@ impl Assignment {
         if let Some(measure) = &self.presentation.steps[step].measure {
             return Ok(self.measure(measure, work));
         }
+
         let (mut run, mut script) = Script::begin(&work.run)?;
         if !task.begins(&work.run) {
             return Ok(Outcome::Elsewhere);
@@ -178,6 +180,7 @@ impl Assignment {
             Some(Foul::Tools) => return Ok(Outcome::OtherTools),
             None => {}
         }
+
         while run.world().events() < work.from.min(EVENTS_MAX) && script.step(&mut run, &mut |_, _| {}) {}
         let mut watch = Watch::new(&run, vec![self.lesson.steps[step].goals[goal].goal.clone()]);
         while script.step(&mut run, &mut |_, _| {}) {
@@ -185,11 +188,12 @@ impl Assignment {
                 return Err(RecordingError::TooManyEvents(EVENTS_MAX));
             }
         }
+
         watch.follow(&run, u64::MAX);
         Ok(if watch.reached() == [true] { Outcome::Reached } else { Outcome::NotReached })
     }
 
-    /// Runs an experiment again with the learner's number on its slider.
+    /// Repeats an experiment with the learner's slider position.
     fn measure(&self, measure: &MeasureStep, work: &Work) -> Outcome {
         let moved = measure
             .experiment()
@@ -213,7 +217,7 @@ impl Assignment {
         self.questions.iter().zip(&grade.answers).map(|((_, right), answer)| *answer == Some(*right))
     }
 
-    /// How each question went for everyone.
+    /// Returns the statistics of each question.
     #[must_use]
     pub fn items(&self, grades: &[Grade]) -> Vec<Item> {
         let item = |(number, (step, right)): (usize, &(usize, usize))| {
@@ -222,6 +226,7 @@ impl Assignment {
             let wrong = answers.iter().filter(|answer| *answer != right);
             let favourite = wrong.max_by_key(|answer| (times(answer), **answer));
             let first = usize::from(self.presentation.steps[*step].answer_kind == AnswerKind::One);
+
             let marks = grades.iter().map(|grade| {
                 let own = grade.answers[number] == Some(*right);
                 (f64::from(u8::from(own)), (self.right(grade) - usize::from(own)) as f64)
@@ -238,7 +243,7 @@ impl Assignment {
     }
 }
 
-/// Pearson's correlation of pairs; nothing where one side is always the same.
+/// Returns Pearson's correlation coefficient. `None` if either variable is constant.
 fn correlation(pairs: &[(f64, f64)]) -> Option<f64> {
     let count = pairs.len() as f64;
     let mean = |side: fn(&(f64, f64)) -> f64| pairs.iter().map(side).sum::<f64>() / count;

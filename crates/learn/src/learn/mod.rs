@@ -1,4 +1,4 @@
-//! What there is to learn from: lessons, and which promise falls without which rule.
+//! Lessons with their authoring, progress and grading, and the demonstrations of why each rule is needed.
 
 pub mod author;
 pub mod broken;

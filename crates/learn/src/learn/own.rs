@@ -1,10 +1,10 @@
-//! Lessons that do not come with the page: from a file, from a link, or just recorded. Each is known by what stands in it, so that
-//! nobody has to find a name, and a changed lesson is another one.
+//! Identifies custom lessons, which come from a file, a link or the recorder. A lesson's name is a digest of
+//! its text, so authors need not choose one, and an edit makes a new lesson.
 
 use super::lesson::{Lesson, Presentation};
 use crate::sim::Digest;
 
-/// By this begins the name of such a lesson.
+/// The prefix of a custom lesson's name.
 pub const OWN: &str = "own:";
 
 /// The name of a lesson by its text. The ends of lines, which differ between systems, do not count.
@@ -18,8 +18,8 @@ pub fn name_of(text: &str) -> String {
     format!("{OWN}{digest}")
 }
 
-/// What tells such a lesson from others after its prose was mended: its version and its title. The version alone would not, since
-/// two quizzes may have their right answers in the same places.
+/// Returns an id that survives edits to the prose: the version and a digest of the title. The version alone
+/// is ambiguous, since two quizzes may have their right answers in the same positions.
 #[must_use]
 pub fn version_of(lesson: &Lesson, presentation: &Presentation) -> String {
     let mut title = Digest::default();

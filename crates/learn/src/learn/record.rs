@@ -6,9 +6,9 @@ use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// The longest file that is taken for one, in bytes.
+/// The maximum size of a progress file, in bytes.
 pub const RECORD_MAX: usize = 16 << 20;
-/// How a file begins that carries its own digest.
+/// The start of a file that contains its own digest.
 pub(super) const SEAL: &str = "{\"seal\":\"";
 
 /// A prediction: which answer was chosen, and which was right.
@@ -17,11 +17,11 @@ pub(super) const SEAL: &str = "{\"seal\":\"";
 pub struct Answer {
     /// The number of the answer that was chosen.
     pub chosen: usize,
-    /// The number of the right one.
+    /// The number of the right answer.
     pub right: usize,
 }
 
-/// The run in which goals of a step were reached.
+/// A learner's solution to some goals of a step, which grading verifies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Work {
@@ -29,60 +29,60 @@ pub struct Work {
     pub step: usize,
     /// The numbers of the goals, from 0.
     pub goals: Vec<usize>,
-    /// After how many events it was the learner's turn. For the goals of an experiment, the number that its slider was at.
+    /// The number of events before the learner's turn. In an experiment step, the slider's position instead.
     pub from: u64,
-    /// The run, up to the moment at which they were reached. For those of an experiment, its first trial.
+    /// The run up to the moment at which the goals were reached. In an experiment step, its first trial.
     pub run: Arc<Recording>,
 }
 
-/// How far a lesson is.
+/// A learner's progress in one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Progress {
-    /// Its file, without the ending.
+    /// The lesson's name, and its version if it has one.
     pub lesson: String,
     /// The step that was open last.
     pub step: usize,
-    /// What was predicted, by the number of the step.
+    /// The learner's predictions, each with the index of its step.
     pub answers: Vec<(usize, Answer)>,
     /// Which goals were reached, as numbers of step and goal.
     pub reached: Vec<(usize, usize)>,
-    /// The runs in which that was.
+    /// The solutions that reached those goals.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub works: Vec<Work>,
-    /// Whether it was completed, with all of its goals.
+    /// Whether the lesson was completed, with all of its goals.
     pub done: bool,
-    /// Of a challenge: the fewest gestures so far.
+    /// In a challenge, the learner's fewest moves so far.
     pub best: Option<u32>,
-    /// Of a challenge: whether the learner has seen the solution. From then on `best` stays as it is.
+    /// In a challenge, whether the learner has seen the solution. That freezes `best`.
     pub looked: bool,
 }
 
-/// How far all of them are.
+/// A learner's progress in all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Record {
     /// The lesson that is open.
     pub open: Option<String>,
-    /// Those that were begun.
+    /// The progress of each lesson that was begun.
     pub lessons: Vec<Progress>,
-    /// How many questions without end were answered, and how many of them rightly.
+    /// The number of generated questions answered.
     pub asked: u32,
-    /// See above.
+    /// The number of generated questions answered correctly.
     pub right: u32,
-    /// How difficult the next of these questions is, from 0 to [`LEVEL_MAX`].
+    /// The difficulty of the next generated question, from 0 to [`LEVEL_MAX`].
     pub level: u32,
 }
 
-/// Whether a file is as it was saved. That finds what was changed by hand; nobody is kept from writing a file with a
-/// digest of its own.
+/// Whether a progress file matches its digest. This detects casual edits, but anyone can compute a new
+/// digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Seal {
-    /// It is.
+    /// The digest matches.
     Whole,
-    /// It was changed since.
+    /// The file was changed after it was saved.
     Changed,
-    /// It has no digest, as those of earlier versions.
+    /// The file has no digest, as in earlier versions.
     None,
 }
 
@@ -106,7 +106,7 @@ impl Record {
         sealed(&serde_json::to_string(self).unwrap_or_default())
     }
 
-    /// The record of a file. Nothing, if it is none.
+    /// Parses a progress file, and checks its digest. `None` if the text is too long or no progress file.
     #[must_use]
     pub fn from_file(text: &str) -> Option<(Record, Seal)> {
         let text = text.trim();
@@ -117,7 +117,7 @@ impl Record {
     }
 }
 
-/// A JSON object with the digest of its fields as a first one.
+/// Prepends a field with the digest of the other fields to a JSON object.
 pub(super) fn sealed(json: &str) -> String {
     let rest = json.trim_start_matches('{');
     format!("{SEAL}{}\",{rest}", digest(rest))

@@ -1,4 +1,4 @@
-//! Progress as it is stored. Another tab, or a later version, may have written it, and nothing of theirs is lost.
+//! Reads, merges and writes stored progress, without losing what another tab or a later version wrote.
 
 use super::record::{Progress, Record, SEAL, Seal, seal_of, sealed};
 use crate::i18n::{Said, say};
@@ -13,27 +13,28 @@ const SERVERS: &str = "servers";
 /// The longest name of a student, in characters.
 pub const STUDENT_MAX: usize = 100;
 
-/// A record, with the parts of its text that this version does not know.
+/// Parsed progress, with the parts of its JSON that this version does not understand.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Saved {
-    /// All that can be read.
+    /// The progress that this version can parse.
     pub record: Record,
-    /// The text's own fields, and each of its lessons with what was read of it.
+    /// The raw top-level fields, and each lesson's raw JSON with the result of parsing it.
     fields: Map<String, Value>,
     lessons: Vec<(Value, Result<Progress, String>)>,
 }
 
 impl Saved {
-    /// Reads a record lesson by lesson, from the browser's storage or from a file.
+    /// Parses progress from the browser's storage or a file. An unreadable lesson does not affect the others.
     ///
     /// # Errors
-    /// A sentence that says why it is no record.
+    /// A sentence that says why the text is not valid progress.
     pub fn parse(text: &str) -> Result<Saved, Said> {
         let damaged = |why: serde_json::Error| say!("learn-record-damaged", why = parsers_words(&why));
         if !text.contains("\"lessons\"") && !text.starts_with(SEAL) {
             return Err(say!("learn-no-record", kind = crate::file_type::recognise(text).to_string()));
         }
+
         let mut fields: Map<String, Value> =
             serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
         fields.remove("seal");
@@ -41,6 +42,7 @@ impl Saved {
             Value::Array(lessons) => lessons,
             other => from_value(&other).map_err(damaged)?,
         };
+
         let read = |raw: Value| {
             let progress = from_value::<Progress>(&raw).map_err(|why| parsers_words(&why));
             (raw, progress)
@@ -65,7 +67,7 @@ impl Saved {
         name.trim().chars().take(STUDENT_MAX).collect()
     }
 
-    /// Sets that name or ID.
+    /// Sets the learner's name or ID.
     pub fn set_student(&mut self, name: &str) {
         self.fields.insert(STUDENT.into(), name.into());
     }
@@ -76,14 +78,14 @@ impl Saved {
         self.fields.get(SERVERS)?.get(language)?.as_str()
     }
 
-    /// Sets that code.
+    /// Sets the code of the learner's server for a language.
     pub fn set_server(&mut self, language: &str, code: &str) {
         let mut servers = self.fields.get(SERVERS).and_then(Value::as_object).cloned().unwrap_or_default();
         servers.insert(language.into(), code.into());
         self.fields.insert(SERVERS.into(), servers.into());
     }
 
-    /// Takes the place of another record, but keeps the lessons that could not be read of that.
+    /// Replaces this progress with `new`, but keeps the lessons that could not be parsed.
     pub fn replace(&mut self, mut new: Saved) {
         self.lessons.retain(|lesson| lesson.1.is_err() && !new.lessons.contains(lesson));
         new.lessons.append(&mut self.lessons);
@@ -101,12 +103,14 @@ impl Saved {
             }
         }
         merge(&mut self.lessons, &[], &other.lessons, PartialEq::eq);
+
         // The two tallies may count the same answers, so they can't be added.
         if other.record.asked > self.record.asked {
             self.record.asked = other.record.asked;
             self.record.right = other.record.right;
             self.record.level = other.record.level;
         }
+
         for theirs in other.record.lessons {
             match self.record.lessons.iter_mut().find(|ours| ours.lesson == theirs.lesson) {
                 Some(ours) => {
@@ -127,6 +131,7 @@ impl Saved {
         let mut fields = self.fields.clone();
         let known = to_value(&Record { lessons: Vec::new(), open: self.record.open.clone(), ..self.record });
         fields.extend(known.as_object().cloned().unwrap_or_default());
+
         let unread = self.lessons.iter().filter(|(_, read)| read.is_err()).map(|(raw, _)| raw.clone());
         let written = |progress: &Progress| {
             let same = self.lessons.iter().find(|(_, read)| read.as_ref() == Ok(progress));
@@ -136,7 +141,7 @@ impl Saved {
         Value::Object(fields).to_string()
     }
 
-    /// The same as a file, with its digest.
+    /// Returns the JSON with its digest, for saving as a file.
     #[must_use]
     pub fn to_file(&self) -> String {
         if self.unread().next().is_none() && self.student().is_empty() && !self.fields.contains_key(SERVERS) {
@@ -146,7 +151,7 @@ impl Saved {
         }
     }
 
-    /// Whether the file that this was read from is as it was saved. Saving it again with other spaces is no change.
+    /// Checks the digest of `text`, from which this was parsed. Changed whitespace does not count as an edit.
     #[must_use]
     pub fn seal(&self, text: &str) -> Seal {
         let own = |text: &str| serde_json::from_str::<Value>(text).ok().map(|file| file["seal"].clone());
@@ -157,7 +162,7 @@ impl Saved {
     }
 }
 
-// Through text, since the page would otherwise carry a second reader and writer of runs.
+// Convert through strings, so that the wasm binary needs no second serialiser and deserialiser for runs.
 
 fn from_value<T: DeserializeOwned>(value: &Value) -> serde_json::Result<T> {
     serde_json::from_str(&value.to_string())
@@ -180,7 +185,8 @@ impl Progress {
     }
 }
 
-/// Removes what was removed, and adds what is not there yet: the first prediction counts.
+/// Applies the changes from `before` to `after` to `list`. Existing items win, so the first prediction
+/// counts.
 fn merge<T: Clone + PartialEq>(list: &mut Vec<T>, before: &[T], after: &[T], is_same: fn(&T, &T) -> bool) {
     list.retain(|one| after.contains(one) || !before.contains(one));
     for new in after.iter().filter(|one| !before.contains(one)) {

@@ -6,7 +6,7 @@ use crate::explore::together::{
 use crate::raft::Rule;
 use std::fmt::Write as _;
 
-/// The document that follows from the facts.
+/// Renders the search results as Markdown.
 #[must_use]
 pub fn document(facts: &[Fact]) -> String {
     let mut text = String::from(HEAD);
@@ -49,7 +49,7 @@ const SECTIONS: [(Kind, &str, &str); 3] = [
     ),
 ];
 
-/// How far it was looked.
+/// Writes the bounds of the searches, and how many were exhaustive.
 fn scope(text: &mut String, facts: &[Fact]) {
     let states: u64 = facts.iter().map(|fact| fact.states).sum();
     let pairs = sets(facts).into_iter().filter(|set| set.len() == 2);
@@ -63,6 +63,7 @@ fn scope(text: &mut String, facts: &[Fact]) {
         RULES.len(),
         pairs + rest,
     );
+
     for within in EXTENTS {
         let of_pairs = facts.iter().filter(|fact| fact.within == within && fact.off.len() == 2);
         let (whole, ended): (Vec<&Fact>, Vec<&Fact>) = of_pairs.partition(|fact| fact.whole);
@@ -93,7 +94,7 @@ fn table(text: &mut String, facts: &[Fact], rows: &[&Row]) {
     }
 }
 
-/// What each rule does alone.
+/// Writes the table of fewest moves to each violation with a single rule off.
 fn alone(text: &mut String, facts: &[Fact]) {
     text.push_str(
         "\n## Each rule alone\n\nFewest moves to each property, within the same bounds. With three servers, counting a vote twice \

@@ -16,28 +16,28 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The chapter of the two tests, which have no numbers.
+/// The chapter with the pre-test and the post-test, which are not numbered.
 pub const STUDY: &str = "study";
 
-/// A row of the index, which a test holds against the lessons.
+/// An entry of the course's `index.json`. A test checks it against the lesson files.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Row {
     /// The name of a built-in lesson, or the address of a teacher's.
     pub lesson: String,
-    /// Its chapter.
+    /// The id of the lesson's chapter.
     pub group: String,
     pub title: String,
     pub minutes: u32,
-    /// Of a challenge: the fewest gestures.
+    /// For a challenge, the fewest moves.
     pub par: Option<u32>,
-    /// Whether it is a challenge without a par.
+    /// Whether the lesson is a challenge without a known number of moves.
     #[serde(default)]
     pub challenge: bool,
     /// In a teacher's course: the title of its chapter.
     pub chapter: Option<String>,
     /// The file in this language, if that is not `lesson`.
     pub file: Option<String>,
-    /// Of a run among the lessons: its address, from the `?` on.
+    /// For an entry that links to a run: its URL, from the `?` on.
     pub href: Option<String>,
 }
 
@@ -81,7 +81,7 @@ pub fn continue_course(page: &Page) {
     });
 }
 
-/// The index for a component: empty until it has come.
+/// Returns the course index, which is empty until it has loaded.
 #[hook]
 pub fn use_rows(page: &Page) -> Rc<Vec<Row>> {
     let page = page.clone();
@@ -96,12 +96,12 @@ pub fn course_title() -> Option<String> {
     read_meta("course-title")
 }
 
-/// What the map says above its chapters.
+/// Returns the introduction above the course map.
 pub fn about() -> String {
     read_meta("course-about").unwrap_or_else(|| say!("learn-course-about").into())
 }
 
-/// Where a lesson stands among these rows.
+/// Returns a lesson's number and successor in the course.
 pub fn place(rows: &[Row], name: &str) -> Place {
     let Some(at) = rows.iter().position(|row| row.lesson == name) else { return Place::default() };
     let count = |rows: &[Row]| rows.iter().filter(|row| row.is_numbered()).count();
@@ -129,7 +129,7 @@ pub fn upcoming<'a>(rows: &'a [Row], record: &Record) -> Option<&'a Row> {
 pub async fn file(name: &str) -> Result<String, String> {
     let spoken = Language::spoken().code;
     let mut text = fetch::text(&format!("lessons/{spoken}/{name}")).await;
-    // Every lesson of the page itself is there in the first language.
+    // Fall back to the first language, which has every built-in lesson.
     if text.is_err() && spoken != LANGUAGES[0].code {
         text = fetch::text(&format!("lessons/{}/{name}", LANGUAGES[0].code)).await.or(text);
     }

@@ -1,4 +1,4 @@
-//! The last hint of a challenge: how many gestures away its goals are, by a search in the worker.
+//! The last hint of a challenge: the number of moves to its goals, found by a search in the worker.
 
 use super::store;
 use crate::i18n::{Said, say};
@@ -26,7 +26,7 @@ pub fn show_hint(page: &Page) {
     desk::start(&tank, Job::Search(Wanted::by_gestures(tank.recording(), goal)));
 }
 
-/// The result, as long as the run is where the search began.
+/// Returns the search's status or result. `None` once the run has moved on.
 fn result(tank: &Tank) -> Option<Said> {
     let task = desk::task(tank)?;
     let Job::Search(wanted) = &*task.job else { return None };
@@ -38,7 +38,6 @@ fn result(tank: &Tank) -> Option<Said> {
     })
 }
 
-/// The hint.
 #[component]
 pub fn Distance() -> Html {
     let result = use_view(result);

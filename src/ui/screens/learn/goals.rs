@@ -13,7 +13,7 @@ use crate::ui::pieces::said::IntoHtml;
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-/// How the goals stand. It stays in view while the step's text scrolls.
+/// Draws the goals with their ticks, and any feedback. This stays in view while the step's text scrolls.
 pub fn state(page: &Page, open: &Open) -> Html {
     let (status, solved) = (&open.visit.status, open.is_solved());
     let goal = |(n, part): (usize, &Part)| {
@@ -24,12 +24,14 @@ pub fn state(page: &Page, open: &Open) -> Html {
             </li>
         }
     };
+
     let trouble = match status.stuck {
         _ if status.foul => Some(say!("learn-foul", experiment = open.experiment.is_some()).into_html()),
         _ if open.visit.shown => Some(say!("learn-shown").into_html()),
         Some(stuck) if !solved => Some(reply(open, stuck)),
         _ => None,
     };
+
     html! {
         <div class="lesson-state" role="status" data-solved={solved.to_string()}>
             if let Some(trouble) = trouble {
@@ -95,7 +97,7 @@ fn score(par: Par, moves: u32) -> Html {
     }
 }
 
-/// The result at the end of a challenge: of the attempt that has led there, or else the best one.
+/// Draws a challenge's final score: that of the last attempt, or else the best one.
 pub fn result(open: &Open) -> Html {
     let (best, last) = (open.progress.best, Some(open.visit.status.gestures).filter(|moves| *moves > 0));
     match open.lesson.par.zip(last.or(best)) {

@@ -53,7 +53,7 @@ pub fn draw_new_student(page: &Page) -> Html {
     })
 }
 
-/// Any of the answers also emits `close`.
+/// Draws a confirmation with two answers and *Cancel*. Each button also emits `close`.
 fn draw_question(page: &Page, question: Said, answers: [Html; 2], close: Callback<MouseEvent>) -> Html {
     html! {
         <Revealed>
@@ -78,6 +78,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
     let page = use_page();
     let other_name = use_state(|| None::<String>);
     let name = students::given_name(&page, page.student);
+
     let question = (*other_name).clone().map(|other| {
         let label = say!("student-rename", other = other.as_str());
         let rename =
@@ -85,6 +86,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
         let close = Callback::from(other_name.setter()).reform(|_| None);
         draw_question(&page, say!("student-other-name", name), [draw_new_student(&page), rename], close)
     });
+
     let onsubmit = move |event: SubmitEvent| {
         let typed = submitted(&event).unwrap_or_default();
         if students::has_other_name(&page, &typed) {
@@ -93,6 +95,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
             hand_in_as(&page, typed);
         }
     };
+
     html! {
         <details class="hand-in" open={props.open}>
             <summary>{ say!("hand-in").to_string() }</summary>
@@ -107,13 +110,14 @@ pub fn HandIn(props: &HandInProps) -> Html {
     }
 }
 
-/// The foot of the course map: whose work this is, and the ways out and in as a file.
+/// The footer of the course map: the current student, and buttons to save, load and switch.
 #[component]
 pub fn StudentWork() -> Html {
     let page = use_page();
     let warning = use_store(store::get(&page)).read().warning();
     let other_file = use_state(|| None::<Saved>);
     let name = students::display_name(&page, page.student);
+
     let question = (*other_file).clone().map(|file| {
         let other = file.student();
         let answer = |id, label, load: fn(&Page, Saved)| {
@@ -127,6 +131,7 @@ pub fn StudentWork() -> Html {
         let close = Callback::from(other_file.setter()).reform(|_| None);
         draw_question(&page, say!("student-other-file", other, name = name.as_str()), answers, close)
     });
+
     let loader = page.clone();
     let onchange = move |event: Event| {
         let Some(file) = files::take_chosen(&event).pop() else { return };
@@ -141,6 +146,7 @@ pub fn StudentWork() -> Html {
             }
         });
     };
+
     let count = students::count(&page);
     let others = (0..count).filter(|student| *student != page.student).map(|student| {
         let label = say!("student-switch", name = students::display_name(&page, student));

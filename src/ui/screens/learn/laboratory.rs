@@ -1,4 +1,5 @@
-//! The laboratory in the map of the course: one next experiment, and all others behind it.
+//! The course map's list of experiments in which a rule is off. It shows the next unsolved one, and folds
+//! away the rest.
 
 use super::{load, pairs, store};
 use crate::i18n::say;
@@ -8,12 +9,14 @@ use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// Each experiment's name and title. The title has only the risk, since the name of the rule would say too much.
+/// Returns each experiment's name and title. The title names only the risk, since the rule would give the
+/// solution away.
 async fn experiments() -> Result<Vec<(String, String)>, String> {
     let (singles, pairs) = (rules_panel::rows().await?, pairs::all().await?);
     let singles = singles.iter().filter_map(|row| Some((row.risk()?, load::LAB, row.recording.as_ref()?)));
     let pairs = pairs.iter().map(|pair| (RuleRisk::Violation(pair.property), load::PAIR, &pair.recording));
     let all: Vec<_> = singles.chain(pairs).collect();
+
     let mut experiments = Vec::new();
     for (kind, rules) in [(load::LAB, "single"), (load::PAIR, "pair")] {
         for risk in RuleRisk::all() {
@@ -26,7 +29,6 @@ async fn experiments() -> Result<Vec<(String, String)>, String> {
     Ok(experiments)
 }
 
-/// The laboratory.
 #[component]
 pub fn Laboratory() -> Html {
     let page = use_page();
@@ -37,6 +39,7 @@ pub fn Laboratory() -> Html {
     let is_done = |name: &str| record.lessons.iter().any(|one| one.lesson == name && one.done);
     let opens = |name: &String| clone!([page, name], move |_: MouseEvent| page.open_lesson(&name, 0));
     let done = all.iter().filter(|(name, _)| is_done(name)).count();
+
     html! {
         <section class="chapter laboratory">
             <h3>{ say!("lab-name").into_html() }</h3>

@@ -36,19 +36,19 @@ impl StoredValue for Vec<OwnLesson> {
     }
 }
 
-/// What became of the file that was added last.
+/// The result of adding a lesson file.
 #[derive(Clone)]
 pub enum AddedFile {
-    /// It has yet to be played for errors.
+    /// The file parsed, but has not been validated yet.
     Parsed(OwnLesson),
-    /// The errors have their lines, and are shown until the next navigation.
+    /// The file has these errors, by line. They are shown until the next navigation.
     Refused { errors: Vec<(usize, String)>, navigation: u32 },
 }
 
 pub struct LessonLibrary {
-    /// The newest first.
+    /// The custom lessons, newest first.
     pub lessons: Persisted<Vec<OwnLesson>>,
-    /// With the name of the file.
+    /// The name of the file that was added last, and the result.
     pub added: Option<(String, AddedFile)>,
 }
 
@@ -63,7 +63,7 @@ impl ScreenStore for LessonLibrary {
 }
 
 impl LessonLibrary {
-    /// Returns whether it was stored.
+    /// Adds or replaces a lesson. Returns whether it could be stored.
     pub fn insert(&mut self, lesson: OwnLesson) -> bool {
         self.lessons.edit(move |all| {
             all.retain(|other| other.name != lesson.name);
@@ -80,7 +80,7 @@ pub fn lessons(page: &Page) -> Vec<OwnLesson> {
     page.store::<LessonLibrary>().read().lessons.get().clone()
 }
 
-/// Keeps a lesson and returns its name, or reports its errors.
+/// Stores a lesson and returns its name, or reports its errors.
 pub fn add(page: &Page, file: &str, text: &str) -> Option<String> {
     let title = parse(text)
         .map_err(|flaws| refuse(page, file, flaws.iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))
@@ -98,13 +98,13 @@ pub fn add(page: &Page, file: &str, text: &str) -> Option<String> {
 }
 
 fn refuse(page: &Page, file: &str, errors: Vec<(usize, String)>) {
-    // The next of several files replaces the list of errors, but not the notice.
+    // Also show a notice, since the next of several files replaces the list of errors.
     page.warn(say!("own-flaws-title", file, opened = false));
     let refused = AddedFile::Refused { errors, navigation: page.latest().navigations };
     page.store::<LessonLibrary>().update(|library| library.added = Some((file.into(), refused)));
 }
 
-/// Keeps the lesson in a file, and opens it.
+/// Stores the lesson from a file, and opens it.
 pub fn take_file(page: &Page, file: File) {
     let page = page.clone();
     spawn_local(async move {

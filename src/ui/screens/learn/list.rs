@@ -1,4 +1,4 @@
-//! The map of the course: its chapters, how long each lesson takes, and how far one is.
+//! The course map: chapters and lessons, with their durations and the learner's progress.
 
 use super::course::{self, Row, STUDY};
 use super::hand_in::StudentWork;
@@ -14,7 +14,7 @@ use crate::ui::setup::screen::Screen;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// The screen around the map.
+/// The screen that contains the course map.
 #[component]
 pub fn CourseScreen(props: &ChildrenProps) -> Html {
     html! {
@@ -26,7 +26,7 @@ pub fn CourseScreen(props: &ChildrenProps) -> Html {
     }
 }
 
-/// The map. Its children follow the laboratory.
+/// Lists all chapters. `children` are placed after the laboratory.
 #[component]
 pub fn Lessons(props: &ChildrenProps) -> Html {
     let page = use_page();
@@ -49,6 +49,7 @@ pub fn Lessons(props: &ChildrenProps) -> Html {
             </section>
         }
     };
+
     html! {
         <div class="course-map">
             <p class="course-about">{ course::about() }</p>
@@ -85,12 +86,14 @@ fn lesson(page: &Page, rows: &[Row], row: &Row, record: &Record) -> Html {
             </li>
         };
     }
+
     let versions = || course::versions(record, &row.lesson);
     let state = match versions().next() {
         _ if versions().any(|one| one.done) => "done",
         Some(_) => "begun",
         None => "new",
     };
+
     let mut about = say!("learn-about", minutes = row.minutes, state).to_string();
     if let Some(par) = row.par {
         let best = versions().filter_map(|one| one.best).min().map_or_else(|| "none".into(), Arg::from);
@@ -98,6 +101,7 @@ fn lesson(page: &Page, rows: &[Row], row: &Row, record: &Record) -> Html {
     } else if row.challenge {
         about = format!("{} · {about}", say!("learn-challenge"));
     }
+
     let mark = course::place(rows, &row.lesson).number.map(|(number, _)| number.to_string());
     let is_upcoming = course::upcoming(rows, record) == Some(row);
     let class = classes!(mark.is_none().then_some("optional"), is_upcoming.then_some("upcoming"));

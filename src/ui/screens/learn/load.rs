@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 
 /// The prefix of an experiment's name. The file name of its recording follows.
 pub const LAB: &str = "lab:";
-/// The same for an experiment without two rules.
+/// The prefix for an experiment with two rules off.
 pub const PAIR: &str = "pair:";
 /// How many kinds of questions a level mixes.
 const QUIZ_KINDS: u64 = 3;
@@ -54,10 +54,12 @@ async fn generate(page: &Page, name: &str) -> Result<Found, String> {
         let Quiz { lesson, evidence } = drawn(quiz)?;
         return Ok(Found { evidence, ..lesson.into() });
     }
+
     if name == SORT {
         let sorting = drawn(sorting(fresh_seed().0))?;
         return Ok(Found { sorting: Some(sorting.clone().into()), ..sorting.lesson.into() });
     }
+
     if let Some(recorded) = name.strip_prefix(PAIR) {
         let (pair, recording) = pairs::find(recorded).await?;
         let par = Par { gestures: pair.par, proven: true };
@@ -65,6 +67,7 @@ async fn generate(page: &Page, name: &str) -> Result<Found, String> {
         let experiment = Some(LabExperiment { rules: pair.rules, recording });
         return Ok(Found { experiment, ..lesson.into() });
     }
+
     let recorded = name.strip_prefix(LAB).unwrap_or(name);
     let rows = rules_panel::rows().await?;
     let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
@@ -76,7 +79,7 @@ async fn generate(page: &Page, name: &str) -> Result<Found, String> {
     Ok(Found { experiment: Some(LabExperiment { rules: vec![row.rule], recording }), ..lesson.into() })
 }
 
-/// The text of a lesson: one that is kept here, one at an address on this site, or a built-in one.
+/// Loads a lesson's text from the user's library, a path on this site, or the built-in lessons.
 pub async fn text(page: &Page, name: &str) -> Result<String, String> {
     if name.starts_with(OWN) {
         let lesson = library::lessons(page).into_iter().find(|lesson| lesson.name == name);
@@ -101,20 +104,23 @@ async fn read(page: &Page, name: &str) -> Result<Found, String> {
     let text = text(page, name).await?;
     let (lesson, presentation) =
         parse_presented(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)))?;
+
     if name.starts_with(OWN) {
-        // Release 53864b0 stored no version. The name is a digest of the whole text, so that progress is of this one.
+        // Release 53864b0 stored progress without a version. It is still valid, since the name is a digest of
+        // the whole text.
         let is_old = store::get(page).read().progress(name).is_some();
         let versioned =
             Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson, &presentation)) });
         return Ok(Found { presentation, versioned, ..lesson.into() });
     }
+
     // Without the index, the lesson only lacks its number.
     let rows = course::rows(page).await.unwrap_or_default();
     let (versioned, place) = (Some(presentation.progress_name(name)), Some(course::place(&rows, name)));
     Ok(Found { presentation, versioned, place, ..lesson.into() })
 }
 
-/// The par of an experiment (`tests/it/learn/pars.rs`).
+/// Fetches the fewest moves for an experiment, which `tests/it/learn/pars.rs` computes.
 async fn par(recorded: &str) -> Option<Par> {
     let pars = fetch::text("lessons/experiments.json").await.ok()?;
     serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()

@@ -1,4 +1,4 @@
-//! A step's experiment in the place of its cluster.
+//! The plot that an experiment step shows instead of a cluster.
 
 use super::open::Open;
 use super::source::Clip;
@@ -18,7 +18,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
 
-/// The plot, or while one of its runs is watched, the way back to it.
+/// Shows the plot, or a button back to it while one of its trials plays.
 #[component]
 pub fn LessonPlot() -> Html {
     let page = use_page();
@@ -31,6 +31,7 @@ pub fn LessonPlot() -> Html {
         let moved = |at: &String| begun.as_ref().ok()?.with_slider_at(at).ok();
         Some(slider_at.as_ref().and_then(moved).map_or(begun, Ok).map(Rc::new))
     });
+
     let is_asking = open.as_ref().is_some_and(|open| open.asks().is_some());
     let results = use_results((*experiment).clone().and_then(Result::ok).filter(|_| !is_asking));
     let complete = results.clone().filter(|results| results.is_complete());
@@ -39,10 +40,12 @@ pub fn LessonPlot() -> Html {
         clone!([page], move |results| results.iter().for_each(|it| tick_goals(&page, it))),
     );
     use_focus(visit.watched.is_some());
+
     let on_slide = Callback::from(clone!([page], move |at| {
         store::update_lesson(&page, |open| open.visit.slider_at = Some(at));
     }));
     let on_open = Callback::from(clone!([page], move |(run, point)| watch(&page, run, point)));
+
     html! {
         <>
             <div class="lesson-plot" hidden={visit.watched.is_some()}>
@@ -65,7 +68,8 @@ pub fn LessonPlot() -> Html {
     }
 }
 
-/// The learner's number, the solution's, or in a step without goals the one that reached the goals of the step before.
+/// Returns the slider position set by the learner, or else by the shown solution. A step without goals
+/// inherits the position that solved the previous step.
 fn find_slider_position(open: &Open) -> Option<String> {
     let measure = open.shown().measure.as_ref()?;
     let solution = measure.solution().filter(|_| open.visit.shown).map(String::from);
@@ -77,7 +81,7 @@ fn find_slider_position(open: &Open) -> Option<String> {
     open.visit.slider_at.clone().or(solution).or_else(reached)
 }
 
-/// What is going to be measured, while the learner predicts it.
+/// Draws the experiment's title and legend without results, while the learner predicts them.
 fn draw_waiting(results: &Results) -> Html {
     html! {
         <div class="plot-waiting">
@@ -91,7 +95,7 @@ fn draw_waiting(results: &Results) -> Html {
     }
 }
 
-/// The focus follows from the plot to its run, and back.
+/// Moves the keyboard focus when a trial opens, and back to the plot when it closes.
 #[hook]
 fn use_focus(is_watching: bool) {
     let has_watched = use_mut_ref(|| false);
@@ -117,13 +121,14 @@ fn return_to_plot(page: &Page) {
     store::update_lesson(page, |open| open.visit.watched = None);
 }
 
-/// Stores the slider's number if it reaches the goals. Grading measures that again.
+/// Stores the slider's position if it reaches the goals. Grading repeats the experiment with it.
 fn tick_goals(page: &Page, results: &Results) {
     let counts = |open: &Open| {
         let is_reached = open.shown().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
         is_reached && !open.visit.shown && !open.is_solved()
     };
     let Some(open) = store::lesson(page).filter(counts) else { return };
+
     let trial = results.replay(results.curves().len() - 1, 0);
     let Some((slider, trial)) = results.experiment().slider().zip(trial) else { return };
     let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));

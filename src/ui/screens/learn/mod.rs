@@ -1,5 +1,5 @@
-//! Lessons: the map of the course, and the card of the open one. Each is a file beside the page (`crate::learn::lesson`), fetched
-//! when it is opened.
+//! The screens for the course map and the open lesson. Lesson files (`crate::learn::lesson`) are fetched on
+//! demand.
 
 pub mod course;
 mod distance;

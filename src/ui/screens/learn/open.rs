@@ -14,12 +14,12 @@ use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// The names of questions without end: predictions, and events to be put in order. There is a new one each time.
+/// The lesson name that opens a newly generated prediction question.
 pub const QUIZ: &str = "quiz";
-/// See above.
+/// The lesson name that opens a newly generated ordering puzzle.
 pub const SORT: &str = "sort";
 
-/// What an experiment of the laboratory has beside its lesson.
+/// The extra data of a laboratory lesson, in which rules are off.
 pub struct LabExperiment {
     /// The rules that are off.
     pub rules: Vec<Rule>,
@@ -27,23 +27,23 @@ pub struct LabExperiment {
     pub recording: Recording,
 }
 
-/// Whether there is a new one under this name each time.
+/// Whether this name generates a new question each time it is opened.
 pub fn is_endless(name: &str) -> bool {
     name == QUIZ || name == SORT
 }
 
-/// What was found under a name.
+/// A parsed or generated lesson, with everything needed to show it.
 pub struct Found {
     pub lesson: Lesson,
     pub presentation: Presentation,
-    /// The name of its progress, if that has a version.
+    /// The name under which progress is stored, if that includes a version.
     pub versioned: Option<String>,
-    /// Where it stands, if it comes with the page.
+    /// The position in the course. `None` for custom and generated lessons.
     pub place: Option<Place>,
     pub experiment: Option<LabExperiment>,
     /// Events to be put in order.
     pub sorting: Option<Rc<Sorting>>,
-    /// Of a generated question: for each answer, the run that confirms or refutes it.
+    /// For each answer to a generated question, the run that confirms or refutes it.
     pub evidence: Vec<Option<Evidence>>,
 }
 
@@ -67,10 +67,10 @@ pub fn is_address(name: &str) -> bool {
     name.ends_with(".md")
 }
 
-/// Where a lesson stands in the course.
+/// A lesson's position in the course.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Place {
-    /// Its number, and how many lessons have one. Challenges and tests have none.
+    /// The lesson's number, and the total of numbered lessons. `None` for challenges and tests.
     pub number: Option<(usize, usize)>,
     /// The name and title of the next numbered lesson.
     pub next: Option<(String, String)>,
@@ -86,16 +86,16 @@ pub struct AttemptTracker {
     pub saved_at: Option<(usize, u64)>,
 }
 
-/// What is open.
+/// The open lesson, with the learner's progress in it.
 #[derive(Clone)]
 pub struct Open {
-    /// What was loaded, to which this dereferences. Its address tells one opening from the next.
+    /// The `Deref` target. The pointer distinguishes two openings of the same lesson.
     pub found: Rc<Found>,
-    /// The link by which it was opened.
+    /// The link that opened the lesson.
     pub link: LessonLink,
-    /// It changes in every frame, and nothing is drawn from it.
+    /// Changes in every frame, so it is shared, and causes no redraw.
     pub tracker: Rc<RefCell<Option<AttemptTracker>>>,
-    /// What is stored of it.
+    /// The part of the state that is saved.
     pub progress: Progress,
     pub visit: Visit,
     /// The step's task, built on first use because that replays all its solutions.
@@ -106,22 +106,22 @@ pub struct Open {
 #[derive(Clone, Default, PartialEq)]
 pub struct Visit {
     pub answer: Option<Prediction>,
-    /// Of a question with several right answers: those that are selected so far, a bit for each.
+    /// In a multiple-answer question, a bit for each selected choice.
     pub selected: usize,
     /// How many hints are shown.
     pub hints: usize,
-    /// Whether the solution is being shown: what is reached meanwhile is not the learner's.
+    /// Whether the solution is playing. Goals reached meanwhile do not count.
     pub shown: bool,
-    /// How many events the run had when the step opened. The caption tells only what follows.
+    /// The number of events when the step opened. The caption describes only later events.
     pub since: u64,
     pub status: Status,
     /// Where the learner has put the slider of the step's experiment.
     pub slider_at: Option<String>,
-    /// The trial of that experiment that is being watched.
+    /// The label of the experiment's trial that is playing.
     pub watched: Option<Said>,
 }
 
-/// A question that is over.
+/// The chosen and the right answer to a question.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Prediction {
     /// `None` if a presenter has revealed the answer.
@@ -129,20 +129,20 @@ pub struct Prediction {
     pub right: usize,
 }
 
-/// How the attempt at the goals stands.
+/// The state of the learner's attempt at the step's goals.
 #[derive(Clone, Default, PartialEq)]
 pub struct Status {
     /// Which goals hold now.
     pub holds: Vec<bool>,
-    /// Whether those that are not kept have held at once.
+    /// Whether all `goal:` conditions have held at once. `kept:` conditions are not considered.
     pub is_met: bool,
-    /// Whether they were reached with a rule or a tool that the step does not allow, or in a way that the missing rule would not prevent.
+    /// Whether the goals were reached with a forbidden rule or tool, or without exploiting the missing rule.
     pub foul: bool,
     pub stuck: Option<Stuck>,
-    /// Whether anything has happened.
+    /// Whether any event has happened since the attempt began.
     pub is_begun: bool,
     pub can_undo: bool,
-    /// What it has cost so far, or up to its success, as pars are counted.
+    /// The number of moves so far, or up to the success.
     pub gestures: u32,
 }
 
@@ -169,7 +169,7 @@ impl Open {
         Open { found, link, progress, tracker: Rc::default(), visit: Visit::default(), task: Rc::default() }
     }
 
-    /// The name by which it is opened.
+    /// Returns the lesson's name without its version.
     #[must_use]
     pub fn name(&self) -> &str {
         unversioned(&self.progress.lesson)
@@ -195,7 +195,6 @@ impl Open {
         &self.lesson.steps[self.progress.step]
     }
 
-    /// How that step is shown.
     #[must_use]
     pub fn shown(&self) -> &StepPresentation {
         &self.presentation.steps[self.progress.step]
@@ -240,7 +239,7 @@ impl Open {
     /// Whether the learner may act. In format 2 that ends with success, so that the next step begins there.
     #[must_use]
     pub fn is_learners_turn(&self) -> bool {
-        // Kept goals may have been reached long ago.
+        // `kept:` goals may be from an earlier attempt, so they alone do not end the turn.
         let is_over = self.is_solved() && (self.visit.status.is_met || self.step().goals.is_empty());
         !self.presentation.is_format_2 || self.asks().is_none() && !is_over && !self.visit.shown
     }
@@ -254,7 +253,7 @@ impl Open {
         (self.is_challenge() || self.is_last()) && (0..steps.len()).all(solved)
     }
 
-    /// Whether the step has goals with a par.
+    /// Whether the step's goals are scored by the number of moves.
     #[must_use]
     pub fn is_challenge(&self) -> bool {
         self.lesson.par.is_some() && !self.step().goals.is_empty()
@@ -275,13 +274,13 @@ impl Open {
         self.evidence.get(answered?)?.as_ref()
     }
 
-    /// Whether it is a question without end.
+    /// Whether the lesson is a generated question.
     #[must_use]
     pub fn is_quiz(&self) -> bool {
         is_endless(&self.progress.lesson)
     }
 
-    /// Whether it is a teacher's file, and no built-in lesson.
+    /// Whether the lesson is a teacher's file rather than built in.
     #[must_use]
     pub fn is_teachers(&self) -> bool {
         self.name().starts_with(OWN) || is_address(self.name())
@@ -294,7 +293,7 @@ impl Open {
         (!step.solutions.is_empty() || self.experiment.is_some()) && self.visit.hints >= step.hints.len()
     }
 
-    /// Whether something is left to be predicted, so that the rest of the step waits.
+    /// Returns the step's question until it is answered. The rest of the step waits for that.
     #[must_use]
     pub fn asks(&self) -> Option<&Question> {
         self.step().question.as_ref().filter(|_| self.visit.answer.is_none())

@@ -1,4 +1,4 @@
-//! Experiments without two rules: each pair of `docs/broken-rules.md`, with its recording beside the page.
+//! Loads the experiments with two rules off, one for each pair in `docs/broken-rules.md`.
 
 use crate::check::Property;
 use crate::i18n::say;
@@ -7,32 +7,32 @@ use crate::timeline::Recording;
 use crate::ui::browser::fetch;
 use serde::Deserialize;
 
-/// A row of the index, which a test holds against the searches.
+/// An entry of `together/index.json`. A test checks it against the search results.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Pair {
     /// The file of the recording.
     pub recording: String,
     /// The rules that are off.
     pub rules: Vec<Rule>,
-    /// What is violated without them.
+    /// The property that can be violated without the rules.
     pub property: Property,
-    /// The fewest gestures to that.
+    /// The fewest moves to the violation.
     pub par: u32,
 }
 
-/// All of them.
+/// Fetches the list of experiments.
 ///
 /// # Errors
-/// A sentence, when they can't be fetched or read.
+/// A sentence, if the list cannot be fetched or parsed.
 pub async fn all() -> Result<Vec<Pair>, String> {
     let pairs = serde_json::from_str(&fetch::text("together/index.json").await?);
     pairs.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).into())
 }
 
-/// The one with that recording.
+/// Fetches an experiment and its recording, by the recording's file name.
 ///
 /// # Errors
-/// A sentence, when there is none, or it can't be fetched or read.
+/// A sentence, if there is no such experiment, or it cannot be fetched or parsed.
 pub async fn find(recorded: &str) -> Result<(Pair, Recording), String> {
     let pair = all().await?.into_iter().find(|pair| pair.recording == recorded);
     let pair = pair.ok_or_else(|| say!("learn-no-experiment").to_string())?;

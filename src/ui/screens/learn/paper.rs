@@ -1,4 +1,4 @@
-//! The open lesson on paper: all its steps with their clusters, and the answers on a page of their own.
+//! The print layout of the open lesson: all steps with their clusters, and the answers on a separate page.
 
 use super::open::{Found, Open};
 use super::prose::{paragraphs, plain};
@@ -11,7 +11,7 @@ use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Hidden on a screen. It is there beforehand, since a browser does not wait for the page before it prints.
+/// Visible only in print. It is always rendered, since a browser does not wait for the page before it prints.
 #[component]
 pub fn Paper() -> Html {
     let page = use_page();
@@ -35,6 +35,7 @@ fn sheets(open: &Open) -> Html {
         )
     };
     let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
+
     html! {
         <article class="printout">
             <h2>{ &lesson.title }</h2>

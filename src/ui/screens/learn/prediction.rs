@@ -21,6 +21,7 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
     let (kind, is_hidden) = (&open.shown().answer_kind, open.presentation.is_assignment);
     let (judged, is_several) = (answer.filter(|_| !watching && !is_hidden), *kind == AnswerKind::Several);
     let chosen = answer.map_or(Some(open.visit.selected).filter(|_| is_several), |answer| answer.chosen);
+
     let choice = |(n, choice): (usize, &Choice)| {
         let is_chosen = chosen.is_some_and(|chosen| kind.has(chosen, n));
         let is_right = judged.is_some_and(|answer| kind.has(answer.right, n));
@@ -46,6 +47,7 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
             </li>
         }
     };
+
     html! {
         <div class="prediction" role="group" aria-label={say!("learn-question").to_string()}>
             <p id="lesson-question"><strong>{ words(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
@@ -67,7 +69,7 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
     }
 }
 
-/// Where a number is typed, and the button that gives it or the selected choices as the answer.
+/// Draws the submit button for a numeric or multiple-answer question, and the number's input field.
 fn form(page: &Page, open: &Open) -> Html {
     let (page, selected, is_over) = (page.clone(), open.visit.selected, open.visit.answer.is_some());
     let is_number = matches!(open.shown().answer_kind, AnswerKind::Number(_));
@@ -88,7 +90,7 @@ fn form(page: &Page, open: &Open) -> Html {
     }
 }
 
-/// What an assignment says instead of a verdict. Only the first answer is stored.
+/// Draws the confirmation that an assignment shows instead of a verdict. Only the first answer is stored.
 fn recorded(page: &Page, open: &Open) -> Html {
     let stored = open.progress.answers.iter().find(|(step, _)| *step == open.progress.step);
     let is_stored =

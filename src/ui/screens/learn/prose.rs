@@ -1,4 +1,5 @@
-//! The text of a lesson, with the words that point at something. Nothing in it becomes markup.
+//! Renders a lesson's text, with its references to servers, entries and rules. The text is never treated as
+//! HTML.
 
 use super::open::{Open, is_address};
 use super::source;
@@ -11,7 +12,7 @@ use crate::ui::pieces::page_state::Layout;
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
-/// A paragraph.
+/// Draws a paragraph's spans.
 pub fn words(text: &Text) -> Html {
     let span = |span: &Span| match span {
         Span::Plain(words) => with_links(words),
@@ -23,7 +24,7 @@ pub fn words(text: &Text) -> Html {
     html! { <>{ for text.iter().map(span) }</> }
 }
 
-/// The paragraphs and pictures of a step. A lesson without an address has only the words of its pictures.
+/// Draws a step's paragraphs and images. A lesson that has no URL shows alternative texts instead of images.
 pub fn paragraphs(open: &Open, step: usize, words: fn(&Text) -> Html) -> Html {
     let paragraph = |(at, text): (usize, &Text)| {
         let picture = open.presentation.steps[step].pictures.iter().find(|picture| picture.paragraph == at);
@@ -38,7 +39,7 @@ pub fn paragraphs(open: &Open, step: usize, words: fn(&Text) -> Html) -> Html {
     open.lesson.steps[step].prose.iter().enumerate().map(paragraph).collect()
 }
 
-/// A paragraph without its marks.
+/// Returns a paragraph as plain text.
 pub fn plain(text: &Text) -> String {
     let words = |span: &Span| match span {
         Span::Plain(words) | Span::Strong(words) | Span::Code(words) | Span::Thing(words, _) => words.clone(),
@@ -62,7 +63,7 @@ struct PointerProps {
     thing: Thing,
 }
 
-/// Words that light up their thing while they are pointed at. An entry has its colour, and a rule leads to Figure 2.
+/// Text that highlights its target on hover. An entry has its term's colour, and a rule links to Figure 2.
 #[component]
 fn Pointer(props: &PointerProps) -> Html {
     let (tank, page, thing) = (use_tank(), use_page(), props.thing);

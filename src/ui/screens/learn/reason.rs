@@ -1,4 +1,4 @@
-//! The extra after a prediction: finding the deciding line of Figure 2 among its neighbours.
+//! The optional question after a prediction: which line of Figure 2 decided the outcome?
 
 use crate::i18n::say;
 use crate::learn::figure2::part_of;
@@ -12,7 +12,7 @@ pub struct RuleQuestionProps {
     pub rule: Rule,
 }
 
-/// The question which rule decided, folded away.
+/// A collapsed list of rules, from which the learner picks the deciding one.
 #[component]
 pub fn RuleQuestion(props: &RuleQuestionProps) -> Html {
     let chosen = use_state(|| None::<Rule>);

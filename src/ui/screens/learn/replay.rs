@@ -1,4 +1,4 @@
-//! Plays a lesson's own runs on the stage: a predicted event, a step that is only watched, a solution.
+//! Plays a lesson's own runs in the cluster view: predicted events, `play` blocks and solutions.
 
 use super::open::{Open, Prediction};
 use super::source::{self, Clip, Outcome};
@@ -15,13 +15,13 @@ use crate::ui::tank::{Tank, Tone};
 /// The longest time that showing a predicted event takes, in real seconds.
 const SHOWN_S: f64 = 8.0;
 
-/// Whether the run on the stage is what was predicted, or what a step shows by itself.
+/// Whether the current playback is a predicted event or a `play` block.
 #[must_use]
 pub fn shows_prediction(tank: &Tank) -> bool {
     tank.playback().is_some_and(|playback| *playback.title == *say!("learn-happens").to_string())
 }
 
-/// Takes an answer, or none, and plays the predicted event.
+/// Records the learner's answer, if any, and plays the predicted event.
 pub fn answer(page: &Page, chosen: Option<usize>) {
     let tank = &page.tank();
     let Some(open) = store::lesson(page) else { return };
@@ -33,12 +33,14 @@ pub fn answer(page: &Page, chosen: Option<usize>) {
     let Some(right) = right else {
         return tank.notify(Tone::Trouble, say!("learn-undecided"));
     };
+
     if let Some(chosen) = chosen.filter(|_| open.is_quiz()) {
         store::count_answer(page, chosen == right);
     }
     if question.then.is_some() {
         play_clip(tank, clip);
     }
+
     store::update_lesson(page, |open| {
         let step = open.progress.step;
         let is_first = open.progress.answers.iter().all(|(at, _)| *at != step);
@@ -69,12 +71,12 @@ pub fn report_flaw(tank: &Tank, flaw: &Flaw) {
     tank.notify(Tone::Trouble, say!("learn-unreadable", why = flaw.to_string()));
 }
 
-/// Shows the run that an order of events has come to.
+/// Plays the run for the learner's order of events.
 pub fn watch(page: &Page, sorting: &Sorting, order: &[usize]) {
     show(&page.tank(), source::replay(sorting, order), &say!("learn-happens"));
 }
 
-/// Plays what a step shows by itself, or what was predicted.
+/// Plays a predicted event or a `play` block.
 pub fn play_clip(tank: &Tank, clip: Clip) {
     show(tank, Ok(clip), &say!("learn-happens"));
 }
@@ -98,6 +100,7 @@ pub fn demonstrate(page: &Page) {
         (None, Some(solution)) => show(tank, source::solution(&open, solution), &title),
         (None, None) => return,
     }
+
     store::update_lesson(page, |open| {
         (open.visit.shown, open.visit.slider_at, open.visit.watched) = (true, None, None);
         open.progress.looked |= open.is_challenge();
@@ -118,7 +121,7 @@ fn show(tank: &Tank, clip: Result<Clip, Flaw>, title: &Said) {
 fn play(tank: &Tank, presented: Result<(), RecordingError>) {
     match presented {
         Ok(()) => {
-            // Playing lets pass what the set-up has violated, so the moment has to be there first.
+            // `play` dismisses the violations so far, so finish seeking first to include those of the setup.
             tank.find_now();
             tank.play();
         }
@@ -126,7 +129,7 @@ fn play(tank: &Tank, presented: Result<(), RecordingError>) {
     }
 }
 
-/// Does the learner's run again with the rule on that was off, up to the first step that it refuses.
+/// Replays the learner's run with the missing rules on, up to the first step that they refuse.
 pub fn repair(page: &Page) {
     let tank = &page.tank();
     let Some(open) = store::lesson(page) else { return };

@@ -1,4 +1,4 @@
-//! The one layout of a lesson: its card beside its picture.
+//! The lesson screen: the step's card beside the cluster or plot.
 
 use super::measured::LessonPlot;
 use super::open::Open;
@@ -37,17 +37,19 @@ fn choose_layers(open: &Open, columns: u64) -> Layers {
     }
 }
 
-/// Its children follow the picture.
+/// Shows the open lesson. `children` are placed after the picture.
 #[component]
 pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let page = use_page();
     let open = use_store(store::get(&page)).read().lesson.clone();
     let followed = page.clone();
     use_memo((), |()| page.lesson_tank().subscribe(move || tracking::follow(&followed)));
+
     // A solution has captions of its own.
     let has_captions = *use_view(|tank| tank.playback().is_some() && !replay::shows_prediction(tank));
     let step = open.as_ref().map(|open| (Rc::as_ptr(&open.found), open.progress.step));
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));
+
     let Some(open) = open else { return Html::default() };
     let has_plot = open.shown().measure.is_some();
     let has_cluster = !has_plot || open.visit.watched.is_some();

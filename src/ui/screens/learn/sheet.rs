@@ -1,4 +1,4 @@
-//! The card of the open step: what it says, asks and offers, and the way on.
+//! The card of the open step: its text, question, tools and navigation buttons.
 
 use super::hand_in::HandIn;
 use super::open::Open;
@@ -21,7 +21,6 @@ use crate::ui::tank::RunAuthor;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The card of the open step.
 #[component]
 pub fn Sheet() -> Html {
     let page = use_page();
@@ -29,7 +28,8 @@ pub fn Sheet() -> Html {
     let (happening, predicted) = *use_view(|tank| (is_happening(tank), replay::shows_prediction(tank)));
     use_focus(open.as_ref());
     let Some(open) = &open else { return html! {} };
-    // A trial of an experiment is no predicted event, and hides nothing.
+
+    // Playing an experiment's trial does not hide the task, as a predicted event does.
     let (step, watching) = (open.step(), happening && predicted && open.visit.watched.is_none());
     let is_task = open.asks().is_none() && !watching && !step.goals.is_empty();
     let is_end = open.is_last() && open.progress.step > 0 && step.question.is_none() && step.goals.is_empty();
@@ -39,12 +39,14 @@ pub fn Sheet() -> Html {
             && open.asks().is_none()
             && !open.is_quiz()
             && open.experiment.is_none();
+
     let is_graded = open.is_teachers()
         || page.platform().is_course_site && open.place.is_some() && !open.presentation.is_tour;
     let can_hand_in = open.is_last()
         && (open.presentation.is_assignment
             || is_graded && open.asks().is_none() && page.layout != Layout::Present);
     let is_due = open.is_teachers() || open.presentation.is_assignment;
+
     let key = format!("{:p} {}", open.found, open.progress.step);
     let class = classes!("panel", "lesson", open.presentation.is_tour.then_some("tour"));
     html! {
@@ -76,7 +78,7 @@ pub fn Sheet() -> Html {
 #[hook]
 fn use_focus(open: Option<&Open>) {
     let focus = |selector| {
-        // A frame must not take the focus from the page around it.
+        // An iframe must not steal the focus from its parent page.
         dom::focus(dom::query(selector).filter(|_| gloo_utils::document().has_focus().unwrap_or(false)));
     };
     let step = open.map(|open| (Rc::as_ptr(&open.found), open.progress.step));
@@ -108,7 +110,7 @@ fn header(open: &Open) -> Html {
     }
 }
 
-/// What stands above the last step's text.
+/// Draws the score or heading above the last step's text.
 fn ending(open: &Open) -> Html {
     html! {
         if open.lesson.par.is_some() {
@@ -123,7 +125,7 @@ fn tally(&Record { asked, right, .. }: &Record) -> Html {
     html! { if asked > 0 { <p class="par">{ say!("quiz-tally", asked, right).into_html() }</p> } }
 }
 
-/// The buttons at the foot. Each appears when it is of use.
+/// Draws the buttons at the bottom of the card, each only when it applies.
 fn ways(page: &Page, open: &Open, is_task: bool, watching: bool, has_played: bool) -> Html {
     let (visit, is_tour) = (&open.visit, open.presentation.is_tour);
     let needs_help = is_task && !open.is_solved() && !is_tour;
@@ -137,7 +139,7 @@ fn ways(page: &Page, open: &Open, is_task: bool, watching: bool, has_played: boo
     let can_undo = needs_help && visit.status.can_undo && !visit.shown;
     let has_next = !open.is_last() || open.is_quiz();
     let reveals = open.asks().is_some() && page.layout == Layout::Present;
-    // Skip stands apart from Next, so that one more click in the same place skips no task.
+    // *Skip* is not where *Next* was, so that an extra click does not skip a task.
     let is_skip = label == "skip" && !reveals;
     let next = || {
         page_button(
@@ -148,6 +150,7 @@ fn ways(page: &Page, open: &Open, is_task: bool, watching: bool, has_played: boo
             steps::next,
         )
     };
+
     html! {
         <div class="actions" role="group" aria-label={say!("learn-ways").to_string()}>
             if open.progress.step > 0 { { page_button(page, "lesson-back", say!("learn-back"), "quiet", steps::back) } }
@@ -170,7 +173,7 @@ fn ways(page: &Page, open: &Open, is_task: bool, watching: bool, has_played: boo
     }
 }
 
-/// The ways out of the last step. An embedded lesson stays where its author has put it.
+/// Draws the last step's buttons that leave the lesson. An embedded lesson has none.
 fn exits(page: &Page, open: &Open, is_ready: bool) -> Html {
     let next = open.place.as_ref().and_then(|place| place.next.clone());
     let label = if next.is_some() { say!("learn-next-lesson") } else { say!("learn-course") };

@@ -1,4 +1,5 @@
-//! Events that are put in order. Buttons move them, so a keyboard or a finger is enough, and a screen reader hears each place.
+//! The list in which the learner orders events. It uses buttons instead of dragging, for keyboards, touch and
+//! screen readers.
 
 use super::{replay, store};
 use crate::i18n::{Said, say};
@@ -11,14 +12,12 @@ use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The events.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What is to be sorted.
     pub sorting: Rc<Sorting>,
 }
 
-/// The order as the learner has it.
+/// The learner's current order, and the verdict on it.
 #[derive(Clone, Default)]
 struct Order {
     lines: Vec<usize>,
@@ -26,12 +25,12 @@ struct Order {
     /// The event that was moved last, and the button that did it.
     moved: Option<(usize, &'static str)>,
     judged: Option<(Verdict, Said)>,
-    /// How many orders were judged: only the first one counts.
+    /// The number of checks so far. Only the first counts towards the score.
     checks: u32,
 }
 
 impl Order {
-    /// What was said of another order is no longer true.
+    /// Returns a changed copy, without the outdated verdict.
     fn change(&self, change: impl FnOnce(&mut Order)) -> Order {
         let mut order = Order { judged: None, moved: None, ..self.clone() };
         change(&mut order);
@@ -39,21 +38,23 @@ impl Order {
     }
 }
 
-/// The list, and what the engine says of it.
+/// The reorderable list of events, and the verdict.
 #[component]
 pub fn Sorter(Props { sorting }: &Props) -> Html {
     let page = use_page();
     let order = use_state(|| Order { lines: (0..sorting.events.len()).collect(), ..Order::default() });
-    // A line that has moved takes the focus along.
+
+    // Keep the focus on the line that was moved.
     use_effect_with((order.moved, order.lines.clone()), |(moved, _)| {
         if let Some((event, way)) = moved {
             dom::focus(dom::query(&format!(".sorting [data-event='{event}'] [data-move={way}]")));
         }
     });
-    // What the engine says stands below the list, which may be longer than the sheet.
+    // Scroll to the verdict, since the list above it may overflow the card.
     use_effect_with(order.checks, |_| {
         dom::query(".sorting [data-right]").inspect(|verdict| verdict.scroll_into_view_with_bool(false));
     });
+
     let text = |event: usize| html! { <>{ sorting.events[event].text.clone() }{ say!("full-stop") }</> };
     let mover = |way: &'static str,
                  mark: &'static str,
@@ -68,6 +69,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
         };
         html! { <button type="button" class="button small" data-move={way} aria-label={label.to_string()} title={label.to_string()} aria-disabled={idle.to_string()} {onclick}>{ mark }</button> }
     };
+
     let last = order.lines.len().saturating_sub(1);
     let line = |(at, &event): (usize, &usize)| {
         let swap = move |way: &'static str, other: usize| -> Rc<dyn Fn(&mut Order)> {
@@ -96,6 +98,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
         });
         html! { <li key={event}><s>{ text(event) }</s>{ " " }{ mover("back", "↩", say!("sort-back"), false, back) }</li> }
     };
+
     let check = clone!([order, sorting, page], move || {
         let (verdict, _) = sorting.judge(&order.lines);
         let said = sorting.said(&verdict, &order.lines);
@@ -111,6 +114,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
             order.lines.extend(back.into_iter().filter(|event| *event != odd));
         }));
     });
+
     let verdict = |(verdict, said): &(Verdict, Said)| {
         let right = *verdict == Verdict::Right;
         let watch = clone!([page, sorting, order], move || replay::watch(&page, &sorting, &order.lines));
@@ -121,6 +125,7 @@ pub fn Sorter(Props { sorting }: &Props) -> Html {
             </div>
         }
     };
+
     let moved =
         order.moved.and_then(|(event, _)| Some((order.lines.iter().position(|it| *it == event)?, event)));
     html! {

@@ -1,4 +1,5 @@
-//! Reads what a lesson needs from the learner's run, and from the runs that the lesson plays off the stage.
+//! Reads what the lesson screen needs from the learner's run, and from runs that it simulates in the
+//! background.
 
 use super::open::Open;
 use crate::i18n::{Said, say};
@@ -14,9 +15,9 @@ use crate::ui::tank::Tank;
 
 /// The moment from which the learner acts.
 pub struct Handover {
-    /// Checks the run from here on for the step's goals and wrong ways.
+    /// Tracks the step's goals and `wrong:` conditions from here on.
     pub attempt: Attempt,
-    /// How many actions there have been.
+    /// The number of actions before the learner's turn.
     pub actions: usize,
 }
 
@@ -30,21 +31,21 @@ impl Handover {
 #[derive(Clone, PartialEq)]
 pub struct Target {
     pub on: On,
-    /// Its name for programs, and its words.
+    /// The id for `data-target`, and the button's label.
     pub name: String,
     pub label: String,
 }
 
-/// A step for paper.
+/// The data for printing a step.
 #[derive(Default)]
 pub struct Printed {
-    /// Each server in words, and the terms of its entries.
+    /// Each server's description, and the terms of its entries.
     pub servers: Vec<(String, Vec<String>)>,
     /// The right answer.
     pub right: Option<usize>,
 }
 
-/// The last part of a run, to be played on the stage.
+/// The last part of a run, to be played in the cluster view.
 pub struct Clip {
     /// The whole run.
     pub recording: Recording,
@@ -60,17 +61,17 @@ impl Clip {
     }
 }
 
-/// What comes of the event that a question asks about.
+/// The result of playing a question's predicted event.
 pub struct Outcome {
     /// The right answer, if the run decides it.
     pub right: Option<usize>,
-    /// The event as it happens.
+    /// The playback of the event.
     pub clip: Clip,
-    /// The moment after it.
+    /// The start of the learner's turn after the event.
     pub handover: Handover,
 }
 
-/// After how many events something began, and when, in microseconds.
+/// The number of events before a clip, and its start time in microseconds.
 type Began = (u64, u64);
 
 fn moment(run: &Run) -> Began {
@@ -84,7 +85,7 @@ pub fn handover(tank: &Tank, open: &Open) -> Handover {
     tank.with(|run| Handover::of(run, open))
 }
 
-/// Whether the run on the stage is the one that an attempt follows.
+/// Whether the displayed run is the one that the attempt tracks.
 pub fn is_watched(tank: &Tank, attempt: &Attempt) -> bool {
     tank.with(|run| attempt.watch().is_of(run))
 }
@@ -115,7 +116,8 @@ pub fn actions(tank: &Tank, control: &Control, value: u32) -> Result<Vec<Action>
     tank.with(|run| control.actions(run, value))
 }
 
-/// The servers or links that an act can act on now. Messages are acted on in the picture.
+/// Returns the servers or links that a page command applies to now. Messages are chosen in the picture
+/// instead.
 pub fn targets(scene: &Scene, act: &Do) -> Vec<Target> {
     let mut all = scene.tank.with(|run| candidates(run.world(), act));
     all.retain(|target| act.look(scene, target.on).is_some_and(|look| look.why_not.is_none()));
@@ -144,7 +146,7 @@ fn candidates(world: &World, act: &Do) -> Vec<Target> {
     }
 }
 
-/// How many gestures the learner has needed for a task, if the run counts as a solution.
+/// Returns the learner's number of moves, if the run counts as a solution.
 pub fn score(tank: &Tank, task: &Task) -> Option<u32> {
     tank.with(|run| task.score(run))
 }
@@ -157,7 +159,7 @@ pub fn term_of(tank: &Tank, thing: Thing) -> Option<Term> {
     })
 }
 
-/// Whether what was predicted is being shown. The result waits for it, or for the violation that stops it.
+/// Whether a clip is still playing. It ends at its last event, or at a violation.
 pub fn is_happening(tank: &Tank) -> bool {
     let is_unfinished = !tank.look(Timeline::is_at_end) && tank.unheeded().is_empty();
     tank.playback().is_some() && (is_unfinished || tank.is_animating())
@@ -180,9 +182,9 @@ fn run_at_beginning(open: &Open) -> Result<Run, Flaw> {
     Ok(run)
 }
 
-/// Lets the event happen that the open step's question asks about.
+/// Simulates the event that the open step's question asks about.
 pub fn outcome(tank: &Tank, open: &Open) -> Result<Outcome, Flaw> {
-    // From the run as the learner has left it, if it still can happen there.
+    // Start from the learner's run. If the event is impossible there, start from the lesson's own.
     let own = if open.is_quiz() { run_at_beginning(open) } else { Ok(tank.with(Run::clone)) };
     let (run, before) = own
         .and_then(|own| happen(own, open))
@@ -236,7 +238,8 @@ pub fn predict_last_index(open: &Open) -> Option<u64> {
     at_first.max(measure(&run))
 }
 
-/// Each step as it opens, or for a step that is watched as it ends. One run is carried through them, as far as they can be played.
+/// Returns each step's initial state for printing, or the final state of a step without goals. One run
+/// continues through the steps, as far as they can be played.
 pub fn printed(lesson: &Lesson, presentation: &Presentation) -> Vec<Printed> {
     let mut run = None;
     let step = |(at, step): (usize, &Step)| {
@@ -256,6 +259,7 @@ fn print_and_play(step: &Step, run: &mut Run, right: &dyn Fn(&Run) -> Option<usi
     if step.goals.is_empty() {
         solve(run);
     }
+
     let server = |server: &Server| {
         let (brief, log) = (server.brief(), server.node.log());
         let role = say!("stage-role", role = if server.up { role_key(brief.role) } else { "crashed" });
@@ -265,6 +269,7 @@ fn print_and_play(step: &Step, run: &mut Run, right: &dyn Fn(&Run) -> Option<usi
         (words, terms.map(Option::unwrap_or_default).collect())
     };
     let servers = run.world().servers().iter().map(server).collect();
+
     let right = step.happen(run).ok().and_then(|()| right(run));
     if !step.goals.is_empty() {
         solve(run);

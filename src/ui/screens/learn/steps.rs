@@ -20,6 +20,7 @@ pub fn open_loaded(page: &Page, found: Option<Found>) {
         return;
     };
     let Some(found) = found else { return page.cancel_loading() };
+
     let store = store::get(page);
     let name = found.versioned.clone().unwrap_or_else(|| link.name.clone());
     let progress =
@@ -28,6 +29,7 @@ pub fn open_loaded(page: &Page, found: Option<Found>) {
     let step = link.step.checked_sub(1).unwrap_or(if open.is_last() { 0 } else { open.progress.step });
     // Reload, Back and another language return to the step that the address names.
     let is_return = page.addressed_screen() == Screen::Lesson(link);
+
     store.update(|store| store.lesson = Some(open));
     enter(page, step);
     if !is_return || resume_attempt(page).is_none() {
@@ -44,6 +46,7 @@ fn resume_attempt(page: &Page) -> Option<()> {
     let stored = open.progress.answers.iter().find(|(at, _)| *at == open.progress.step);
     let answer = stored.map(|(_, answer)| Prediction { chosen: Some(answer.chosen), right: answer.right });
     open.visit.answer = answer;
+
     let (beginning, handover) = source::beginning(&open).ok()?;
     (open.asks().is_none() && continues(&attempt, &beginning)).then(|| page.tank().load(&attempt).ok())??;
     update_lesson(page, |open| open.visit.answer = answer);
@@ -57,11 +60,12 @@ fn continues(run: &Recording, earlier: &Recording) -> bool {
         && run.end >= earlier.end
 }
 
-/// Goes on to the next step: with the learner's own run, if it is where the lesson wants it.
+/// Goes to the next step. Keeps the learner's run if it solved this step, and otherwise loads the lesson's
+/// own.
 pub fn next(page: &Page) {
     let Some(before) = lesson(page) else { return };
     let tank = &page.tank();
-    // The explanation always follows a prediction, so this only ends the wait for it.
+    // While the predicted event plays, *Next* only skips to its end, so that the explanation is always shown.
     let has_run = before.shown().measure.is_none();
     if has_run
         && before.visit.answer.is_some()
@@ -73,14 +77,16 @@ pub fn next(page: &Page) {
     if before.is_quiz() {
         return page.open_lesson(before.name(), 0);
     }
+
     let is_own = has_run && before.asks().is_none() && before.is_solved() && !before.visit.shown;
     let is_own = is_own && !source::is_happening(tank) && tracking::is_watched(tank, &before);
     enter(page, before.progress.step + 1);
     let Some(open) = lesson(page) else { return };
+
     let is_fair = |task: Rc<Task>| open.step().goals.is_empty() || task.foul(&tank.recording()).is_none();
-    // A learner who did just what the lesson shows gets the moment for which its text was written.
+    // If the learner took exactly the lesson's actions, use the lesson's run, whose timing the text assumes.
     let goes_on = is_own && !source::is_as_shown(tank, &open) && open.task().is_some_and(is_fair);
-    // An experiment ends with the run in which the property was violated, whoever did that.
+    // A laboratory lesson ends with the violating run, whether it is the learner's or the solution.
     let keeps_run = (goes_on || open.experiment.is_some()) && open.step().opening.is_none();
     let clip = (keeps_run && open.shown().plays).then(|| source::play_on(tank, &open)).flatten();
     if keeps_run && (clip.is_some() || !open.shown().plays) {
@@ -91,6 +97,7 @@ pub fn next(page: &Page) {
     } else {
         restart(page);
     }
+
     if open.lesson.par.is_some() && is_own {
         update_lesson(page, |open| open.visit.status.gestures = before.visit.status.gestures);
     }
@@ -100,7 +107,8 @@ pub fn back(page: &Page) {
     lesson(page).iter().for_each(|open| go_to(page, open.progress.step.saturating_sub(1)));
 }
 
-/// Turns a step as a presenter's keys do: forward, an open question is revealed first. Returns whether there was a step to go to.
+/// Goes one step forward or back for a presenter. Going forward first reveals a pending answer. Returns
+/// whether anything happened.
 pub fn turn(page: &Page, forward: bool) -> bool {
     let Some(open) = lesson(page) else { return false };
     match forward {
@@ -129,6 +137,7 @@ fn enter(page: &Page, step: usize) {
     {
         page.set_address(&screen, false);
     }
+
     page.show(screen);
     page.tank().use_automatic_speed();
     desk::cancel(&page.tank());
@@ -153,7 +162,7 @@ pub fn restart(page: &Page) {
     }
 }
 
-/// From here on the learner acts. What the set-up did is not told, not even a violation.
+/// Starts the learner's turn. The setup's events and violations are not reported.
 fn hand_over(page: &Page, handover: Handover) {
     page.tank().heed();
     update_lesson(page, |open| open.visit.since = handover.attempt.first_event());

@@ -48,7 +48,7 @@ impl LearnStore {
         self.record().lessons.iter().find(|progress| progress.lesson == lesson).cloned()
     }
 
-    /// What the learner has to know about the stored progress.
+    /// Returns a warning if stored progress could not be read or saved.
     pub fn warning(&self) -> Option<Said> {
         if self.saved.is_beside || self.saved.get().unread().next().is_some() {
             return Some(say!("learn-record-unread"));
@@ -104,7 +104,7 @@ pub fn count_answer(page: &Page, is_right: bool) {
     get(page).update(|store| store.saved.edit(move |saved| saved.record.count(is_right)));
 }
 
-/// Whether the student has ever begun a lesson. The first screen asks, so the progress is not parsed.
+/// Whether the student has ever begun a lesson. This runs at start-up, so it avoids parsing the progress.
 pub fn has_begun(page: &Page, student: usize) -> bool {
     page.platform().storage.of_student(student).get(Saved::KEY).is_some()
 }

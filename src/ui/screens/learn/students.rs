@@ -48,13 +48,14 @@ pub fn is_anothers(page: &Page, file: &Saved) -> bool {
     };
     let has_code = |name| own.server(name).is_none_or(|code| file.server(name) == Some(code));
     let has_all = own.record.lessons.iter().all(is_in_file) && LANGUAGES.iter().all(|it| has_code(it.name));
+
     let name = file.student();
     !name.is_empty()
         && (has_other_name(page, &name)
             || own.student().is_empty() && (find(page, &name).is_some() || !has_all))
 }
 
-/// Lets a student work, who is added if the number is the next one. Returns whether that could be stored.
+/// Switches to a student, adding one if the number is new. Returns whether that could be stored.
 pub fn switch(page: &Page, student: usize) -> bool {
     let add = || page.store_of::<LearnStore>(student).update(|store| store.saved.edit(|_| ()));
     let has_switched = (student < count(page) || add()) && page.switch_student(student);

@@ -1,4 +1,5 @@
-//! The eight topics of the first study about Raft: its students' results beside the learner's, before and after the course.
+//! Compares the learner's pre-test and post-test with the results of the Raft user study, on its eight
+//! topics.
 
 use super::course;
 use crate::i18n::say;

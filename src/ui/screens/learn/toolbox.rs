@@ -1,4 +1,4 @@
-//! The tools of a step, in its card: the lesson's own buttons and sliders, and acts with what they can act on.
+//! The tools on a step's card: the lesson's own buttons and sliders, and page commands with their targets.
 
 use super::open::Open;
 use super::source;
@@ -18,7 +18,7 @@ use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::sentence;
 use yew::prelude::*;
 
-/// What a step offers that allows everything. Its inboxes and its console can do the rest.
+/// The tools shown for a step that allows everything. The inboxes and the console offer the rest.
 const USUAL: [&str; 11] = [
     "fire",
     "propose",
@@ -32,9 +32,9 @@ const USUAL: [&str; 11] = [
     "manual",
     "step",
 ];
-/// Further tools fold behind *More*.
+/// The number of tools shown before the *More* button.
 const UNFOLDED: usize = 3;
-/// A step's only tool lists its targets without being asked if they are at most this many, with *Play*.
+/// A step's only tool shows its targets at once if they and *Play* need at most this many buttons.
 const LISTED_MAX: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -53,6 +53,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     let act_of = |name: &str| acts::named(if name == "partition" { "cut-off" } else { name });
     let tools: Vec<&'static Do> =
         names.into_iter().filter_map(act_of).filter(|act| act.on != Kind::Message).collect();
+
     let listed = *use_memo((), |()| {
         let is_short = |act: &&Do| {
             source::targets(&Scene { tank: &tank, page: &page }, act).len() + usize::from(!manual)
@@ -62,9 +63,10 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     });
     let chosen = use_state(|| listed);
     let unfolded = use_state(|| false);
-    // A challenge also has *Play* while time can run, and explains its moves.
+    // Leave room for the lesson's controls, and for a challenge's *Play* button.
     let taken = shown.controls.len() + usize::from(!manual && open.is_challenge());
     let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(taken).max(1) };
+
     let tool = |act: &'static Do| match act.name {
         "ask" => {
             let tank = tank.clone();
@@ -84,6 +86,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
             }
         }
     };
+
     let starts_itself = tools.is_empty() && shown.controls.iter().any(|control| control.plays);
     let has_play = !manual && (!starts_itself || playing || open.visit.status.is_begun);
     let unfold = unfolded.setter();
@@ -93,6 +96,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     // A slider stays when the task is done, since its value is the result.
     let is_over = !open.is_learners_turn();
     let controls = shown.controls.iter().filter(|control| !is_over || control.range.is_some());
+
     let toolbox = html! {
         <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>
             { controls.map(|control| html! { <ControlInput key={control.label.clone()} control={control.clone()} {is_over} /> }).collect::<Html>() }
@@ -107,6 +111,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
             }
         </div>
     };
+
     let follows_answer = open.step().question.is_some() && !open.step().goals.is_empty();
     if follows_answer {
         html! { <Revealed>{ toolbox }</Revealed> }
@@ -115,7 +120,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     }
 }
 
-/// Lets time run, if it can.
+/// Starts playing, unless the run is in manual mode.
 fn run_on(tank: &Tank) {
     if !tank.is_manual() {
         tank.play();
@@ -136,7 +141,7 @@ struct TargetsProps {
     act: &'static Do,
 }
 
-/// A button for everything that an act can act on now.
+/// A button for each current target of a page command.
 #[component]
 fn Targets(&TargetsProps { act }: &TargetsProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
@@ -172,6 +177,7 @@ fn ControlInput(ControlProps { control, is_over }: &ControlProps) -> Html {
     let why_not = use_view_of(tank.clone(), control.clone(), |tank, control| {
         control.range.is_none().then(|| source::actions(tank, control, 0).err().map(sentence)).flatten()
     });
+
     let own = control.clone();
     let perform = move |value: u32| match source::actions(&tank, &own, value) {
         Ok(actions) => {
@@ -180,10 +186,11 @@ fn ControlInput(ControlProps { control, is_over }: &ControlProps) -> Html {
                 run_on(&tank);
             }
         }
-        // A slider that comes back to the value in force has nothing to do.
+        // Moving a slider back to the current value is not an error.
         Err(_) if own.range.is_some() => {}
         Err(why) => tank.notify(Tone::Trouble, why),
     };
+
     let Some(range) = &control.range else {
         let idle = why_not.is_some();
         return html! {
@@ -191,6 +198,7 @@ fn ControlInput(ControlProps { control, is_over }: &ControlProps) -> Html {
                 onclick={move |_: MouseEvent| _ = (!idle).then(|| perform(0))}>{ &control.label }</button>
         };
     };
+
     let (set, now) = (value.setter(), *value);
     let oninput = move |event: InputEvent| set.set(value_of(&event).parse().unwrap_or(now));
     let onchange = move |event: Event| perform(value_of(&event).parse().unwrap_or(now));

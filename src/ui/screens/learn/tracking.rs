@@ -30,7 +30,8 @@ pub fn begin(page: &Page, Handover { attempt, actions }: Handover) {
     });
 }
 
-/// An embedded lesson saves no attempt, since all frames of a tab share its storage.
+/// Returns the line that identifies a saved attempt. `None` in an embedded lesson, since all frames of a tab
+/// share its storage.
 fn name_attempt(page: &Page, open: &Open) -> Option<String> {
     (page.layout != Layout::Embed)
         .then(|| format!("{} {} {}\n", page.latest().student, open.progress.step, open.progress.lesson))
@@ -49,9 +50,9 @@ fn save_attempt(page: &Page, open: &Open) {
     }
 }
 
-/// Lets the picture and the keys offer what the card does.
+/// Restricts the picture's controls and the keyboard shortcuts to the step's tools.
 pub fn offer_tools(tank: &Tank, open: &Open) {
-    // A generated question is about the state that is shown.
+    // A generated question is about the displayed state, so the learner may not change it.
     let may_act = open.is_learners_turn() && !open.is_quiz();
     let mut acts = if may_act { open.shown().tools.clone() } else { Some(Vec::new()) };
     if let Some(acts) = acts.as_mut().filter(|acts| acts.iter().any(|act| act == "partition")) {
@@ -60,7 +61,7 @@ pub fn offer_tools(tank: &Tank, open: &Open) {
     offer(tank, acts.map(|acts| Offer { acts, task: open.task() }));
 }
 
-/// Whether the run on the stage is the attempt's.
+/// Whether the displayed run is the one that the attempt tracks.
 pub fn is_watched(tank: &Tank, open: &Open) -> bool {
     open.tracker.borrow().as_ref().is_some_and(|it| source::is_watched(tank, &it.attempt))
 }
@@ -79,7 +80,7 @@ fn show(tank: &Tank, recording: &Recording) {
     report(tank, tank.load(recording).map(|()| tank.heed()));
 }
 
-/// Looks at what has happened since.
+/// Checks the run's new events against the goals, and saves the attempt.
 pub fn follow(page: &Page) {
     let tank = &page.tank();
     let Some(open) = store::lesson(page).filter(|open| {
@@ -87,6 +88,7 @@ pub fn follow(page: &Page) {
     }) else {
         return;
     };
+
     let Some(mut tracked) = open.tracker.take() else { return };
     let (caught_up, actions) = source::follow(tank, &mut tracked.attempt, STEPS_MAX);
     let first = tracked.moves[0];
@@ -95,9 +97,10 @@ pub fn follow(page: &Page) {
     if caught_up {
         update(page, &open, &tracked);
     } else {
-        // The rest in the next frame.
+        // Continue in the next frame.
         tank.request_update();
     }
+
     let events = source::events(tank);
     let moment = Some((actions, if tank.is_playing() { events - events % SAVE_EVENTS } else { events }));
     if !open.visit.shown && tracked.saved_at != moment {
@@ -121,6 +124,7 @@ fn update(page: &Page, open: &Open, AttemptTracker { attempt, moves, .. }: &Atte
         Some(solution) if new.iter().all(|goal| !kept[*goal]) => solution.clone(),
         _ => tank.recording(),
     });
+
     let is_foul =
         |run: &Recording| open.task().is_some_and(|it| it.foul(run).is_some() || it.misses_the_point(run));
     let foul = before.foul || run.as_ref().is_some_and(is_foul);
@@ -137,6 +141,7 @@ fn update(page: &Page, open: &Open, AttemptTracker { attempt, moves, .. }: &Atte
     if status == *before && run.is_none() {
         return;
     }
+
     store::update_lesson(page, |open| {
         open.visit.status = status;
         if let Some(run) = run.clone().filter(|_| !foul) {
@@ -145,6 +150,7 @@ fn update(page: &Page, open: &Open, AttemptTracker { attempt, moves, .. }: &Atte
         }
         offer_tools(tank, open);
     });
+
     if let Some(run) = run.filter(|_| !foul && open.presentation.is_format_2) {
         tank.pause();
         // One frame may have gone past the moment of success.
@@ -162,6 +168,7 @@ fn store(tank: &Tank, open: &mut Open, work: Work) {
         open.progress.works.push(work);
     }
     open.progress.reached.extend(new);
+
     if open.is_challenge() && open.is_solved() && !open.progress.looked {
         let score = open.task().and_then(|task| source::score(tank, &task));
         open.progress.best = open.progress.best.into_iter().chain(score).min();

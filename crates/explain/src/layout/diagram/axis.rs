@@ -1,11 +1,11 @@
-//! Where a moment stands on the time axis, when quiet stretches may be folded.
+//! Maps times to x coordinates, with idle periods optionally folded to a fixed width.
 
 use super::Band;
 
-/// How wide a folded stretch is, in pixels, however long it lasts.
+/// The width of a folded period in pixels, whatever its duration.
 pub const BAND_PX: f64 = 44.0;
 
-/// The time axis: pixels to the right of the beginning of the stretch. A scale is pixels for a microsecond.
+/// The time axis, in pixels from the diagram's start. All `scale` arguments are pixels per microsecond.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Axis {
     start_us: f64,
@@ -13,14 +13,14 @@ pub struct Axis {
     folds: Vec<Fold>,
 }
 
-/// A stretch that is folded.
+/// A period that is drawn at a fixed width.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Fold {
     from_us: f64,
     to_us: f64,
-    /// How much of the time before it is shown.
+    /// The total unfolded time before this period.
     shown_us: f64,
-    /// How many are folded before it.
+    /// The number of folded periods before this one.
     before: f64,
 }
 
@@ -31,7 +31,7 @@ impl Fold {
 }
 
 impl Axis {
-    /// The axis of a stretch of time in which these are folded: in order, and not overlapping.
+    /// Creates the axis for a time range. The `folded` periods must be sorted and disjoint.
     #[must_use]
     pub fn new(start_us: u64, end_us: u64, folded: impl Iterator<Item = Band>) -> Axis {
         let mut folds: Vec<Fold> = Vec::new();
@@ -45,7 +45,7 @@ impl Axis {
         Axis { start_us: start_us as f64, end_us: end_us as f64, folds }
     }
 
-    /// How much time is shown, in microseconds, and how many stretches are folded.
+    /// Returns the unfolded time in microseconds, and the number of folded periods.
     #[must_use]
     pub fn extent(&self) -> (f64, usize) {
         let shown_us = match self.folds.last() {
@@ -55,13 +55,13 @@ impl Axis {
         (shown_us, self.folds.len())
     }
 
-    /// How wide it is.
+    /// Returns the width of the axis in pixels.
     #[must_use]
     pub fn width(&self, scale: f64) -> f64 {
         self.x(self.end_us, scale)
     }
 
-    /// Where a moment stands. Before the beginning that is to the left of 0.
+    /// Returns the x coordinate of a time. It is negative before the start.
     #[must_use]
     pub fn x(&self, us: f64, scale: f64) -> f64 {
         let after = self.folds.partition_point(|fold| fold.from_us <= us);
@@ -74,7 +74,7 @@ impl Axis {
         fold.x(scale) + BAND_PX * (us - fold.from_us) / (fold.to_us - fold.from_us)
     }
 
-    /// Which moment stands there.
+    /// Returns the time at an x coordinate.
     #[must_use]
     pub fn us(&self, x: f64, scale: f64) -> f64 {
         let after = self.folds.partition_point(|fold| fold.x(scale) <= x);

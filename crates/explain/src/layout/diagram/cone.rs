@@ -1,42 +1,42 @@
-//! Who could have known what: the causal past and future of an event.
+//! The causal past and future of an event in the space-time diagram.
 
 use super::lines::Line;
 use super::{Diagram, Point, host, message_of};
 use crate::sim::{Event, EventId, What};
 use std::sync::Arc;
 
-/// No event.
+/// Marks a missing predecessor.
 const NONE: u32 = u32::MAX;
 
-/// What makes one event part of another's past.
+/// The relation that defines an event's causal past.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Relation {
-    /// Lamport's happened-before: whatever went before at the same server or client, and the sending of what
-    /// was received. All that the event can have depended on.
+    /// Lamport's happened-before: earlier events of the same server or client, and the sending of received
+    /// messages.
     #[default]
     HappenedBefore,
-    /// Only the events that the simulator names as causes: the one that sent the message, that set the timer,
-    /// that began the write, that did it by hand. Part of happened-before.
+    /// Only the causes that the simulator records: the event that sent the message, set the timer or began
+    /// the write, or a manual action. A subset of happened-before.
     Causes,
 }
 
-/// The events just before an event, by place.
+/// The indexes of an event's immediate predecessors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Before {
-    /// The last one of the same server or client, and the sending of the message.
+    /// The previous event of the same server or client, and the event that sent the message.
     order: [u32; 2],
     causes: [u32; 2],
 }
 
 impl Before {
-    /// The events just before, by this relation.
+    /// Returns the indexes of the immediate predecessors under `relation`.
     pub(super) fn places(self, relation: Relation) -> impl Iterator<Item = usize> {
         let order = if relation == Relation::HappenedBefore { self.order } else { [NONE; 2] };
         order.into_iter().chain(self.causes).filter(|&place| place != NONE).map(|place| place as usize)
     }
 }
 
-/// What is just before each event.
+/// Computes the immediate predecessors of each event.
 pub(super) fn before(events: &[Arc<Event>], points: &[Point], lines: &[Line]) -> Vec<Before> {
     let mut senders = vec![NONE; events.len()];
     for line in lines {
@@ -44,6 +44,7 @@ pub(super) fn before(events: &[Arc<Event>], points: &[Point], lines: &[Line]) ->
             senders[arrived] = line.sent_by.map_or(NONE, |place| place as u32);
         }
     }
+
     let rows = points.iter().map(|point| point.row + 1).max().unwrap_or(0);
     let mut last = vec![NONE; rows];
     let mut all = Vec::with_capacity(events.len());
@@ -58,9 +59,10 @@ pub(super) fn before(events: &[Arc<Event>], points: &[Point], lines: &[Line]) ->
     all
 }
 
-/// The place of an event's cause. What the servers do at the very start has no event, and is named by number
-/// 0, which may be anybody's: so a cause counts only if it is of the same server or client, of the sender, or
-/// somebody's hand.
+/// Returns the index of the cause `id`, if it is genuine.
+///
+/// Servers start without an event, and then name event 0 as the cause, which may be unrelated. So a cause
+/// counts only if it is an action, or happened at the same server or client or at the sender.
 fn cause(events: &[Arc<Event>], event: &Event, id: EventId) -> Option<u32> {
     let place = events.binary_search_by_key(&id, |event| event.id).ok()?;
     let cause = &events[place];
@@ -71,22 +73,22 @@ fn cause(events: &[Arc<Event>], event: &Event, id: EventId) -> Option<u32> {
     (cause.id < event.id && related).then_some(place as u32)
 }
 
-/// The causal past and future of one event, within the stretch.
+/// The causal past and future of one event, within the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cone {
-    /// The event's place.
+    /// The index of the event in the diagram.
     pub of: usize,
-    /// By which relation.
+    /// The relation that was followed.
     pub relation: Relation,
-    /// How many events are in its past.
+    /// The number of events in the causal past.
     pub past: usize,
-    /// How many are in its future.
+    /// The number of events in the causal future.
     pub future: usize,
     reached: Vec<bool>,
 }
 
 impl Cone {
-    /// Whether an event is part of it: of the past, of the future, or the event itself.
+    /// Whether the event at this index is in the past, in the future, or the cone's own event.
     #[must_use]
     pub fn contains(&self, place: usize) -> bool {
         self.reached.get(place).copied().unwrap_or(false)
@@ -104,7 +106,7 @@ impl Cone {
         place > self.of && self.contains(place)
     }
 
-    /// Whether the message was sent and arrived within it, both in the past or both in the future.
+    /// Whether a message's sending and arrival are both in the causal past, or both in the future.
     #[must_use]
     pub fn has_line(&self, line: &Line) -> bool {
         let both = line.sent_by.zip(line.end.place());
@@ -115,20 +117,21 @@ impl Cone {
 }
 
 impl Diagram {
-    /// What an event can have depended on, and what can have depended on it. Nothing for a place that is not
-    /// of this stretch.
+    /// Returns the causal past and future of the event at index `of`. `None` if the index is out of range.
     #[must_use]
     pub fn cone(&self, of: usize, relation: Relation) -> Option<Cone> {
         let mut reached = vec![false; self.before.len()];
         *reached.get_mut(of)? = true;
-        // Events only depend on earlier ones: one pass back and one forth see everything.
+
+        // Events depend only on earlier ones, so one backward and one forward pass suffice.
         for place in (0..=of).rev() {
             if reached[place] {
                 self.before[place].places(relation).for_each(|before| reached[before] = true);
             }
         }
         let past = reached[..of].iter().filter(|&&is| is).count();
-        // What the past has led to besides is no future of this event, so the past does not count here.
+
+        // Ignore predecessors in the past: their other effects are not in this event's future.
         for place in of + 1..reached.len() {
             reached[place] =
                 self.before[place].places(relation).any(|before| before >= of && reached[before]);

@@ -1,4 +1,4 @@
-//! One entry followed from the client's request to its being applied on every server.
+//! Traces one log entry from the client's request until every server has applied it.
 
 use super::{Diagram, Row, host, message_of};
 use crate::collections::Set;
@@ -13,53 +13,53 @@ pub const STEPS_MAX: usize = 300;
 /// What happened to the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StepKind {
-    /// A client asks for what the entry holds.
+    /// A client sends the entry's command.
     Asked,
-    /// A leader has put it into its log.
+    /// A leader appends the entry to its log.
     Appended,
-    /// A message that carries it leaves.
+    /// A message with the entry is sent.
     Sent,
-    /// A message that carried it was lost.
+    /// A message with the entry is lost.
     Lost,
-    /// A follower has put it into its log.
+    /// A follower appends the entry to its log.
     Stored,
-    /// A follower was told of it, and has it already.
+    /// A follower receives the entry without writing it, as when it has it already.
     Known,
-    /// It is on the disk.
+    /// The entry reaches the disk.
     Durable,
-    /// A snapshot that covers it has taken the place of the log.
+    /// A snapshot replaces the entry.
     Covered,
-    /// commitIndex has reached it.
+    /// commitIndex reaches the entry.
     Committed,
-    /// The state machine has applied it.
+    /// The state machine applies the entry.
     Applied,
-    /// It is no longer in the log: replaced, or lost in a crash.
+    /// The entry is overwritten, or lost in a crash.
     Gone,
-    /// The answer leaves.
+    /// The response is sent to the client.
     Answered,
-    /// The client has the answer.
+    /// The client receives the response.
     Heard,
 }
 
-/// One step of the entry's way.
+/// One event in the life of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The place of the event in the diagram.
+    /// The index of the event in the diagram.
     pub place: usize,
     /// The event.
     pub event: EventId,
-    /// When, in microseconds.
+    /// The event's time, in microseconds.
     pub at_us: u64,
-    /// Who: a server, a client.
+    /// The server or client at which the step happened.
     pub who: Row,
     /// What happened to the entry there.
     pub kind: StepKind,
-    /// The message by which it came or went.
+    /// The message that was sent or received, if any.
     pub message: Option<PacketName>,
 }
 
 impl StepKind {
-    /// Its name in the catalogue.
+    /// Returns the selector for the message catalogue.
     fn key(self) -> &'static str {
         match self {
             StepKind::Asked => "asked",
@@ -81,7 +81,7 @@ impl StepKind {
 
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Steps by a message have one; the sentences of the others do not speak of its ends.
+        // Steps without a message get empty endpoints, which their sentences do not use.
         let end = |end: fn(PacketName) -> Endpoint| self.message.map(|name| end(name).to_string());
         let (from, to) = (end(|name| name.from), end(|name| name.to));
         let (from, to) = (from.unwrap_or_default(), to.unwrap_or_default());
@@ -89,23 +89,23 @@ impl fmt::Display for Step {
     }
 }
 
-/// The way of an entry through the stretch.
+/// Everything that happened to one log entry within a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Follow {
-    /// Its index.
+    /// The entry's index.
     pub index: Index,
-    /// Its term.
+    /// The entry's term.
     pub term: Term,
-    /// What happened to it, in order; the first [`STEPS_MAX`] of it.
+    /// The first [`STEPS_MAX`] steps, in order.
     pub steps: Vec<Step>,
-    /// How many steps there are beyond those.
+    /// The number of steps that were left out.
     pub more: usize,
-    /// The messages that carried it.
+    /// The messages that carried the entry.
     pub messages: Set<PacketName>,
 }
 
-/// Follows an entry through a stretch. What a server had in its log before the stretch is known only where
-/// an event says so: by the last entry of its log, or by an entry that it is sent.
+/// Traces an entry through the diagram's events. A server is known to hold the entry only once an event shows
+/// that: as the last entry of its log, or as one that it receives.
 #[must_use]
 pub fn follow(diagram: &Diagram, index: Index, term: Term) -> Follow {
     let mut way = Way {
@@ -121,6 +121,7 @@ pub fn follow(diagram: &Diagram, index: Index, term: Term) -> Follow {
     for place in 0..diagram.events().len() {
         way.look(place);
     }
+
     let more = way.steps.len().saturating_sub(STEPS_MAX);
     way.steps.truncate(STEPS_MAX);
     Follow { index, term, steps: way.steps, more, messages: way.messages }
@@ -147,14 +148,14 @@ fn carries(content: &Content, index: Index, term: Term) -> bool {
     entries.get(nth).is_some_and(|entry| entry.term == term)
 }
 
-/// An entry on its way.
+/// Collects an entry's steps, event by event.
 struct Way<'a> {
     diagram: &'a Diagram,
     index: Index,
     term: Term,
-    /// Who has it in its log, as far as the events say.
+    /// The servers known to have the entry in their logs.
     holders: Set<ServerId>,
-    /// Whose request it is.
+    /// The client and serial number of the request that became the entry.
     request: Option<(ClientId, u32)>,
     messages: Set<PacketName>,
     steps: Vec<Step>,
@@ -165,7 +166,7 @@ impl Way<'_> {
         &self.diagram.events()[place]
     }
 
-    /// Whether it enters a leader's log by this event.
+    /// Whether a leader appends the entry in this event.
     fn is_appended(&self, event: &Event) -> bool {
         event.change.as_ref().is_some_and(|change| {
             let wrote = change.log_from.is_some_and(|from| from <= self.index);
@@ -178,7 +179,7 @@ impl Way<'_> {
         })
     }
 
-    /// The client's request that became the entry, if it came within the stretch.
+    /// Finds the client's request that became the entry, if it arrived within the diagram.
     fn find_request(&self) -> Option<(ClientId, u32)> {
         let event = self.diagram.events().iter().find(|event| self.is_appended(event))?;
         match &event.what {
@@ -198,7 +199,7 @@ impl Way<'_> {
         self.steps.push(Step { place, event: id, at_us, who, kind, message });
     }
 
-    /// All that an event does to the entry.
+    /// Records all steps of the entry in one event.
     fn look(&mut self, place: usize) {
         let diagram = self.diagram;
         let event: &Event = &diagram.events()[place];
@@ -215,7 +216,7 @@ impl Way<'_> {
         }
     }
 
-    /// A message arrives, or is lost.
+    /// Records the delivery or loss of a message with the entry or its response.
     fn arrives(&mut self, place: usize, event: &Event) {
         let Some(name) = message_of(event) else { return };
         let carries = self.messages.contains(&name);
@@ -239,14 +240,14 @@ impl Way<'_> {
         }
     }
 
-    /// Whether a follower writes its log from the entry or before it.
+    /// Whether the range of the log that this event writes includes the entry's index.
     fn is_stored(&self, event: &Event) -> bool {
         event.change.as_ref().is_some_and(|change| {
             change.log_from.is_some_and(|from| from <= self.index) && self.index <= change.after.last_index
         })
     }
 
-    /// The server's state changes.
+    /// Records the steps that show in the server's change of state.
     fn changes(&mut self, place: usize, event: &Event) {
         let (Some(server), Some(change)) = (event.server, &event.change) else { return };
         let (before, after) = (&change.before, &change.after);
@@ -254,6 +255,7 @@ impl Way<'_> {
         if (before.last_index, before.last_term) == (index, self.term) {
             self.holders.insert(server);
         }
+
         let had = self.holders.contains(&server);
         let appended = self.is_appended(event);
         let stored = self.steps.last().is_some_and(|s| s.place == place && s.kind == StepKind::Stored);
@@ -267,11 +269,13 @@ impl Way<'_> {
         if (after.last_index, after.last_term) == (index, self.term) {
             self.holders.insert(server);
         }
+
         let covered = before.first_index <= index && index < after.first_index;
         if covered && (had || self.commits_elsewhere()) {
             self.step(place, StepKind::Covered, None);
             self.holders.insert(server);
         }
+
         if !self.holders.contains(&server) {
             return;
         }
@@ -287,8 +291,8 @@ impl Way<'_> {
         }
     }
 
-    /// Whether the entry leaves a log by this event, whose server had it: the log is written from it or from
-    /// before it by somebody who does not send it, or it ends before it.
+    /// Whether the event overwrites or truncates the log at `index`. The caller checks that the server had
+    /// the entry, and is not storing it again.
     fn is_gone(event: &Event, index: Index) -> bool {
         event.change.as_ref().is_some_and(|change| {
             change.log_from.is_some_and(|from| from <= index) && change.after.first_index <= index
@@ -296,7 +300,7 @@ impl Way<'_> {
         })
     }
 
-    /// Whether anybody was seen to commit it: only then a snapshot from elsewhere holds this very entry.
+    /// Whether any server has committed the entry. Only then must a received snapshot contain it.
     fn commits_elsewhere(&self) -> bool {
         self.steps.iter().any(|step| step.kind == StepKind::Committed)
     }
@@ -308,14 +312,15 @@ impl Way<'_> {
         })
     }
 
-    /// Whether a message is the answer to it.
+    /// Whether a message is the response to the client's request.
     fn is_answer(&self, name: PacketName) -> bool {
         self.request.is_some_and(|(client, serial)| {
             Row::Client(client) == name.to.into() && self.client_message(name) == Some((false, serial))
         })
     }
 
-    /// Whether a client's message is a request, and its number.
+    /// Returns whether a message is a request rather than a response, and its serial number. `None` for Raft
+    /// messages and those still in flight.
     fn client_message(&self, name: PacketName) -> Option<(bool, u32)> {
         let line = self.diagram.line(name)?;
         match &self.event(line.end.place()?).what {

@@ -1,5 +1,4 @@
-//! Messages as lines: from where and when they were sent to where and when they arrived, were lost, or are
-//! still under way.
+//! Builds the diagram's message lines, each from the sending to the delivery or loss.
 
 use super::{Row, held, row_at};
 use crate::i18n::{Said, say};
@@ -8,7 +7,7 @@ use crate::sim::{Content, DropReason, Event, PacketName, What};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What kind of message it is, request and reply alike.
+/// The RPC that a message belongs to. A request and its reply have the same kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MessageKind {
     /// AppendEntries without entries, and the answer to it.
@@ -27,7 +26,7 @@ pub enum MessageKind {
     ReadIndex,
     /// A client's request, or the answer to it.
     Client,
-    /// It has not arrived within the stretch, so its events do not say.
+    /// The message is still in flight at the diagram's end, so no event shows its content.
     Unknown,
 }
 
@@ -45,7 +44,7 @@ impl MessageKind {
         MessageKind::Unknown,
     ];
 
-    /// Its letter, as it stands on the line.
+    /// Returns the letter that labels the line.
     #[must_use]
     pub fn letter(self) -> &'static str {
         match self {
@@ -61,26 +60,26 @@ impl MessageKind {
         }
     }
 
-    /// Its name.
+    /// Returns the kind's localised name.
     #[must_use]
     pub fn name(self) -> Said {
         say!("diagram-message", letter = self.letter())
     }
 }
 
-/// How the way of a message ended. The number is the place of the event.
+/// What happened to a message. The number is the index of the event in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It was received.
+    /// The message was delivered.
     Received(usize),
-    /// It was lost.
+    /// The message was dropped.
     Lost(usize, DropReason),
-    /// Not within the stretch.
+    /// The message is still in flight at the diagram's end.
     OnWay,
 }
 
 impl End {
-    /// The event at its end.
+    /// Returns the index of the event that delivered or dropped the message.
     #[must_use]
     pub fn place(self) -> Option<usize> {
         match self {
@@ -95,33 +94,33 @@ impl End {
 pub struct Line {
     /// The message.
     pub message: PacketName,
-    /// The row that it left.
+    /// The index of the sender's row.
     pub from: usize,
-    /// The row that it goes to.
+    /// The index of the receiver's row.
     pub to: usize,
     /// What kind of message.
     pub kind: MessageKind,
-    /// Whether it answers another one.
+    /// Whether the message is a reply.
     pub reply: bool,
-    /// Whether an answer is the one that was hoped for.
+    /// `false` for a reply that refuses or rejects.
     pub agrees: bool,
-    /// The term that it bears; a client's has none.
+    /// The message's term. `None` for a client's request or response.
     pub term: Option<Term>,
-    /// When it left, in microseconds; that may be before the stretch.
+    /// When the message was sent, in microseconds. This may be before the diagram's start.
     pub start_us: u64,
-    /// When it arrived or was lost; else when the stretch ends.
+    /// When the message was delivered or dropped, or else the diagram's end.
     pub end_us: u64,
-    /// The event that sent it, if that is part of the stretch.
+    /// The index of the sending event, if it is in the diagram.
     pub sent_by: Option<usize>,
-    /// How it ended.
+    /// Whether the message was delivered, was dropped, or is still in flight.
     pub end: End,
-    /// The event by which it came to a paused server, and waited.
+    /// The index of the event that queued the message at a paused server.
     pub waits: Option<usize>,
-    /// The event in which somebody held it.
+    /// The index of the action that held the message back.
     pub held: Option<usize>,
 }
 
-/// The lines under construction, by name.
+/// The lines built so far, indexed by message.
 struct Lines<'a> {
     rows: &'a [Row],
     last_us: u64,
@@ -129,7 +128,7 @@ struct Lines<'a> {
     by_name: BTreeMap<PacketName, usize>,
 }
 
-/// All messages that the events speak of, in the order of their sending.
+/// Returns a line for each message that the events mention, in the order of sending.
 pub(super) fn lines(events: &[Arc<Event>], rows: &[Row]) -> Vec<Line> {
     let last_us = events.last().map_or(0, |event| event.at_us);
     let mut lines = Lines { rows, last_us, lines: Vec::new(), by_name: BTreeMap::new() };
@@ -148,6 +147,7 @@ pub(super) fn lines(events: &[Arc<Event>], rows: &[Row]) -> Vec<Line> {
             }
             _ => {}
         }
+
         if let Some(line) = held(event).and_then(|message| lines.line(message)) {
             line.held = Some(place);
         }
@@ -157,18 +157,20 @@ pub(super) fn lines(events: &[Arc<Event>], rows: &[Row]) -> Vec<Line> {
             }
         }
     }
+
     let mut lines = lines.lines;
     crate::collections::sort_by_key(&mut lines, |line| (line.start_us, line.message));
     lines
 }
 
 impl Lines<'_> {
-    /// The line of that name; a new one if it was not heard of. A copy that the network made was sent when
-    /// the message itself was.
+    /// Returns a message's line, creating it if needed. A duplicate has the same sending event as its
+    /// original.
     fn line(&mut self, name: PacketName) -> Option<&mut Line> {
         if let Some(&known) = self.by_name.get(&name) {
             return self.lines.get_mut(known);
         }
+
         let original = self.by_name.get(&PacketName { copy: 0, ..name });
         let line = Line {
             message: name,
@@ -185,6 +187,7 @@ impl Lines<'_> {
             waits: None,
             held: None,
         };
+
         self.by_name.insert(name, self.lines.len());
         self.lines.push(line);
         self.lines.last_mut()
@@ -208,7 +211,7 @@ impl Lines<'_> {
     }
 }
 
-/// What a message looks like: its kind, whether it is an answer, and whether that is the one hoped for.
+/// Returns the `kind`, `reply` and `agrees` of a message's line.
 fn look(content: &Content) -> (MessageKind, bool, bool) {
     match content {
         Content::Raft(message) => {

@@ -1,8 +1,8 @@
-//! The space-time diagram as data: a stretch of events as points on rows, one row for each server and
-//! client, and messages as lines between them. Nothing here knows a browser.
+//! The space-time diagram as data: a row for each server and client, events as points, and messages as lines.
+//! It does not depend on a browser.
 //!
-//! **Whatever is asked of it is worked out from the stretch alone**: what happened before it shows only where
-//! an event names it, and is never guessed. Its size is bounded by [`EVENTS_MAX`].
+//! **Everything is computed from the given events alone.** Earlier history shows only where an event names
+//! it, and is never guessed. The size is bounded by [`EVENTS_MAX`].
 
 mod axis;
 mod cone;
@@ -32,20 +32,20 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The most events of one diagram. A longer stretch is cut off at its end.
+/// The most events in one diagram. Later events are left out.
 pub const EVENTS_MAX: usize = 10_000;
 
-/// The time that stands for one step in [`Diagram::by_steps`].
+/// The artificial duration of one step in [`Diagram::by_steps`].
 const STEP_US: u64 = 1000;
 
 /// One row of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Row {
-    /// A client's.
+    /// A client's row.
     Client(ClientId),
-    /// A server's.
+    /// A server's row.
     Server(ServerId),
-    /// What somebody does to the world as a whole: cuts, rules, options, messages taken by hand.
+    /// The row for actions that belong to no server: on links, rules, options and messages.
     Hand,
 }
 
@@ -77,60 +77,61 @@ pub enum PointKind {
     Delivery,
     /// A write is on the disk.
     Write,
-    /// Somebody acted.
+    /// A user or a schedule performed an action.
     Action,
-    /// A client asks by itself, or stops waiting.
+    /// A client's workload ticked, or its timer expired.
     Client,
     /// A message was lost.
     Lost,
-    /// A message waits in front of a paused server.
+    /// A message was queued at a paused server.
     Waits,
 }
 
-/// An event of the stretch, as it is drawn.
+/// An event as a point in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// The place of its row in [`Diagram::rows`].
+    /// The index of the point's row in [`Diagram::rows`].
     pub row: usize,
-    /// Whether it happened to whom the row is: a message that is lost happens to nobody, and stands on the
-    /// row that it never reached.
+    /// Whether the event happened at the row's server or client. A dropped message did not, but is drawn on
+    /// the receiver's row.
     pub takes_part: bool,
-    /// When, in microseconds.
+    /// The event's time, in microseconds.
     pub at_us: u64,
     /// What kind of event.
     pub kind: PointKind,
-    /// The server's term after it.
+    /// The server's term after the event.
     pub term: Option<Term>,
-    /// commitIndex after it, where it rose.
+    /// The new commitIndex, if the event raised it.
     pub commit: Option<Index>,
 }
 
-/// A stretch of a run as a space-time diagram.
+/// A range of a run's events as a space-time diagram.
 #[derive(Clone, Debug)]
 pub struct Diagram {
     events: Vec<Arc<Event>>,
     rows: Vec<Row>,
     points: Vec<Point>,
-    /// By row: the places of what happened on it or is shown there, ascending.
+    /// For each row, the indexes of its events, ascending.
     on_row: Vec<Vec<u32>>,
     lines: Vec<Line>,
-    /// The greatest end of this line and all before it: lines in sight are found by halving.
+    /// The running maximum of the lines' end times, so that binary search finds the visible lines.
     ends_us: Vec<u64>,
     spans: Vec<Span>,
     before: Vec<cone::Before>,
-    /// Whether its times stand for steps: see [`Diagram::by_steps`].
+    /// Whether the axis counts steps instead of time: see [`Diagram::by_steps`].
     is_by_steps: bool,
 }
 
 impl Diagram {
-    /// The diagram of a stretch: events with ascending numbers, at most [`EVENTS_MAX`] of them, in a cluster
-    /// of `servers` servers. Servers and clients that the events name besides get rows as well.
+    /// Builds the diagram of the first [`EVENTS_MAX`] `events`, which must be sorted by id. It has rows for
+    /// `servers` servers, and for any other server or client that the events name.
     #[must_use]
     pub fn new(events: Vec<Arc<Event>>, servers: u8) -> Diagram {
         Diagram::build(events, servers, false)
     }
 
-    /// The same for a stretch in which no time passes. Each action begins a step, numbered from 1, and all steps are equally wide.
+    /// Builds a diagram of events between which no time passes. Each action begins a step, numbered from 1,
+    /// and all steps are equally wide.
     #[must_use]
     pub fn by_steps(events: &[Arc<Event>], servers: u8) -> Diagram {
         let steps = events.chunk_by(|_, next| !matches!(next.what, What::Acted { .. }));
@@ -151,6 +152,7 @@ impl Diagram {
         for (place, point) in points.iter().enumerate() {
             on_row[point.row].push(place as u32);
         }
+
         let mut lines = lines::lines(&events, &rows);
         if is_by_steps {
             for line in &mut lines {
@@ -158,23 +160,25 @@ impl Diagram {
             }
             crate::collections::sort_by_key(&mut lines, |line| (line.start_us, line.message));
         }
+
         let ends_us = lines.iter().scan(0, |most: &mut u64, line| {
             *most = line.end_us.max(*most);
             Some(*most)
         });
         let ends_us = ends_us.collect();
+
         let spans = spans::spans(&events, &rows);
         let before = cone::before(&events, &points, &lines);
         Diagram { events, rows, points, on_row, lines, ends_us, spans, before, is_by_steps }
     }
 
-    /// The events, oldest first. A place is a place in this list.
+    /// Returns the events, oldest first. A `place` in this module is an index into this list.
     #[must_use]
     pub fn events(&self) -> &[Arc<Event>] {
         &self.events
     }
 
-    /// The rows from top to bottom: clients, servers, what is done by hand.
+    /// Returns the rows from top to bottom: clients, servers, global actions.
     #[must_use]
     pub fn rows(&self) -> &[Row] {
         &self.rows
@@ -186,7 +190,7 @@ impl Diagram {
         &self.points
     }
 
-    /// The places of the events that stand on a row, ascending.
+    /// Returns the indexes of a row's events, ascending.
     #[must_use]
     pub fn on_row(&self, row: usize) -> &[u32] {
         self.on_row.get(row).map_or(&[], Vec::as_slice)
@@ -198,7 +202,7 @@ impl Diagram {
         &self.lines
     }
 
-    /// The line of a message, if it is part of the stretch.
+    /// Returns a message's line, if it is in the diagram.
     #[must_use]
     pub fn line(&self, name: PacketName) -> Option<&Line> {
         if self.is_by_steps {
@@ -209,26 +213,26 @@ impl Diagram {
         self.lines.get(place.ok()?)
     }
 
-    /// What servers were, row by row and in order of time.
+    /// Returns the servers' roles and terms over time, row by row.
     #[must_use]
     pub fn spans(&self) -> &[Span] {
         &self.spans
     }
 
-    /// The place of an event, if it is part of the stretch.
+    /// Returns the index of an event, if it is in the diagram.
     #[must_use]
     pub fn place(&self, id: EventId) -> Option<usize> {
         self.events.binary_search_by_key(&id, |event| event.id).ok()
     }
 
-    /// When the stretch begins and ends, in microseconds.
+    /// Returns the times of the first and the last event, in microseconds.
     #[must_use]
     pub fn stretch_us(&self) -> Range<u64> {
         let at = |event: Option<&Arc<Event>>| event.map_or(0, |event| event.at_us);
         at(self.events.first())..at(self.events.last())
     }
 
-    /// The places of the events from one moment to another, both included.
+    /// Returns the indexes of the events in `from_us..=to_us`.
     #[must_use]
     pub fn places_within(&self, from_us: u64, to_us: u64) -> Range<usize> {
         let first = self.points.partition_point(|point| point.at_us < from_us);
@@ -236,7 +240,8 @@ impl Diagram {
         first..end.max(first)
     }
 
-    /// The places in [`Diagram::lines`] of all lines that touch a stretch of time, and of some that don't.
+    /// Returns a range of [`Diagram::lines`] that includes all lines which overlap the interval, and possibly
+    /// others.
     #[must_use]
     pub fn lines_within(&self, from_us: u64, to_us: u64) -> Range<usize> {
         let first = self.ends_us.partition_point(|&end_us| end_us < from_us);
@@ -257,7 +262,7 @@ fn rows(events: &[Arc<Event>], servers: u8) -> Vec<Row> {
     rows.into_iter().collect()
 }
 
-/// The message that has come to the end of its way, or to a paused server.
+/// Returns the message that the event delivers, drops or queues.
 pub(super) fn message_of(event: &Event) -> Option<PacketName> {
     match &event.what {
         What::Delivered { message, .. } | What::Dropped { message, .. } | What::Queued { message, .. } => {
@@ -267,7 +272,7 @@ pub(super) fn message_of(event: &Event) -> Option<PacketName> {
     }
 }
 
-/// The message that somebody has held.
+/// Returns the message that the event's `Hold` action holds back.
 pub(super) fn held(event: &Event) -> Option<PacketName> {
     match &event.what {
         What::Acted { action: Action::Hold { message }, refused: None } => Some(*message),
@@ -275,7 +280,7 @@ pub(super) fn held(event: &Event) -> Option<PacketName> {
     }
 }
 
-/// To whom an event happened; nobody where it happened on the network or to the world as a whole.
+/// Returns the server or client at which an event happened. `None` for network events and global actions.
 pub(super) fn host(event: &Event) -> Option<Row> {
     match &event.what {
         What::Delivered { message, .. } => Some(message.to.into()),
@@ -287,7 +292,7 @@ pub(super) fn host(event: &Event) -> Option<Row> {
     }
 }
 
-/// Where an event is shown that happened to nobody.
+/// Returns the row for an event that happened at no server or client.
 fn shown_on(event: &Event) -> Option<Row> {
     match &event.what {
         What::Acted { .. } => Some(Row::Hand),
@@ -317,7 +322,7 @@ fn point(event: &Event, rows: &[Row]) -> Point {
     }
 }
 
-/// The place of a row.
+/// Returns the index of a row.
 pub(super) fn row_at(rows: &[Row], row: Row) -> Option<usize> {
     rows.binary_search(&row).ok()
 }

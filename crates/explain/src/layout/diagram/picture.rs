@@ -1,5 +1,5 @@
-//! What is in sight as strokes, marks and words, for whoever can draw: a canvas, an SVG. Its size is bounded
-//! by what is in sight.
+//! Converts the visible part of a diagram to strokes, marks and labels, for a canvas or an SVG to draw. The
+//! result's size is bounded by what is visible.
 
 use super::lines::{End, Line, MessageKind};
 use super::sheet::{GUTTER_PX, TOP_PX};
@@ -8,41 +8,41 @@ use crate::collections::Map;
 use crate::raft::{RoleName, Term};
 use std::ops::Range;
 
-/// The most lines in sight that still get letters.
+/// Lines are labelled with letters only if at most this many are visible.
 const LETTERS_MAX: usize = 160;
-/// From here on marks are small squares, and of those on two pixels only one is drawn.
+/// Above this many visible events, marks become small squares, at most one per two pixels.
 const DENSE_FROM: usize = 1500;
-/// From here on lines have no dashes, and those that can't be told apart are drawn once.
+/// Above this many visible lines, dashes are dropped and overlapping lines are merged.
 const LINES_DENSE_FROM: usize = 1200;
-/// What a letter's line takes to the right, at least.
+/// The minimum horizontal extent of a line that gets a letter.
 const LETTER_PX: f64 = 40.0;
-/// So far apart are the times at the top, at least.
+/// The minimum distance between time labels.
 const TICK_PX: f64 = 90.0;
-/// So much room a span's label needs.
+/// The width reserved for the label of a role span.
 const LABEL_PX: f64 = 30.0;
 
-/// A colour by what it means.
+/// A semantic colour, which the renderer maps to its palette.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Colour {
-    /// Of a term: 0 for none yet, then 1 to 7 around.
+    /// A term's colour: 0 for term 0, then cycling through 1 to 7.
     Term(u8),
-    /// What stands on that of a term.
+    /// The text colour on that term's colour.
     OnTerm(u8),
-    /// Of words, and of what belongs to no term.
+    /// Text, and items without a term.
     Ink,
-    /// Of what is less important.
+    /// Secondary text and lines.
     Soft,
-    /// Of lines behind everything.
+    /// Grid lines.
     Faint,
-    /// Of what was chosen.
+    /// The selection, and actions.
     Accent,
-    /// Of what is committed.
+    /// Commits.
     Good,
-    /// Of what is lost.
+    /// Lost messages and crashed servers.
     Bad,
-    /// Of what waits.
+    /// Waiting messages and paused servers.
     Warn,
-    /// Of the ground.
+    /// The background.
     Ground,
 }
 
@@ -57,7 +57,7 @@ impl Colour {
         }
     }
 
-    /// What stands on it.
+    /// Returns the colour for text on this background.
     fn on(self) -> Colour {
         match self {
             Colour::Term(n) => Colour::OnTerm(n),
@@ -66,21 +66,21 @@ impl Colour {
     }
 }
 
-/// How a stroke is broken: dashes and gaps, in pixels.
+/// The alternating lengths of dashes and gaps, in pixels.
 pub type Dash = &'static [u8];
 
-/// How a stroke looks. Strokes of one look are drawn at once.
+/// The style of a stroke. Strokes of one style are drawn in one batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct StrokeLook {
-    /// What lies on top of what: the greater.
+    /// The z-order: higher layers are drawn on top.
     pub layer: u8,
-    /// Whether it stands back behind what is lit.
+    /// Whether the stroke is dimmed because something else is highlighted.
     pub faded: bool,
-    /// Its colour.
+    /// The stroke's colour.
     pub colour: Colour,
-    /// Its width, in tenths of a pixel.
+    /// The stroke's width, in tenths of a pixel.
     pub tenths: u8,
-    /// How it is broken.
+    /// The dash pattern. Empty for a solid line.
     pub dash: Dash,
 }
 
@@ -93,9 +93,9 @@ pub enum Shape {
     Triangle,
     /// A write is done.
     Square,
-    /// Somebody acted.
+    /// An action.
     Diamond,
-    /// A client does something by itself; the ring of what is chosen.
+    /// A client's own event; also the ring around the selected event.
     Ring,
     /// A message is lost.
     Cross,
@@ -103,73 +103,73 @@ pub enum Shape {
     Bars,
     /// The commitIndex rises.
     Check,
-    /// The ground of letters on a request, and on a reply.
+    /// The background of a message's letter.
     Badge,
 }
 
-/// How a mark looks. Marks of one look are drawn at once.
+/// The style of a mark. Marks of one style are drawn in one batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MarkLook {
-    /// What lies on top of what: the greater.
+    /// The z-order: higher layers are drawn on top.
     pub layer: u8,
-    /// Whether it stands back behind what is lit.
+    /// Whether the mark is dimmed because something else is highlighted.
     pub faded: bool,
-    /// Its shape.
+    /// The mark's shape.
     pub shape: Shape,
-    /// Its colour.
+    /// The mark's colour.
     pub colour: Colour,
-    /// Whether it is filled; else it is an outline on the ground.
+    /// Whether the mark is filled rather than outlined.
     pub filled: bool,
-    /// Half its size, in tenths of a pixel.
+    /// The mark's radius, in tenths of a pixel.
     pub tenths: u8,
 }
 
-/// Words.
+/// A positioned text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Words {
-    /// Where their middle is, or where they begin.
+    /// The x coordinate of the text's centre, or of its left edge if `starts` is set.
     pub x: f64,
-    /// Where their baseline is.
+    /// The y coordinate of the baseline.
     pub y: f64,
-    /// Whether they begin there.
+    /// Whether the text is left-aligned rather than centred.
     pub starts: bool,
-    /// Whether they are bold.
+    /// Whether the text is bold.
     pub bold: bool,
-    /// Their height, in pixels.
+    /// The font size, in pixels.
     pub size: u8,
-    /// Their colour.
+    /// The text's colour.
     pub colour: Colour,
-    /// The words.
+    /// The text.
     pub text: String,
 }
 
-/// A quiet stretch that is folded.
+/// The box that replaces a folded idle period.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fold {
-    /// Its edges.
+    /// The x coordinate of the left edge.
     pub left: f64,
-    /// See `left`.
+    /// The x coordinate of the right edge.
     pub right: f64,
-    /// How many events it hides, and how long it is.
+    /// Two labels: the number of hidden events, and the duration.
     pub text: [String; 2],
 }
 
-/// What is in sight.
+/// The shapes and labels of a diagram's visible part.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
-    /// Strokes from here to there, by look.
+    /// Line segments as `[x0, y0, x1, y1]`, grouped by style.
     pub strokes: Map<StrokeLook, Vec<[f64; 4]>>,
-    /// Marks, by look.
+    /// The centres of marks, grouped by style.
     pub marks: Map<MarkLook, Vec<[f64; 2]>>,
-    /// Folded stretches.
+    /// The folded idle periods.
     pub folds: Vec<Fold>,
-    /// Words.
+    /// The labels.
     pub words: Vec<Words>,
-    /// The names of the rows, and how far from the top they stand.
+    /// The name and y coordinate of each row.
     pub names: Vec<(String, f64)>,
 }
 
-/// What is lit, so that the rest stands back.
+/// The highlighted events and lines. All others are dimmed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Light {
     events: Vec<bool>,
@@ -177,7 +177,7 @@ pub struct Light {
 }
 
 impl Light {
-    /// An event with its causal past and future.
+    /// Highlights an event with its causal past and future.
     #[must_use]
     pub fn of_cone(diagram: &Diagram, cone: &Cone) -> Light {
         Light {
@@ -186,7 +186,7 @@ impl Light {
         }
     }
 
-    /// An entry's way.
+    /// Highlights the events and messages of one log entry.
     #[must_use]
     pub fn of_follow(diagram: &Diagram, follow: &Follow) -> Light {
         let mut events = vec![false; diagram.events().len()];
@@ -208,7 +208,7 @@ impl Light {
     }
 }
 
-/// What is in sight of a sheet, with what is lit, and the event that is chosen.
+/// Builds the draw list for a viewport. `chosen` is the index of the selected event.
 #[must_use]
 pub fn picture(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> Picture {
     let mut draft = Draft { sheet, light, picture: Picture::default() };
@@ -217,6 +217,7 @@ pub fn picture(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> P
     draft.folds();
     draft.lines();
     draft.points();
+
     if let Some((x, y)) = chosen.filter(|&place| sheet.hidden_in(place).is_none()).and_then(|p| sheet.at(p)) {
         draft.mark(x, y, MarkLook { layer: 9, ..look(Shape::Ring, Colour::Accent, false, 105) });
     }
@@ -246,7 +247,7 @@ impl Draft<'_> {
         self.picture.words.push(Words { x, y, starts: false, bold: false, size, colour, text });
     }
 
-    /// A line before each step, and its number.
+    /// Draws a grid line and a number for each step.
     fn step_numbers(&mut self) {
         let (_, height) = self.sheet.size();
         for step in 1..=self.sheet.diagram.stretch_us().end / super::STEP_US {
@@ -257,12 +258,14 @@ impl Draft<'_> {
         }
     }
 
-    /// Times at the top. They are looked for place by place, so that folded hours cost nothing.
+    /// Draws the time labels. Iterates over pixels rather than time, so that long folded periods cost
+    /// nothing.
     fn ticks(&mut self) {
         let (width, height) = self.sheet.size();
         if self.sheet.diagram.is_by_steps {
             return self.step_numbers();
         }
+
         let step_us = nice(TICK_PX / self.sheet.scale());
         let mut last_us = None;
         let mut last_x = f64::MIN;
@@ -285,7 +288,7 @@ impl Draft<'_> {
         }
     }
 
-    /// The lines of servers, and what they were.
+    /// Draws each row's baseline and role spans.
     fn rows(&mut self) {
         let (width, _) = self.sheet.size();
         for (row, name) in self.sheet.diagram.rows().iter().enumerate() {
@@ -294,13 +297,14 @@ impl Draft<'_> {
             let plain = StrokeLook { layer: 1, faded: false, colour: Colour::Faint, tenths: 10, dash: &[] };
             self.stroke(plain, (GUTTER_PX, y), (width, y));
         }
+
         let mut label: (usize, f64) = (usize::MAX, 0.0);
         for span in self.sheet.diagram.spans() {
             self.span(span, width, &mut label);
         }
     }
 
-    /// One span. Its label is left out where the one before has no room to end.
+    /// Draws one role span. Omits its label if that would overlap the previous one.
     fn span(&mut self, span: &Span, width: f64, label: &mut (usize, f64)) {
         let y = self.sheet.y(span.row);
         let from = if span.since.is_none() { GUTTER_PX } else { self.sheet.x(span.from_us) };
@@ -310,6 +314,7 @@ impl Draft<'_> {
         if to <= from {
             return;
         }
+
         let (colour, tenths, dash): (Colour, u8, Dash) = match (span.up, span.paused, span.role) {
             (false, ..) => (Colour::Bad, 10, &[2, 6]),
             (true, true, _) => (Colour::Warn, 30, &[2, 4]),
@@ -318,6 +323,7 @@ impl Draft<'_> {
             (true, false, _) => (Colour::of(Some(span.term)), 50, &[6, 3]),
         };
         self.stroke(StrokeLook { layer: 2, faded: false, colour, tenths, dash }, (from, y), (to, y));
+
         if label.0 != span.row || from >= label.1 {
             self.picture.words.push(Words {
                 x: from + 3.0,
@@ -352,6 +358,7 @@ impl Draft<'_> {
             if self.sheet.is_hidden(line) {
                 continue;
             }
+
             let [from, to] = self.sheet.ends(line);
             let faded = !Light::line(self.light, place);
             let layer = if faded { 3 } else { 4 };
@@ -362,6 +369,7 @@ impl Draft<'_> {
                 tenths: width_of(line),
                 dash: dash_of(line),
             };
+
             if dense {
                 match crowd.take(line, from, to, thin(look)) {
                     Taken::Already => {}
@@ -371,17 +379,19 @@ impl Draft<'_> {
             } else {
                 self.stroke(look, from, to);
             }
+
             self.end_of(line, to, faded);
             if letters && !faded {
                 self.letter(line, from, to);
             }
         }
+
         for (look, column) in crowd.columns {
             self.column(look, column);
         }
     }
 
-    /// Lines that go straight down or up at one pixel.
+    /// Draws the merged vertical lines of one pixel column.
     fn column(&mut self, look: StrokeLook, (x, top, bottom): Column) {
         self.stroke(look, (x as f64 + 0.5, top), (x as f64 + 0.5, bottom));
     }
@@ -396,6 +406,7 @@ impl Draft<'_> {
                 self.mark(x, y, MarkLook { faded, ..look(Shape::Disc, line_colour(line), false, 25) })
             }
         }
+
         if line.held.is_some() {
             let [(x0, y0), (x1, y1)] = self.sheet.ends(line);
             let middle = (x0 + 0.35 * (x1 - x0), y0 + 0.35 * (y1 - y0));
@@ -410,6 +421,7 @@ impl Draft<'_> {
         if (x1 - x0).abs() < LETTER_PX || line.kind == MessageKind::Unknown || x < GUTTER_PX {
             return;
         }
+
         let colour = line_colour(line);
         self.mark(x, y, MarkLook { layer: 6, ..look(Shape::Badge, colour, !line.reply, 75) });
         let sign = if line.agrees { "" } else { "−" };
@@ -434,6 +446,7 @@ impl Draft<'_> {
                 PointKind::Waits => (Shape::Bars, Colour::Warn, false, 50),
                 PointKind::Lost => continue,
             };
+
             let layer = if lit { 7 } else { 5 };
             self.mark(x, y, MarkLook { layer, faded: !lit, shape, colour, filled, tenths });
             if point.commit.is_some() {
@@ -443,8 +456,8 @@ impl Draft<'_> {
         }
     }
 
-    /// Where an event is drawn, and whether it is lit; nothing where it is hidden, or where the cross at the
-    /// end of a line stands for it.
+    /// Returns an event's position, and whether it is highlighted. `None` if it is folded away, or is a loss,
+    /// which the cross at its line's end shows.
     fn seen(&self, place: usize) -> Option<(f64, f64, bool)> {
         let point = self.sheet.diagram.points()[place];
         if point.kind == PointKind::Lost || self.sheet.hidden_in(place).is_some() {
@@ -453,9 +466,9 @@ impl Draft<'_> {
         Some((self.sheet.x(point.at_us), self.sheet.y(point.row), Light::event(self.light, place)))
     }
 
-    /// For points too dense to tell their shapes apart: on each row one small square for two pixels; actions stay.
+    /// Draws dense events as small squares, at most one per two pixels of a row. Actions keep their shape.
     fn many_points(&mut self, range: Range<usize>) {
-        // By row, and whether lit: where the last square is.
+        // The position of each row's last square, for dimmed and for highlighted events.
         let mut last = vec![[i64::MIN; 2]; self.sheet.diagram.rows().len()];
         for place in range {
             let Some((x, y, lit)) = self.seen(place) else { continue };
@@ -475,37 +488,38 @@ impl Draft<'_> {
     }
 }
 
-/// A pixel, and from where to where lines go straight down or up there.
+/// The x, top and bottom of merged vertical lines.
 type Column = (i64, f64, f64);
 
-/// Lines that are too many to be told apart.
+/// Merges message lines that would be drawn on the same pixels.
 #[derive(Default)]
 struct Crowd {
-    /// By look: the column under construction. Lines come in the order of their beginnings.
+    /// The unfinished column of each style. Lines arrive sorted by their start.
     columns: Map<StrokeLook, Column>,
-    /// By the two rows and the look: the last line, to two pixels.
+    /// For each pair of rows and style, the last line's ends in units of two pixels.
     last: Map<(usize, usize, StrokeLook), (i64, i64)>,
 }
 
-/// What a crowd does with a line.
+/// What the caller has to draw after adding a line.
 enum Taken {
-    /// It is drawn with others.
+    /// Nothing: the line was merged with others.
     Already,
-    /// It has to be drawn by itself.
+    /// The line itself.
     Not,
-    /// It begins a column, and this one is full.
+    /// This finished column. The line has started a new one.
     After(Column),
 }
 
 impl Crowd {
-    /// A line that takes no time at this scale becomes part of its pixel's column, and of several that begin
-    /// and end on the same two pixels one is enough.
+    /// Merges a nearly vertical line into its pixel column, and drops a line whose ends match the previous
+    /// one's to two pixels.
     fn take(&mut self, line: &Line, from: (f64, f64), to: (f64, f64), look: StrokeLook) -> Taken {
         if (to.0 - from.0).abs() >= 2.0 {
             let ends = ((from.0 / 2.0) as i64, (to.0 / 2.0) as i64);
             let before = self.last.insert((line.from, line.to, look), ends);
             return if before == Some(ends) { Taken::Already } else { Taken::Not };
         }
+
         let (x, top, bottom) = (from.0 as i64, from.1.min(to.1), from.1.max(to.1));
         let column = self.columns.get_or_insert(look, (x, top, bottom));
         if column.0 == x {
@@ -516,12 +530,12 @@ impl Crowd {
     }
 }
 
-/// As a line looks among very many.
+/// Returns the thin, solid style for dense diagrams.
 fn thin(look: StrokeLook) -> StrokeLook {
     StrokeLook { dash: &[], tenths: 7, ..look }
 }
 
-/// The colour of a message: its term's; a client's has none.
+/// Returns the colour of a message's term, or a neutral one if it has none.
 fn line_colour(line: &Line) -> Colour {
     match line.kind {
         MessageKind::Unknown => Colour::Soft,
@@ -552,7 +566,7 @@ fn dash_of(line: &Line) -> Dash {
     }
 }
 
-/// The next number above that is 1, 2 or 5 with zeros.
+/// Returns the smallest of 1, 2, 5, 10, 20, 50, … that is at least `least`.
 fn nice(least: f64) -> f64 {
     let mut step = 1.0;
     loop {
@@ -565,7 +579,7 @@ fn nice(least: f64) -> f64 {
     }
 }
 
-/// A moment, as exactly as the steps are.
+/// Formats a time with enough decimals to distinguish ticks `step_us` apart.
 fn time(us: f64, step_us: f64) -> String {
     let digits = |unit_us: f64| {
         let mut digits = 0;
@@ -583,7 +597,7 @@ fn time(us: f64, step_us: f64) -> String {
     }
 }
 
-/// A length of time, in few letters.
+/// Formats a duration compactly.
 fn short(us: f64) -> String {
     if us >= 1e6 { format!("{:.1} s", us / 1e6) } else { format!("{:.0} ms", us / 1e3) }
 }

@@ -1,36 +1,36 @@
-//! Quiet stretches: nothing but heartbeats and their answers, which change nothing, be it that they arrive or
-//! that they are lost on a cut link or before a crashed server.
+//! Finds idle periods, which the diagram can fold: nothing happens except heartbeats and replies that change
+//! no state, whether they arrive or are lost.
 
 use super::Diagram;
 use super::lines::{End, MessageKind};
 use crate::raft::Timer;
 use crate::sim::{DropReason, Event, What};
 
-/// This many quiet events in a row are worth folding: more than one round of heartbeats of five servers.
+/// The fewest consecutive idle events worth folding: more than one round of heartbeats among five servers.
 pub const BAND_MIN: usize = 12;
 
-/// A quiet stretch.
+/// A sequence of events that change no state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// The place of its first event.
+    /// The index of the first event.
     pub first: usize,
-    /// The place after its last one.
+    /// The index after the last event.
     pub end: usize,
-    /// When it begins, in microseconds.
+    /// The time of the first event, in microseconds.
     pub from_us: u64,
-    /// When it ends.
+    /// The time of the last event, in microseconds.
     pub to_us: u64,
 }
 
 impl Band {
-    /// How many events it has.
+    /// Returns the number of events.
     #[must_use]
     pub fn count(&self) -> usize {
         self.end - self.first
     }
 }
 
-/// The quiet stretches, in order.
+/// Returns the diagram's idle periods, in order.
 #[must_use]
 pub fn bands(diagram: &Diagram) -> Vec<Band> {
     let quiet = quiet(diagram);
@@ -47,7 +47,8 @@ pub fn bands(diagram: &Diagram) -> Vec<Band> {
     bands
 }
 
-/// Which events change nothing. A heartbeat's timer is as quiet as all that it sent.
+/// Returns for each event whether it is idle. A heartbeat timeout is idle only if all messages that it sent
+/// are.
 fn quiet(diagram: &Diagram) -> Vec<bool> {
     let mut quiet: Vec<bool> = diagram.events().iter().map(|event| changes_nothing(event)).collect();
     for line in diagram.lines() {
@@ -66,7 +67,7 @@ fn quiet(diagram: &Diagram) -> Vec<bool> {
     quiet
 }
 
-/// Whether an event leaves its server as it was and is none of a client's or of somebody's hands.
+/// Whether an event changes no state, is no action, and neither starts nor ends a client's request.
 fn changes_nothing(event: &Event) -> bool {
     let unchanged =
         event.change.as_ref().is_none_or(|change| change.before == change.after && change.log_from.is_none());

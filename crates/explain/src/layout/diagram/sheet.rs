@@ -1,10 +1,10 @@
-//! The diagram on a sheet of a given size: where things stand, what is in sight, what is under a pointer.
+//! The viewport onto a space-time diagram: coordinates, visibility, hit testing, panning and zooming.
 
 use super::{Axis, BAND_PX, Band, Diagram, End, Line, bands};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The largest scale, in pixels for a microsecond.
+/// The maximum zoom, in pixels per microsecond.
 pub const SCALE_MAX: f64 = 2.0;
 /// Room above the rows, for times.
 pub const TOP_PX: f64 = 26.0;
@@ -14,22 +14,22 @@ pub const GUTTER_PX: f64 = 44.0;
 /// Room before the first event, names included, and behind the last one.
 const LEFT_PX: f64 = GUTTER_PX + 16.0;
 const RIGHT_PX: f64 = 24.0;
-/// So near to a point or a line counts as on it.
+/// How close the pointer must be to hit a point, and to hit a line.
 const NEAR_PX: f64 = 12.0;
 const NEAR_LINE_PX: f64 = 6.0;
 
 /// What is under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hit {
-    /// The event of that place.
+    /// The event with this index.
     Event(usize),
-    /// The line of that place.
+    /// The message line with this index.
     Line(usize),
-    /// The quiet stretch of that number, which is folded.
+    /// The folded idle period with this index.
     Band(usize),
 }
 
-/// A diagram, and the part of it that is in sight.
+/// A diagram with its size, scroll position, zoom and folded periods.
 #[derive(Clone, Debug)]
 pub struct Sheet {
     /// The diagram.
@@ -37,7 +37,7 @@ pub struct Sheet {
     bands: Rc<[Band]>,
     folded: Vec<bool>,
     axis: Axis,
-    /// How far the sheet is scrolled to the right, in pixels.
+    /// The horizontal scroll offset, in pixels.
     left: f64,
     scale: f64,
     width: f64,
@@ -45,7 +45,8 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// A sheet of `width` by `height` pixels that shows the whole diagram, with its quiet stretches folded or not.
+    /// Creates a viewport of `width` by `height` pixels that shows the whole diagram. `fold` folds all idle
+    /// periods.
     #[must_use]
     pub fn new(diagram: Rc<Diagram>, width: f64, height: f64, fold: bool) -> Sheet {
         let bands: Rc<[Band]> = bands(&diagram).into();
@@ -71,21 +72,21 @@ impl Sheet {
         self.axis = Axis::new(stretch.start, stretch.end, folded.map(|(band, _)| *band));
     }
 
-    // What there is.
+    // Accessors.
 
-    /// The quiet stretches.
+    /// Returns the idle periods.
     #[must_use]
     pub fn bands(&self) -> &[Band] {
         &self.bands
     }
 
-    /// Whether a quiet stretch is folded.
+    /// Whether the idle period with this index is folded.
     #[must_use]
     pub fn is_folded(&self, band: usize) -> bool {
         self.folded.get(band).copied().unwrap_or(false)
     }
 
-    /// The folded stretch that hides an event, if one does.
+    /// Returns the index of the folded period that hides an event, if any.
     #[must_use]
     pub fn hidden_in(&self, place: usize) -> Option<usize> {
         let band = self.bands.partition_point(|band| band.end <= place);
@@ -93,48 +94,48 @@ impl Sheet {
         (inside && self.folded[band]).then_some(band)
     }
 
-    /// The scale, in pixels for a microsecond.
+    /// Returns the zoom, in pixels per microsecond.
     #[must_use]
     pub fn scale(&self) -> f64 {
         self.scale
     }
 
-    /// How wide and how high the sheet is.
+    /// Returns the width and height, in pixels.
     #[must_use]
     pub fn size(&self) -> (f64, f64) {
         (self.width, self.height)
     }
 
-    // Where it stands.
+    // Coordinates.
 
-    /// How far a moment is from the left edge.
+    /// Returns the x coordinate of a time.
     #[must_use]
     pub fn x(&self, us: u64) -> f64 {
         self.axis.x(us as f64, self.scale) - self.left + LEFT_PX
     }
 
-    /// The moment that stands there.
+    /// Returns the time at an x coordinate.
     #[must_use]
     pub fn us(&self, x: f64) -> f64 {
         self.axis.us(x + self.left - LEFT_PX, self.scale)
     }
 
-    /// How far a row is from the top.
+    /// Returns the y coordinate of a row.
     #[must_use]
     pub fn y(&self, row: usize) -> f64 {
         let rows = self.diagram.rows().len().max(1) as f64;
         TOP_PX + (row as f64 + 0.5) * (self.height - TOP_PX - BOTTOM_PX) / rows
     }
 
-    /// Where an event stands.
+    /// Returns the coordinates of the event with this index.
     #[must_use]
     pub fn at(&self, place: usize) -> Option<(f64, f64)> {
         let point = self.diagram.points().get(place)?;
         Some((self.x(point.at_us), self.y(point.row)))
     }
 
-    /// The two ends of a line. One that is lost ends before the row that it never reaches; one that is still
-    /// under way ends half way.
+    /// Returns a line's endpoints. A lost message stops short of the receiver's row, and one in flight stops
+    /// halfway.
     #[must_use]
     pub fn ends(&self, line: &Line) -> [(f64, f64); 2] {
         let (top, bottom) = (self.y(line.from), self.y(line.to));
@@ -147,34 +148,34 @@ impl Sheet {
         [(self.x(line.start_us), top), (self.x(line.end_us), top + part * (bottom - top))]
     }
 
-    /// The edges of a folded stretch.
+    /// Returns the left and right edges of a folded period.
     #[must_use]
     pub fn band_edges(&self, band: usize) -> Option<(f64, f64)> {
         let right = self.x(self.bands.get(band)?.to_us);
         Some((right - BAND_PX, right))
     }
 
-    // What is in sight.
+    // Visibility and hit testing.
 
     fn moments(&self) -> (u64, u64) {
         (self.us(-NEAR_PX).max(0.0) as u64, self.us(self.width + NEAR_PX).max(0.0).ceil() as u64)
     }
 
-    /// The places of the events in sight; those in folded stretches are among them.
+    /// Returns the indexes of the events in the visible time range, including folded ones.
     #[must_use]
     pub fn places(&self) -> Range<usize> {
         let (from_us, to_us) = self.moments();
         self.diagram.places_within(from_us, to_us)
     }
 
-    /// The places of the lines that may be in sight.
+    /// Returns the indexes of the lines that may be visible.
     #[must_use]
     pub fn lines(&self) -> Range<usize> {
         let (from_us, to_us) = self.moments();
         self.diagram.lines_within(from_us, to_us)
     }
 
-    /// The folded stretches in sight.
+    /// Returns the indexes of the visible folded periods.
     pub fn folded_in_sight(&self) -> impl Iterator<Item = usize> + '_ {
         let (from_us, to_us) = self.moments();
         let first = self.bands.partition_point(|band| band.to_us < from_us);
@@ -182,7 +183,7 @@ impl Sheet {
         (first..end.max(first)).filter(|&band| self.folded[band])
     }
 
-    /// Whether a line is hidden: both its ends lie in one folded stretch.
+    /// Whether both ends of a line lie in the same folded period.
     #[must_use]
     pub fn is_hidden(&self, line: &Line) -> bool {
         let ends = line.sent_by.zip(line.end.place());
@@ -190,7 +191,7 @@ impl Sheet {
         bands.is_some_and(|(from, to)| from.is_some() && from == to)
     }
 
-    /// What is under a pointer: the nearest event, else a line, else a folded stretch.
+    /// Returns what is under the pointer: the nearest event, else a folded period, else a line.
     #[must_use]
     pub fn hit(&self, x: f64, y: f64) -> Option<Hit> {
         if x < GUTTER_PX {
@@ -211,7 +212,7 @@ impl Sheet {
         for place in near.filter(|&place| self.hidden_in(place).is_none()) {
             let Some((its_x, its_y)) = self.at(place) else { continue };
             let distance = (its_x - x).powi(2) + (its_y - y).powi(2);
-            // Of those at the same spot the last one: it is drawn on top.
+            // On a tie, prefer the later event, which is drawn on top.
             if distance <= NEAR_PX.powi(2) && best.is_none_or(|(least, _)| distance <= least) {
                 best = Some((distance, place));
             }
@@ -235,35 +236,35 @@ impl Sheet {
         best.map(|(_, place)| place)
     }
 
-    // To move.
+    // Panning and zooming.
 
-    /// Another size; the moment at the left edge stays there.
+    /// Changes the size, keeping the time at the left edge.
     pub fn resize(&mut self, width: f64, height: f64) {
         (self.width, self.height) = (width.max(1.0), height.max(1.0));
         self.keep_inside();
     }
 
-    /// Shows everything at once.
+    /// Zooms out to show the whole diagram.
     pub fn fit(&mut self) {
         self.scale = self.least_scale();
         self.left = 0.0;
     }
 
-    /// The scale at which everything is in sight.
+    /// Returns the scale at which the whole diagram fits.
     fn least_scale(&self) -> f64 {
         let (shown_us, folded) = self.axis.extent();
         let room = self.width - LEFT_PX - RIGHT_PX - folded as f64 * BAND_PX;
-        // Many folded stretches can be wider than the sheet: then time has a tenth of it for each of them.
+        // Folded periods alone may overflow the viewport. Unfolded time still gets a tenth of its width.
         (room.max(self.width / 10.0) / shown_us.max(1.0)).min(SCALE_MAX)
     }
 
-    /// Moves what is seen: to the right for positive pixels.
+    /// Scrolls by `by` pixels: to later times if positive.
     pub fn pan(&mut self, by: f64) {
         self.left += by;
         self.keep_inside();
     }
 
-    /// Zooms in (above 1) or out around a place that stays where it is.
+    /// Zooms in (`factor` above 1) or out, keeping the time at `x` in place.
     pub fn zoom(&mut self, factor: f64, x: f64) {
         let us = self.us(x);
         self.scale = (self.scale * factor).clamp(self.least_scale(), SCALE_MAX);
@@ -271,7 +272,7 @@ impl Sheet {
         self.keep_inside();
     }
 
-    /// Brings a moment into sight, if it is not: into the middle.
+    /// Scrolls a time to the centre, unless it is already visible.
     pub fn reveal(&mut self, us: u64) {
         let x = self.x(us);
         if x < LEFT_PX || x > self.width - RIGHT_PX {
@@ -280,26 +281,26 @@ impl Sheet {
         }
     }
 
-    /// Shows what another sheet shows, as far as it is here: the same scale, the same moment at the left.
+    /// Adopts another viewport's zoom and left edge, as far as this diagram allows.
     pub fn look_as(&mut self, other: &Sheet) {
         self.scale = other.scale;
         self.left = self.axis.x(other.us(LEFT_PX), self.scale);
         self.keep_inside();
     }
 
-    /// Whether the end of the stretch is in sight.
+    /// Whether the diagram's end is visible.
     #[must_use]
     pub fn sees_end(&self) -> bool {
         self.x(self.diagram.stretch_us().end) <= self.width
     }
 
-    /// Scrolls to the end of the stretch.
+    /// Scrolls to the diagram's end.
     pub fn go_to_end(&mut self) {
         self.left = f64::MAX;
         self.keep_inside();
     }
 
-    /// Shows this stretch of time, as wide as it fits.
+    /// Zooms and scrolls so that the interval fills the viewport.
     pub fn show(&mut self, from_us: u64, to_us: u64) {
         let room = self.width - LEFT_PX - RIGHT_PX;
         let scale = room / to_us.saturating_sub(from_us).max(1) as f64;
@@ -314,13 +315,13 @@ impl Sheet {
         self.left = self.left.clamp(0.0, most.max(0.0));
     }
 
-    /// Folds or unfolds a quiet stretch. Its beginning stays where it is.
+    /// Folds or unfolds an idle period, keeping its start in place.
     pub fn fold(&mut self, band: usize, folded: bool) {
         let Some(from_us) = self.bands.get(band).map(|band| band.from_us) else { return };
         self.refold(from_us, |all| all[band] = folded);
     }
 
-    /// Folds or unfolds all of them.
+    /// Folds or unfolds all idle periods.
     pub fn fold_all(&mut self, folded: bool) {
         let middle = self.us(self.width / 2.0).max(0.0) as u64;
         self.refold(middle, |all| all.fill(folded));

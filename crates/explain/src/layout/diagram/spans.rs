@@ -1,28 +1,28 @@
-//! What servers were, as the lines that points stand on: role, term, crashed, paused.
+//! The segments of a server's row, which show its role and term, and whether it is crashed or paused.
 
 use super::{Row, row_at};
 use crate::raft::{RoleName, Term};
 use crate::sim::{Brief, Event};
 use std::sync::Arc;
 
-/// A time in which a server was the same.
+/// An interval in which a server's role, term and running state do not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// The place of its row.
+    /// The index of the server's row.
     pub row: usize,
-    /// From when, in microseconds.
+    /// The start, in microseconds.
     pub from_us: u64,
-    /// Until when.
+    /// The end, in microseconds.
     pub to_us: u64,
-    /// Whether it ran.
+    /// Whether the server was up.
     pub up: bool,
-    /// Whether it was paused.
+    /// Whether the server was paused.
     pub paused: bool,
-    /// What it was.
+    /// The server's role.
     pub role: RoleName,
-    /// Its term.
+    /// The server's term.
     pub term: Term,
-    /// The place of the event that made it so; none where it was so at the beginning.
+    /// The index of the event that began the span. `None` for a row's first span.
     pub since: Option<usize>,
 }
 
@@ -32,7 +32,8 @@ impl Span {
         Span { row, from_us, to_us, up, paused, role, term, since }
     }
 
-    /// Its role in a letter, with its term: L·4. The dot tells a candidate from client C1. Crashed and paused servers have signs.
+    /// Returns the role's letter and the term: `L·4`. The dot distinguishes a candidate from client C1.
+    /// Crashed and paused servers get symbols.
     #[must_use]
     pub fn label(&self) -> String {
         let role = match (self.up, self.paused, self.role) {

@@ -1,4 +1,4 @@
-//! What is in sight as an SVG with its own colours, on white: fit for print and for slides.
+//! Exports the visible part of a diagram as an SVG on white, for print and slides.
 
 use super::picture::{Colour, Light, MarkLook, Picture, Shape, StrokeLook, picture};
 use super::sheet::{GUTTER_PX, TOP_PX};
@@ -7,24 +7,24 @@ use crate::i18n::{Arg, say};
 use crate::layout::markup::{escaped, line};
 use std::fmt::Write;
 
-/// The room above for a title, and below for what the shapes mean.
+/// The heights of the title and of the legend.
 const TITLE_PX: f64 = 28.0;
 const KEY_PX: f64 = 61.0;
 
-/// How wide and how high the SVG of a sheet is.
+/// Returns the width and height of a viewport's SVG.
 #[must_use]
 pub fn svg_size(sheet: &Sheet) -> (f64, f64) {
     let (width, height) = sheet.size();
     (width, TITLE_PX + height + KEY_PX)
 }
 
-/// The sheet as it is seen, as an SVG file's text: a title, the stretch, and what the shapes mean. It asks for
-/// no font, style or image from elsewhere.
+/// Renders the viewport as a self-contained SVG file, with a title and a legend.
 #[must_use]
 pub fn svg(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> String {
     let picture = picture(sheet, light, chosen);
     let (_, height) = sheet.size();
     let (width, total) = svg_size(sheet);
+
     let mut out = String::new();
     out.push_str(&format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width:.0} {total:.0}" width="{width:.0}" height="{total:.0}" font-family="sans-serif">"##
@@ -39,6 +39,7 @@ pub fn svg(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> Strin
             escaped(&title)
         ),
     );
+
     line(
         &mut out,
         format_args!(
@@ -50,6 +51,7 @@ pub fn svg(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> Strin
     line(&mut out, format_args!(r##"<g clip-path="url(#sight)">"##));
     body(&mut out, &picture, height);
     out.push_str("</g>\n");
+
     for (name, y) in &picture.names {
         line(
             &mut out,
@@ -61,6 +63,7 @@ pub fn svg(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> Strin
         );
     }
     out.push_str("</g>\n");
+
     key(&mut out, TITLE_PX + height);
     out.push_str("</svg>\n");
     out
@@ -80,7 +83,7 @@ fn title(sheet: &Sheet) -> String {
     say!("diagram-title", first = first.id.0, last = last.id.0, from, to, servers).into()
 }
 
-/// Everything but the names of rows.
+/// Writes all shapes and labels except the row names.
 fn body(out: &mut String, picture: &Picture, height: f64) {
     for fold in &picture.folds {
         let middle = (fold.left + fold.right) / 2.0;
@@ -104,12 +107,14 @@ fn body(out: &mut String, picture: &Picture, height: f64) {
             );
         }
     }
+
     for (look, strokes) in &picture.strokes {
         stroke(out, look, strokes);
     }
     for (look, marks) in &picture.marks {
         mark(out, look, marks);
     }
+
     for words in &picture.words {
         line(
             out,
@@ -168,7 +173,7 @@ fn mark(out: &mut String, look: &MarkLook, marks: &[[f64; 2]]) {
     );
 }
 
-/// The path of a shape around a place, so far from its middle.
+/// Returns the SVG path of a shape with centre `(x, y)` and radius `r`.
 fn outline(shape: Shape, x: f64, y: f64, r: f64) -> String {
     match shape {
         Shape::Disc | Shape::Ring => {
@@ -189,7 +194,7 @@ fn outline(shape: Shape, x: f64, y: f64, r: f64) -> String {
     }
 }
 
-/// What the shapes and dashes mean, in three lines.
+/// Writes the three lines of the legend.
 fn key(out: &mut String, top: f64) {
     let lines = [say!("diagram-title-signs"), say!("diagram-title-letters"), say!("diagram-title-replies")]
         .map(String::from);

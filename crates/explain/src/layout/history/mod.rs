@@ -1,8 +1,8 @@
-//! The picture of a judged history: a bar for each operation, from its call to its return, in a row of its client; on the bars
-//! the moments at which the operations take effect, numbered in their order; in red what fits nowhere.
+//! Lays out the result of a linearizability check. Each operation is a bar from call to return in its
+//! client's row. Linearization points are numbered, and the operation that cannot be linearized is red.
 //!
-//! **Time is an order here, and no length.** Calls, returns and effects stand side by side with room for their words, however
-//! close or far apart they were; the times are written above.
+//! **The x axis shows order, not duration.** Calls, returns and linearization points are spaced to fit their
+//! labels, and the actual times are written above.
 
 mod svg;
 
@@ -15,135 +15,137 @@ use crate::i18n::say;
 use crate::kv::{Op, Output};
 use crate::spelling::shortened_to;
 
-/// The most operations of one picture: more can't be read.
+/// The most operations in one picture. More would be unreadable.
 pub const OPERATIONS_MAX: usize = 80;
 /// The number of ordered operations shown before a failure.
 const ORDER_MAX: usize = 50;
-/// The most operations shown that fit nowhere.
+/// The most operations shown that cannot be linearized.
 const NOWHERE_MAX: usize = 10;
-/// The most annotations.
+/// The most annotations shown.
 const BANDS_MAX: usize = 20;
 
 /// The room that calls and returns take, in pixels, and the height of a row.
 const STEP_PX: f64 = 12.0;
 const ROW_PX: f64 = 40.0;
-/// About how wide a letter is, of the size in which operations are written.
+/// The approximate width of a character in an operation's label.
 const LETTER_PX: f64 = 6.8;
-/// So far apart are the times above, at least.
+/// The minimum distance between time labels.
 const TICK_PX: f64 = 100.0;
-/// The longest words on a bar and beside a row, in letters.
+/// The most characters in a bar's label, and in a client's name.
 const WORDS_MAX: usize = 30;
 const NAME_MAX: usize = 18;
 
-/// How an operation came out.
+/// The status of an operation, which decides its bar's style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// It returned.
+    /// The operation returned.
     Returned,
-    /// It never did.
+    /// The operation never returned.
     Open,
-    /// It could come next, but does not fit either.
+    /// The operation is another candidate for the next position in the order, but does not fit either.
     Nowhere,
-    /// It has to come next, and does not fit.
+    /// The operation must come next in the order, but does not fit.
     Stuck,
 }
 
-/// An operation.
+/// An operation as a bar from call to return.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// From its call to its return, in pixels.
+    /// The x coordinate of the call.
     pub from: f64,
-    /// See `from`.
+    /// The x coordinate of the return.
     pub to: f64,
-    /// The middle of its row.
+    /// The y coordinate of the row's centre.
     pub y: f64,
-    /// How it came out.
+    /// The operation's status.
     pub look: Look,
-    /// What was asked and answered, in short.
+    /// A short label with the request and its result.
     pub words: String,
-    /// The same in a sentence.
+    /// A full sentence for the tooltip.
     pub about: String,
 }
 
-/// An operation takes effect.
+/// The point at which an operation takes effect.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
-    /// Where.
+    /// The x coordinate.
     pub x: f64,
-    /// In which row.
+    /// The y coordinate of the operation's row.
     pub y: f64,
-    /// As the how manieth, from 1.
+    /// The position in the linearization order, from 1.
     pub number: usize,
 }
 
-/// A stretch of time with a remark.
+/// An annotated interval of the history.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Band {
-    /// From here to there.
+    /// The x coordinate of the start.
     pub from: f64,
-    /// See `from`.
+    /// The x coordinate of the end.
     pub to: f64,
-    /// Where its words stand.
+    /// The y coordinate of the label.
     pub y: f64,
-    /// The remark.
+    /// The annotation's text.
     pub words: String,
 }
 
-/// A picture, in pixels.
+/// The layout of a client history, in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
-    /// How wide it is.
+    /// The total width.
     pub width: f64,
-    /// How high it is.
+    /// The total height.
     pub height: f64,
-    /// What came of the judgement.
+    /// The verdict of the linearizability check.
     pub title: String,
-    /// Why it is not linearizable, if it is not.
+    /// Why the history is not linearizable, if it is not.
     pub reason: Option<String>,
-    /// What is to be known of the picture and the file, in sentences.
+    /// Remarks on omitted operations and on the imported file.
     pub notes: Vec<String>,
     /// Where the rows begin.
     pub top: f64,
-    /// The clients' names, and where they stand.
+    /// Each client's name and y coordinate.
     pub names: Vec<(String, f64)>,
     /// The operations.
     pub bars: Vec<Bar>,
-    /// When they take effect, in their order.
+    /// The linearization points, in order.
     pub points: Vec<Point>,
     /// The annotations.
     pub bands: Vec<Band>,
-    /// Some times, and where they are.
+    /// The x coordinate and text of each time label.
     pub ticks: Vec<(f64, String)>,
 }
 
-/// What is shown of a history: places in it.
+/// The operations to draw, as indexes into the history.
 struct Choice<'a> {
     operations: Vec<usize>,
-    /// For each key an order, and how many operations come before it.
+    /// For each key, the shown part of its linearization order, and the number of operations before that
+    /// part.
     orders: Vec<(Vec<usize>, usize)>,
     nowhere: &'a [usize],
-    /// Of how many operations these are.
+    /// The number of operations from which these were selected.
     of: usize,
 }
 
-/// Something that has a place on the axis.
+/// The start or end of a bar or an annotation, with its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Moment {
     Return(usize),
     Begin(usize),
-    /// Of an operation that took no time.
+    /// The call and return of an operation that took no time.
     Flash(usize),
     Call(usize),
     End(usize),
 }
 
-/// Draws a judged history: of one that is not linearizable the key that shows it.
+/// Lays out a checked history. If it is not linearizable, only the failing key is shown.
 #[must_use]
 pub fn picture(account: &Account, judgement: &Judgement) -> Picture {
     let choice = choose(account, judgement);
     let mut layout = Layout::new(account, &choice);
     layout.place(&choice);
     let mut picture = layout.finish();
+
     let (verdict, reason) = match &judgement.verdict {
         Verdict::Yes => ("yes", None),
         Verdict::No(failure) => ("no", Some(account.sentence(failure))),
@@ -172,13 +174,15 @@ fn choose<'a>(account: &Account, judgement: &'a Judgement) -> Choice<'a> {
         let orders = judgement.keys.iter().map(|key| (shown_of(&key.order), 0)).collect();
         return Choice { operations: places, orders, nowhere: &[], of: operations.len() };
     };
+
     let before = order.len().saturating_sub(ORDER_MAX);
     let tail = &order[before..];
     let nowhere = &nowhere[..nowhere.len().min(NOWHERE_MAX)];
     let mut shown = Set::from_iter(tail.iter().chain(nowhere).copied());
     let of_key = |at: &usize| operations[*at].op.key() == Some(key);
     let of_key: Vec<usize> = by_call((0..operations.len()).filter(of_key).collect());
-    // What else went on from the first to the last of them.
+
+    // Add the key's other operations that were called in the same interval.
     let from_us = shown.iter().map(|at| operations[*at].call_us).min().unwrap_or(0);
     let to_us =
         nowhere.first().and_then(|at| operations[*at].done.as_ref()).map_or(u64::MAX, |done| done.at_us);
@@ -188,12 +192,13 @@ fn choose<'a>(account: &Account, judgement: &'a Judgement) -> Choice<'a> {
             shown.insert(*at);
         }
     }
+
     let of = of_key.len();
     let operations = of_key.into_iter().filter(|at| shown.contains(at)).collect();
     Choice { operations, orders: vec![(tail.to_vec(), before)], nowhere, of }
 }
 
-/// An operation and its answer in a few letters.
+/// Returns a short label for an operation and its result.
 fn brief(op: &Op, output: Option<String>) -> String {
     let answer = match (op, output) {
         (Op::Get { .. } | Op::Cas { .. } | Op::Increment { .. }, Some(output)) => format!(" → {output}"),
@@ -202,7 +207,7 @@ fn brief(op: &Op, output: Option<String>) -> String {
     shortened_to(WORDS_MAX, format!("{}{answer}", op.as_typed()))
 }
 
-/// Where everything stands, worked out from left to right.
+/// Assigns coordinates from left to right.
 struct Layout<'a> {
     account: &'a Account,
     gutter: f64,
@@ -231,8 +236,10 @@ impl<'a> Layout<'a> {
             let words = brief(&operation.op, answer);
             Bar { from: 0.0, to: 0.0, y: 0.0, look, words, about: account.told(operation) }
         });
+
         let clients: Vec<u32> = operations.clone().map(|operation| operation.client).collect();
         let longest = clients.iter().map(|client| name(account, *client).chars().count()).max().unwrap_or(0);
+
         let first_us = operations.clone().map(|operation| operation.call_us).min().unwrap_or(0);
         let last_us = operations
             .map(|operation| operation.done.as_ref().map_or(operation.call_us, |done| done.at_us))
@@ -244,6 +251,7 @@ impl<'a> Layout<'a> {
             let words = shortened_to(2 * WORDS_MAX, note.text.clone());
             (note.from_us.max(first_us), note.to_us.min(last_us), words)
         });
+
         Layout {
             account,
             gutter: 20.0 + (LETTER_PX + 0.8) * longest as f64,
@@ -255,7 +263,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Calls, returns and annotations by time. Of those at one moment returns come first, as for the judge.
+    /// Sorts calls, returns and annotations by time. On a tie, returns come first, as in the checker.
     fn moments(&self, choice: &Choice) -> Vec<(u64, Moment)> {
         let mut moments = Vec::new();
         for (bar, at) in choice.operations.iter().enumerate() {
@@ -277,7 +285,8 @@ impl<'a> Layout<'a> {
         moments
     }
 
-    /// What takes effect right after each of the moments: as soon as it was called, and what comes before it has.
+    /// Returns the linearization points to draw after each axis item. A point goes as early as its call and
+    /// its predecessor allow.
     fn effects(&self, choice: &Choice, moments: &[(u64, Moment)]) -> Vec<Vec<(usize, usize)>> {
         let mut called = vec![0; self.bars.len()];
         for (place, (_, moment)) in moments.iter().enumerate() {
@@ -285,6 +294,7 @@ impl<'a> Layout<'a> {
                 called[*bar] = place;
             }
         }
+
         let bar_of = |at: &usize| choice.operations.iter().position(|other| other == at);
         let mut effects = vec![Vec::new(); moments.len()];
         for (order, before) in &choice.orders {
@@ -303,6 +313,7 @@ impl<'a> Layout<'a> {
         let (mut x, mut tick) = (self.gutter, f64::MIN);
         let mut bands = vec![(0.0, 0.0); self.bands.len()];
         let several = choice.orders.len() > 1;
+
         for ((at_us, moment), effects) in moments.into_iter().zip(effects) {
             x += STEP_PX;
             match moment {
@@ -314,12 +325,14 @@ impl<'a> Layout<'a> {
                     self.bars[bar].to = x;
                 }
             }
+
             if x - tick >= TICK_PX {
                 tick = x;
                 self.picture.ticks.push((x, say!("time-us", number = at_us).into()));
             }
+
             for (bar, number) in effects {
-                // Of several keys the orders are parts of one, which the picture shows.
+                // With several keys, number the points in one merged order.
                 let number = if several { self.points.len() + 1 } else { number };
                 x += Point::width(number) + 4.0;
                 self.points.push((bar, Point { x, y: 0.0, number }));
@@ -329,6 +342,7 @@ impl<'a> Layout<'a> {
                 self.bars[bar].to = x;
             }
         }
+
         let ends = self.bars.iter().filter(|bar| bar.to == 0.0).map(Bar::end_of_words);
         let end = ends.fold(x + 2.0 * STEP_PX, f64::max);
         self.bars.iter_mut().filter(|bar| bar.to == 0.0).for_each(|bar| bar.to = end);
@@ -336,7 +350,7 @@ impl<'a> Layout<'a> {
         self.lay_bands(&bands);
     }
 
-    /// The words of annotations stand above the rows, one below the other where they would overlap.
+    /// Places the annotations' labels above the rows, stacking those that would overlap.
     fn lay_bands(&mut self, places: &[(f64, f64)]) {
         let mut ends: Vec<f64> = Vec::new();
         for ((_, _, words), (from, to)) in self.bands.iter().zip(places) {
@@ -354,12 +368,13 @@ impl<'a> Layout<'a> {
         self.picture.top = 24.0 + 15.0 * ends.len() as f64;
     }
 
-    /// Gives each client as many rows as it needs: what it gave up may still go on.
+    /// Assigns rows. A client may need several, since an abandoned operation overlaps its later ones.
     fn finish(mut self) -> Picture {
         let mut clients = self.clients.clone();
-        // Nobody in particular comes last.
+        // Client 0 means "unknown", and sorts last.
         crate::collections::sort_by_key(&mut clients, |client| client.wrapping_sub(1));
         clients.dedup();
+
         let mut y = self.picture.top;
         for client in clients {
             let mut ends: Vec<f64> = Vec::new();
@@ -375,6 +390,7 @@ impl<'a> Layout<'a> {
             self.picture.names.push((name(self.account, client), y + 0.5 * ROW_PX));
             y += ROW_PX * ends.len() as f64;
         }
+
         self.picture.height = y;
         self.picture.points =
             self.points.iter().map(|(bar, point)| Point { y: self.bars[*bar].y, ..*point }).collect();
@@ -384,7 +400,7 @@ impl<'a> Layout<'a> {
 }
 
 impl Picture {
-    /// Where the operation is that fits nowhere, if there is one, in pixels from the left.
+    /// Returns the x coordinate of the operation that cannot be linearized, if any.
     #[must_use]
     pub fn stuck_at(&self) -> Option<f64> {
         self.bars.iter().find(|bar| bar.look == Look::Stuck).map(|bar| bar.from)
@@ -399,7 +415,7 @@ impl Point {
 }
 
 impl Bar {
-    /// How far it has to go for its words.
+    /// Returns the x coordinate at which the label ends.
     fn end_of_words(&self) -> f64 {
         self.from + LETTER_PX * self.words.chars().count() as f64 + 6.0
     }

@@ -1,4 +1,4 @@
-//! The picture of a history as an SVG with its own colours, on white: fit for print and for slides.
+//! Exports the picture of a client history as an SVG on white, for print and slides.
 
 use super::{Band, Bar, LETTER_PX, Look, Picture, Point};
 use crate::i18n::say;
@@ -8,24 +8,26 @@ const INK: &str = "#12202b";
 const SOFT: &str = "#445867";
 const BAD: &str = "#a32a00";
 
-/// The room under the rows, for what explains the signs.
+/// The height of the legend.
 const SIGNS_PX: f64 = 32.0;
-/// The height of a line of the words above.
+/// The line height of the notes above the picture.
 const LINE_PX: f64 = 16.0;
 
-/// The picture as an SVG file's text, with its words above it. It asks for no font, style or image from elsewhere.
+/// Renders a self-contained SVG file, with the title, the notes and a legend.
 #[must_use]
 pub fn svg(picture: &Picture) -> String {
     let letters = ((picture.width - 24.0) / LETTER_PX) as usize;
     let lines: Vec<String> =
         picture.reason.iter().chain(&picture.notes).flat_map(|text| wrapped(text, letters)).collect();
     let above = 36.0 + LINE_PX * lines.len() as f64;
+
     let mut out = String::new();
     begin(&mut out, picture, above + SIGNS_PX);
     text(&mut out, 12.0, 22.0, r#"font-size="15" font-weight="bold""#, INK, &picture.title);
     for (n, words) in lines.iter().enumerate() {
         text(&mut out, 12.0, 42.0 + LINE_PX * n as f64, r#"font-size="12""#, INK, words);
     }
+
     line(&mut out, format_args!(r#"<g transform="translate(0 {above:.0})">"#));
     rows(&mut out, picture);
     let signs = String::from(say!("history-picture-signs"));
@@ -34,7 +36,7 @@ pub fn svg(picture: &Picture) -> String {
     out
 }
 
-/// The same for somebody who says the words beside it.
+/// Renders only the rows, for callers that show the title and notes themselves.
 #[must_use]
 pub fn drawing(picture: &Picture) -> String {
     let mut out = String::new();
@@ -44,7 +46,7 @@ pub fn drawing(picture: &Picture) -> String {
     out
 }
 
-/// Begins a picture that is higher than its rows.
+/// Writes the opening tag and the background, with `more` pixels of extra height.
 fn begin(out: &mut String, Picture { width, height, title, .. }: &Picture, more: f64) {
     let height = height + more;
     line(
@@ -77,7 +79,7 @@ fn rows(out: &mut String, picture: &Picture) {
     picture.points.iter().for_each(|shown| point(out, shown));
 }
 
-/// A text in lines of at most `letters` letters, as far as its words allow.
+/// Wraps a text at spaces into lines of at most `letters` characters. Longer words stay whole.
 fn wrapped(text: &str, letters: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
@@ -112,7 +114,7 @@ fn band(out: &mut String, Band { from, to, y, words }: &Band, bottom: f64) {
     text(out, from + 3.0, *y, r#"font-size="12" font-style="italic""#, SOFT, words);
 }
 
-/// The words stand above the bar, the numbers on it.
+/// Writes an operation's bar, with its label above.
 fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
     let (fill, stroke, width, dash) = match look {
         Look::Returned => ("#dfe8ee", "#6f8392", 1.0, ""),
@@ -120,6 +122,7 @@ fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
         Look::Nowhere => ("#fff3d6", "#7a5200", 1.5, ""),
         Look::Stuck => ("#fbe0d8", BAD, 2.5, ""),
     };
+
     line(out, format_args!("<g><title>{}</title>", escaped(about)));
     line(
         out,
@@ -129,6 +132,7 @@ fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
             to - from
         ),
     );
+
     let font =
         if *look == Look::Stuck { r#"font-size="12" font-weight="bold""# } else { r#"font-size="12""# };
     text(out, from + 1.0, y - 6.0, font, if *look == Look::Stuck { BAD } else { INK }, words);

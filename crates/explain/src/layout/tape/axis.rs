@@ -1,19 +1,19 @@
-//! The stretch of a run that is in sight, and its scale. Nothing here knows a browser.
+//! The visible range of the term history: zooming, panning and axis ticks.
 
 use crate::timeline::Point;
 
-/// What a place on the tape is measured by.
+/// The unit of the horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Measure {
     /// Virtual time, in microseconds.
     #[default]
     Time,
-    /// The number of events before: where time stands still, they are all that passes.
+    /// The number of events, for runs in which no time passes.
     Events,
 }
 
 impl Measure {
-    /// The place of a point.
+    /// Returns a point's position in this unit.
     #[must_use]
     pub fn of<T>(self, point: &Point<T>) -> f64 {
         match self {
@@ -22,8 +22,7 @@ impl Measure {
         }
     }
 
-    /// The smallest stretch that fills the tape: some milliseconds, a fraction of a round trip; or a few
-    /// events.
+    /// Returns the smallest visible span: a fraction of a round trip, or a few events.
     #[must_use]
     pub fn span_min(self) -> f64 {
         match self {
@@ -32,7 +31,7 @@ impl Measure {
         }
     }
 
-    /// The stretch in sight of a run that is long enough to fill it.
+    /// Returns the default visible span for a long run.
     #[must_use]
     pub fn span_usual(self) -> f64 {
         match self {
@@ -42,37 +41,37 @@ impl Measure {
     }
 }
 
-/// A place on the scale, with what is written there.
+/// A tick on the axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
-    /// Where, in pixels.
+    /// The x coordinate, in pixels.
     pub x: f64,
-    /// What is written there; nothing between two that are written.
+    /// The label. `None` for a minor tick.
     pub label: Option<String>,
 }
 
-/// The stretch that is in sight, and its width in pixels.
+/// The visible range of the axis, and its width in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
-    /// What places are measured by.
+    /// The unit of `from` and `span`.
     pub measure: Measure,
-    /// The place at the left edge.
+    /// The position at the left edge.
     pub from: f64,
-    /// How much is in sight.
+    /// The length of the visible range.
     pub span: f64,
-    /// How wide it is, in pixels.
+    /// The width, in pixels.
     pub width: f64,
 }
 
 impl Window {
-    /// Everything up to an end, over `width` pixels.
+    /// Returns the range from 0 to `end`, over `width` pixels.
     #[must_use]
     pub fn whole(measure: Measure, end: f64, width: f64) -> Window {
         Window { measure, from: 0.0, span: end.max(measure.span_min()), width }
     }
 
-    /// The window for a run that ends there, unless the user has chosen one. It grows with the run from a quarter of the usual span
-    /// to all of it, in steps of one part in `parts`.
+    /// Returns the automatic range for a run that ends at `end`. It grows from a quarter of the default span
+    /// to all of it, in steps of `1 / parts`.
     #[must_use]
     pub fn fitted(&self, end: f64, parts: f64) -> Window {
         let usual = self.measure.span_usual();
@@ -80,26 +79,25 @@ impl Window {
         Window { from: if share < 1.0 { 0.0 } else { self.from }, span: usual * share, ..*self }
     }
 
-    /// Where a place is, in pixels.
+    /// Converts a position to an x coordinate.
     #[must_use]
     pub fn x(&self, place: f64) -> f64 {
         (place - self.from) / self.span * self.width
     }
 
-    /// Which place is there.
+    /// Converts an x coordinate to a position.
     #[must_use]
     pub fn place(&self, x: f64) -> f64 {
         self.from + x / self.width.max(1.0) * self.span
     }
 
-    /// The place at the right edge.
+    /// Returns the position at the right edge.
     #[must_use]
     pub fn to(&self) -> f64 {
         self.from + self.span
     }
 
-    /// The window with `times` times as much in sight, where the place at `x` stays where it is. `end` is
-    /// the end of the run.
+    /// Multiplies the span by `times`, keeping the position at `x` in place. `end` is the end of the run.
     #[must_use]
     pub fn zoomed(&self, times: f64, x: f64, end: f64) -> Window {
         let most = (end * 1.25).max(self.measure.span_usual());
@@ -108,13 +106,14 @@ impl Window {
         Window { from, span, ..*self }.kept(end)
     }
 
-    /// The window `pixels` pixels further on.
+    /// Returns the range scrolled right by `pixels`.
     #[must_use]
     pub fn moved(&self, pixels: f64, end: f64) -> Window {
         Window { from: self.place(pixels), ..*self }.kept(end)
     }
 
-    /// The window that has that place in sight: as it is if it has; else the place is at this part of it.
+    /// Returns the range unchanged if `place` is visible, or else scrolled so that it is at the fraction
+    /// `part` of the width.
     #[must_use]
     pub fn showing(&self, place: f64, part: f64, end: f64) -> Window {
         let x = self.x(place);
@@ -124,13 +123,13 @@ impl Window {
         Window { from: place - self.span * part, ..*self }.kept(end)
     }
 
-    /// Never before the start, and never so far on that hardly anything is in sight.
+    /// Clamps the range so that it starts at or after 0, and still shows some of the run.
     fn kept(self, end: f64) -> Window {
         let last = (end - self.span * 0.2).max(0.0);
         Window { from: self.from.clamp(0.0, last), ..self }
     }
 
-    /// The scale: a tick at least each 14 pixels, and room for what is written.
+    /// Returns the ticks, at least 14 pixels apart, with labels that do not overlap.
     #[must_use]
     pub fn ticks(&self) -> Vec<Tick> {
         let step = self.step(78.0);
@@ -150,7 +149,7 @@ impl Window {
     /// The smallest round step that is at least `pixels` pixels wide.
     fn step(&self, pixels: f64) -> f64 {
         let least = self.place(pixels) - self.from;
-        // Minutes are no power of ten.
+        // Above 30 seconds, use round numbers of minutes.
         const MINUTES: [f64; 6] = [60e6, 120e6, 300e6, 600e6, 1_200e6, 3_600e6];
         let mut step = 1.0;
         while step < least {
@@ -188,7 +187,7 @@ impl Window {
     }
 }
 
-/// A time as it stands on a scale of such steps, both in microseconds.
+/// Formats a time for an axis whose labels are `step_us` apart.
 fn time_label(us: f64, step_us: f64) -> String {
     if us == 0.0 {
         return "0".into();
@@ -202,7 +201,7 @@ fn time_label(us: f64, step_us: f64) -> String {
     format!("{:.*} ms", decimals(step_us, 1e3), us / 1e3)
 }
 
-/// How many decimals tell steps of that size apart, in such units.
+/// Returns the number of decimals needed to show multiples of `step` in `unit`.
 fn decimals(step: f64, unit: f64) -> usize {
     let mut decimals = 0;
     let mut shown = unit;

@@ -1,4 +1,4 @@
-//! What of a [`Tape`](crate::timeline::Tape) is seen in a window, in pixels.
+//! Lays out the visible part of a run's [term history](crate::timeline::Tape), in pixels.
 
 mod axis;
 mod picture;

@@ -1,7 +1,7 @@
-//! What of a tape is seen in a window: stretches and marks, in pixels.
+//! Converts the visible part of a term history to segments and marks, in pixels.
 //!
-//! **The picture is bounded by its pixels, not by the run**: what begins within the pixel of something
-//! else is merged with it, and is found by halving, never by walking along the row.
+//! **The cost is bounded by the pixels, not by the length of the run.** Items within one pixel are merged,
+//! and skipped by binary search.
 
 use super::axis::{Measure, Window};
 use crate::raft::{RoleName, ServerId, ServerSet};
@@ -11,38 +11,38 @@ use crate::timeline::{Point, Row};
 /// Of the items that merge into one pixel, at most this many are searched for the most notable.
 const LOOK: usize = 16;
 
-/// Something that is so for a while.
+/// An interval in which a value does not change.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch<T> {
-    /// Where it begins, in pixels.
+    /// The x coordinate of the start.
     pub x: f64,
-    /// Where it ends.
+    /// The x coordinate of the end.
     pub end: f64,
-    /// What is so; of several in one pixel, the most notable.
+    /// The value. Of several in one pixel, the most notable.
     pub point: Point<T>,
-    /// How many are merged into it: 1 where nothing is.
+    /// The number of values merged into this segment, at least 1.
     pub merged: u32,
-    /// Whether it begins here, and not before the left edge.
+    /// Whether the value begins at `x`, rather than further left.
     pub begins: bool,
 }
 
-/// A mark, or several in one place.
+/// A mark with its position. Nearby marks are merged.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
-    /// Where, in pixels.
+    /// The x coordinate, in pixels.
     pub x: f64,
-    /// The mark; of several the first.
+    /// The first of the merged marks.
     pub mark: Mark,
-    /// How many there are.
+    /// The number of merged marks, at least 1.
     pub merged: u32,
 }
 
-/// What is seen of a tape.
+/// The visible segments and marks of a term history.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
-    /// By lane, S1's first.
+    /// Each server's role and term over time, starting with S1.
     pub lanes: Vec<Vec<Stretch<Standing>>>,
-    /// Who is cut off from whom.
+    /// The cut links over time.
     pub cuts: Vec<Stretch<Cuts>>,
     /// The configuration in force.
     pub configurations: Vec<Stretch<InForce>>,
@@ -50,7 +50,7 @@ pub struct Picture {
     pub marks: [Vec<Spot>; Class::ALL.len()],
 }
 
-/// How near to each other marks of a sort are drawn, in pixels.
+/// Returns the distance in pixels within which marks of a class are merged.
 fn spacing(class: Class) -> f64 {
     match class {
         Class::Commit | Class::Deleted => 1.0,
@@ -60,7 +60,7 @@ fn spacing(class: Class) -> f64 {
 }
 
 impl Picture {
-    /// What is seen of a tape in a window. `end` is the place up to where the run is known.
+    /// Lays out the visible range. `end` is the position up to which the run is known.
     #[must_use]
     pub fn of(tape: &Tape, window: &Window, end: f64) -> Picture {
         let lane = |row: &Row<Standing>| stretches(row, window, end, notable);
@@ -74,7 +74,7 @@ impl Picture {
         }
     }
 
-    /// How many shapes it has.
+    /// Returns the total number of segments and marks.
     #[must_use]
     pub fn shapes(&self) -> usize {
         let lanes = self.lanes.iter().map(Vec::len).sum::<usize>();
@@ -82,7 +82,7 @@ impl Picture {
     }
 }
 
-/// What must not get lost among several in one pixel.
+/// Ranks server states: of several in one pixel, the highest is drawn.
 fn notable(standing: &Standing) -> u8 {
     match (standing.life, standing.role) {
         (Life::Down, _) => 4,
@@ -93,7 +93,7 @@ fn notable(standing: &Standing) -> u8 {
     }
 }
 
-/// The points of a row as stretches, each up to the next one.
+/// Converts a time series to segments, each from one point to the next.
 fn stretches<T: Copy>(
     row: &Row<T>,
     window: &Window,
@@ -103,6 +103,7 @@ fn stretches<T: Copy>(
     let Window { measure, width, .. } = *window;
     let place = |point: &Point<T>| window.x(measure.of(point));
     let edge = window.x(end).min(width);
+
     // The last point at or before the left edge reaches into the window.
     let mut number = row.count_while(|point| place(point) <= 0.0).saturating_sub(1);
     let mut stretches = Vec::new();
@@ -117,12 +118,12 @@ fn stretches<T: Copy>(
             number += 1;
             x = next;
         } else {
-            // To the end of the pixel.
+            // Merge all points up to the end of this pixel.
             let end = (x.floor() + 1.0).min(edge);
             let after = row.count_while(|point| place(point) < end);
             let merged = after - number;
             let looked = row.from(number).take(merged.min(LOOK));
-            // Of equals the last is so at the end of the pixel.
+            // On a tie, take the last point, which holds at the pixel's end.
             let point = looked.max_by_key(|point| notable(&point.what)).copied().unwrap_or(*point);
             stretches.push(Stretch { x, end, point, merged: merged as u32, begins: true });
             number = after.saturating_sub(1).max(number);
@@ -132,13 +133,14 @@ fn stretches<T: Copy>(
     stretches
 }
 
-/// The marks of a row that are in sight. Those that are nearer to each other than `spacing` pixels are
-/// merged; which ones, does not depend on where the window begins, so that nothing flickers as it moves.
+/// Returns the visible marks, merged into bins of `spacing` pixels. The bins do not depend on the scroll
+/// position, so nothing flickers while scrolling.
 fn spots(row: &Row<MarkKind>, window: &Window, spacing: f64) -> Vec<Spot> {
     let Window { measure, span, width, .. } = *window;
     let bin = span / width.max(1.0) * spacing;
     let bin_of = |mark: &Mark| (measure.of(mark) / bin).floor();
     let first = (window.from / bin).floor();
+
     let mut number = row.count_while(|mark| bin_of(mark) < first);
     let mut spots = Vec::new();
     while let Some(mark) = row.get(number) {
@@ -154,8 +156,8 @@ fn spots(row: &Row<MarkKind>, window: &Window, spacing: f64) -> Vec<Spot> {
     spots
 }
 
-/// The servers that a network divides: those that hear each other in both directions, directly or by
-/// others, in groups, the largest first. One group where nobody is cut off for good.
+/// Returns the connected components of the network, largest first. A link counts only if it works in both
+/// directions.
 #[must_use]
 pub fn sides(cuts: &Cuts, servers: u8) -> Vec<ServerSet> {
     let both = |a: ServerId, b: ServerId| !cuts[a.slot()].contains(b) && !cuts[b.slot()].contains(a);
@@ -177,14 +179,14 @@ pub fn sides(cuts: &Cuts, servers: u8) -> Vec<ServerSet> {
     sides
 }
 
-/// Whom a server does not hear, or is not heard by.
+/// Returns the servers whose link to or from `id` is cut.
 #[must_use]
 pub fn cut_off(cuts: &Cuts, servers: u8, id: ServerId) -> ServerSet {
     let unheard = ServerSet::first(servers).iter().filter(|other| cuts[other.slot()].contains(id));
     cuts[id.slot()].or(unheard.collect()).and(ServerSet::first(servers))
 }
 
-/// What is so at a place: the last point at or before it.
+/// Returns the last point at or before a position.
 #[must_use]
 pub fn at<T>(row: &Row<T>, measure: Measure, place: f64) -> Option<&Point<T>> {
     row.get(row.count_while(|point| measure.of(point) <= place).checked_sub(1)?)

@@ -1,4 +1,4 @@
-//! A lesson that its author records by playing it: from the author's acts to the lesson's file.
+//! Generates a lesson file from runs that its author plays in the simulator.
 
 mod propose;
 
@@ -9,33 +9,33 @@ use crate::check::goal::Goal;
 use crate::timeline::{Recording, RecordingError, Run, Script};
 use serde::{Deserialize, Serialize};
 
-/// What an author has so far.
+/// A lesson that is being recorded.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Draft {
-    /// What the lesson is called.
+    /// The lesson's title.
     pub title: String,
-    /// What the learner reads first: a paragraph in each line.
+    /// The task's text, one paragraph per line.
     pub task: String,
     /// The run up to where the learner's turn begins.
     pub turn: Option<Recording>,
-    /// The same run up to the goal.
+    /// The run from the start to the goals.
     pub solution: Option<Recording>,
-    /// What is to be reached.
+    /// The goals that the learner must reach.
     pub goals: Vec<Aim>,
     /// A hint.
     pub hint: String,
-    /// A way from the turn that does not lead there.
+    /// A run that shows a typical mistake, and misses the goals.
     pub wrong: Option<Recording>,
-    /// What has come true on it, and the reply.
+    /// The condition that detects that mistake, and the feedback for it.
     pub reply: Aim,
     /// What the learner reads at the end.
     pub end: String,
-    /// Whether the learner is to find a way as short as the author's.
+    /// Whether the learner should match the author's number of moves.
     pub challenge: bool,
 }
 
-/// A condition and what is said of it.
+/// A condition in the goal language, and its text for the learner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Aim {
@@ -45,22 +45,22 @@ pub struct Aim {
     pub text: String,
 }
 
-/// What there is to do for a lesson, in order.
+/// The steps of recording a lesson, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// The state in which the learner's turn begins.
     Turn,
-    /// A way to the goal.
+    /// A run that reaches the goals.
     Solution,
-    /// What the goal is.
+    /// The choice of goals.
     Goals,
     /// A title.
     Title,
-    /// What the learner is to do.
+    /// The task's text.
     Task,
     /// A hint.
     Hint,
-    /// A reply for a wrong way.
+    /// The feedback for a typical mistake.
     Reply,
 }
 
@@ -69,7 +69,7 @@ impl Part {
     pub const ALL: [Part; 7] =
         [Part::Turn, Part::Solution, Part::Goals, Part::Title, Part::Task, Part::Hint, Part::Reply];
 
-    /// Whether a lesson can do without.
+    /// Whether a lesson may omit this part.
     #[must_use]
     pub fn is_optional(self) -> bool {
         matches!(self, Part::Hint | Part::Reply)
@@ -94,7 +94,7 @@ impl Draft {
         }
     }
 
-    /// What is to be done next; nothing once the lesson has all that it needs.
+    /// Returns the first required part that is missing, or `None` if the draft is complete.
     #[must_use]
     pub fn next(&self) -> Option<Part> {
         Part::ALL.into_iter().find(|part| !part.is_optional() && !self.has(*part))
@@ -109,7 +109,7 @@ impl Draft {
         })
     }
 
-    /// The runs at the learner's turn and at the end of a way from there.
+    /// Replays up to the learner's turn, and on to the end of `way`. Returns both runs.
     fn runs(&self, way: &Recording) -> Result<(Run, Run), RecordingError> {
         let turn = self.turn.as_ref().map_or_else(|| Run::replay(way), Run::replay)?;
         let rest = way.actions.get(turn.actions().len()..).unwrap_or_default();
@@ -118,10 +118,11 @@ impl Draft {
         Ok((turn, run))
     }
 
-    /// What has come true on a way from the turn; of a wrong way, only what no solution needs.
+    /// Proposes the conditions that become true in `way` after the learner's turn begins. With `is_wrong`,
+    /// omits those that the solution also reaches.
     ///
     /// # Errors
-    /// When it is no run.
+    /// If a recording cannot be replayed.
     pub fn proposals(&self, way: &Recording, is_wrong: bool) -> Result<Vec<Proposal>, RecordingError> {
         let (turn, end) = self.runs(way)?;
         let mut found = proposals(&turn, &end);
@@ -135,10 +136,10 @@ impl Draft {
         Ok(found)
     }
 
-    /// How many gestures the solution takes.
+    /// Returns the number of moves in the solution.
     ///
     /// # Errors
-    /// When it is no run.
+    /// If a recording cannot be replayed.
     pub fn gestures(&self) -> Result<u32, RecordingError> {
         let Some(solution) = &self.solution else { return Ok(0) };
         let (turn, end) = self.runs(solution)?;
@@ -147,18 +148,20 @@ impl Draft {
         Ok(watch.gestures())
     }
 
-    /// The lesson's file. What is still missing in it, [`lesson::parse`] and [`lesson::judge`] name.
+    /// Returns the lesson file. [`lesson::parse`] and [`lesson::judge`] report what it still lacks.
     ///
     /// # Errors
-    /// When something played is no run.
+    /// If a recording cannot be replayed.
     pub fn written(&self) -> Result<String, RecordingError> {
         let mut text = format!("# {}\nminutes: 5\n", line(&self.title));
         let gestures = if self.challenge { self.gestures()? } else { 0 };
         if gestures > 0 {
             text.push_str(&format!("par: {gestures} or fewer\n"));
         }
+
         text.push('\n');
         text.push_str(&paragraphs(&self.task));
+
         if let Some(turn) = &self.turn {
             let mut lines = lesson::opening(&turn.setup, &turn.start);
             let mut run = Run::from_start(&turn.setup, turn.start.clone())?;
@@ -166,6 +169,7 @@ impl Draft {
             text.push_str(&block("start", &lines));
             self.write_ways(&mut text, &run);
         }
+
         if !self.end.trim().is_empty() {
             text.push_str("\n---\n\n");
             text.push_str(paragraphs(&self.end).trim_end());
@@ -177,6 +181,7 @@ impl Draft {
     fn write_ways(&self, text: &mut String, turn: &Run) {
         let aim = |word: &str, aim: &Aim| format!("{word}: {} :: {}\n", line(&aim.text), line(&aim.goal));
         let way = |name, way: &Recording| block(name, &lesson::commands(&mut turn.clone(), way));
+
         self.goals.iter().for_each(|goal| text.push_str(&aim("goal", goal)));
         if self.has(Part::Hint) {
             text.push_str(&format!("hint: {}\n", line(&self.hint)));
@@ -188,21 +193,22 @@ impl Draft {
         text.extend(self.wrong.as_ref().filter(|_| self.has(Part::Reply)).map(|wrong| way("wrong", wrong)));
     }
 
-    /// What a search has to look for: all goals, each at its own time.
+    /// Returns a search goal that requires each of the lesson's goals to have held at some time.
     #[must_use]
     pub fn quest(&self) -> String {
         all_of(self.goals.iter().map(|aim| &aim.goal))
     }
 
-    /// Takes a way that a search has found, if it leads to the goals from the learner's turn as well, and is shorter. `from` is the
-    /// number of events before it begins.
+    /// Adopts a search's result as the solution if it reaches the goals from the learner's turn in fewer
+    /// moves, and returns whether it did. `from` is the number of events before the search's first step.
     ///
     /// # Errors
-    /// When it is no run.
+    /// If a recording cannot be replayed.
     pub fn take_shorter(&mut self, found: &Recording, from: u64) -> Result<bool, RecordingError> {
         let Some(turn) = &self.turn else { return Ok(false) };
         let (mut steps, mut script) = Script::begin(found)?;
         while steps.world().events() < from && script.step(&mut steps, &mut |_, _| {}) {}
+
         let mut run = Run::replay(turn)?;
         let goals: Vec<Goal> = self.goals.iter().filter_map(|aim| aim.goal.parse().ok()).collect();
         let mut watch = Watch::new(&run, goals);
@@ -210,6 +216,7 @@ impl Draft {
         if lesson::Script::read(&lines).and_then(|script| script.perform(&mut run)).is_err() {
             return Ok(false);
         }
+
         watch.follow(&run, u64::MAX);
         let good = watch.reached().iter().all(|reached| *reached) && watch.gestures() < self.gestures()?;
         if good {
@@ -223,12 +230,12 @@ fn block(name: &str, lines: &[String]) -> String {
     format!("```{name}\n{}\n```\n", lines.join("\n"))
 }
 
-/// A text as one line.
+/// Collapses all whitespace to single spaces.
 fn line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Each line as a paragraph, with an empty line after it. What would begin something else in a lesson is taken for words.
+/// Makes each line a Markdown paragraph, and neutralises anything that would parse as lesson syntax.
 fn paragraphs(text: &str) -> String {
     let lines = text.lines().map(line).filter(|line| !line.is_empty());
     lines.map(|line| format!("{}\n\n", plain(line))).collect()

@@ -1,4 +1,4 @@
-//! The changes that an author has brought about by playing, as conditions to choose from.
+//! Proposes goals for a recorded lesson, from the changes that the author's run caused.
 
 use crate::check::Property;
 use crate::check::goal::{Goal, can_win};
@@ -9,12 +9,12 @@ use crate::sim::Server;
 use crate::timeline::{Run, Script};
 use std::collections::BTreeSet;
 
-/// The most proposals: more are not read.
+/// The most proposals. Authors would not read a longer list.
 const PROPOSALS_MAX: usize = 12;
-/// The longest log that is written out.
+/// The longest log whose terms a proposal lists.
 const LOG_MAX: u64 = 12;
 
-/// A condition that has come true, and how a learner might read it.
+/// A condition that became true, and its text for the learner.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Proposal {
     /// The condition.
@@ -23,35 +23,37 @@ pub struct Proposal {
     pub text: Said,
 }
 
-/// What has come true since `before` in a run that goes on from there, the most telling first. A goal says how much is enough: a learner
-/// may do more.
+/// Returns the conditions that became true between `before` and its continuation `after`, the most
+/// significant first. Numbers are lower bounds, so a learner may do more.
 #[must_use]
 pub fn proposals(before: &Run, after: &Run) -> Vec<Proposal> {
     let mut found: Vec<Proposal> = Vec::new();
     let change = Change { before, after, play: Play::of(before, after) };
     for (goal, text) in change.all() {
-        // A log of terms that nobody can write is none.
+        // Skip conditions that the goal language cannot express.
         let Ok(goal) = goal.parse::<Goal>() else { continue };
         if found.iter().all(|known| known.goal != goal) {
             found.push(Proposal { goal, text });
         }
     }
+
     let mut watch = Watch::new(before, found.iter().map(|it| it.goal.clone()).collect());
     watch.follow(before, u64::MAX);
     let held = watch.holds().to_vec();
     watch.follow(after, u64::MAX);
+
     let came = held.iter().zip(watch.reached()).map(|(held, reached)| !held && *reached);
     let came: Vec<bool> = came.collect();
     let news = found.into_iter().zip(came).filter(|(_, came)| *came);
     news.map(|(proposal, _)| proposal).take(PROPOSALS_MAX).collect()
 }
 
-/// What was only so on the way.
+/// Facts about the states between the first and the last.
 #[derive(Default)]
 struct Play {
     /// The most leaders at once.
     leaders: usize,
-    /// The last entries of all logs.
+    /// Every entry that was at some time the last of a log.
     entries: BTreeSet<(Index, Term)>,
 }
 
@@ -88,7 +90,7 @@ struct Change<'a> {
 type Found = (String, Said);
 
 impl Change<'_> {
-    /// Conditions that may have come true, the most telling first.
+    /// Returns the conditions that may have become true, the most significant first.
     fn all(&self) -> Vec<Found> {
         let parts: [fn(&Self) -> Vec<Found>; 9] = [
             Self::violations,
@@ -104,7 +106,7 @@ impl Change<'_> {
         parts.iter().flat_map(|part| part(self)).collect()
     }
 
-    /// Each server with what it was before, if it was there.
+    /// Returns each server's id, its earlier state if it existed, and its final state.
     fn servers(&self) -> impl Iterator<Item = (ServerId, Option<&Server>, &Server)> {
         let pair = |now: &'_ Server| (now.node.id(), self.before.world().server(now.node.id()));
         self.after.world().servers().iter().map(move |now| (pair(now).0, pair(now).1, now))
@@ -120,7 +122,7 @@ impl Change<'_> {
         Property::ALL.into_iter().filter(violated).map(told).collect()
     }
 
-    /// The first entry that stood in a log and is in none now.
+    /// Proposes the loss of the first entry that was in a log, and is in none now.
     fn lost(&self) -> Vec<Found> {
         let logs = || self.after.world().servers().iter().map(|server| server.node.log());
         let stands = |(index, term): &(Index, Term)| {
@@ -159,7 +161,7 @@ impl Change<'_> {
         vec![(format!("all s: log(s) = log({first})"), say!("author-equal"))]
     }
 
-    /// Logs that lost something are told as they are, and those that only grew by their length.
+    /// Proposes the exact content of logs that lost entries, and a minimum length for logs that only grew.
     fn logs(&self) -> Vec<Found> {
         let mut all = Vec::new();
         for (server, was, now) in self.servers() {
@@ -169,6 +171,7 @@ impl Change<'_> {
             let before = was.map_or(Index(0), |was| was.node.log().last_index());
             let first = log.base_index().next().0;
             let replaced = last < before || (first..=before.0).any(|index| !kept(Index(index)));
+
             if replaced && log.base_index().0 == 0 && last.0 <= LOG_MAX {
                 let terms = terms(&now.node);
                 let each = i18n::all(log.iter().map(|entry| entry.term));
@@ -182,7 +185,7 @@ impl Change<'_> {
         all
     }
 
-    /// What servers know: up to where entries are committed, and who leads.
+    /// Proposes conditions on each server's commitIndex and known leader.
     fn known(&self) -> Vec<Found> {
         let mut all = Vec::new();
         for (server, was, now) in self.servers() {
@@ -241,7 +244,7 @@ impl Change<'_> {
     }
 }
 
-/// A log as goals have it (`docs/goals.md`).
+/// Formats a log in the goal language (`docs/goals.md`).
 fn terms(node: &Node) -> String {
     let terms: Vec<u64> = node.log().iter().map(|entry| entry.term.0).collect();
     let text = |apart: &str| terms.iter().map(u64::to_string).collect::<Vec<_>>().join(apart);

@@ -17,6 +17,7 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<Flaw>> {
         return Ok(text.into());
     }
     refuse(judge_runs(&lesson, &presentation))?;
+
     let text = normalised(text);
     let mut lines: Vec<Option<String>> = text.lines().map(|line| Some(line.into())).collect();
     let ends = lesson.steps.iter().skip(1).map(|next| next.line).chain([lines.len() + 1]);
@@ -34,10 +35,12 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<Flaw>> {
         let solutions = step.solutions.iter().filter(|_| !shown.plays);
         solutions.chain(&step.wrong_ways).for_each(|script| block(&mut lines[script.line - 1..]).fill(None));
     }
+
     if let Some(title) = lines.iter_mut().flatten().find(|line| !line.trim().is_empty()) {
         *title += &format!("\nassignment: {}", presentation.students_version);
     }
     let copy: String = lines.into_iter().flatten().map(|line| line + "\n").collect();
+
     let (copied, _) = parse_presented(&copy)?;
     refuse((0..lesson.steps.len()).filter_map(|at| depends(&lesson, &presentation, &copied, at)).collect())?;
     Ok(copy)
@@ -47,14 +50,15 @@ fn refuse(flaws: Vec<Flaw>) -> Result<(), Vec<Flaw>> {
     if flaws.is_empty() { Ok(()) } else { Err(flaws) }
 }
 
-/// The block that the first line opens.
+/// Returns the fenced block that starts at the first line.
 fn block(lines: &mut [Option<String>]) -> &mut [Option<String>] {
     let closes = |line: &Option<String>| line.as_deref().and_then(fence) == Some("");
     let end = lines.iter().skip(1).position(closes).map_or(lines.len(), |at| at + 2);
     &mut lines[..end]
 }
 
-/// Removes the lists, paragraphs, pictures and code that follow `because:`, up to the step's first goal. They go on explaining.
+/// Removes the rest of an explanation: the lists, paragraphs, pictures and code between `because:` and the
+/// step's next goal.
 ///
 /// # Errors
 /// If a paragraph there may be the step's task or its only text, so that neither keeping nor removing it is safe.
@@ -67,12 +71,14 @@ fn remove_explanation(step: &Step, end: usize, lines: &mut [Option<String>]) -> 
         )
     };
     let Some(reason) = (question.line..end).find(is_reason) else { return Ok(()) };
+
     let goal = step.goals.iter().map(|goal| goal.line).find(|line| *line > reason);
     let scripts =
         question.then.iter().chain(&step.solutions).chain(&step.wrong_ways).map(|script| script.line);
     let scripts: Vec<usize> = scripts.chain(step.opening.as_ref().map(|opening| opening.line)).collect();
     let is_text = |line: &str| !line.trim().is_empty() && !is_directive(line) && !is_rule(line);
     let has_text = lines[step.line - 1..question.line - 1].iter().flatten().any(|line| is_text(line));
+
     let (mut number, mut is_apart) = (reason + 1, false);
     while number < goal.unwrap_or(end) {
         let line = lines[number - 1].clone().unwrap_or_default();
@@ -99,13 +105,14 @@ fn remove_answers(step: &Step, end: usize, lines: &mut [Option<String>]) {
     for (number, slot) in (1..end).zip(lines).skip(question.line) {
         let Some(line) = slot.as_deref() else { continue };
         is_in_block ^= fence(line).is_some();
-        // The lines that a reason or a reply was wrapped into go with it.
+        // Also remove the continuation lines of a wrapped reason or reply.
         let is_reason =
             line.trim_start().starts_with('>') || matches!(keyword(line, &DIRECTIVES), Some(("because", _)));
         is_in_reason = !is_in_block && (is_reason || is_in_reason && goes_on(line));
         if is_in_block {
             continue;
         }
+
         if question.choices.iter().any(|choice| choice.line == number) {
             let choice = item(line).or(numbered_item(line)).unwrap_or(line);
             let choice = split_condition(choice).map_or(choice, |(words, _)| words);
@@ -120,7 +127,7 @@ fn remove_answers(step: &Step, end: usize, lines: &mut [Option<String>]) {
     }
 }
 
-/// Why a step would not work in the copy, if it would not.
+/// Returns an error if the step would not work in the students' copy.
 fn depends(lesson: &Lesson, presentation: &Presentation, copy: &Lesson, at: usize) -> Option<Flaw> {
     let step = Some(&lesson.steps[at]).filter(|_| presentation.steps[at].measure.is_none())?;
     let is_about_run = step.question.as_ref().is_some_and(|question| {
@@ -131,6 +138,7 @@ fn depends(lesson: &Lesson, presentation: &Presentation, copy: &Lesson, at: usiz
     if (is_about_run || is_number || !step.solutions.is_empty()) && opening(lesson) != opening(copy) {
         return Some(Flaw { line: step.line, what: say!("lesson-needs-solution") });
     }
+
     let task = copy.task(at).ok().filter(|_| !step.goals.is_empty())?;
     let barred = step.solutions.iter().find(|solution| task.play(solution).is_none())?;
     Some(Flaw { line: barred.line, what: say!("lesson-needs-tools") })

@@ -3,17 +3,17 @@
 use super::{Step, StepPresentation, Watch};
 use crate::timeline::{Recording, Run};
 
-/// How many actions beyond twice the longest solution an attempt may take without a remark.
+/// An attempt counts as too long after twice the longest solution's actions, plus this many.
 const SPARE_ACTIONS: usize = 2;
-/// The same for the time since the last action, beyond twice that of the first solution, in microseconds.
+/// An attempt counts as too long after idling for twice the first solution's duration, plus this time.
 const SPARE_US: u64 = 700_000;
 /// The tools that need a message in flight.
 const MESSAGE_TOOLS: [&str; 5] = ["deliver", "drop", "hold", "release", "duplicate"];
 
-/// An attempt. It follows the run as it is: what was undone has not happened.
+/// A learner's attempt at a step's goals. Undone actions do not count.
 #[derive(Clone, Debug)]
 pub struct Attempt {
-    /// Looks out for the step's goals, and then for its wrong ways.
+    /// Tracks the step's goals, followed by its `wrong:` conditions.
     watch: Watch,
     unstarted: Watch,
     goals: usize,
@@ -23,15 +23,15 @@ pub struct Attempt {
     patience_us: u64,
 }
 
-/// Why an attempt should go back.
+/// Why the learner should undo or restart an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Stuck {
-    /// It has taken the step's wrong way of that number.
+    /// The step's `wrong:` condition with this index has held.
     Wrong(usize),
     /// The step offers nothing that can still be done.
     NoMove,
-    /// It has taken far more actions or time than the solutions.
+    /// The attempt has taken far more actions or time than the solutions.
     TooLong,
 }
 
@@ -42,10 +42,12 @@ impl Attempt {
         let goals = step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone());
         let together = (0..step.goals.len()).filter(|goal| shown.kept.get(*goal) == Some(&false));
         let watch = Watch::new(run, goals.collect()).with_together(together.collect());
+
         let (world, mut solved) = (run.world(), run.clone());
         // A solution that fails after the learner's own earlier steps still gives an estimate.
         let _ = step.solutions.first().map(|solution| solution.perform(&mut solved));
         let longest = step.solutions.iter().map(|solution| solution.moves.len()).max();
+
         Attempt {
             unstarted: watch.clone(),
             watch,
@@ -57,7 +59,7 @@ impl Attempt {
         }
     }
 
-    /// Takes in at most `steps` more steps of the run. Returns whether that was all.
+    /// Processes at most `steps` more steps of the run. Returns whether it has caught up.
     pub fn follow(&mut self, run: &Run, steps: u64) -> bool {
         if self.watch.is_of(run) && !self.watch.leads_to(run) {
             self.watch = self.unstarted.clone();
@@ -65,13 +67,14 @@ impl Attempt {
         self.watch.follow(run, steps)
     }
 
-    /// What it has seen of the run.
+    /// Returns the tracker of the attempt's goals.
     #[must_use]
     pub fn watch(&self) -> &Watch {
         &self.watch
     }
 
-    /// The run up to the first moment at which all goals that are not kept held at once.
+    /// Returns the run up to the first moment at which all `goal:` conditions held at once. `kept:`
+    /// conditions are not considered.
     #[must_use]
     pub fn solution(&self) -> Option<&Recording> {
         self.watch.met()
@@ -89,7 +92,7 @@ impl Attempt {
         run.actions().len().saturating_sub(self.given.0)
     }
 
-    /// Why an attempt that is not done should go back, if it should.
+    /// Returns why an unfinished attempt is stuck, if it is.
     #[must_use]
     pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<Stuck> {
         if let Some(wrong) = self.watch.reached()[self.goals..].iter().position(|taken| *taken) {
@@ -98,6 +101,7 @@ impl Attempt {
         if !has_move(run, shown) {
             return Some(Stuck::NoMove);
         }
+
         let acted_us = run.actions().last().map_or(0, |last| last.when.at_us).max(self.given.2);
         let waited_us = run.world().now_us().saturating_sub(acted_us);
         (self.actions(run) > self.actions_max || waited_us > self.patience_us).then_some(Stuck::TooLong)

@@ -1,13 +1,14 @@
-//! Counts a learner's actions in gestures, the unit of a par (`explore::Gesture`).
+//! Counts a learner's actions in moves, the unit in which challenges are scored and the search counts its
+//! steps.
 
 use crate::raft::{Effect, Message, ServerId, Timer};
 use crate::sim::{Action, Content, PacketName, World};
 use crate::timeline::Run;
 
-/// How many gestures an action is, in the run as it is before it: a timeout, a command, a crash with its restart, and a request
-/// with its reply are one each. A message that was kept until later is one more, as it is for a search.
+/// Returns the cost of an action in moves, given the run before it.
 ///
-/// Any other fault or intervention is one gesture as well. Ending a fault is free.
+/// A timeout, a command, a crash with its restart, and a request with its reply cost one each. Delivering a
+/// message late costs one more, as in the search. Any other fault costs one, and ending a fault is free.
 pub(super) fn gestures(run: &Run, action: &Action) -> u32 {
     match action {
         _ if run.world().check(action).is_err() => 0,
@@ -15,7 +16,7 @@ pub(super) fn gestures(run: &Run, action: &Action) -> u32 {
         | Action::Submit { .. }
         | Action::Propose { .. }
         | Action::Crash { .. }
-        // A search has a server crash for that.
+        // The search models stepping down as a crash.
         | Action::StepDown { .. } => 1,
         Action::Deliver { message } => delivery(run, *message),
         Action::Cut { .. }
@@ -42,12 +43,13 @@ pub(super) fn gestures(run: &Run, action: &Action) -> u32 {
 fn delivery(run: &Run, name: PacketName) -> u32 {
     let world = run.world();
     let Some(Content::Raft(message)) = world.network().packet(name).map(|packet| &packet.content) else {
-        // What clients and servers say to each other belongs to the command.
+        // Client messages are included in the cost of the command.
         return 0;
     };
     if message.is_request() {
         return if is_of_the_moment(world, message) { 1 } else { 2 };
     }
+
     let answers = |before: &PacketName| (before.from, before.to) == (name.to, name.from);
     let at_once = match run.actions().last().map(|stamped| &stamped.action) {
         Some(Action::Deliver { message }) => answers(message),
@@ -56,7 +58,7 @@ fn delivery(run: &Run, name: PacketName) -> u32 {
     u32::from(!at_once)
 }
 
-/// Whether the sender would send the same now.
+/// Whether the sender would send an identical message now.
 fn is_of_the_moment(world: &World, message: &Message) -> bool {
     let Some(sender) = world.server(message.from).filter(|server| server.up) else { return false };
     let sent = |effect: Option<Effect>| matches!(effect, Some(Effect::Send(now, _)) if now == *message);

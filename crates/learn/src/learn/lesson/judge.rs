@@ -1,4 +1,4 @@
-//! Whether a lesson does what it says: it is played in the engine from start to finish.
+//! Validates a lesson by playing it in the simulator from start to finish.
 
 use super::markdown::like_a_directive;
 use super::measure::ResultsCache;
@@ -10,13 +10,15 @@ use super::{
 use crate::i18n::{all, say};
 use crate::timeline::Run;
 
-/// What is wrong with a lesson, beside its grammar. Nothing, if every step opens, each prediction has exactly one right answer and
-/// it is what happens, every solution reaches all goals by the means that the step offers, and no wrong way does.
+/// Returns a parsed lesson's errors.
+///
+/// A valid lesson's steps all start, each prediction has exactly one right answer, every solution reaches all
+/// goals with the offered tools, and no `wrong` block reaches them.
 #[must_use]
 pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
     // Without the file, only the line of each paragraph's step is known.
     let paragraphs = lesson.steps.iter().flat_map(|step| step.prose.iter().map(|text| (step.line, text)));
-    // An escape ends a span.
+    // Rebuild the source text. Adjacent spans are joined by a backslash, since an escape splits a span.
     let as_typed = |span: &Span| match span {
         Span::Plain(words) => words.clone(),
         Span::Strong(words) => format!("**{words}**"),
@@ -30,13 +32,14 @@ pub fn judge(lesson: &Lesson) -> Vec<Flaw> {
     )
 }
 
-/// As [`judge`]. Also, goals that are not kept have to hold at once, and experiments have to give what the lesson says.
+/// Like [`judge`], but also checks that `goal:` conditions hold at once, and that experiments give the stated
+/// results.
 #[must_use]
 pub fn judge_presented(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
     [judge_runs(lesson, presentation), judge_measured(lesson, presentation)].concat()
 }
 
-/// The same without the experiments, which can take seconds.
+/// Validates everything except the experiments, which can take seconds.
 pub(super) fn judge_runs(lesson: &Lesson, presentation: &Presentation) -> Vec<Flaw> {
     let steps = 0..lesson.steps.len().min(presentation.steps.len());
     let mut flaws = presentation.doubtful_lines();
@@ -66,16 +69,19 @@ fn judge_step(lesson: &Lesson, presentation: &Presentation, at: usize) -> Result
     if presentation.is_assignment {
         return Ok(flaws);
     }
+
     flaws.extend(judge_rule(step, &run, from));
     flaws.extend(judge_question(lesson, presentation, at, &run));
     if shown.measure.is_some() {
         return Ok(flaws);
     }
+
     let mut early = watch(step, &run);
     early.follow(&run, u64::MAX);
     for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {
         flaws.push(Flaw { line: goal.line, what: say!("lesson-goal-from-the-start") });
     }
+
     for (n, solution) in step.solutions.iter().enumerate() {
         let Played { goals, wrong, gestures, is_done } = play(step, shown, &run, solution)?;
         if shown.plays {
@@ -88,6 +94,7 @@ fn judge_step(lesson: &Lesson, presentation: &Presentation, at: usize) -> Result
         if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != gestures) {
             flaws.push(Flaw { line: solution.line, what: say!("lesson-not-par", gestures, par) });
         }
+
         let missed = step.goals.iter().zip(&goals).filter(|(_, reached)| !**reached);
         flaws.extend(missed.map(|(goal, _)| Flaw {
             line: solution.line,
@@ -99,6 +106,7 @@ fn judge_step(lesson: &Lesson, presentation: &Presentation, at: usize) -> Result
             what: say!("lesson-solution-called-wrong", line = solution.line.to_string()),
         }));
     }
+
     let mut hit = vec![false; step.wrong.len()];
     for way in &step.wrong_ways {
         let Played { wrong, is_done, .. } = play(step, shown, &run, way)?;
@@ -112,14 +120,14 @@ fn judge_step(lesson: &Lesson, presentation: &Presentation, at: usize) -> Result
     Ok(flaws)
 }
 
-/// Looks out for a step's goals, and then for its wrong ways.
+/// Returns a tracker for the step's goals, followed by its `wrong:` conditions.
 fn watch(step: &Step, run: &Run) -> Watch {
     Watch::new(run, step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone()).collect())
 }
 
-/// What comes of a way.
+/// The result of playing a `solution` or `wrong` block.
 struct Played {
-    /// Which goals it reaches, and which wrong ways it takes.
+    /// Which goals were reached, and which `wrong:` conditions held.
     goals: Vec<bool>,
     wrong: Vec<bool>,
     gestures: u32,
@@ -130,6 +138,7 @@ fn play(step: &Step, shown: &StepPresentation, run: &Run, way: &Script) -> Resul
     let (mut run, mut attempt) = (run.clone(), Attempt::new(run, step, shown));
     way.perform(&mut run)?;
     attempt.follow(&run, u64::MAX);
+
     let (goals, wrong) = attempt.watch().reached().split_at(step.goals.len());
     let is_met = attempt.solution().is_some() || !shown.kept.contains(&false);
     let is_done = is_met && goals.iter().all(|reached| *reached);
@@ -145,6 +154,7 @@ fn judge_question(lesson: &Lesson, presentation: &Presentation, at: usize, run: 
     {
         return Some(Flaw { line: question.line, what: say!("lesson-fate-unknown") });
     }
+
     let what = match (&presentation.steps[at].answer_kind, right.len()) {
         (AnswerKind::One, 1) | (AnswerKind::Several, 1..) => return None,
         (AnswerKind::Number(_), _) if presentation.right(lesson, at, run).is_some() => return None,
@@ -157,7 +167,7 @@ fn judge_question(lesson: &Lesson, presentation: &Presentation, at: usize, run: 
     Some(Flaw { line: question.line, what })
 }
 
-/// The rule that the learner is asked for was applied in the predicted events, which begin at `from`.
+/// Checks that the question's rule was evaluated in the predicted events, which begin at `from`.
 fn judge_rule(step: &Step, run: &Run, from: u64) -> Option<Flaw> {
     let question = step.question.as_ref()?;
     let rule = question.rule()?;
@@ -166,7 +176,7 @@ fn judge_rule(step: &Step, run: &Run, from: u64) -> Option<Flaw> {
     (!applied).then(|| Flaw { line: question.line, what: say!("lesson-rule-idle", rule = rule.name()) })
 }
 
-/// A solution needs no act that the step does not offer.
+/// Checks that a solution uses only tools that the step offers.
 fn judge_tools(step: &Step, solution: &Script, flaws: &mut Vec<Flaw>) {
     let Some(tools) = &step.tools else { return };
     for (line, one) in &solution.moves {

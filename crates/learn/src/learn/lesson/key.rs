@@ -4,7 +4,7 @@ use super::{Question, Right, Watch};
 use crate::check::goal::Quantity;
 use crate::timeline::Run;
 
-/// Stands for the right answer in an assignment, which does not have it.
+/// The placeholder for the right answer in a students' copy.
 pub const HIDDEN: usize = u32::MAX as usize;
 /// The largest number that can be an answer.
 pub const NUMBER_MAX: usize = 999_999_999;
@@ -20,7 +20,7 @@ pub enum AnswerKind {
     One,
     /// With all right choices. The answer has a bit for each choice, and the first choice has the lowest.
     Several,
-    /// With the value of this quantity. An assignment does not have it.
+    /// With the value of this quantity, which is `None` in a students' copy.
     Number(Option<Quantity>),
 }
 
@@ -35,7 +35,7 @@ impl AnswerKind {
         }
     }
 
-    /// An answer for people: its choices, counted from 1, or its number.
+    /// Formats an answer: its choices, counted from 1, or its number.
     #[must_use]
     pub fn text(&self, answer: usize) -> String {
         match self {

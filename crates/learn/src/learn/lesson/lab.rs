@@ -1,4 +1,5 @@
-//! The laboratory: a rule is off, or two are, and learners are told only which property that puts at risk.
+//! Generates the laboratory's lessons: one or two rules are off, and the learner is told only which property
+//! to violate.
 
 use super::{Lesson, Move, Opening, Par, Part, Script, Span, Step, Text};
 use crate::check::Property;
@@ -15,8 +16,8 @@ const MID_WRITE: [Rule; 4] = [
     Rule::ChecksumEndsLog,
 ];
 
-/// An experiment: it begins where the recording begins in which the property is violated without the rules. `story` says what
-/// happens there, and is the last hint. `par` is the fewest gestures, if that is known.
+/// Builds a lesson that starts in the initial state of `recording`, which violates `property` without
+/// `rules`. `story` describes the recording, and is the last hint. `par` is the fewest moves, if known.
 #[must_use]
 pub fn experiment(
     recording: &Recording,
@@ -34,6 +35,7 @@ pub fn experiment(
         start: recording.start.clone(),
         script: Script { line: 1, moves },
     };
+
     let (name, mut prose) = if damage(rules).is_some() {
         (say!("lab-availability"), vec![text(say!("lab-task-availability"))])
     } else {
@@ -45,12 +47,14 @@ pub fn experiment(
     } else {
         say!("lab-how", manual = by_hand)
     }));
+
     let (sentence, goal) = match damage(rules) {
         Some((damage, goal)) => (say!("lab-goal-damage", damage), goal.parse().ok()),
         None => {
             (say!("lab-goal", property = name.clone()), format!("violated({})", property.word()).parse().ok())
         }
     };
+
     let mut sections: Vec<&str> = rules.iter().map(|rule| rule.section()).collect();
     sections.dedup();
     let task = Step {
@@ -66,6 +70,7 @@ pub fn experiment(
             .collect(),
         ..Step::begin(1)
     };
+
     let solved = rules.iter().map(|rule| say!("lab-solved", title = rule.title(), section = rule.section()));
     let end = Step {
         prose: solved.chain([say!("lab-repair", count = rules.len())]).map(text).collect(),

@@ -1,20 +1,20 @@
-//! The lines of a lesson as editors and word processors write them.
+//! Recognises the Markdown syntax of a lesson's lines, including the variants that word processors produce.
 
 use super::Flaw;
 use crate::check::goal::Quantity;
 use crate::i18n::say;
 use crate::spelling::nearest;
 
-/// What `show:` can name.
+/// The parts of the picture that `show:` can name.
 pub(super) const LAYERS: [&str; 10] =
     ["ring", "rows", "roles", "terms", "timers", "logs", "values", "client", "indexes", "captions"];
-/// What can stand at the head of a lesson.
+/// The keywords of a lesson's header.
 pub(super) const HEAD: [&str; 3] = ["minutes", "source", "par"];
-/// The same in format 2.
+/// The keywords of the header in format 2.
 pub(super) const HEAD_2: [&str; 6] = ["minutes", "source", "par", "format", "layout", "extra"];
-/// What can stand in a step, before a colon.
+/// The keywords that can begin a line of a step, before a colon.
 pub(super) const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
-/// What format 2 adds. These count only in small letters, since sentences may well begin with “Show:”.
+/// The directives that format 2 adds. They must be lowercase, since a sentence may begin with “Show:”.
 pub(super) const DIRECTIVES_2: [&str; 10] =
     ["show", "point", "values", "do", "slider", "kept", "select", "number", "points", "order"];
 
@@ -63,7 +63,7 @@ pub(super) fn stated(answer: &str) -> Option<(&str, bool)> {
     marks.into_iter().find_map(|(mark, right)| Some((answer.strip_prefix(mark)?, right)))
 }
 
-/// The words and the address of a line that is `![words](address)`, if the address is a path below the lesson's folder.
+/// Parses `![alt](path)` into its two parts. `None` unless the path is below the lesson's folder.
 pub(super) fn picture(line: &str) -> Option<(&str, &str)> {
     let (words, address) = line.trim().strip_prefix("![")?.strip_suffix(')')?.split_once("](")?;
     let is_below = !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..");
@@ -85,18 +85,21 @@ pub(super) fn keyword<'a>(line: &'a str, known: &[&'static str]) -> Option<(&'st
         .map(|keyword| (*keyword, rest.trim()))
 }
 
-/// The flaw of a line of prose that was probably meant as a directive: it has a condition, or begins like one.
+/// Returns an error for a line of prose that was probably meant as a directive.
 pub(super) fn like_a_directive(line: &str, number: usize) -> Option<Flaw> {
     let outside_code: String = line.split('`').step_by(2).collect();
     let (word, value) = item(line).unwrap_or(line).split_once([':', '：']).unwrap_or_default();
     let (bare, value) = (word.trim_matches(['*', '_', ' ']), value.trim_matches(['*', '_', ' ']));
-    // A word in bold is a heading, but a reason must never pass for text.
+
+    // A bold word is usually a heading. `because` is always reported, since as prose it would reveal the
+    // answer.
     let is_plain =
         word.trim() == bare && item(line).is_none() && !["Task", "Tasks", "Reason"].contains(&bare);
     let is_near = !bare.ends_with('\\')
         && (is_plain && nearest(bare, DIRECTIVES.into_iter()).is_some()
             || bare.eq_ignore_ascii_case("because")
             || nearest(bare, DIRECTIVES_2.into_iter()).is_some_and(|directive| takes(directive, value)));
+
     let found: String = line.trim().chars().take(30).collect();
     (is_near || outside_code.contains(" :: "))
         .then(|| Flaw { line: number, what: say!("lesson-like-a-directive", found) })

@@ -14,12 +14,12 @@ pub(super) type NumberedText = (usize, String);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MeasureStep {
-    /// Its `measure` block or the last one before it, and the line that opens that.
+    /// The text and first line of the step's `measure` block, or of the last one before it.
     pub(super) block: NumberedText,
     /// The conditions of its answers and goals.
     pub(super) answers: Vec<NumberedText>,
     pub(super) goals: Vec<NumberedText>,
-    /// The numbers of the slider that reach the goals, and those that must not.
+    /// The slider positions that must reach the goals, and those that must not.
     pub(super) solutions: Vec<NumberedText>,
     pub(super) wrong: Vec<NumberedText>,
 }
@@ -29,7 +29,7 @@ fn at_line(line: usize) -> impl Fn(Said) -> Flaw {
 }
 
 impl MeasureStep {
-    /// Reads its experiment.
+    /// Parses the step's experiment.
     ///
     /// # Errors
     /// What is wrong with the block, and in which line of the lesson.
@@ -50,7 +50,7 @@ impl MeasureStep {
         self.solutions.first().map(|(_, at)| at.as_str())
     }
 
-    /// Whether it has goals, and these results reach all of them.
+    /// Whether the step has goals, and these results reach all of them.
     #[must_use]
     pub fn is_reached_by(&self, results: &Results) -> bool {
         let holds = |(_, text): &NumberedText| {
@@ -59,12 +59,14 @@ impl MeasureStep {
         !self.goals.is_empty() && self.goals.iter().all(holds)
     }
 
-    /// The first answer that is marked wrongly, solution that misses the goals, or other number that reaches them.
+    /// Runs the experiment. Fails on a wrongly marked answer, a solution that misses the goals, or another
+    /// slider position that reaches them.
     pub(super) fn judge(&self, step: &Step, cache: &mut ResultsCache) -> Result<(), Flaw> {
         let experiment = self.experiment()?;
         let read =
             |(line, text): &NumberedText| MeasuredClaim::parse(text, &experiment).map_err(at_line(*line));
         let moved = |(line, at): &NumberedText| experiment.with_slider_at(at).map_err(at_line(*line));
+
         for choice in step.question.iter().flat_map(|question| &question.choices) {
             let Some(answer) = self.answers.iter().find(|(line, _)| *line == choice.line) else { continue };
             let (claim, right) = (read(answer)?, choice.right == Right::Stated(true));
@@ -77,12 +79,14 @@ impl MeasureStep {
                 )));
             }
         }
+
         let Some((first_goal, _)) = self.goals.first() else { return Ok(()) };
         let goals =
             self.goals.iter().map(|goal| Ok((goal.0, read(goal)?))).collect::<Result<Vec<_>, Flaw>>()?;
         if self.is_reached_by(cache.measure(&experiment)) {
             return Err(at_line(*first_goal)(say!("lesson-goal-from-the-start")));
         }
+
         for solution in &self.solutions {
             let results = cache.measure(&moved(solution)?);
             if let Some((line, goal)) = goals.iter().find(|(_, goal)| !goal.holds(results)) {

@@ -1,7 +1,7 @@
-//! Lessons: a Markdown file for each, which an author writes by hand (`docs/lessons.md` has the grammar).
+//! Lessons, each a Markdown file (`docs/lessons.md` has the grammar).
 //!
-//! **A lesson proves itself.** It contains its own solutions and wrong ways as commands, so [`judge()`] plays it from
-//! start to finish in the engine, and the page's right answers are what happens there.
+//! **A lesson proves itself.** It contains its solutions and typical mistakes as commands, so [`judge()`] can
+//! play it from start to finish. The right answers are whatever happens in the simulator.
 
 mod assignment;
 mod attempt;
@@ -54,17 +54,17 @@ use crate::spelling::shortened;
 use crate::timeline::{Run, Start};
 use std::fmt;
 
-/// What is wrong with a lesson, and where.
+/// An error in a lesson file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flaw {
     /// The line, from 1.
     pub line: usize,
-    /// What is wrong there, and what to write instead: whole sentences.
+    /// The error and how to fix it, in full sentences.
     pub what: Said,
 }
 
 impl Flaw {
-    /// What is wrong, without the middle of long texts that it repeats.
+    /// Returns the message, with long quotations shortened.
     #[must_use]
     pub fn sentence(&self) -> String {
         shortened(self.what.to_string())
@@ -77,56 +77,57 @@ impl fmt::Display for Flaw {
     }
 }
 
-/// A lesson.
+/// A parsed lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lesson {
-    /// What it is called.
+    /// The lesson's title.
     pub title: String,
-    /// How long it takes, in minutes.
+    /// The estimated duration, in minutes.
     pub minutes: u32,
-    /// Where to read on, as `§5.4.2`.
+    /// Further reading in the paper, such as `§5.4.2`.
     pub source: String,
-    /// Of a challenge: the fewest gestures that reach the goal.
+    /// For a challenge, the fewest moves that reach the goals.
     pub par: Option<Par>,
-    /// Its steps, at least one.
+    /// The steps. There is at least one.
     pub steps: Vec<Step>,
 }
 
-/// A step: a paragraph, and what it asks for.
+/// A step of a lesson: text, with an optional question and goals.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
-    /// The line at which it begins.
+    /// The step's first line in the file.
     pub line: usize,
-    /// Its paragraphs.
+    /// The step's paragraphs.
     pub prose: Vec<Text>,
-    /// The run that it opens. Without one it goes on with the run of the step before.
+    /// The step's `start` block. Without one, the previous step's run continues.
     pub opening: Option<Opening>,
-    /// The acts that it needs, by their names; without them, all are offered.
+    /// The names of the offered tools. `None` offers all.
     pub tools: Option<Vec<String>>,
-    /// What is to be predicted.
+    /// The prediction that the step asks for.
     pub question: Option<Question>,
-    /// What is to be brought about. [`StepPresentation::kept`] says whether they have to hold at once.
+    /// The goals to reach. [`StepPresentation::kept`] says whether they have to hold at once.
     pub goals: Vec<Part>,
-    /// Of an experiment: the missing rules. A run does not count if it reaches the goals with these rules on as well.
+    /// In a laboratory lesson, the rules that are off. A run does not count if it also reaches the goals with
+    /// them on.
     pub missing: Vec<Rule>,
-    /// Hints, one after the other.
+    /// The hints, in the order in which they are revealed.
     pub hints: Vec<Text>,
-    /// Whether a search says after these how far away the goals are: `hint: search`.
+    /// Whether a last hint searches for the number of moves to the goals: `hint: search`.
     pub searchable: bool,
-    /// Foreseen wrong ways: what is so then, and the reply.
+    /// Conditions that detect typical mistakes, each with its feedback.
     pub wrong: Vec<Part>,
-    /// The reply to any other way that does not lead there.
+    /// The feedback for any other failed attempt.
     pub otherwise: Option<Text>,
-    /// Ways to the goals; the first one is the demonstration.
+    /// Scripts that reach the goals. The first is shown as the solution.
     pub solutions: Vec<Script>,
-    /// Ways that must not lead there.
+    /// Scripts that must not reach the goals.
     pub wrong_ways: Vec<Script>,
 }
 
-/// A condition with its sentence.
+/// A condition in the goal language, and its text for the learner.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
-    /// Where it stands.
+    /// The line in the lesson file.
     pub line: usize,
     /// The sentence.
     pub text: Text,
@@ -134,53 +135,53 @@ pub struct Part {
     pub goal: Goal,
 }
 
-/// What a run begins with.
+/// A `start` block: the setup, initial state and opening commands of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Opening {
-    /// Where it stands.
+    /// The line in the lesson file.
     pub line: usize,
     /// The setup.
     pub setup: Setup,
-    /// The state.
+    /// The initial state.
     pub start: Start,
-    /// What is done before the learner sees it.
+    /// The commands that run before the learner sees the cluster.
     pub script: Script,
 }
 
-/// A prediction.
+/// A question that asks the learner to predict what happens.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
-    /// Where it stands.
+    /// The line in the lesson file.
     pub line: usize,
-    /// What is asked.
+    /// The question's text.
     pub text: Text,
     /// The answers to choose from.
     pub choices: Vec<Choice>,
-    /// The rule that decides, for whoever has answered.
+    /// The explanation, shown after the learner has answered.
     pub because: Text,
-    /// The event that was to be predicted.
+    /// The commands that play the predicted event.
     pub then: Option<Script>,
 }
 
-/// An answer.
+/// One of a question's possible answers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choice {
-    /// Where it stands.
+    /// The line in the lesson file.
     pub line: usize,
     /// The answer.
     pub text: Text,
-    /// What makes it right.
+    /// Decides whether this choice is correct.
     pub right: Right,
-    /// What to say to whoever has chosen it.
+    /// The feedback for a learner who picks this choice.
     pub reply: Option<Text>,
 }
 
-/// What makes an answer right.
+/// How a choice's correctness is decided.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Right {
-    /// The lesson says so, and gives the reason.
+    /// The author has marked the choice as correct or incorrect.
     Stated(bool),
-    /// The engine decides: this holds once it has happened.
+    /// The choice is correct if this condition holds after the predicted event.
     If(Goal),
 }
 
@@ -195,7 +196,7 @@ impl Question {
         })
     }
 
-    /// Which answer is right in a run in which it has happened.
+    /// Returns the index of the first correct choice, given the run after the predicted event.
     #[must_use]
     pub fn right(&self, run: &Run) -> Option<usize> {
         self.right_choices(run).first().copied()
@@ -203,20 +204,20 @@ impl Question {
 }
 
 impl Lesson {
-    /// The run at the beginning of a step, as it is for somebody who has done all steps before it as the lesson shows
-    /// them.
+    /// Returns the run at the start of a step, with each earlier step solved by its first solution.
     ///
     /// # Errors
-    /// What can't be done, and where it stands.
+    /// The first command that fails.
     pub fn opening(&self, step: usize) -> Result<Run, Flaw> {
         let steps = self.steps.get(..=step).unwrap_or(&self.steps);
         let opens = |step: &Step| step.opening.is_some();
-        // An introduction shows the scene that comes after it.
+        // Steps before the first `start` block show that block's state.
         let first = steps.iter().rposition(opens).or_else(|| self.steps.iter().position(opens)).unwrap_or(0);
         let mut run = match self.steps.get(first).and_then(|step| step.opening.as_ref()) {
             Some(opening) => opening.run()?,
             None => Opening::usual().run()?,
         };
+
         for step in steps.iter().take(steps.len() - 1).skip(first) {
             step.go_through(&mut run)?;
         }
@@ -225,16 +226,16 @@ impl Lesson {
 }
 
 impl Step {
-    /// What was to be predicted happens, and then the first solution.
+    /// Plays the predicted event, and then the first solution.
     fn go_through(&self, run: &mut Run) -> Result<(), Flaw> {
         self.happen(run)?;
         self.solutions.first().map_or(Ok(()), |solution| solution.perform(run))
     }
 
-    /// What was to be predicted happens, if anything was.
+    /// Plays the question's `then` block, if there is one.
     ///
     /// # Errors
-    /// What can't be done, and where it stands.
+    /// The first command that fails.
     pub fn happen(&self, run: &mut Run) -> Result<(), Flaw> {
         let then = self.question.as_ref().and_then(|question| question.then.as_ref());
         then.map_or(Ok(()), |then| then.perform(run))
@@ -242,15 +243,12 @@ impl Step {
 }
 
 impl Opening {
-    /// Five servers that have never run.
+    /// Returns the default: five fresh servers.
     fn usual() -> Opening {
         Opening { line: 1, setup: Setup::new(5, 1), start: Start::Empty, script: Script::default() }
     }
 
-    /// The run.
-    ///
-    /// # Errors
-    /// What can't be done, and where it stands.
+    /// Creates the run, and plays the opening commands.
     fn run(&self) -> Result<Run, Flaw> {
         let wrong = |why: crate::timeline::RecordingError| Flaw { line: self.line, what: why.said() };
         let mut run = Run::from_start(&self.setup, self.start.clone()).map_err(wrong)?;

@@ -1,11 +1,12 @@
-//! The par of a challenge, and a local search for it where the exhaustive search does not apply.
+//! The fewest moves that solve a challenge (its `par:`), and a greedy shrinker for when exhaustive search
+//! does not apply.
 
 use super::{Script, Task};
 use std::fmt;
 use std::num::ParseIntError;
 use std::str::FromStr;
 
-/// Follows the number of a par that is only an upper bound.
+/// The suffix of a number that is only an upper bound.
 const OR_FEWER: &str = " or fewer";
 /// The most consecutive commands that [`shorten`] removes at once: an election with its messages.
 const REMOVED_MAX: usize = 12;
@@ -13,9 +14,10 @@ const REMOVED_MAX: usize = 12;
 /// The length of the shortest known solution, written as `4` or `12 or fewer`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Par {
-    /// Its number of gestures.
+    /// The number of moves.
     pub gestures: u32,
-    /// Whether the exhaustive search found it. That search has no clocks, clients, snapshots or membership changes.
+    /// Whether exhaustive search proved the number minimal. That search has no clocks, clients, snapshots or
+    /// membership changes.
     pub proven: bool,
 }
 
@@ -34,8 +36,8 @@ impl fmt::Display for Par {
     }
 }
 
-/// Removes commands from a solution for as long as it still solves the task in no more gestures. The remaining commands keep
-/// their line numbers. Returns nothing if the script is not a solution.
+/// Removes commands from a solution while it still solves the task in no more moves. The remaining commands
+/// keep their line numbers. `None` if the script is not a solution.
 #[must_use]
 pub fn shorten(task: &Task, solution: &Script) -> Option<(Par, Script)> {
     let (mut gestures, mut best) = (task.play(solution)?, solution.clone());

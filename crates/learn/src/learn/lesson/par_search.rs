@@ -1,4 +1,4 @@
-//! The search for the shortest way through a challenge: its par.
+//! Sets up the exhaustive search for a challenge's shortest solution.
 
 use super::{Flaw, Lesson};
 use crate::check::goal::Goal;
@@ -7,7 +7,7 @@ use crate::i18n::{Said, say};
 use crate::timeline::Run;
 use std::fmt::Display;
 
-/// One goal for a search that reaches all of these parts. Each part is reached by itself, and stays reached.
+/// Combines goals into one that requires each to have held at some time.
 #[must_use]
 pub fn all_of(parts: impl Iterator<Item = impl Display>) -> String {
     match parts.collect::<Vec<_>>().as_slice() {
@@ -17,25 +17,25 @@ pub fn all_of(parts: impl Iterator<Item = impl Display>) -> String {
 }
 
 impl Lesson {
-    /// The number of the first step that has goals, from 0. The par belongs to that step.
+    /// Returns the index of the first step with goals, for which a challenge's moves are counted.
     #[must_use]
     pub fn first_task(&self) -> usize {
         self.steps.iter().position(|step| !step.goals.is_empty()).unwrap_or(0)
     }
 
-    /// The run at the beginning of the lesson, at rest, and the search from there for a shortest run that reaches all goals of
-    /// its first step that has any.
+    /// Returns the settled initial run of the first step with goals, and the search for its shortest
+    /// solution.
     ///
     /// # Errors
-    /// Why there is none.
+    /// If the step's run or goals cannot be searched.
     pub fn quest(&self) -> Result<(Run, Search), Flaw> {
         self.quest_of(self.first_task())
     }
 
-    /// The same for any step, by its number from 0.
+    /// Like [`Lesson::quest`], for the step with index `at`.
     ///
     /// # Errors
-    /// Why there is none.
+    /// If the step's run or goals cannot be searched.
     ///
     /// # Panics
     /// If there is no such step.

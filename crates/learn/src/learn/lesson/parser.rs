@@ -1,4 +1,4 @@
-//! From the text of a lesson to the lesson, or to everything that is wrong with it.
+//! Parses a lesson file, collecting all errors.
 
 mod format_2;
 pub(super) mod measured;
@@ -26,21 +26,21 @@ use std::str::Lines;
 /// The longest lesson, in bytes.
 pub const TEXT_MAX: usize = 100_000;
 
-/// What a block of commands can be for.
+/// The names of fenced blocks that hold commands.
 const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
 
-/// Reads a lesson.
+/// Parses a lesson.
 ///
 /// # Errors
-/// Everything that is wrong with it, in the order of the lines.
+/// All syntax errors, sorted by line.
 pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
     parse_presented(text).map(|(lesson, _)| lesson)
 }
 
-/// Reads a lesson, and how it is shown.
+/// Parses a lesson and its presentation settings.
 ///
 /// # Errors
-/// Everything that is wrong with it, in the order of the lines.
+/// All syntax errors, sorted by line.
 pub fn parse_presented(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> {
     if text.len() > TEXT_MAX {
         let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
@@ -67,11 +67,13 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> 
         measured: MeasureStep::default(),
         colon_lines: Vec::new(),
     };
+
     let lesson = parser.lesson();
     sort_by_key(&mut parser.flaws, |flaw| flaw.line);
     if !parser.flaws.is_empty() {
         return Err(parser.flaws);
     }
+
     let mut presentation = match parser.presentation {
         Some(read) => Presentation { is_format_2: true, ..read },
         None => Presentation::plain(&lesson),
@@ -91,7 +93,8 @@ struct Parser<'a> {
     /// The line that was read last, from 1.
     line: usize,
     flaws: Vec<Flaw>,
-    /// Whether the spellings count that earlier versions took for prose: capitals, other bullets and other rules.
+    /// Whether to accept syntax that earlier versions read as prose: capitalised directives, and other
+    /// bullets and separators.
     lenient: bool,
     /// In format 2: the steps so far, and the one that is being read.
     presentation: Option<Presentation>,
@@ -100,9 +103,9 @@ struct Parser<'a> {
     assignment: Option<String>,
     /// The state of the last `start` block.
     start: Start,
-    /// The lines of this step's answers that say whether Raft can reach that state, and what they say.
+    /// This step's `reachable` and `impossible` choices: each one's line, and whether it says `reachable`.
     claims: Vec<(usize, bool)>,
-    /// What this step has said about an experiment so far.
+    /// The current step's lines about an experiment.
     measured: MeasureStep,
     colon_lines: Vec<(usize, String)>,
 }
@@ -118,7 +121,7 @@ impl<'a> Parser<'a> {
         self.flaws.push(Flaw { line, what });
     }
 
-    /// What was read, or nothing and a flaw in this line.
+    /// Returns the value, or reports the error at the current line.
     fn need<T>(&mut self, read: Result<T, Said>) -> Option<T> {
         read.map_err(|what| self.flaw(self.line, what)).ok()
     }
@@ -132,6 +135,7 @@ impl<'a> Parser<'a> {
             None => self.flaw(1, say!("lesson-no-title")),
         }
         self.head(&mut lesson);
+
         let mut step = Step::begin(self.line + 1);
         while let Some(line) = self.next() {
             if line == "---" || self.lenient && is_rule(line) {
@@ -151,7 +155,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// What stands below the title, up to an empty line that no further keyword of the head follows.
+    /// Parses the header below the title. It ends at a blank line, unless another header keyword follows.
     fn head(&mut self, lesson: &mut Lesson) {
         let mut minutes = false;
         while let Some(line) = self.next_of_head() {
@@ -176,7 +180,7 @@ impl<'a> Parser<'a> {
             }
         }
         if !minutes {
-            // Of an empty file, no line has been read.
+            // In an empty file, the line number is still 0.
             self.flaw(self.line.max(1), say!("lesson-no-minutes"));
         }
     }
@@ -203,7 +207,7 @@ impl<'a> Parser<'a> {
         self.flaw(self.line, what);
     }
 
-    /// A step is over.
+    /// Checks the finished step, and adds it to the lesson.
     fn end(&mut self, mut step: Step, lesson: &mut Lesson) {
         self.end_question(&mut step);
         self.end_measured(&step);
@@ -221,6 +225,7 @@ impl<'a> Parser<'a> {
         if let Some(block) = fence(line).filter(|_| self.lenient || line.starts_with("```")) {
             return self.block(block, step);
         }
+
         let question = step.question.as_mut();
         let is_asking =
             self.assignment.is_none() && question.as_ref().is_some_and(|it| it.because.is_empty());
@@ -235,6 +240,7 @@ impl<'a> Parser<'a> {
                 _ => {}
             };
         }
+
         if let Some((question, reply)) = question.zip(line.trim_start().strip_prefix("> ")) {
             let reply = self.text(reply);
             return match question.choices.last_mut() {
@@ -242,6 +248,7 @@ impl<'a> Parser<'a> {
                 None => self.flaw(self.line, say!("lesson-reply-without-choice")),
             };
         }
+
         match keyword(line, &DIRECTIVES).filter(|_| self.lenient).or(lower_case_keyword(line)) {
             Some((word, rest)) => self.directive(word, rest.trim(), step),
             None if line.trim().is_empty() => {}
@@ -249,7 +256,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A paragraph goes on up to an empty line. Each item of a list is one, and so is a heading.
+    /// Parses a paragraph, up to a blank line. Each list item and heading is a paragraph of its own.
     fn paragraph(&mut self, first: &str, step: &mut Step) {
         if let Some((_, heading)) =
             first.split_once("# ").filter(|(marks, _)| marks.bytes().all(|mark| mark == b'#'))
@@ -260,6 +267,7 @@ impl<'a> Parser<'a> {
             self.shown.pictures.push(Picture { paragraph: step.prose.len(), address: address.into() });
             return step.prose.push(vec![Span::Plain(words.into())]);
         }
+
         self.note_colon(first);
         let mut words = item(first)
             .map_or_else(|| first.trim_start_matches([' ', '>']).to_owned(), |item| format!("• {item}"));
@@ -273,6 +281,7 @@ impl<'a> Parser<'a> {
             words.push(' ');
             words.push_str(line.trim());
         }
+
         let text = self.text(&words);
         step.prose.push(text);
     }
@@ -352,7 +361,7 @@ impl<'a> Parser<'a> {
         names
     }
 
-    /// A sentence, `::` and its condition.
+    /// Parses `text :: condition`.
     fn part(&mut self, rest: &str) -> Option<Part> {
         let Some((text, goal)) = rest.rsplit_once("::") else {
             self.flaw(self.line, say!("lesson-no-condition"));
@@ -400,6 +409,7 @@ impl<'a> Parser<'a> {
                 Some(line) => lines.push((self.line, line)),
             }
         }
+
         let name = name.to_lowercase();
         if self.presentation.is_some() && self.take_measured_block(&name, begin, &lines, step) {
             return;
@@ -409,6 +419,7 @@ impl<'a> Parser<'a> {
             let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
             return step.prose.push(vec![Span::Code(code.join("\n") + "\n")]);
         }
+
         let commands: Vec<(usize, String)> =
             lines.iter().map(|(number, line)| (*number, command(line))).collect();
         let lines = commands.iter().map(|(number, line)| (*number, line.as_str()));
@@ -418,6 +429,7 @@ impl<'a> Parser<'a> {
             step.opening = Some(self.opening(begin, lines));
             return;
         }
+
         let script = self.script(begin, &lines);
         match (name, &mut step.question) {
             ("then", Some(question)) => question.then = Some(script),
@@ -447,7 +459,7 @@ impl<'a> Parser<'a> {
         Script { line, moves }
     }
 
-    /// The setup and the state come first; what else stands there is done in the run.
+    /// Parses a `start` block. Lines that set the setup or state apply first, and the others become commands.
     fn opening(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> Opening {
         let (mut setup, mut start, mut rest) = (Setup::new(5, 1), Start::Empty, Vec::new());
         for (line, text) in lines {
@@ -518,7 +530,7 @@ pub(super) fn is_directive(line: &str) -> bool {
     keyword(line, &DIRECTIVES).or(lower_case_keyword(line)).is_some()
 }
 
-/// A word in small letters before a colon, known or not: a sentence begins with a capital.
+/// Splits off a lowercase word before a colon, even an unknown one. Prose would begin with a capital.
 fn lower_case_keyword(line: &str) -> Option<(&str, &str)> {
     line.split_once(": ")
         .filter(|(word, _)| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
@@ -535,7 +547,8 @@ fn command(line: &str) -> String {
     if word.bytes().all(|byte| byte.is_ascii_alphabetic()) { word.to_lowercase() + rest } else { line.into() }
 }
 
-/// Whether a block is code to be shown. One that is nearly called like a block of commands, or holds only commands, is a mistake.
+/// Whether a fenced block is a code sample to display. One whose name resembles a command block's, or that
+/// holds only commands, is probably a typo instead.
 fn is_for_readers(name: &str, lines: &[(usize, &str)]) -> bool {
     let is_command = |line: &str| is_state(line) || line.starts_with("servers ") || Move::read(line).is_ok();
     let all_commands =

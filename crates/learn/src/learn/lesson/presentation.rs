@@ -12,21 +12,22 @@ use std::ops::RangeInclusive;
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Presentation {
-    /// Of a file, a digest of its steps, commands, conditions and right answers. Translations share it.
+    /// A digest of the file's steps, commands, conditions and right answers. Translations share it.
     pub version: String,
-    /// The same without the right answers, which students could work out from a digest. It is the version of their copy.
+    /// The version of the students' copy. It omits the right answers, which students could work out from a
+    /// digest.
     pub students_version: String,
     /// Whether the file says `format: 2`.
     pub is_format_2: bool,
-    /// Whether it is the students' copy, which has no right answers and no solutions.
+    /// Whether this is the students' copy, which has no right answers and no solutions.
     pub is_assignment: bool,
-    /// Whether it has one large sentence below the picture.
+    /// Whether the lesson uses the tour layout: one large sentence below the picture.
     pub is_tour: bool,
     /// Whether the learner may pick the deciding rule after a prediction.
     pub asks_rule: bool,
-    /// One for each step.
+    /// The presentation of each step.
     pub steps: Vec<StepPresentation>,
-    /// The lines of its paragraphs that have a colon, with their numbers: the checker looks for directives among them.
+    /// The numbered lines of prose that contain a colon. Validation searches them for mistyped directives.
     pub(super) colon_lines: Vec<(usize, String)>,
 }
 
@@ -34,31 +35,31 @@ pub struct Presentation {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct StepPresentation {
-    /// The words of its `show:` line, or of the last one before it. Without any, the picture has everything.
+    /// The parts of the picture named by the latest `show:` line. `None` shows everything.
     pub layers: Option<Vec<&'static str>>,
-    /// The cells that are marked.
+    /// The highlighted log entries.
     pub cells: Vec<(ServerId, Index)>,
     /// The commands that are drawn in entries which have none, by index and term.
     pub values: Vec<(Index, Term, String)>,
-    /// Its question's choices in the order in which they are shown. Answers are stored by their numbers in the file.
+    /// The display order of the choices. Answers are stored by their order in the file.
     pub order: Vec<usize>,
-    /// The tools in its card; `None` for all of them.
+    /// The tools on the step's card. `None` offers all.
     pub tools: Option<Vec<String>>,
-    /// Its buttons and sliders.
+    /// The step's buttons and sliders.
     pub controls: Vec<Control>,
-    /// For each goal, whether its tick stays.
+    /// For each goal, whether it stays ticked after it stops holding.
     pub kept: Vec<bool>,
-    /// Whether its first solution is a block `play`, which the learner only watches.
+    /// Whether the first solution is a `play` block, which the learner only watches.
     pub plays: bool,
-    /// How its question is answered.
+    /// How the step's question is answered.
     pub answer_kind: AnswerKind,
-    /// What the right answer earns, if the lesson says so.
+    /// The points for the right answer, if the lesson sets them.
     pub question_points: Option<u32>,
-    /// What reaching all goals earns, if the lesson says so.
+    /// The points for reaching all goals, if the lesson sets them.
     pub goal_points: Option<u32>,
-    /// Its pictures.
+    /// The step's images.
     pub pictures: Vec<Picture>,
-    /// The experiment that it shows instead of a cluster.
+    /// The experiment that the step shows instead of a cluster.
     pub measure: Option<MeasureStep>,
 }
 
@@ -66,9 +67,9 @@ pub struct StepPresentation {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Picture {
-    /// The number of the paragraph that has its words.
+    /// The index of the paragraph that holds the alternative text.
     pub paragraph: usize,
-    /// Its path from the lesson's folder.
+    /// The image's path, relative to the lesson's folder.
     pub address: String,
 }
 
@@ -76,11 +77,11 @@ pub struct Picture {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Control {
-    /// Its words.
+    /// The control's label.
     pub label: String,
-    /// The values of a slider.
+    /// The slider's range. `None` for a button.
     pub range: Option<RangeInclusive<u32>>,
-    /// Whether time runs afterwards.
+    /// Whether the simulation starts playing after the commands.
     pub plays: bool,
     /// Its commands, with `{}` for a slider's value.
     commands: Vec<String>,
@@ -104,7 +105,7 @@ impl Presentation {
         }
     }
 
-    /// That of a lesson in format 1, or of a generated one.
+    /// Returns the default presentation, for generated lessons and those in format 1.
     #[must_use]
     pub fn plain(lesson: &Lesson) -> Presentation {
         let steps = lesson.steps.iter().map(|step| StepPresentation {
@@ -135,6 +136,7 @@ pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, 
     let line = |number: usize| lines.get(number - 1).copied().unwrap_or_default().trim();
     let mut digest = Digest::default();
     let mut add = |part: &str| digest.bytes(format!("{part}\n").as_bytes());
+
     for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
         add("---");
         match &shown.answer_kind {
@@ -143,6 +145,7 @@ pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, 
             AnswerKind::Number(_) => add("number"),
             _ => {}
         }
+
         let question = step.question.as_ref();
         let then = question.and_then(|question| question.then.as_ref());
         let start = step.opening.iter().flat_map(|opening| opening.line + 1..=lines.len());
@@ -156,6 +159,7 @@ pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, 
                 super::Right::If(goal) => add(&goal.to_string()),
             }
         }
+
         step.goals.iter().for_each(|part| add(&part.goal.to_string()));
         if let Some(MeasureStep { block: (_, block), goals, .. }) = &shown.measure {
             block
@@ -179,6 +183,7 @@ impl Control {
             };
             say!("lesson-move-usage", usage)
         };
+
         let (label, commands) = text.split_once("::").ok_or_else(usage)?;
         let (commands, range) = match is_slider {
             true => {
@@ -186,9 +191,11 @@ impl Control {
             }
             false => (commands.into(), None),
         };
+
         let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
         let plays = commands.pop_if(|last| last == "play").is_some();
         let control = Control { label: label.trim().into(), range, plays, commands };
+
         let takes_time = |one: &Move| matches!(one, Move::Wait(_) | Move::Events(_) | Move::Until(_));
         if control.moves(control.first_value())?.iter().any(takes_time) {
             return Err(say!("lesson-control-waits"));
@@ -196,7 +203,7 @@ impl Control {
         if control.label.is_empty() { Err(usage()) } else { Ok(control) }
     }
 
-    /// Where a slider begins.
+    /// Returns the slider's initial value, or 0 for a button.
     #[must_use]
     pub fn first_value(&self) -> u32 {
         self.range.as_ref().map_or(0, |range| *range.start())
@@ -210,13 +217,13 @@ impl Control {
         self.commands.iter().map(|command| Move::read(&filled(command))).collect()
     }
 
-    /// The tools that do the same as its commands.
+    /// Returns the tools that correspond to the control's commands.
     pub(super) fn tools(&self) -> Vec<String> {
         let moves = self.moves(self.first_value()).unwrap_or_default();
         moves.iter().flat_map(|one| acts_for(one.word())).map(String::from).collect()
     }
 
-    /// What it would do in a run, with a slider at that value.
+    /// Returns the actions that the control would perform, with its slider at `value`.
     ///
     /// # Errors
     /// Why one of its commands would fail.

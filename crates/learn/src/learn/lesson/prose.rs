@@ -1,5 +1,5 @@
-//! What stands in a lesson as text: words, some of them marked. There is no markup beyond that, so nothing in a lesson can
-//! become a part of the page.
+//! Parses the inline markup of a lesson's text. HTML stays plain text, so a lesson cannot inject anything
+//! into the page.
 
 use crate::i18n::{Said, say};
 use crate::learn::figure2::PARTS;
@@ -12,22 +12,22 @@ pub type Text = Vec<Span>;
 /// A piece of a paragraph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Span {
-    /// Words.
+    /// Plain text.
     Plain(String),
-    /// `*words*`: what matters.
+    /// Emphasis: `*words*`.
     Strong(String),
-    /// `` `words` ``: a name or a state.
+    /// Inline code: `` `words` ``.
     Code(String),
-    /// `[S1]`, or `[the leader](S1)`: something on the stage.
+    /// A reference to a server, link, entry or rule: `[S1]`, or `[the leader](S1)`.
     Thing(String, Thing),
 }
 
-/// What a word in a lesson can point at.
+/// The target of a reference in a lesson's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
-    /// `S1`.
+    /// `S1`: a server.
     Server(ServerId),
-    /// `S1>S2`: the link between them.
+    /// `S1>S2`: the link between two servers.
     Link(ServerId, ServerId),
     /// `S1:3`: an entry of a log.
     Entry(ServerId, Index),
@@ -51,10 +51,10 @@ impl Thing {
     }
 }
 
-/// Reads a paragraph.
+/// Parses a paragraph.
 ///
 /// # Errors
-/// Brackets that seem to point at the stage, but at nothing there.
+/// If brackets look like a reference, but have no valid target.
 pub(super) fn read(text: &str) -> Result<Text, Said> {
     let (mut spans, mut plain, mut rest) = (Vec::new(), String::new(), text.trim());
     while let Some(letter) = rest.chars().next() {
@@ -78,7 +78,7 @@ pub(super) fn read(text: &str) -> Result<Text, Said> {
 /// Spans, and the text after them.
 type Marked<'a> = Option<(Vec<Span>, &'a str)>;
 
-/// The marked words at the beginning of a text. A sign that marks nothing is plain text, as in Markdown.
+/// Parses the markup at the start of `text`. An unmatched delimiter is plain text, as in Markdown.
 fn marked(text: &str, follows_space: bool) -> Result<Marked<'_>, Said> {
     let between =
         |mark: &str| text.strip_prefix(mark)?.split_once(mark).filter(|(words, _)| !words.is_empty());
@@ -96,7 +96,7 @@ fn marked(text: &str, follows_space: bool) -> Result<Marked<'_>, Said> {
     })
 }
 
-/// What follows a `[`: something on the stage, or a link, whose address is a span of its own.
+/// Parses what follows a `[`: a reference, or a web link, whose URL becomes a span of its own.
 fn bracket(inside: &str) -> Result<Marked<'_>, Said> {
     let is_server = |text: &str| {
         text.strip_prefix('S').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
@@ -104,6 +104,7 @@ fn bracket(inside: &str) -> Result<Marked<'_>, Said> {
     let Some((words, after)) = inside.split_once(']') else {
         return if is_server(inside) { Err(say!("lesson-open-mark", mark = "[")) } else { Ok(None) };
     };
+
     let named = after.strip_prefix('(').and_then(|after| after.split_once(')'));
     let (target, after) = named.unwrap_or((words, after));
     if let Some(thing) = Thing::read(target) {
@@ -112,6 +113,7 @@ fn bracket(inside: &str) -> Result<Marked<'_>, Said> {
     if named.is_some() && target.contains(['/', '.', '#']) {
         return Ok(Some(([format!("{words} ("), target.into(), ")".into()].map(Span::Plain).into(), after)));
     }
+
     let rules = PARTS.iter().flat_map(|(_, rules)| *rules).map(|rule| rule.name());
     let points = named.is_some()
         || is_server(target) && !target.contains([',', ' '])

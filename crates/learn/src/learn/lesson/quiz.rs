@@ -1,4 +1,4 @@
-//! Questions without end, about states to which random runs have come. The engine finds the answers.
+//! Generates practice questions from the states of random runs. The simulator decides the answers.
 
 use super::script::act;
 use super::{Lesson, Move, Span, parse};
@@ -23,7 +23,7 @@ const SERVERS: u8 = 5;
 /// A generated question.
 #[derive(Clone, Debug)]
 pub struct Quiz {
-    /// A lesson of one step, which asks it.
+    /// A one-step lesson that asks the question.
     pub lesson: Lesson,
     /// For each answer, a run that confirms or refutes it. No run can show that a state is impossible.
     pub evidence: Vec<Option<Evidence>>,
@@ -32,7 +32,7 @@ pub struct Quiz {
 /// A run that settles a question.
 #[derive(Clone, Debug)]
 pub struct Evidence {
-    /// A heading for it.
+    /// The title shown while the run plays.
     pub title: Said,
     /// The run.
     pub run: Recording,
@@ -45,7 +45,7 @@ struct Question {
     ask: Said,
     /// Each answer as a line of a lesson.
     choices: Vec<String>,
-    /// What is to be predicted; without anything, the state itself is in question.
+    /// The commands whose effect is to be predicted. Empty if the question is about the state itself.
     then: String,
     /// The engine's explanation of this case, from the run after the predicted event.
     case: Box<dyn Fn(&Run) -> String>,
@@ -82,14 +82,15 @@ fn yes_or_no(yes: bool) -> Vec<String> {
 /// Makes a question about a run, if it has one. The seed stays even or odd while states are tried, so that yes and no are
 /// equally frequent.
 type Kind = fn(&Run, u64) -> Option<Question>;
-/// From the decision of one server to the future of the whole cluster.
+/// The question generators, from easiest (one server's decision) to hardest (the cluster's future).
 const KINDS: [Kind; 6] = [vote, append, next, exists, winners, safe];
 /// Each level mixes this number of neighbouring kinds.
 const MIXED: usize = 3;
 /// The most difficult level.
 pub const LEVEL_MAX: u32 = (KINDS.len() - MIXED) as u32;
 
-/// The question of that seed, at a level from 0 to [`LEVEL_MAX`]. Consecutive seeds give different kinds. Nothing if no state was found for it.
+/// Generates a question at a level from 0 to [`LEVEL_MAX`]. Consecutive seeds give different kinds. `None` if
+/// no suitable state was found.
 #[must_use]
 pub fn question(seed: u64, level: u32) -> Option<Quiz> {
     let kind = KINDS[level.min(LEVEL_MAX) as usize + (seed % MIXED as u64) as usize];
@@ -97,12 +98,14 @@ pub fn question(seed: u64, level: u32) -> Option<Quiz> {
         let state = state(seed.wrapping_mul(TRIES).wrapping_add(n), SERVERS)?;
         let mut run = Run::from_start(&Setup::new(SERVERS, 1), Start::State(state.clone())).ok()?;
         act(&mut run, Action::Manual { on: true }).ok()?;
+
         let question = kind(&run, seed / MIXED as u64 + 2 * n)?;
         let mut lesson = parse(&question.written(&state)).ok()?;
         let from = run.world().events();
         lesson.steps[0].happen(&mut run).ok()?;
         let case = Some((question.case)(&run)).filter(|case| !case.is_empty());
         lesson.steps[0].question.as_mut()?.because.splice(..0, case.map(|case| Span::Plain(case + " ")));
+
         if question.then.is_empty() {
             return Some(Quiz { lesson, evidence: question.evidence });
         }
@@ -112,17 +115,18 @@ pub fn question(seed: u64, level: u32) -> Option<Quiz> {
     })
 }
 
-/// A state in which the logs differ, after a random run with all kinds of trouble.
+/// Returns the final state of a run with random faults, if its logs are short and differ in length.
 pub(super) fn state(seed: u64, servers: u8) -> Option<String> {
     let (setup, actions) = Plan::Figure2.draw(seed, servers, RUN_US, Rules::ALL_ON, |_| {});
     let mut run = Run::new(&setup).ok()?;
     run.keep_events(0);
     for (at_us, action) in actions {
         run.run_until(at_us);
-        // What is not possible by then is left out.
+        // Skip actions that are impossible by then.
         let _ = run.act(action);
     }
     run.run_until(RUN_US);
+
     let logs = || run.world().servers().iter().map(|server| server.node.log());
     let readable = logs().all(|log| log.last_index().0 <= ENTRIES_MAX);
     let first = logs().next()?.last_index();
@@ -151,7 +155,8 @@ fn id(server: &Server) -> ServerId {
     server.node.id()
 }
 
-/// Candidates have asked for votes already, and those requests would arrive before what a question is about.
+/// Questions use followers, since a candidate's pending vote requests would arrive before the message in
+/// question.
 fn follows(server: &Server) -> bool {
     server.brief().role == RoleName::Follower
 }
@@ -163,7 +168,7 @@ fn pick<T>(items: impl Iterator<Item = T>, seed: u64) -> Option<T> {
     items.into_iter().nth(at as usize)
 }
 
-/// A server gets its best chance: it starts an election in a new term, and every running server hears it and replies.
+/// Plays a server's best possible election: in a new term, with a reply from every running server.
 fn election(mut run: Run, from: u64, server: ServerId) -> Option<Evidence> {
     let newest = up(&run).iter().map(|other| other.node.term()).max()?;
     if run.world().server(server)?.node.is_leader() {
@@ -174,6 +179,7 @@ fn election(mut run: Run, from: u64, server: ServerId) -> Option<Evidence> {
         old.into_iter().try_for_each(|message| act(&mut run, Action::Drop { message })).ok()?;
         act(&mut run, Action::Fire { server, timer: Timer::Election }).ok()?;
     }
+
     let voters: Vec<ServerId> = up(&run).into_iter().map(id).filter(|voter| *voter != server).collect();
     for voter in voters {
         Move::Exchange(Endpoint::Server(server), Endpoint::Server(voter)).perform(&mut run).ok()?;
@@ -192,6 +198,7 @@ fn winners(run: &Run, _: u64) -> Option<Question> {
     let longest = up.iter().map(|server| last(server).1).max()?;
     let latest = up.iter().map(|server| last(server).0).max()?;
     let best = up.iter().map(|server| last(server)).max()?;
+
     let scene = (run.world(), run.checker());
     let right = of(&|server| can_win(&scene, id(server)));
     let mut sets = vec![
@@ -203,6 +210,7 @@ fn winners(run: &Run, _: u64) -> Option<Question> {
     ];
     collections::sort(&mut sets);
     sets.dedup();
+
     let named = |set: &Vec<ServerId>| {
         if set.is_empty() {
             say!("quiz-nobody")
@@ -218,6 +226,7 @@ fn winners(run: &Run, _: u64) -> Option<Question> {
         let misjudged = run.world().ids().find(|id| set.contains(id) != right.contains(id))?;
         election(run.clone(), run.world().events(), misjudged)
     };
+
     (sets.len() >= 3).then(|| Question {
         ask: say!("quiz-winners"),
         choices: sets.iter().map(|set| right_if(named(set), condition(set))).collect(),
@@ -284,6 +293,7 @@ fn next(run: &Run, seed: u64) -> Option<Question> {
     let differs = (1..=last).find(|at| own.term_at(Index(*at)) != other.term_at(Index(*at)))?;
     // At most up to the request that succeeds.
     let trips = pick(1..=last - differs + 2, seed / 5)?;
+
     let (leader, follower) = (id(leader), id(follower));
     let plausible = [1, differs, last + 1 - trips, last, last + 1];
     let choice = |first: u64| {
@@ -300,7 +310,8 @@ fn next(run: &Run, seed: u64) -> Option<Question> {
     })
 }
 
-/// The reason why a state is possible, with a run to it; or the reason why it is impossible. Nothing if none is known.
+/// Returns why a state is possible, with a run that reaches it, or why it is impossible. `None` if no proof
+/// is found.
 fn proof(states: &[notation::Shorthand], possible: bool) -> Option<(Said, Option<Evidence>)> {
     if !possible {
         // Only reasons that a look at the logs can find.
@@ -320,6 +331,7 @@ fn exists(run: &Run, seed: u64) -> Option<Question> {
     let given = notation::of_world(run.world());
     let (whole, own) = (&given[id(leader).slot()].entries, &given[id(follower).slot()]);
     let kept = pick((own.commit.0 as usize).max(1)..=whole.len(), seed / 5)?;
+
     // The beginning of the leader's log, if possible with an entry after it that the leader does not have there.
     let terms = (1..=own.term.0).rev().map(Term).filter(|term| whole.get(kept) != Some(term));
     let logs = terms.map(Some).chain([None]).map(|last| [&whole[..kept], last.as_slice()].concat());
@@ -328,6 +340,7 @@ fn exists(run: &Run, seed: u64) -> Option<Question> {
         states[id(follower).slot()].entries.clone_from(&log);
         Some((log, proof(&states, possible)?))
     })?;
+
     let log = entries.iter().map(Term::to_string).collect::<Vec<_>>().join(" ");
     let ask = say!("quiz-exists", follower = id(follower), log);
     Some(Question {
@@ -350,6 +363,7 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
     let index = Index(pick(first..=log.last_index().0, seed / 5)?);
     let lacks = |other: &&Server| other.node.log().term_at(index) != log.term_at(index);
     let lacking = || run.world().servers().iter().filter(lacks);
+
     let evidence = if lost {
         let asked = Asked::from(questions::Question::Safe(Slot { index, log: Some(server) }));
         Evidence { title: say!("quiz-safe-run", index), run: asked.answer(run).run?.recording, from }
@@ -368,6 +382,7 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
             lacking().max_by_key(|other| (other.node.log().last_term(), other.node.log().last_index()))?;
         election(all_up, from, id(rival))?
     };
+
     Some(Question {
         ask: say!("quiz-safe", server, index),
         choices: yes_or_no(lost),

@@ -1,4 +1,4 @@
-//! What a lesson does to a run: commands of the console, and a few more for messages and time.
+//! The command language of lessons: console commands, plus commands for messages and time.
 
 use super::Flaw;
 use crate::check::goal::{Goal, Lookout};
@@ -11,17 +11,17 @@ use crate::timeline::Run;
 
 /// The longest that a goal is waited for, in microseconds.
 const PATIENCE_US: u64 = 60_000_000;
-/// The most events of that.
+/// The most events that one command waits for.
 const EVENTS_MAX: u64 = 200_000;
 /// The most events of a lesson's run. A lesson may come from anywhere, and has to open at once.
 const RUN_EVENTS_MAX: u64 = 100_000;
 
-/// Commands, one after the other.
+/// A block of commands in a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Script {
-    /// Each with its line.
+    /// The commands, each with its line number.
     pub moves: Vec<(usize, Move)>,
-    /// Where it begins.
+    /// The line at which the block begins.
     pub line: usize,
 }
 
@@ -30,38 +30,38 @@ pub struct Script {
 pub enum Move {
     /// A command of the console.
     Typed(String),
-    /// `manual`, `manual off`: time stands still, or no longer does.
+    /// `manual`, `manual off`: enters or leaves manual mode, in which no time passes.
     Manual(bool),
     /// `wait 300ms`: this many microseconds go by.
     Wait(u64),
     /// `wait 3 events`: time goes by until that number of events has happened.
     Events(u64),
-    /// `until GOAL`: time goes by until that is so.
+    /// `until GOAL`: advances time until the goal holds.
     Until(Goal),
     /// `heartbeat S1`: the leader's heartbeat timer fires.
     Heartbeat(ServerId),
-    /// `deliver S1 S2`, `drop`, `hold`, `release`: the first message on its way from one to the other.
+    /// `deliver S1 S2`, `drop`, `hold`, `release`: acts on the first message in flight between the two.
     Message(Hand, Endpoint, Endpoint),
     /// `exchange S1 S2`: the first message arrives, and then the first one back.
     Exchange(Endpoint, Endpoint),
     /// `propose S1 x=5`: a write for a leader, from a client that waits for no answer.
     Propose(ServerId, Op),
-    /// `at S1 put x 5`: the client asks this of that server first.
+    /// `at S1 put x 5`: the client sends a request to that server first.
     At(ServerId, String),
     /// `{"crash":{"server":"S1"}}`: any action, as a saved run has it. Some have no command.
     Saved(Box<Action>),
 }
 
-/// What is done to a message.
+/// An action on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hand {
-    /// It arrives now.
+    /// Delivers the message now.
     Deliver,
-    /// It is lost.
+    /// Drops the message.
     Drop,
-    /// It stays where it is.
+    /// Holds the message back.
     Hold,
-    /// It goes on.
+    /// Releases a held message.
     Release,
 }
 
@@ -77,10 +77,10 @@ impl Hand {
 }
 
 impl Move {
-    /// Reads a command.
+    /// Parses a command.
     ///
     /// # Errors
-    /// What is wrong with it, and how it is written.
+    /// What is wrong, and the correct syntax.
     pub(super) fn read(line: &str) -> Result<Move, Said> {
         let line = line.trim();
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
@@ -89,6 +89,7 @@ impl Move {
             let action = serde_json::from_str(line).map(|action| Move::Saved(Box::new(action)));
             return action.map_err(|why| say!("lesson-no-action", why = why.to_string()));
         }
+
         match word {
             "manual" if rest.is_empty() || rest == "on" => Ok(Move::Manual(true)),
             "manual" if rest == "off" => Ok(Move::Manual(false)),
@@ -129,7 +130,7 @@ impl Move {
         }
     }
 
-    /// The word by which the command begins.
+    /// Returns the command's first word.
     pub(super) fn word(&self) -> &str {
         match self {
             Move::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
@@ -148,7 +149,7 @@ impl Move {
         }
     }
 
-    /// Does it.
+    /// Executes the command.
     pub(super) fn perform(&self, run: &mut Run) -> Result<(), Said> {
         match self {
             Move::Typed(line) => {
@@ -187,10 +188,10 @@ impl Move {
 }
 
 impl Script {
-    /// Reads commands, one in each line.
+    /// Parses one command per line.
     ///
     /// # Errors
-    /// The first that is none, and why.
+    /// The first invalid line.
     pub fn read(lines: &[String]) -> Result<Script, Flaw> {
         let read = |(line, text): (usize, &String)| match Move::read(text) {
             Ok(one) => Ok((line, one)),
@@ -199,10 +200,10 @@ impl Script {
         Ok(Script { line: 1, moves: (1..).zip(lines).map(read).collect::<Result<_, Flaw>>()? })
     }
 
-    /// Does all of it.
+    /// Executes all commands.
     ///
     /// # Errors
-    /// The first command that did nothing, and why.
+    /// The first command that fails.
     pub fn perform(&self, run: &mut Run) -> Result<(), Flaw> {
         self.moves.iter().try_for_each(|(line, one)| {
             let done = one.perform(run).and_then(|()| is_bounded(run));
@@ -211,12 +212,12 @@ impl Script {
     }
 }
 
-/// What is wrong with a condition.
+/// Returns the lesson's error message for an invalid condition.
 pub(super) fn goal_flaw(why: &crate::check::goal::GoalError) -> Said {
     say!("lesson-goal", why = why.to_string())
 }
 
-/// The two ends that a command names.
+/// Parses a command's sender and receiver.
 fn ends(word: &str, rest: &str) -> Result<(Endpoint, Endpoint), Said> {
     let mut words = rest.split_whitespace().map(str::parse::<Endpoint>);
     match (words.next(), words.next(), words.next()) {
@@ -236,7 +237,7 @@ fn is_bounded(run: &Run) -> Result<(), Said> {
     if run.world().events() > most { Err(say!("lesson-too-much", most)) } else { Ok(()) }
 }
 
-/// Lets time go by until then.
+/// Advances the run to `until_us`, within the limit on events.
 fn pass(run: &mut Run, until_us: u64) -> Result<(), Said> {
     while run.next_us().is_some_and(|next_us| next_us <= until_us) {
         is_bounded(run)?;
@@ -246,7 +247,7 @@ fn pass(run: &mut Run, until_us: u64) -> Result<(), Said> {
     Ok(())
 }
 
-/// Does something. Where time stands still, disks finish their writes at once, as on the page.
+/// Applies an action. In manual mode, disk writes complete at once, as on the page.
 pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
     let done = run.act(action);
     if run.world().is_manual() {
@@ -255,11 +256,11 @@ pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
     done.map(drop).map_err(|refusal| refusal.said())
 }
 
-/// The first of the messages on their way between two: of those that are held, if it is one of them that is wanted.
+/// Returns the oldest message in flight from `from` to `to`. Prefers held messages if `held` is set, and the
+/// others if not.
 fn first(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketName, Said> {
     let network = run.world().network();
     let between = network.between(from, to);
-    // What is held lets the others pass.
     let first = between.map(|packet| (packet.held != held, packet.name)).min();
     first.map(|(_, name)| name).ok_or_else(|| {
         let ways = network.packets().map(|packet| format!("{}>{}", packet.name.from, packet.name.to));

@@ -1,8 +1,8 @@
-//! Six events to be put into an order in which they can happen.
+//! Generates puzzles in which the learner puts six events into a possible order.
 //!
-//! **An order is right if the cluster can go through the events one after the other, nothing happens in between, and each event reads as
-//! it does in the list.** The engine decides that: at every place it tries whatever could bring the event about. The order in which the
-//! events were once found counts for nothing.
+//! **An order is right if the cluster can go through exactly those events, each with the listed
+//! description.** The simulator decides that by trying every possible trigger at each position. The order in
+//! which the events were generated is irrelevant.
 
 use super::script::Script;
 use super::{Lesson, Move, Opening, Span, Step, quiz};
@@ -20,11 +20,11 @@ use std::ops::RangeInclusive;
 /// How many events are to be put in order.
 pub const EVENTS: usize = 6;
 const SERVERS: u8 = 3;
-/// The most attempts at finding six events that are worth it.
+/// The most attempts at generating a suitable puzzle.
 const TRIES: u64 = 400;
-/// How many orders are right: with one, nothing shows that several can be; with many, there is nothing to find out.
+/// The accepted number of right orders: enough to show that several exist, and few enough to need thought.
 const ORDERS: RangeInclusive<usize> = 2..=40;
-/// Without one of these rules the event could happen that can't.
+/// The rules that are turned off to generate the impossible event.
 const FORBIDDING: [Rule; 5] = [
     Rule::OneVotePerTerm,
     Rule::LogUpToDate,
@@ -33,7 +33,7 @@ const FORBIDDING: [Rule; 5] = [
     Rule::CommitOnlyCurrentTerm,
 ];
 
-/// What brings an event about.
+/// The input that triggers an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// A server's election timer fires.
@@ -44,55 +44,55 @@ pub enum Cause {
     Message(ServerId, ServerId),
 }
 
-/// An event of the list.
+/// One of the events to put in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Happening {
-    /// What brings it about.
+    /// The event's trigger.
     pub cause: Cause,
     /// What happens: a sentence without a full stop.
     pub text: Said,
 }
 
-/// Six events, and one that can't happen.
+/// A puzzle of six events to order, and one that cannot happen.
 #[derive(Clone, Debug)]
 pub struct Sorting {
-    /// The state from which they happen, and what it is about.
+    /// A one-step lesson with the initial state and the instructions.
     pub lesson: Lesson,
     /// The events, shuffled.
     pub events: Vec<Happening>,
-    /// The one of them that can't happen, wherever it is put.
+    /// The index of the event that is impossible in any position.
     pub odd: usize,
-    /// Every right order of the others.
+    /// Every right order of the possible events.
     pub orders: Vec<Vec<usize>>,
     start: Run,
 }
 
-/// The start follows from the lesson.
+/// Ignores `start` and `orders`, which follow from the other fields.
 impl PartialEq for Sorting {
     fn eq(&self, other: &Sorting) -> bool {
         (&self.lesson, &self.events, self.odd) == (&other.lesson, &other.events, other.odd)
     }
 }
 
-/// What the engine says of an order.
+/// The result of checking an order of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It can happen.
+    /// The order is possible and complete.
     Right,
-    /// It can happen, but this event was left out, and can happen as well.
+    /// The order is possible, but omits this possible event.
     Missing(usize),
-    /// It can't.
+    /// The order is impossible.
     Wrong {
-        /// The first place at which an event can't happen.
+        /// The first position whose event cannot happen.
         place: usize,
-        /// What happens there instead; without it, nothing brings the event about.
+        /// What happens there instead. `None` if the event's trigger is unavailable.
         instead: Option<Said>,
-        /// Two events, one of them that one, that stand here the wrong way round: in every right order the first comes before the second.
+        /// The failing event and another that are swapped: every right order has the first before the second.
         pair: Option<(usize, usize)>,
     },
 }
 
-/// The events of that seed.
+/// Generates the puzzle for a seed. `None` if no suitable one was found.
 #[must_use]
 pub fn sorting(seed: u64) -> Option<Sorting> {
     (0..TRIES).find_map(|n| {
@@ -105,6 +105,7 @@ fn attempt(state: String, dice: &mut Dice) -> Option<Sorting> {
     let lesson = lesson(state);
     let start = lesson.opening(0).ok()?;
     let mut events = found(&start, dice)?;
+
     let from = [start.clone()];
     let orders = |events: &[Happening]| {
         let mut orders = Vec::new();
@@ -119,6 +120,7 @@ fn attempt(state: String, dice: &mut Dice) -> Option<Sorting> {
     if !ORDERS.contains(&orders(&events).len()) {
         return None;
     }
+
     let impossible = impossible(&from, &events, dice)?;
     let text = impossible.text.clone();
     events.push(impossible);
@@ -141,11 +143,11 @@ fn lesson(state: String) -> Lesson {
     }
 }
 
-/// Draws of one question.
+/// The random number generator of one puzzle.
 struct Dice(Xoshiro256PlusPlus);
 
 impl Dice {
-    /// A place in a list that is so long.
+    /// Returns a random index below `length`.
     fn below(&mut self, length: usize) -> usize {
         within(self.0.next_u64(), 0, length.saturating_sub(1) as u64) as usize
     }
@@ -156,7 +158,7 @@ impl Dice {
 }
 
 impl Cause {
-    /// Everything that could bring an event about now.
+    /// Returns all triggers that are available now.
     fn all(run: &Run) -> Vec<Cause> {
         let servers = run.world().servers().iter().filter(|server| server.up);
         let own = servers.map(|server| match server.node.id() {
@@ -176,7 +178,7 @@ impl Cause {
         all
     }
 
-    /// The actions that are this.
+    /// Returns the alternative actions for this trigger.
     fn actions(self, run: &Run) -> Vec<Action> {
         match self {
             Cause::Timeout(server) => vec![Action::Fire { server, timer: Timer::Election }],
@@ -193,17 +195,18 @@ impl Cause {
         }
     }
 
-    /// Every way in which this can happen now: the run after it, and what has happened.
+    /// Returns the resulting run and description for each of the trigger's actions.
     fn happens(self, run: &Run) -> impl Iterator<Item = (Run, Said)> {
         self.actions(run).into_iter().filter_map(|action| happen(run, action))
     }
 }
 
-/// Does something, and says what happened. Disks finish at once.
+/// Applies an action to a copy of the run, and describes its effect. Disk writes complete at once.
 fn happen(before: &Run, action: Action) -> Option<(Run, Said)> {
     let mut run = before.clone();
     let new = run.world().events();
     run.act(action).ok()?;
+
     let is_hand = |what: &What| {
         matches!(what, What::Acted { action: Action::Fire { .. } | Action::Deliver { .. }, .. })
     };
@@ -212,16 +215,17 @@ fn happen(before: &Run, action: Action) -> Option<(Run, Said)> {
         let after = &event.change.as_ref()?.after;
         say!("sort-command", leader = *server, index = after.last_index, term = after.term)
     } else {
-        // The list tells what happens, and neither that it was done by hand nor what waits for a disk.
+        // Leave the manual trigger and any wait for the disk out of the description.
         let mut event = (**event).clone();
         (event.causes[1], event.waiting) = (None, 0);
         sentence(&event, Scene::of(&run)).text
     };
+
     run.run_until(run.world().now_us());
     Some((run, text))
 }
 
-/// Six events that happen one after the other, each of which reads differently.
+/// Samples six consecutive events. `None` if two have the same description.
 fn found(start: &Run, dice: &mut Dice) -> Option<Vec<Happening>> {
     let (mut run, mut events) = (start.clone(), Vec::<Happening>::new());
     while events.len() < EVENTS {
@@ -229,9 +233,10 @@ fn found(start: &Run, dice: &mut Dice) -> Option<Vec<Happening>> {
         let messages: Vec<Cause> =
             causes.iter().copied().filter(|cause| matches!(cause, Cause::Message(..))).collect();
         if !messages.is_empty() && dice.below(4) > 0 {
-            // Events that have nothing to do with each other can happen in any order.
+            // Prefer deliveries, which depend on earlier events. Independent events would fit in any order.
             causes = messages;
         }
+
         let cause = causes[dice.below(causes.len())];
         let (after, text) = cause.happens(&run).next()?;
         if events.iter().any(|event| event.text == text) {
@@ -243,14 +248,14 @@ fn found(start: &Run, dice: &mut Dice) -> Option<Vec<Happening>> {
     Some(events)
 }
 
-/// The runs after an event: one for each way in which it can happen as it reads.
+/// Returns every run in which `event` happens next, with its listed description.
 fn after(runs: &[Run], event: &Happening) -> Vec<Run> {
     let ways = runs.iter().flat_map(|run| event.cause.happens(run));
     ways.filter(|(_, text)| *text == event.text).map(|(run, _)| run).collect()
 }
 
-/// Shows each sequence of these events that can happen, from none of them on, with the runs that are then possible; as long as `see`
-/// wants to see more.
+/// Calls `see` for each possible sequence of the events, starting with the empty one, and its resulting runs.
+/// Stops when `see` returns `false`.
 fn each_way(
     runs: &[Run],
     events: &[Happening],
@@ -286,6 +291,7 @@ fn impossible(start: &[Run], events: &[Happening], dice: &mut Dice) -> Option<Ha
         }
         true
     });
+
     each_way(start, events, &mut Vec::new(), &mut |_, runs| {
         some.retain(|event| after(runs, event).is_empty());
         !some.is_empty()
@@ -293,7 +299,7 @@ fn impossible(start: &[Run], events: &[Happening], dice: &mut Dice) -> Option<Ha
     (!some.is_empty()).then(|| some.swap_remove(dice.below(some.len())))
 }
 
-/// What a sentence says that ends with the remark that a rule is off.
+/// Removes the final remark that a rule is off. `None` if the text has no such remark.
 fn forbidden(text: &Said) -> Option<Said> {
     let arg = |wanted: &str| text.args().iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
     match (arg("first"), arg("next")) {
@@ -305,7 +311,7 @@ fn forbidden(text: &Said) -> Option<Said> {
 }
 
 impl Sorting {
-    /// Whether the events can happen in this order, and the run that shows it: up to its end, or to what happens instead.
+    /// Checks an order. Also returns the run that plays it, up to its end or its first deviation.
     #[must_use]
     pub fn judge(&self, order: &[usize]) -> (Verdict, Run) {
         let mut runs = vec![self.start.clone()];
@@ -315,6 +321,7 @@ impl Sorting {
                 runs = next;
                 continue;
             }
+
             let instead = runs.iter().find_map(|run| self.events[*event].cause.happens(run).next());
             let (run, instead) = match instead {
                 Some((run, text)) => (run, Some(text)),
@@ -322,11 +329,12 @@ impl Sorting {
             };
             return (Verdict::Wrong { place, instead, pair: self.pair(order, place) }, run);
         }
+
         let missing = (0..self.events.len()).find(|event| *event != self.odd && !order.contains(event));
         (missing.map_or(Verdict::Right, Verdict::Missing), runs.swap_remove(0))
     }
 
-    /// The event at that place and another one, if they stand the other way round in every right order.
+    /// Finds an event whose order with the one at `place` is the reverse in every right order.
     fn pair(&self, order: &[usize], place: usize) -> Option<(usize, usize)> {
         let event = order[place];
         let always = |&(first, then): &(usize, usize)| {
@@ -339,7 +347,7 @@ impl Sorting {
         later.chain(earlier).find(always)
     }
 
-    /// A verdict in words. Lines are counted from 1, as they stand in that order.
+    /// Describes a verdict, with positions counted from 1.
     #[must_use]
     pub fn said(&self, verdict: &Verdict, order: &[usize]) -> Said {
         let line = |event: usize| order.iter().position(|other| *other == event).map_or(0, |place| place + 1);

@@ -14,22 +14,22 @@ pub struct Task {
     goals: Vec<Goal>,
     /// The run when it is the learner's turn, if all steps before went as the lesson shows them.
     begun: Run,
-    /// The block `start` that the step builds on. Learners may have taken their own way from there.
+    /// The run after the latest `start` block. Learners may have solved the steps since then differently.
     given: Recording,
-    /// The kinds of actions in the lesson's own predictions and solutions after that. They are always allowed.
+    /// The kinds of actions that the lesson's own scripts use after `given`. They are always allowed.
     shown: Vec<Discriminant<Action>>,
-    /// The tools of all steps since that block, unless one of them offers everything.
+    /// The tools of all steps since the `start` block. `None` if one of them offers everything.
     tools: Option<Vec<String>>,
-    /// The rules whose absence the run has to exploit, as the rules that are off.
+    /// The rule set without the rules whose absence the run must exploit.
     missing: Rules,
 }
 
 /// Why a run does not count, even if it reaches the goals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Foul {
-    /// It switches rules of Raft, and the lesson's solutions don't.
+    /// The run switches rules of Raft, and the lesson's solutions do not.
     Rules,
-    /// It uses a tool that the lesson does not offer.
+    /// The run uses a tool that the lesson does not offer.
     Tools,
 }
 
@@ -45,6 +45,7 @@ impl Lesson {
         let given = self.opening(opens)?.recording();
         let mut begun = self.opening(number)?;
         step.happen(&mut begun)?;
+
         let kinds = |run: &Run| -> Vec<_> {
             run.actions().iter().skip(given.actions.len()).map(|done| discriminant(&done.action)).collect()
         };
@@ -54,6 +55,7 @@ impl Lesson {
             solution.perform(&mut run)?;
             shown.extend(kinds(&run));
         }
+
         let goals = step.goals.iter().map(|part| part.goal.clone()).collect();
         let tools: Option<Vec<_>> =
             self.steps[opens..=number].iter().map(|step| step.tools.clone()).collect();
@@ -107,7 +109,7 @@ impl Task {
         self.gestures(&begun, &run).is_some()
     }
 
-    /// The number of gestures in a run since it began, if it reaches all goals.
+    /// Returns the number of moves since `begun`, if the run reaches all goals.
     fn gestures(&self, begun: &Run, run: &Run) -> Option<u32> {
         let mut watch = Watch::new(begun, self.goals.clone());
         watch.follow(run, u64::MAX);
@@ -126,7 +128,8 @@ impl Task {
         self.score(&run)
     }
 
-    /// The number of gestures of a run that reaches all goals by itself, without other branches and under the task's conditions.
+    /// Returns a run's number of moves, if it reaches all goals in one branch and under the task's
+    /// conditions.
     #[must_use]
     pub fn score(&self, run: &Run) -> Option<u32> {
         let (gestures, run) = (self.gestures(&self.begun, run)?, run.recording());

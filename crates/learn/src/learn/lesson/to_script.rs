@@ -1,4 +1,4 @@
-//! A run that was played by hand, as the commands of a lesson.
+//! Converts a recorded run into the commands of a lesson.
 
 use super::script::Move;
 use crate::console::{amount, changed_options};
@@ -10,7 +10,7 @@ use crate::timeline::{Recording, Run, Script, Stamp, Start};
 /// The longest that one command waits, in microseconds.
 const WAIT_US_MAX: u64 = 60_000_000;
 
-/// What a run begins with, as the lines of a block `start`.
+/// Returns the lines of a `start` block for a setup and an initial state.
 #[must_use]
 pub fn opening(setup: &Setup, start: &Start) -> Vec<String> {
     let cluster = match start.shorthand() {
@@ -24,7 +24,8 @@ pub fn opening(setup: &Setup, start: &Start) -> Vec<String> {
     lines.chain(changed_options(&setup.options)).chain(rules).collect()
 }
 
-/// What is done in a recording after what the run has done of it. The run is at the recording's end then.
+/// Returns the commands for the part of `recording` that `run` has not played yet, and advances `run` to its
+/// end.
 #[must_use]
 pub fn commands(run: &mut Run, recording: &Recording) -> Vec<String> {
     let rest = recording.actions.get(run.actions().len()..).unwrap_or_default();
@@ -47,7 +48,7 @@ pub fn commands(run: &mut Run, recording: &Recording) -> Vec<String> {
     lines
 }
 
-/// Between whom a request is delivered, if that is what is done.
+/// Returns the sender and receiver, if the action delivers a Raft request.
 fn request(run: &Run, action: &Action) -> Option<(Endpoint, Endpoint)> {
     let Action::Deliver { message } = action else { return None };
     let packet = run.world().network().packet(*message)?;
@@ -55,7 +56,7 @@ fn request(run: &Run, action: &Action) -> Option<(Endpoint, Endpoint)> {
     asks.then_some((message.from, message.to))
 }
 
-/// Lets time go by.
+/// Advances the run to `until`, and appends the equivalent `wait` commands.
 fn pass(run: &mut Run, until: Stamp, lines: &mut Vec<String>) {
     let (mut exact, mut script) = (run.clone(), Script::rest(&[], until));
     while script.step(&mut exact, &mut |_, _| {}) {}
@@ -64,14 +65,16 @@ fn pass(run: &mut Run, until: Stamp, lines: &mut Vec<String>) {
     if events == 0 && (us == 0 || run.world().is_manual()) {
         return;
     }
+
     let mut waited = run.clone();
     waited.run_until(until.at_us);
     if waited.world().events() > exact.world().events() {
-        // The author has acted in the middle of an instant.
+        // The author acted between two events with the same timestamp.
         lines.push(format!("wait {events} events"));
         *run = exact;
         return;
     }
+
     while us > WAIT_US_MAX {
         lines.push(format!("wait {}", amount(WAIT_US_MAX)));
         us -= WAIT_US_MAX;
@@ -80,7 +83,7 @@ fn pass(run: &mut Run, until: Stamp, lines: &mut Vec<String>) {
     *run = waited;
 }
 
-/// The command that does the same; nothing for what did nothing.
+/// Applies an action, and returns an equivalent command. `None` if the action is refused.
 fn command(run: &mut Run, action: &Action) -> Option<String> {
     let is_same = |run: &Run, done: usize| {
         run.actions()[done..].iter().map(|stamped| &stamped.action).eq(std::iter::once(action))
@@ -97,7 +100,7 @@ fn command(run: &mut Run, action: &Action) -> Option<String> {
     None
 }
 
-/// How an author would write it. Whether that does the same is still to be seen: there may be several messages on one way.
+/// Returns an action's readable command. The caller must verify it, since a link may carry several messages.
 fn readable(action: &Action) -> Option<String> {
     let handled = |hand: &str, name: &PacketName| Some(format!("{hand} {} {}", name.from, name.to));
     Some(match action {
@@ -138,7 +141,7 @@ fn readable(action: &Action) -> Option<String> {
     })
 }
 
-/// What a client asks, as it is typed.
+/// Formats a client's request in console syntax.
 fn asked(op: &Op) -> Option<String> {
     Some(match op {
         Op::Put { key, value } => format!("put {} {}", quoted(key), quoted(value)),

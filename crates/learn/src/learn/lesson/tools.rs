@@ -1,10 +1,10 @@
-//! The acts that a step can be restricted to, and by which commands a solution does the same.
+//! The tools that a step can offer, and the script commands and actions that correspond to each.
 
 use crate::raft::Change;
 use crate::sim::Action;
 
-/// Acts by their names on the page, each with the commands of a lesson's scripts that do the same. A test of the page holds them
-/// against its table of acts.
+/// Each tool, by the name of its page command, with the equivalent script commands. A test checks the names
+/// against the page's table.
 pub const TOOLS: &[(&str, &[&str])] = &[
     ("ask", &["set", "put", "get", "read", "delete", "append", "cas", "increment"]),
     ("ask-server", &["at", "submit"]),
@@ -36,12 +36,13 @@ pub const TOOLS: &[(&str, &[&str])] = &[
     ("leave-joint", &["leave"]),
 ];
 
-/// The acts that do what a command does; none if it needs no act of the table, as time that goes by.
+/// Returns the tools that correspond to a script command. Commands such as `wait` need none.
 pub(super) fn acts_for(command: &str) -> impl Iterator<Item = &'static str> {
     TOOLS.iter().filter(move |(_, commands)| commands.contains(&command)).map(|(act, _)| *act)
 }
 
-/// The acts that can produce an action. There are none for settings, and for faults that no step can offer by name.
+/// Returns the tools that can produce an action. There are none for settings, and for faults that no step can
+/// offer by name.
 pub(super) fn acts_of(action: &Action) -> &'static [&'static str] {
     match action {
         Action::Submit { .. } => &["ask", "ask-server"],

@@ -1,13 +1,13 @@
-//! Whether goals are reached in a run that somebody else lets happen.
+//! Tracks which goals a learner's run has reached.
 //!
-//! It does the run once more beside the one that is looked at, so that it misses no moment of it, however fast time goes by
-//! there, and whatever the learner takes back.
+//! The tracker replays the run on its own copy. It thus sees every state, however fast the run plays and
+//! whatever the learner undoes.
 
 use super::gestures::gestures;
 use crate::check::goal::{Goal, Lookout};
 use crate::timeline::{Recording, Run, Script};
 
-/// Looks out for goals in a run.
+/// Evaluates goals after every step of a run.
 #[derive(Clone, Debug)]
 pub struct Watch {
     goals: Vec<Goal>,
@@ -15,13 +15,13 @@ pub struct Watch {
     lookouts: Vec<Lookout>,
     holds: Vec<bool>,
     reached: Vec<bool>,
-    /// Moments count from this event on.
+    /// Goals count as reached only from this event on.
     from: u64,
-    /// In a run that went another way after this many actions, moments count from there on.
+    /// After a fork, the number of shared actions. `from` moves back to the fork if that is earlier.
     forked: Option<usize>,
     /// How many actions the run had at the beginning. They are not the learner's.
     given: usize,
-    /// How much the learner has done, in gestures.
+    /// The number of moves that the learner has made.
     gestures: u32,
     /// The goals that have to hold at once, and the run up to the first moment at which they did.
     together: Vec<usize>,
@@ -29,7 +29,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Looks out for these from this moment of the run on.
+    /// Starts tracking `goals` at the run's current state.
     #[must_use]
     pub fn new(run: &Run, goals: Vec<Goal>) -> Watch {
         let mut watch = Watch {
@@ -49,7 +49,7 @@ impl Watch {
         watch
     }
 
-    /// Also looks out for a moment at which the goals with these numbers hold at once.
+    /// Also records the first moment at which the goals with these indexes hold at once.
     pub(super) fn with_together(self, together: Vec<usize>) -> Watch {
         Watch { together, ..self }
     }
@@ -58,46 +58,47 @@ impl Watch {
         self.met.as_ref()
     }
 
-    /// Whether the run goes on from what it has seen.
+    /// Whether `run` is a continuation of the part replayed so far.
     pub(super) fn leads_to(&self, run: &Run) -> bool {
         let (known, stamp) = (self.run.actions(), self.run.stamp());
         let next = run.actions().get(known.len()).map_or(run.stamp(), |next| next.when);
         run.actions().starts_with(known) && stamp <= next
     }
 
-    /// Which of them hold at the moment.
+    /// Returns for each goal whether it holds now.
     #[must_use]
     pub fn holds(&self) -> &[bool] {
         &self.holds
     }
 
-    /// Which of them have held at any moment, in any branch.
+    /// Returns for each goal whether it has ever held, in any branch.
     #[must_use]
     pub fn reached(&self) -> &[bool] {
         &self.reached
     }
 
-    /// How much was done since, in the gestures in which pars are counted.
+    /// Returns the number of moves since tracking began.
     #[must_use]
     pub fn gestures(&self) -> u32 {
         self.gestures
     }
 
-    /// Whether this is the run that it looks at, in whatever branch.
+    /// Whether `run` is a branch of the tracked run.
     #[must_use]
     pub fn is_of(&self, run: &Run) -> bool {
         self.run.world().setup() == run.world().setup() && self.run.start() == run.start()
     }
 
-    /// Takes in what has happened in the run since, at most `steps` steps of it. Whether that was all. Another run is
-    /// none of its business.
+    /// Replays at most `steps` new steps of `run`, and returns whether it has caught up. Ignores an unrelated
+    /// run.
     pub fn follow(&mut self, run: &Run, steps: u64) -> bool {
         if !self.is_of(run) {
             return true;
         }
+
         let (known, done) = (self.run.actions(), run.actions());
         let common = known.iter().zip(done).take_while(|(one, other)| one == other).count();
-        // Something was done, or was not done, in the past of what is known.
+        // The run has forked if an action was added or removed in the part already replayed.
         let differs = |next: Option<&crate::timeline::Stamped>, at| next.is_some_and(|next| next.when < at);
         let parted = common < known.len() && (common < done.len() || differs(known.get(common), run.stamp()))
             || common == known.len() && differs(done.get(common), self.run.stamp());
@@ -106,9 +107,10 @@ impl Watch {
             self.forked = Some(common);
             self.begin();
         } else if common < known.len() {
-            // The learner looks back.
+            // The learner has only rewound the run.
             return true;
         }
+
         let mut script = Script::rest(&run.actions()[self.run.actions().len()..], run.stamp());
         for _ in 0..steps {
             let known = self.run.actions().len();
@@ -137,11 +139,13 @@ impl Watch {
             self.from = self.from.min(events);
             self.forked = None;
         }
+
         let scene = (self.run.world(), self.run.checker());
         for (n, lookout) in self.lookouts.iter_mut().enumerate() {
             self.holds[n] = lookout.look(&scene);
             self.reached[n] |= self.holds[n] && events >= self.from;
         }
+
         let all_hold = !self.together.is_empty() && self.together.iter().all(|goal| self.holds[*goal]);
         if all_hold && events >= self.from && self.met.is_none() {
             self.met = Some(self.run.recording());
@@ -149,7 +153,7 @@ impl Watch {
     }
 }
 
-/// The same run at its beginning. It keeps no trace: nobody reads it.
+/// Returns the run in its initial state, with the trace turned off.
 fn beginning(run: &Run) -> Run {
     let begun = Run::from_start(run.world().setup(), run.start().clone());
     let mut begun = begun.unwrap_or_else(|_| run.clone());

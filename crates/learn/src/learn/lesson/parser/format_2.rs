@@ -1,4 +1,4 @@
-//! The lines that only format 2 has.
+//! Parses the header lines and directives that format 2 of lesson files adds.
 
 use super::super::markdown::LAYERS;
 use super::super::markdown::{HEAD_2, keyword};
@@ -16,7 +16,7 @@ pub(super) fn is_declared(text: &str) -> bool {
     head.any(|(word, value)| word == "format" && value.parse::<u32>().is_ok())
 }
 
-/// A step before its first line.
+/// Returns the initial presentation of a step.
 pub(super) fn step(layers: Option<Vec<&'static str>>) -> StepPresentation {
     StepPresentation { layers, tools: Some(Vec::new()), ..StepPresentation::default() }
 }
@@ -77,11 +77,12 @@ impl Parser<'_> {
         if shown.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
             self.flaw(ended.line, say!("lesson-play-not-alone"));
         }
+
         let Some(presentation) = &mut self.presentation else { return };
         if let Some(before) = presentation.steps.last().filter(|_| ended.opening.is_none()) {
             shown.values.extend_from_slice(&before.values);
         }
-        // What a button does is allowed, whichever control it comes from.
+        // The actions of the step's buttons are allowed, however the learner performs them.
         let of_controls = shown.controls.iter().flat_map(Control::tools);
         ended.tools = shown.tools.clone().map(|tools| tools.into_iter().chain(of_controls).collect());
         presentation.steps.push(shown);

@@ -1,4 +1,4 @@
-//! The lines of a step that shows an experiment.
+//! Parses the lines of a step that shows an experiment.
 
 use super::super::measure::MeasureStep;
 use super::super::{Script, Step};
@@ -19,7 +19,8 @@ impl Parser<'_> {
         Some(words)
     }
 
-    /// Takes a `measure` block, or a solution or wrong way that moves its slider. Returns whether it was one.
+    /// Parses a `measure` block, or a `solution` or `wrong` block with a slider position. Returns `false` for
+    /// other blocks.
     pub(super) fn take_measured_block(
         &mut self,
         name: &str,
@@ -63,6 +64,7 @@ impl Parser<'_> {
             || !step.wrong.is_empty()
             || !self.shown.controls.is_empty()
             || self.shown.tools.as_ref().is_none_or(|tools| !tools.is_empty());
+
         if own.block.0 == 0 {
             if has_run && first_use.is_none() {
                 return;
@@ -74,10 +76,11 @@ impl Parser<'_> {
                 (None, None) => return,
             }
         }
+
         if has_run {
             self.flaw(own.block.0.max(step.line), say!("measure-with-run"));
         }
-        // No run can lose these ticks.
+        // An experiment's goals stay ticked once reached.
         self.shown.kept.fill(true);
         self.shown.measure = Some(own);
     }

@@ -1,4 +1,4 @@
-//! What a question can have beyond its choices: another kind of answer, points, and answers about the `start` state.
+//! Parses a question's extras: the kind of answer, points, order, and choices about the `start` state.
 
 use super::super::key::CHOICES_MAX;
 use super::super::script::goal_flaw;
@@ -35,7 +35,7 @@ impl Parser<'_> {
         }
     }
 
-    /// They belong to the question or the goals, whichever came last.
+    /// Parses `points:`, which applies to the question or the goals, whichever came last.
     fn points(&mut self, rest: &str, step: &Step) {
         let Some(points) = rest.parse().ok().filter(|points| *points <= POINTS_MAX) else {
             return self.flaw(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
@@ -47,11 +47,12 @@ impl Parser<'_> {
         }
     }
 
-    /// A step is over: its question has to be whole.
+    /// Checks the step's question, and resolves its `reachable` and `impossible` choices.
     pub(super) fn end_question(&mut self, step: &mut Step) {
         if let Some(opening) = &step.opening {
             self.start = opening.start.clone();
         }
+
         let Some(question) = &mut step.question else { return };
         let (line, choices) = (question.line, question.choices.len());
         match self.shown.answer_kind {
@@ -64,6 +65,7 @@ impl Parser<'_> {
             }
             _ => {}
         }
+
         let order = &self.shown.order;
         let has_each_once = order.len() == choices && (0..choices).all(|choice| order.contains(&choice));
         if order.is_empty() {
@@ -74,6 +76,7 @@ impl Parser<'_> {
         if question.because.is_empty() && self.assignment.is_none() {
             self.flaw(line, say!("lesson-no-reason"));
         }
+
         let claims = std::mem::take(&mut self.claims);
         if claims.is_empty() {
             return;
