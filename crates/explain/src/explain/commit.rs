@@ -2,7 +2,7 @@
 
 use super::claim::Claim;
 use super::draft::{Draft, draft};
-use super::guards::of;
+use super::guards::{find_broken, of};
 use super::kind::Kind;
 use super::quorums::{self, share};
 use super::scene::{Scene, change_of};
@@ -25,7 +25,7 @@ pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft 
     let configuration = before.configuration;
     let rise = Claim::Commit { server: leader, from: before.commit, to: index };
 
-    if let Some(guard) = of(event, Rule::CommitAfterQuorum).filter(|guard| guard.broken()) {
+    if let Some(guard) = find_broken(event, Rule::CommitAfterQuorum) {
         let counted = if let Value::Index(stored) = guard.left { stored } else { before.commit };
         let entries = entries(before.commit.max(counted).next(), index);
         let text = say!("event-commits-early", leader, entries);

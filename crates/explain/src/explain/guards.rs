@@ -9,12 +9,14 @@ use crate::sim::Event;
 #[must_use]
 pub fn because(guard: &Guard) -> String {
     let reason = reason(guard);
-    let said = match () {
-        () if guard.broken() => say!("why-passed-anyway", reason, then = anyway(guard)),
-        () if guard.refused() => say!("why-refused", reason, then = refusal(guard)),
-        () => reason,
+    let text = if guard.broken() {
+        say!("why-passed-anyway", reason, then = anyway(guard))
+    } else if guard.refused() {
+        say!("why-refused", reason, then = refusal(guard))
+    } else {
+        reason
     };
-    said.to_string()
+    text.to_string()
 }
 
 /// Describes what a guard compared, as a clause that leaves out the consequence.
@@ -27,12 +29,14 @@ pub fn reason(guard: &Guard) -> Said {
 /// granted only because a rule is off.
 pub(super) fn verdict(guard: Option<&Guard>) -> (&'static str, Arg) {
     let Some(guard) = guard else { return ("unexplained", "".into()) };
-    let how = match () {
-        () if guard.refused() => "refused",
-        () if guard.broken() => "anyway",
-        () => "granted",
+    let outcome = if guard.refused() {
+        "refused"
+    } else if guard.broken() {
+        "anyway"
+    } else {
+        "granted"
     };
-    (how, reason(guard).into())
+    (outcome, reason(guard).into())
 }
 
 /// Returns the rule that decided the event's outcome, or `None` if no rule affected it.
@@ -135,6 +139,11 @@ fn weight(rule: Rule) -> u8 {
 /// Returns the event's first guard for `rule`, if the rule was evaluated.
 pub(super) fn of(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule)
+}
+
+/// Returns the event's first guard for `rule`, if it passed only because the rule is off.
+pub(super) fn find_broken(event: &Event, rule: Rule) -> Option<&Guard> {
+    of(event, rule).filter(|guard| guard.broken())
 }
 
 /// Returns a guard for `rule` that passed, because its condition held or the rule is off.

@@ -108,7 +108,7 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
         What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
         What::Fired { timer } => timers::fired(event, *timer, scene),
         What::Delivered { message, content } => match content {
-            Content::Raft(said) => delivered(event, said, scene),
+            Content::Raft(rpc) => delivered(event, rpc, scene),
             Content::Request { op, mode, .. } => client::asked(event, *message, op, *mode),
             Content::Response { answer, .. } => client::answered(event, *message, answer, scene),
         },
@@ -128,56 +128,56 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
 }
 
 /// Describes the delivery of a message from one server to another.
-fn delivered(event: &Event, said: &Message, scene: Scene) -> Draft {
-    if let Some(nothing) = nothing(event) {
-        return nothing;
+fn delivered(event: &Event, message: &Message, scene: Scene) -> Draft {
+    // The simulator records a state change for every delivery, but a constructed event may lack one.
+    if event.change.is_none() {
+        return draft(Kind::Election, &[], say!("event-bare"));
     }
 
-    match &said.body {
-        Body::RequestVote { .. } => votes::asked(event, said, scene),
-        Body::RequestVoteReply { asked, granted } => votes::came(event, said, *asked, *granted, scene),
-        Body::PreVote { asked, .. } => votes::would_be_asked(event, said, *asked, scene),
-        Body::PreVoteReply { asked, granted } => votes::would_be_came(event, said, *asked, *granted, scene),
-        Body::TimeoutNow => votes::told_to_stand(event, said, scene),
-        Body::ReadIndex { .. } => client::index_asked(event, said),
-        Body::ReadIndexReply { asked, index, .. } => client::index_came(event, said, *asked, *index),
+    match &message.body {
+        Body::RequestVote { .. } => votes::asked(event, message, scene),
+        Body::RequestVoteReply { asked, granted } => votes::came(event, message, *asked, *granted, scene),
+        Body::PreVote { asked, .. } => votes::would_be_asked(event, message, *asked, scene),
+        Body::PreVoteReply { asked, granted } => {
+            votes::would_be_came(event, message, *asked, *granted, scene)
+        }
+        Body::TimeoutNow => votes::told_to_stand(event, message, scene),
+        Body::ReadIndex { .. } => client::index_asked(event, message),
+        Body::ReadIndexReply { asked, index, .. } => client::index_came(event, message, *asked, *index),
         Body::AppendEntries { prev_index, entries, .. } => {
             let last = Index(prev_index.0 + entries.len() as u64);
-            append::came(event, said, *prev_index, last, scene)
+            append::came(event, message, *prev_index, last, scene)
         }
-        Body::InstallSnapshot { .. } => snapshots::came(event, said),
+        Body::InstallSnapshot { .. } => snapshots::came(event, message),
         Body::AppendEntriesReply { .. } | Body::InstallSnapshotReply { .. } if commit::commits(event) => {
-            commit::committed(event, said.to, scene)
+            commit::committed(event, message.to, scene)
         }
-        Body::AppendEntriesReply { asked, outcome, .. } => append::answered(event, said, *asked, *outcome),
+        Body::AppendEntriesReply { asked, outcome, .. } => append::answered(event, message, *asked, *outcome),
         Body::InstallSnapshotReply { asked, last_index, outcome, .. } => {
-            snapshots::answered(event, said, *asked, *last_index, *outcome)
+            snapshots::answered(event, message, *asked, *last_index, *outcome)
         }
     }
-}
-
-/// What is said of a server that has no change: it never happens to events of the world.
-fn nothing(event: &Event) -> Option<Draft> {
-    event.change.is_none().then(|| draft(Kind::Election, &[], say!("event-bare")))
 }
 
 /// Returns the servers that an event concerns: its own, the endpoints of its message, an action's targets,
 /// and those named in `text`. Recipients of a broadcast count only if the text names them.
 fn concerned(event: &Event, text: &Said) -> ServerSet {
-    let ends = message_of(event).into_iter().flat_map(|name| [name.from.server(), name.to.server()]);
-    let mut named = ServerSet::EMPTY;
+    let mut servers = acted_on(event);
+    if let Some(server) = event.server {
+        servers.insert(server);
+    }
+    if let Some(message) = message_of(event) {
+        for server in [message.from.server(), message.to.server()].into_iter().flatten() {
+            servers.insert(server);
+        }
+    }
+
     text.each_name(&mut |name| {
         if let Ok(server) = name.parse() {
-            named.insert(server);
+            servers.insert(server);
         }
     });
-    event
-        .server
-        .into_iter()
-        .chain(ends.flatten())
-        .chain(named.iter())
-        .collect::<ServerSet>()
-        .or(acted_on(event))
+    servers
 }
 
 fn acted_on(event: &Event) -> ServerSet {

@@ -15,19 +15,19 @@ use crate::sim::Event;
 /// The name of the RPC, as sentences show it.
 const REQUEST: &str = "InstallSnapshot";
 
-pub(super) fn came(event: &Event, said: &Message) -> Draft {
-    let Body::InstallSnapshot { last_index, offset, data, .. } = &said.body else {
+pub(super) fn came(event: &Event, message: &Message) -> Draft {
+    let Body::InstallSnapshot { last_index, offset, data, .. } = &message.body else {
         return bare(Kind::Replication, "§7");
     };
     let (_, after) = change_of(event);
-    let (to, from, upto) = (said.to, said.from, *last_index);
+    let (to, from, upto) = (message.to, message.from, *last_index);
 
     if refused(event, Rule::RefuseStaleAppend).is_some() {
-        let text = say!("event-rejects-snapshot", to, from, upto, sent = said.term, term = after.term);
+        let text = say!("event-rejects-snapshot", to, from, upto, sent = message.term, term = after.term);
         return draft(Kind::Replication, &["§5.1"], text);
     }
     if after.role == RoleName::Leader {
-        return leads_itself(event, said, REQUEST);
+        return leads_itself(event, message, REQUEST);
     }
 
     let mut claim = None;
@@ -58,19 +58,19 @@ pub(super) fn came(event: &Event, said: &Message) -> Draft {
 
 pub(super) fn answered(
     event: &Event,
-    said: &Message,
+    message: &Message,
     asked: Term,
     last: Index,
     outcome: SnapshotOutcome,
 ) -> Draft {
-    if let Some(draft) = only_a_term(event, said).or_else(|| stale_reply(event, said, asked, REQUEST)) {
+    if let Some(draft) = only_a_term(event, message).or_else(|| stale_reply(event, message, asked, REQUEST)) {
         return Draft { kind: Kind::Replication, ..draft };
     }
 
     let (before, _) = change_of(event);
-    let (leader, follower) = (said.to, said.from);
+    let (leader, follower) = (message.to, message.from);
     if before.role != RoleName::Leader {
-        let text = leads_no_more(said, REQUEST);
+        let text = leads_no_more(message, REQUEST);
         return draft(Kind::Replication, &["§7"], text).claim([Claim::Unchanged { server: leader }]).at(last);
     }
 
@@ -80,7 +80,7 @@ pub(super) fn answered(
         None => "unknown",
     };
     let text = match outcome {
-        SnapshotOutcome::Stale => stale_refusal(said),
+        SnapshotOutcome::Stale => stale_refusal(message),
         SnapshotOutcome::Installed => say!("event-snapshot-installed", leader, follower, upto = last, sends),
         SnapshotOutcome::More { offset } => {
             say!("event-snapshot-wanted", leader, follower, byte = Arg::Number(offset), sends)

@@ -12,13 +12,13 @@ use crate::raft::{Message, RoleName, Rule, ServerId, Term};
 use crate::sim::Event;
 
 /// Describes a reply whose only effect is to raise the receiver's term. `None` for other replies.
-pub(super) fn only_a_term(event: &Event, said: &Message) -> Option<Draft> {
+pub(super) fn only_a_term(event: &Event, message: &Message) -> Option<Draft> {
     let (before, after) = change_of(event);
-    if after.term <= before.term || said.term <= before.term {
+    if after.term <= before.term || message.term <= before.term {
         return None;
     }
 
-    let (to, from, term) = (said.to, said.from, after.term);
+    let (to, from, term) = (message.to, message.from, after.term);
     let then = match (before.role, after.role) {
         (RoleName::Leader, RoleName::Follower) => "leader",
         (RoleName::Candidate, RoleName::Follower) => "candidate",
@@ -32,21 +32,21 @@ pub(super) fn only_a_term(event: &Event, said: &Message) -> Option<Draft> {
 }
 
 /// Describes a reply that is dropped because its request is from an older term. `None` for other replies.
-pub(super) fn stale_reply(event: &Event, said: &Message, asked: Term, request: &str) -> Option<Draft> {
+pub(super) fn stale_reply(event: &Event, message: &Message, asked: Term, request: &str) -> Option<Draft> {
     refused(event, Rule::DropStaleReplies)?;
-    let (to, term) = (said.to, change_of(event).1.term);
-    let text = say!("event-stale-reply", from = said.from, to, request, asked, term);
+    let (to, term) = (message.to, change_of(event).1.term);
+    let text = say!("event-stale-reply", from = message.from, to, request, asked, term);
     Some(draft(Kind::Election, &["§5.1"], text).claim([Claim::Unchanged { server: to }]))
 }
 
 /// Describes a leader that receives another leader's request and remains leader.
-pub(super) fn leads_itself(event: &Event, said: &Message, request: &str) -> Draft {
+pub(super) fn leads_itself(event: &Event, message: &Message, request: &str) -> Draft {
     let (before, after) = change_of(event);
-    let (to, from, term) = (said.to, said.from, after.term);
+    let (to, from, term) = (message.to, message.from, after.term);
     let text = if term > before.term {
         say!("event-leads-on", to, from, request, term)
     } else {
-        say!("event-two-leaders", to, from, request, sent = said.term, term, same = said.term == term)
+        say!("event-two-leaders", to, from, request, sent = message.term, term, same = message.term == term)
     };
     draft(Kind::Replication, &["§5.2"], text).claim([term_or_nothing(to, before.term, term)])
 }

@@ -2,7 +2,7 @@
 
 use super::claim::Claim;
 use super::draft::{Draft, does, draft, more};
-use super::guards::{of, refused};
+use super::guards::{find_broken, of, refused};
 use super::kind::Kind;
 use super::quorums::{self, Tally, share};
 use super::roles::{gives_up, role_change};
@@ -76,8 +76,8 @@ fn withholds(event: &Event) -> Option<bool> {
     }
 }
 
-pub(super) fn asked(event: &Event, said: &Message, scene: Scene) -> Draft {
-    let (voter, candidate, term) = (said.to, said.from, said.term);
+pub(super) fn asked(event: &Event, message: &Message, scene: Scene) -> Draft {
+    let (voter, candidate, term) = (message.to, message.from, message.term);
     let (before, after) = change_of(event);
     let refusal_by = vote_refused(&event.guards);
     let answer = Claim::Vote { voter, candidate, asked: term, granted: refusal_by.is_none(), pre: false };
@@ -142,7 +142,7 @@ fn enough(event: &Event, candidate: ServerId, tally: &Tally, pre: bool) -> (Said
         say!("event-wins", candidate, term, voters, share, majority)
     };
 
-    let answered = of(event, Rule::QuorumOfAll).filter(|guard| guard.broken()).map(|guard| guard.right);
+    let answered = find_broken(event, Rule::QuorumOfAll).map(|guard| guard.right);
     if let (false, Some(Value::Servers(answered))) = (majority, answered) {
         text = more(text, say!("event-majority-of-answers", answered));
     }
@@ -160,13 +160,15 @@ fn doubts(mut text: Said, tally: &Tally) -> Said {
     text
 }
 
-pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, scene: Scene) -> Draft {
-    if let Some(draft) = only_a_term(event, said).or_else(|| stale_reply(event, said, asked, "RequestVote")) {
+pub(super) fn came(event: &Event, message: &Message, asked: Term, granted: bool, scene: Scene) -> Draft {
+    if let Some(draft) =
+        only_a_term(event, message).or_else(|| stale_reply(event, message, asked, "RequestVote"))
+    {
         return draft;
     }
 
     let (before, after) = change_of(event);
-    let (voter, candidate, term) = (said.from, said.to, after.term);
+    let (voter, candidate, term) = (message.from, message.to, after.term);
     let draft = |text| draft(Kind::Election, &["§5.2"], text);
     let late = match before.role {
         RoleName::Candidate => refused(event, Rule::CountVotesOnce).map(|_| "counted"),
@@ -205,8 +207,8 @@ pub(super) fn came(event: &Event, said: &Message, asked: Term, granted: bool, sc
 
 // PreVote (D9.6).
 
-pub(super) fn would_be_asked(event: &Event, said: &Message, asked: Term, scene: Scene) -> Draft {
-    let (voter, candidate) = (said.to, said.from);
+pub(super) fn would_be_asked(event: &Event, message: &Message, asked: Term, scene: Scene) -> Draft {
+    let (voter, candidate) = (message.to, message.from);
     let refusal_by = vote_refused(&event.guards);
     let answer = Claim::Vote { voter, candidate, asked, granted: refusal_by.is_none(), pre: true };
     let draft = match refusal_by {
@@ -225,17 +227,17 @@ pub(super) fn would_be_asked(event: &Event, said: &Message, asked: Term, scene: 
 
 pub(super) fn would_be_came(
     event: &Event,
-    said: &Message,
+    message: &Message,
     asked: Term,
     granted: bool,
     scene: Scene,
 ) -> Draft {
-    if let Some(draft) = only_a_term(event, said) {
+    if let Some(draft) = only_a_term(event, message) {
         return draft;
     }
 
     let (before, after) = change_of(event);
-    let (voter, candidate) = (said.from, said.to);
+    let (voter, candidate) = (message.from, message.to);
     let sections = &["D9.6"];
     if before.role != RoleName::PreCandidate || refused(event, Rule::DropStaleReplies).is_some() {
         let text = say!("event-pre-vote-too-late", voter, candidate, term = asked);
@@ -250,17 +252,17 @@ pub(super) fn would_be_came(
 }
 
 /// Describes the arrival of TimeoutNow, with which a leader transfers leadership (D3.10).
-pub(super) fn told_to_stand(event: &Event, said: &Message, scene: Scene) -> Draft {
+pub(super) fn told_to_stand(event: &Event, message: &Message, scene: Scene) -> Draft {
     let (before, after) = change_of(event);
-    let (to, from) = (said.to, said.from);
+    let (to, from) = (message.to, message.from);
     let draft = |text| draft(Kind::Election, &["D3.10"], text);
     let receives = say!("event-receives-timeout-now", from);
-    if after.term > said.term && after.role == RoleName::Candidate && before.term <= said.term {
+    if after.term > message.term && after.role == RoleName::Candidate && before.term <= message.term {
         return draft(does(to, [receives])).becomes_candidate(event, scene);
     }
 
     let why = match after.role {
-        _ if before.term > said.term => "old",
+        _ if before.term > message.term => "old",
         RoleName::Leader => "leads",
         _ => "no-vote",
     };

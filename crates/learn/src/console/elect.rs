@@ -19,28 +19,28 @@ const PATIENCE_US_MAX: u64 = 5_000_000;
 ///
 /// # Errors
 /// Why the server cannot win: who would refuse and why, or who is unreachable.
-pub(super) fn elect(hands: &mut Hands, server: ServerId) -> Result<Said, Said> {
-    let (began_us, events) = (hands.run.run().world().now_us(), hands.run.run().world().events());
-    if leads(hands.run.run().world(), server) {
+pub(super) fn elect(executor: &mut Hands, server: ServerId) -> Result<Said, Said> {
+    let (began_us, events) = (executor.run.run().world().now_us(), executor.run.run().world().events());
+    if leads(executor.run.run().world(), server) {
         return Ok(say!("console-leads", server));
     }
 
     let timeout = Action::Fire { server, timer: Timer::Election };
     for elections in 1..=ELECTIONS_MAX {
-        hands.run.run().world().check(&timeout).map_err(|refusal| refused(&refusal))?;
-        let ballot = ballot(hands.run.run().world(), server)
+        executor.run.run().world().check(&timeout).map_err(|refusal| refused(&refusal))?;
+        let ballot = ballot(executor.run.run().world(), server)
             .map_err(|why| say!("console-refused", why, hint = "none"))?;
         if let Some(why) = ballot.why_not() {
             return Err(say!("console-cannot-win", server, why, led = ballot.led));
         }
 
-        hands.act(timeout.clone()).map_err(|refusal| refused(&refusal))?;
-        if hands.run.run().world().is_manual() && !leads(hands.run.run().world(), server) {
+        executor.act(timeout.clone()).map_err(|refusal| refused(&refusal))?;
+        if executor.run.run().world().is_manual() && !leads(executor.run.run().world(), server) {
             return Ok(say!("console-manual-election", server));
         }
 
-        wait(hands, server);
-        let world = hands.run.run().world();
+        wait(executor, server);
+        let world = executor.run.run().world();
         if leads(world, server) {
             let took = Arg::Time(world.now_us() - began_us);
             let term = world.server(server).map(|server| server.node.term()).unwrap_or_default();
@@ -58,17 +58,17 @@ fn leads(world: &World, id: ServerId) -> bool {
 }
 
 /// Advances the run until the server is no longer a candidate, or the wait times out.
-fn wait(hands: &mut Hands, id: ServerId) {
-    let world = hands.run.run().world();
+fn wait(executor: &mut Hands, id: ServerId) {
+    let world = executor.run.run().world();
     let options = world.options();
     let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;
     let patience_us = round_us.max(options.election.max_us).min(PATIENCE_US_MAX);
     let until_us = (world.now_us() + patience_us).min(RUN_US_MAX);
     let events = world.events() + EVENTS_MAX;
 
-    while hands.run.next_us().is_some_and(|next_us| next_us <= until_us) {
-        hands.run.step();
-        let world = hands.run.run().world();
+    while executor.run.next_us().is_some_and(|next_us| next_us <= until_us) {
+        executor.run.step();
+        let world = executor.run.run().world();
         let stands = world.server(id).is_some_and(|server| {
             matches!(server.node.role().name(), RoleName::Candidate | RoleName::PreCandidate)
         });

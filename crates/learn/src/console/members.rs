@@ -9,8 +9,8 @@ use crate::sim::{Action, Anyone, Refusal, Server, World};
 
 /// Boots any new servers, and requests the change from the leader. Does nothing if any of these actions would
 /// be refused.
-pub(super) fn change(hands: &mut Hands, change: Change) -> Vec<Line> {
-    let world = hands.run.run().world();
+pub(super) fn change(executor: &mut Hands, change: Change) -> Vec<Line> {
+    let world = executor.run.run().world();
     let known: ServerSet = world.ids().collect();
     let named = match &change {
         Change::Add(id) | Change::Learner(id) => [*id].into_iter().collect(),
@@ -21,15 +21,15 @@ pub(super) fn change(hands: &mut Hands, change: Change) -> Vec<Line> {
     let boots = named.minus(known).iter().map(|server| Action::Boot { server });
     let actions: Vec<Action> = boots.chain([Action::Change { change, at: None }]).collect();
     match tried(world, &actions) {
-        Ok(()) => actions.into_iter().map(|action| hands.act_and_say(action, 0)).collect(),
+        Ok(()) => actions.into_iter().map(|action| executor.act_and_say(action, 0)).collect(),
         Err(refusal) => vec![why_not(&refusal)],
     }
 }
 
 /// Boots a server with the given id, or with the next free one.
-pub(super) fn boot(hands: &mut Hands, server: Option<ServerId>) -> Line {
-    match server.or_else(|| next_name(hands.run.run().world())) {
-        Some(server) => hands.act_and_say(Action::Boot { server }, 0),
+pub(super) fn boot(executor: &mut Hands, server: Option<ServerId>) -> Line {
+    match server.or_else(|| next_name(executor.run.run().world())) {
+        Some(server) => executor.act_and_say(Action::Boot { server }, 0),
         None => why_not(&Refusal::Full),
     }
 }

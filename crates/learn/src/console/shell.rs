@@ -56,63 +56,63 @@ impl Shell {
         }
     }
 
-    fn carry_out(&self, command: Command, hands: &mut Hands) -> Vec<Line> {
+    fn carry_out(&self, command: Command, executor: &mut Hands) -> Vec<Line> {
         match command {
-            Command::Status => vec![answers::status(hands.run.run().world())],
+            Command::Status => vec![answers::status(executor.run.run().world())],
             Command::Ask(op, to, mode) => {
                 let note = other_meaning(&op).map(text);
-                std::iter::once(hands.act_and_say(Action::Submit { op, to, mode, client: None }, 0))
+                std::iter::once(executor.act_and_say(Action::Submit { op, to, mode, client: None }, 0))
                     .chain(note)
                     .collect()
             }
-            Command::ShowLog(None) => vec![answers::logs(hands.run.run().world())],
-            Command::ShowLog(Some(server)) => answers::log(hands.run.run().world(), server),
-            Command::Kill(servers) => each(hands, servers, |server| Action::Crash { server }),
-            Command::Restart(servers) => each(hands, servers, |server| Action::Restart { server }),
-            Command::Pause(servers) => each(hands, servers, |server| Action::Pause { server }),
-            Command::Resume(servers) => each(hands, servers, |server| Action::Resume { server }),
+            Command::ShowLog(None) => vec![answers::logs(executor.run.run().world())],
+            Command::ShowLog(Some(server)) => answers::log(executor.run.run().world(), server),
+            Command::Kill(servers) => each(executor, servers, |server| Action::Crash { server }),
+            Command::Restart(servers) => each(executor, servers, |server| Action::Restart { server }),
+            Command::Pause(servers) => each(executor, servers, |server| Action::Pause { server }),
+            Command::Resume(servers) => each(executor, servers, |server| Action::Resume { server }),
             Command::Timeout(servers) => {
-                let fire = |server| hands.act_and_say(Action::Fire { server, timer: Timer::Election }, 1);
+                let fire = |server| executor.act_and_say(Action::Fire { server, timer: Timer::Election }, 1);
                 servers.into_iter().map(fire).collect()
             }
-            Command::State(server, target) => vec![become_that(hands, server, target)],
-            Command::Shorthand => vec![Line::Text(hands.run.run().shorthand())],
+            Command::State(server, target) => vec![become_that(executor, server, target)],
+            Command::Shorthand => vec![Line::Text(executor.run.run().shorthand())],
             Command::Open(state) => vec![Line::Begin(state)],
-            Command::Partition(groups) => vec![partition(hands, groups)],
-            Command::Cut(from, to) => vec![hands.act_and_say(Action::Cut { from, to }, 0)],
-            Command::Mend(from, to) => vec![hands.act_and_say(Action::Mend { from, to }, 0)],
-            Command::Send(from, to, empty) => vec![hands.act_and_say(Action::Send { from, to, empty }, 0)],
-            Command::Heal => vec![hands.act_and_say(Action::Heal, 0)],
-            Command::Links(Some(preset)) => vec![hands.act_and_say(Action::LinkPreset { preset }, 0)],
+            Command::Partition(groups) => vec![partition(executor, groups)],
+            Command::Cut(from, to) => vec![executor.act_and_say(Action::Cut { from, to }, 0)],
+            Command::Mend(from, to) => vec![executor.act_and_say(Action::Mend { from, to }, 0)],
+            Command::Send(from, to, empty) => vec![executor.act_and_say(Action::Send { from, to, empty }, 0)],
+            Command::Heal => vec![executor.act_and_say(Action::Heal, 0)],
+            Command::Links(Some(preset)) => vec![executor.act_and_say(Action::LinkPreset { preset }, 0)],
             Command::Links(None) => vec![answers::link_presets()],
             Command::Schedule(fault, every_us, for_us) => {
-                vec![hands.act_and_say(Action::Schedule { fault, every_us, for_us }, 0)]
+                vec![executor.act_and_say(Action::Schedule { fault, every_us, for_us }, 0)]
             }
-            Command::Schedules => vec![answers::schedules(hands.run.run().world())],
-            Command::Workload(Some(workload)) => vec![hands.act_and_say(Action::Workload(workload), 0)],
-            Command::Workload(None) => vec![answers::workload(hands.run.run().world())],
-            Command::Calm => vec![hands.act_and_say(Action::Calm, 0)],
-            Command::Change(change) => members::change(hands, change),
-            Command::Boot(server) => vec![members::boot(hands, server)],
-            Command::Configurations => vec![members::configurations(hands.run.run().world())],
-            Command::Transfer(to) => vec![hands.act_and_say(Action::Transfer { to, at: None }, 0)],
-            Command::Snapshot(servers) => each(hands, servers, |server| Action::Snapshot { server }),
-            Command::Tear(servers) => servers.into_iter().map(|server| tear(hands, server)).collect(),
-            Command::Wipe(servers) => each(hands, servers, |server| Action::Wipe { server }),
-            Command::Clock(server, ppm) => vec![hands.act_and_say(Action::SetClock { server, ppm }, 0)],
-            Command::Disk(server, change) => disk(hands, server, change),
+            Command::Schedules => vec![answers::schedules(executor.run.run().world())],
+            Command::Workload(Some(workload)) => vec![executor.act_and_say(Action::Workload(workload), 0)],
+            Command::Workload(None) => vec![answers::workload(executor.run.run().world())],
+            Command::Calm => vec![executor.act_and_say(Action::Calm, 0)],
+            Command::Change(change) => members::change(executor, change),
+            Command::Boot(server) => vec![members::boot(executor, server)],
+            Command::Configurations => vec![members::configurations(executor.run.run().world())],
+            Command::Transfer(to) => vec![executor.act_and_say(Action::Transfer { to, at: None }, 0)],
+            Command::Snapshot(servers) => each(executor, servers, |server| Action::Snapshot { server }),
+            Command::Tear(servers) => servers.into_iter().map(|server| tear(executor, server)).collect(),
+            Command::Wipe(servers) => each(executor, servers, |server| Action::Wipe { server }),
+            Command::Clock(server, ppm) => vec![executor.act_and_say(Action::SetClock { server, ppm }, 0)],
+            Command::Disk(server, change) => disk(executor, server, change),
             Command::Set(setting) if setting.is_of_link() => {
-                let actions = setting.link_actions(hands.run.run().world());
-                actions.into_iter().map(|action| hands.act_and_say(action, 0)).collect()
+                let actions = setting.link_actions(executor.run.run().world());
+                actions.into_iter().map(|action| executor.act_and_say(action, 0)).collect()
             }
-            Command::Set(setting) => set(hands, &setting),
+            Command::Set(setting) => set(executor, &setting),
             Command::Fuzz(plan, runs) => vec![Line::Hunt(plan, runs)],
-            Command::Options => vec![options::table(hands.run.run().world().options())],
+            Command::Options => vec![options::table(executor.run.run().world().options())],
             Command::Rule(rule, on) => {
-                let off = hands.run.run().world().rules().set(rule, on);
-                vec![hands.act_and_say(Action::SetRules { off }, 0)]
+                let off = executor.run.run().world().rules().set(rule, on);
+                vec![executor.act_and_say(Action::SetRules { off }, 0)]
             }
-            Command::Rules => vec![answers::rules(hands.run.run().world().rules())],
+            Command::Rules => vec![answers::rules(executor.run.run().world().rules())],
             Command::History => self.history.iter().cloned().map(Line::Text).collect(),
             Command::Help(Some(help)) => help_of(help),
             Command::Help(None) => vec![help_table()],
@@ -177,16 +177,16 @@ fn last_finished(run: &Run) -> u32 {
     client.and_then(|client| client.finished.back()).map_or(0, |finished| finished.serial)
 }
 
-fn each(hands: &mut Hands, servers: Vec<ServerId>, action: fn(ServerId) -> Action) -> Vec<Line> {
-    servers.into_iter().map(|server| hands.act_and_say(action(server), 0)).collect()
+fn each(executor: &mut Hands, servers: Vec<ServerId>, action: fn(ServerId) -> Action) -> Vec<Line> {
+    servers.into_iter().map(|server| executor.act_and_say(action(server), 0)).collect()
 }
 
 /// Crashes a server during a write. If no write is pending, explains how to get one.
-fn tear(hands: &mut Hands, server: ServerId) -> Line {
-    match hands.act(Action::Tear { server }) {
-        Ok(id) => Line::Text(hands.say(id)),
+fn tear(executor: &mut Hands, server: ServerId) -> Line {
+    match executor.act(Action::Tear { server }) {
+        Ok(id) => Line::Text(executor.say(id)),
         Err(Refusal::Nonsense { why }) => {
-            let world = hands.run.run().world();
+            let world = executor.run.run().world();
             let own = world.server(server).and_then(|server| server.disk.fsync);
             let lasts = span(own.unwrap_or(world.options().fsync));
             error(say!("console-tear", why, lasts, server, manual = world.is_manual()))
@@ -196,8 +196,8 @@ fn tear(hands: &mut Hands, server: ServerId) -> Line {
 }
 
 /// Sets an option, and reports any new warnings about the options.
-fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
-    let before = hands.run.run().world().options().clone();
+fn set(executor: &mut Hands, setting: &Setting) -> Vec<Line> {
+    let before = executor.run.run().world().options().clone();
     let mut options = before.clone();
     if let Err(why) = setting.put(&mut options) {
         return vec![error(why)];
@@ -208,7 +208,7 @@ fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
 
     let known = before.warnings();
     let told = setting.told(&options);
-    match hands.act(Action::SetOptions { options: options.clone().into() }) {
+    match executor.act(Action::SetOptions { options: options.clone().into() }) {
         Err(refusal) => vec![why_not(&refusal)],
         Ok(_) => {
             let warnings = options.warnings().into_iter().filter(|warning| !known.contains(warning));
@@ -218,8 +218,8 @@ fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
 }
 
 /// Changes one setting of a disk, and warns if the disk is now too slow.
-fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
-    let world = hands.run.run().world();
+fn disk(executor: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
+    let world = executor.run.run().world();
     let options = world.options().clone();
     let now = world.server(server).map(|server| &server.disk);
     let (lies, fsync) = now.map_or((false, None), |disk| (disk.lies, disk.fsync));
@@ -229,7 +229,7 @@ fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
         DiskChange::Stall(for_us) => Action::StallDisk { server, for_us },
     };
 
-    let line = hands.act_and_say(action, 0);
+    let line = executor.act_and_say(action, 0);
     let warnings = match (change, &line) {
         (DiskChange::Fsync(Some(range)), Line::Text(_)) => options.warnings_of_disk(range),
         _ => Vec::new(),
@@ -238,30 +238,30 @@ fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
 }
 
 /// Partitions the network. A single group is separated from all other servers.
-fn partition(hands: &mut Hands, mut groups: Vec<ServerSet>) -> Line {
+fn partition(executor: &mut Hands, mut groups: Vec<ServerSet>) -> Line {
     if let [one] = groups.as_slice() {
-        let others = hands.run.run().world().ids().collect::<ServerSet>().minus(*one);
+        let others = executor.run.run().world().ids().collect::<ServerSet>().minus(*one);
         if !others.is_empty() {
             groups.push(others);
         }
     }
-    hands.act_and_say(Action::Partition { groups }, 0)
+    executor.act_and_say(Action::Partition { groups }, 0)
 }
 
-fn become_that(hands: &mut Hands, server: ServerId, target: Target) -> Line {
-    let leads = hands.run.run().world().server(server).is_some_and(|s| s.up && s.node.is_leader());
+fn become_that(executor: &mut Hands, server: ServerId, target: Target) -> Line {
+    let leads = executor.run.run().world().server(server).is_some_and(|s| s.up && s.node.is_leader());
     match target {
-        Target::Follower => hands.act_and_say(Action::StepDown { server }, 0),
-        Target::Leader => match elect::elect(hands, server) {
+        Target::Follower => executor.act_and_say(Action::StepDown { server }, 0),
+        Target::Leader => match elect::elect(executor, server) {
             Ok(said) => text(said),
             Err(why) => error(why),
         },
         Target::Candidate => {
             // A leader has no election timer: it steps down first, as it may at any time.
-            if leads && let Err(refusal) = hands.act(Action::StepDown { server }) {
+            if leads && let Err(refusal) = executor.act(Action::StepDown { server }) {
                 return why_not(&refusal);
             }
-            hands.act_and_say(Action::Fire { server, timer: Timer::Election }, 1)
+            executor.act_and_say(Action::Fire { server, timer: Timer::Election }, 1)
         }
     }
 }
