@@ -2,7 +2,7 @@
 //! right, and each run is replayed to check that it reaches its goals.
 
 use super::lesson::{AnswerKind, Flaw, Foul, Lesson, MeasureStep, Presentation, ResultsCache, Task, Watch};
-use super::record::{Progress, Work};
+use super::record::{Progress, SolutionContent, Work};
 use crate::timeline::{RecordingError, Script};
 use serde::Serialize;
 use std::sync::{Mutex, PoisonError};
@@ -113,7 +113,10 @@ impl Assignment {
         let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
         let begins = |work: &Work| {
             let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
-            own.any(|(step, task)| self.presentation.steps[*step].measure.is_some() || task.begins(&work.run))
+            own.any(|(step, task)| match work.content(&self.presentation.steps[*step]) {
+                SolutionContent::Run { recording, .. } => task.begins(recording),
+                SolutionContent::Slider { .. } => true,
+            })
         };
         progress.answers.iter().all(|(step, answer)| self.questions.contains(&(*step, answer.right)))
             && progress.reached.iter().all(|(step, goal)| *goal < goals(*step))
@@ -167,21 +170,22 @@ impl Assignment {
     }
 
     fn replay(&self, step: usize, goal: usize, task: &Task, work: &Work) -> Result<Outcome, RecordingError> {
-        if let Some(measure) = &self.presentation.steps[step].measure {
-            return Ok(self.measure(measure, work));
-        }
+        let (recording, first_event) = match work.content(&self.presentation.steps[step]) {
+            SolutionContent::Run { recording, first_event } => (recording, first_event),
+            SolutionContent::Slider { experiment, position } => return Ok(self.measure(experiment, position)),
+        };
 
-        let (mut run, mut script) = Script::begin(&work.run)?;
-        if !task.begins(&work.run) {
+        let (mut run, mut script) = Script::begin(recording)?;
+        if !task.begins(recording) {
             return Ok(Outcome::Elsewhere);
         }
-        match task.foul(&work.run) {
+        match task.foul(recording) {
             Some(Foul::Rules) => return Ok(Outcome::OtherRules),
             Some(Foul::Tools) => return Ok(Outcome::OtherTools),
             None => {}
         }
 
-        while run.world().events() < work.from.min(EVENTS_MAX) && script.step(&mut run, &mut |_, _| {}) {}
+        while run.world().events() < first_event.min(EVENTS_MAX) && script.step(&mut run, &mut |_, _| {}) {}
         let mut watch = Watch::new(&run, vec![self.lesson.steps[step].goals[goal].goal.clone()]);
         while script.step(&mut run, &mut |_, _| {}) {
             if run.world().events() > EVENTS_MAX {
@@ -194,11 +198,11 @@ impl Assignment {
     }
 
     /// Repeats an experiment with the learner's slider position.
-    fn measure(&self, measure: &MeasureStep, work: &Work) -> Outcome {
+    fn measure(&self, measure: &MeasureStep, position: u64) -> Outcome {
         let moved = measure
             .experiment()
             .map_err(|flaw| flaw.what)
-            .and_then(|it| it.with_slider_at(&work.from.to_string()));
+            .and_then(|it| it.with_slider_at(&position.to_string()));
         let mut cache = self.measured.lock().unwrap_or_else(PoisonError::into_inner);
         match moved.map(|experiment| measure.is_reached_by(cache.measure(&experiment))) {
             Ok(true) => Outcome::Reached,

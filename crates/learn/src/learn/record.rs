@@ -1,6 +1,6 @@
 //! A learner's progress as data: the page keeps it, a file carries it, and `wavetank grade` reads it.
 
-use super::lesson::LEVEL_MAX;
+use super::lesson::{LEVEL_MAX, MeasureStep, StepPresentation};
 use crate::sim::Digest;
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -33,6 +33,36 @@ pub struct Work {
     pub from: u64,
     /// The run up to the moment at which the goals were reached. In an experiment step, its first trial.
     pub run: Arc<Recording>,
+}
+
+/// The decoded content of a [`Work`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub enum SolutionContent<'a> {
+    /// A run in which the learner's turn begins after `first_event` events.
+    Run { recording: &'a Recording, first_event: u64 },
+    /// The position of an experiment's slider.
+    Slider { experiment: &'a MeasureStep, position: u64 },
+}
+
+// The stored format has no field for a slider's position, so these two functions keep it in `from`.
+impl Work {
+    /// Creates the solution to an experiment step. The format requires a run, but grading ignores `trial`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn from_slider(step: usize, goals: Vec<usize>, position: u64, trial: Recording) -> Work {
+        Work { step, goals, from: position, run: Arc::new(trial) }
+    }
+
+    /// Decodes the solution. Only its `step` says whether it is a run or a slider's position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn content<'a>(&'a self, step: &'a StepPresentation) -> SolutionContent<'a> {
+        match &step.measure {
+            Some(experiment) => SolutionContent::Slider { experiment, position: self.from },
+            None => SolutionContent::Run { recording: &self.run, first_event: self.from },
+        }
+    }
 }
 
 /// A learner's progress in one lesson.

@@ -5,7 +5,7 @@ use super::source::Clip;
 use super::{replay, store};
 use crate::explore::measure::{Results, TrialRun};
 use crate::i18n::{Said, say};
-use crate::learn::record::Work;
+use crate::learn::record::{SolutionContent, Work};
 use crate::ui::acts::{self, DoButton, On};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
@@ -15,7 +15,6 @@ use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
-use std::sync::Arc;
 use yew::prelude::*;
 
 /// Shows the plot, or a button back to it while one of its trials plays.
@@ -75,8 +74,13 @@ fn find_slider_position(open: &Open) -> Option<String> {
     let solution = measure.solution().filter(|_| open.visit.shown).map(String::from);
     let reached = || {
         let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
-        open.presentation.steps[before].measure.as_ref().filter(|it| it.has_same_block(measure))?;
-        Some(open.progress.works.iter().rfind(|work| work.step == before)?.from.to_string())
+        let work = open.progress.works.iter().rfind(|work| work.step == before)?;
+        match work.content(&open.presentation.steps[before]) {
+            SolutionContent::Slider { experiment, position } if experiment.has_same_block(measure) => {
+                Some(position.to_string())
+            }
+            _ => None,
+        }
     };
     open.visit.slider_at.clone().or(solution).or_else(reached)
 }
@@ -134,11 +138,6 @@ fn tick_goals(page: &Page, results: &Results) {
     let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));
     store::update_lesson(page, |open| {
         open.progress.reached.extend(goals.iter().map(|goal| (step, *goal)));
-        open.progress.works.push(Work {
-            step,
-            goals,
-            from: slider.at.into(),
-            run: Arc::new(trial.recording),
-        });
+        open.progress.works.push(Work::from_slider(step, goals, slider.at.into(), trial.recording));
     });
 }
