@@ -1,5 +1,5 @@
-//! The space-time diagram as data: every message one line, who could have known what, quiet stretches that
-//! fold and lose nothing, one entry followed on all servers.
+//! Tests the space-time diagram's data: message lines, causal cones, folding of idle periods, and the path of
+//! an entry.
 
 use crate::common;
 
@@ -14,13 +14,13 @@ use wavetank::raft::{Index, Term};
 use wavetank::sim::{Action, DropReason, Endpoint, Event, PacketName, Seed, Setup, What, chaos};
 use wavetank::timeline::Run;
 
-/// A run of random trouble, and the numbers of its servers.
+/// Returns a run with random faults.
 fn storm(seed: u64, until_us: u64) -> Run {
     let (setup, actions) = chaos::plan_of_all(Seed(seed), 0, until_us);
     let mut run = Run::new(&setup).unwrap();
     for (at_us, action) in actions {
         run.run_until(at_us);
-        // What does nothing is an event as well.
+        // A refused action is recorded as an event too.
         let _ = run.act(action);
         if let Some(action) = chaos::meddle(run.world()) {
             let _ = run.act(action);
@@ -44,7 +44,7 @@ fn whole(run: &Run) -> Diagram {
     stretch(run, 0, usize::MAX)
 }
 
-/// A stretch of a storm.
+/// Generates the diagram of a random part of a fault run.
 fn any_stretch() -> impl Strategy<Value = Diagram> {
     (0..500_u64, 0.0..0.7_f64, 1..700_usize).prop_map(|(seed, from, count)| {
         let run = storm(seed, 2_500_000);
@@ -53,7 +53,7 @@ fn any_stretch() -> impl Strategy<Value = Diagram> {
     })
 }
 
-/// The same host, as ShiViz's format has it: written a second time, and plainly.
+/// Returns the server or client of an event, independently of the code under test.
 fn host(event: &Event) -> Option<String> {
     match &event.what {
         What::Delivered { message, .. } => Some(message.to.to_string()),
@@ -88,7 +88,7 @@ fn directly_before(events: &[Arc<Event>], one: usize, other: usize, relation: Re
     caused || same_host || sent
 }
 
-/// The past of an event by trying all pairs until nothing is new.
+/// Computes an event's causal past by brute force, as a fixed point over all pairs.
 fn naive_past(events: &[Arc<Event>], of: usize, relation: Relation) -> Vec<usize> {
     let mut reached = vec![of];
     let mut next = 0;
@@ -119,7 +119,7 @@ fn of_cone(cone: &Cone, count: usize) -> (Vec<usize>, Vec<usize>) {
     ((0..count).filter(|&p| cone.is_past(p)).collect(), (0..count).filter(|&p| cone.is_future(p)).collect())
 }
 
-/// A client's message that somebody holds, in a stretch in which the client does nothing.
+/// A client's message is held, in a diagram in which that client has no event.
 #[test]
 fn a_message_has_its_line_where_it_was_only_held() {
     let mut run = Run::new(&Setup::new(3, 7)).unwrap();
@@ -251,7 +251,7 @@ proptest! {
             if (0.0..width).contains(&x) {
                 prop_assert!(sheet.places().contains(&place));
             }
-            // What has gone behind the names of the rows can't be reached.
+            // Events scrolled behind the row names cannot be clicked.
             if sheet.hidden_in(place).is_none() && x >= GUTTER_PX {
                 let (x, y) = sheet.at(place).unwrap();
                 let Some(Hit::Event(found)) = sheet.hit(x, y) else { panic!("nothing at {place}") };
@@ -274,7 +274,7 @@ proptest! {
         let run = storm(seed, 2_500_000);
         let diagram = whole(&run);
         prop_assume!(run.events().len() < EVENTS_MAX);
-        // The longest log of the end names entries that were there.
+        // Take the entries to follow from the longest final log.
         let Some(best) = run.world().servers().iter().max_by_key(|s| s.node.log().last_index()) else {
             return Ok(());
         };
@@ -306,7 +306,7 @@ proptest! {
     }
 }
 
-/// The steps of a way, as words.
+/// Returns the text of each step of an entry's path.
 fn told(way: &Follow) -> Vec<String> {
     way.steps.iter().map(ToString::to_string).collect()
 }
@@ -388,7 +388,7 @@ fn an_idle_cluster_folds_into_one_quiet_stretch() {
     let bands = bands(&diagram);
     assert_eq!(bands.len(), 1);
     assert!(bands[0].count() * 100 > diagram.events().len() * 95);
-    // A request in the middle of it parts it.
+    // A request splits the idle period in two.
     submit(&mut run, Op::Put { key: "x".into(), value: "1".into() });
     wait(&mut run, 3000);
     let diagram = stretch(&run, before, usize::MAX);
@@ -457,7 +457,7 @@ fn a_longer_stretch_is_cut_at_the_cap() {
     assert_eq!(sheet.hit(100.0, 100.0), None);
 }
 
-/// What is in sight, zoomed into the middle of a busy stretch.
+/// Returns a viewport zoomed into the middle of a busy diagram.
 fn busy_sheet() -> Sheet {
     let mut run = cluster(3, 7);
     any_leader(&mut run);
@@ -484,7 +484,7 @@ fn the_picture_has_what_is_in_sight_and_no_more() {
     assert_eq!(points - checks, in_sight.count());
     assert!(all.marks.keys().chain([]).all(|look| !look.faded));
     assert_eq!(all.names.len(), sheet.diagram.rows().len());
-    // What is lit stays, all else stands back.
+    // Highlighted items keep their style, and all others are dimmed.
     let of = sheet.places().find(|&place| sheet.diagram.points()[place].kind == PointKind::Delivery).unwrap();
     let cone = sheet.diagram.cone(of, Relation::HappenedBefore).unwrap();
     let light = Light::of_cone(&sheet.diagram, &cone);

@@ -36,7 +36,7 @@ fn put(key: &str, value: &str) -> Action {
     }
 }
 
-/// A run from a typed state in which nothing moves by itself, with these rules off.
+/// Starts a run in manual mode from a shorthand state, with these rules off.
 fn by_hand(state: &str, off: &[Rule]) -> Run {
     let servers = state.split('/').count() as u8;
     let mut run = state_with(&without(&Setup::new(servers, 1), off), state);
@@ -65,7 +65,7 @@ fn deliver(run: &mut Run, from: u8, to: u8) {
     }
 }
 
-/// The first sends the second what it has to send, and hears the answer.
+/// Makes `from` send its current RPC to `to`, and delivers it and the reply.
 fn exchange(run: &mut Run, from: u8, to: u8) {
     act(run, Action::Send { from: s(from), to: s(to), empty: false });
     deliver(run, from, to);
@@ -87,7 +87,7 @@ fn run_for(run: &mut Run, ms: u64) {
     run.run_until(run.world().now_us() + ms * 1000);
 }
 
-/// A state, in words, and what is asked there.
+/// A description of a state, the run in that state, and the questions to ask.
 type Case = (&'static str, Run, Vec<Question>);
 
 /// Five servers in ordinary time: an election, a write, a crash, a partition.
@@ -225,7 +225,7 @@ fn in_time() -> Vec<Case> {
     ]
 }
 
-/// States that were typed, message by message.
+/// Cases that start from shorthand states, with messages delivered manually.
 fn typed() -> Vec<Case> {
     // The voter's log is newer; another voter has voted already.
     let mut refused = by_hand("S1:F2 11 / S2:F2 122 c1 / S3:F2 11", &[]);
@@ -376,7 +376,7 @@ fn typed() -> Vec<Case> {
     ]
 }
 
-/// The same questions where a rule is off.
+/// Cases in which a rule is off.
 fn with_rules_off() -> Vec<Case> {
     let mut any_log = by_hand("S1:F2 11 c1 / S2:F2 122 c2 / S3:F2 122 c3", &[Rule::LogUpToDate]);
     stand(&mut any_log, 1);
@@ -440,7 +440,7 @@ fn with_rules_off() -> Vec<Case> {
     ]
 }
 
-/// What may happen to messages instead.
+/// Cases that ask what would happen if a message were dropped, late or first.
 fn messages() -> Vec<Case> {
     // One server is down, so that the other one's vote decides.
     let mut election = Run::from_start(&Setup::new(3, 7), Start::Empty).unwrap();
@@ -477,7 +477,7 @@ fn cases() -> Vec<Case> {
     [in_time(), typed(), with_rules_off(), messages()].into_iter().flatten().collect()
 }
 
-/// An answer with all that belongs to it.
+/// Formats an answer with all its fields, for the golden file.
 fn written(run: &Run, question: Question) -> String {
     let asked = Asked::from(question);
     let answer = asked.answer(run);
@@ -553,7 +553,7 @@ fn refused_votes_and_lost_entries_are_asked_about_in_three_states_at_least() {
     }
 }
 
-/// The first question that is found, in words.
+/// Returns the text of the best match for a query.
 fn found(run: &Run, text: &str) -> String {
     match find(run, text, []).first() {
         Some(Meant::Question(asked)) => asked.label(run).to_string(),
@@ -690,7 +690,7 @@ fn answers_are_true_of_the_moment_in_the_past_and_in_branches() {
     timeline.act(Action::Crash { server: s(old) }).unwrap();
     timeline.run_until(1_500_000);
     assert_eq!(leads(&timeline), format!("S{old} has been down since 400.00 ms."));
-    // Back to before the crash, and on in another way.
+    // Seek to before the crash, and continue in a new branch.
     assert!(timeline.seek(Target::Time(399_000), u64::MAX));
     assert_eq!(leads(&timeline), elected);
     timeline.act(put("x", "1")).unwrap();
@@ -711,7 +711,7 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
     act(&mut run, Action::Restart { server: s(old) });
     act(&mut run, Action::Crash { server: s(new) });
     run_for(&mut run, 1500);
-    // Who leads now, who led before, and why: down to the first crash.
+    // Follow the suggested questions from the current leader back to the first crash.
     let mut asked = Asked::from(Question::Server(AboutServer::ELECTED, s(new)));
     let mut told = Vec::new();
     for _ in 0..3 {
@@ -864,7 +864,7 @@ fn a_deposed_leader_that_loses_an_entry_is_asked_about_the_entry_and_then_about_
         op: Op::Put { key: key.into(), value: value.into() },
     };
     act(&mut run, propose(1, "x", "1"));
-    // Two stand for term 2. The first wins.
+    // Two servers become candidates in term 2. The first wins.
     stand(&mut run, 4);
     stand(&mut run, 5);
     for voter in [2, 3] {
@@ -889,7 +889,7 @@ fn a_deposed_leader_that_loses_an_entry_is_asked_about_the_entry_and_then_about_
         .find(|next| next.question == Question::Server(AboutServer::STEPPED_DOWN, s(1)));
     let answer = next.unwrap().answer(&run).text;
     assert!(answer.contains("S4 had begun term 2"), "{answer}");
-    // A command stands for its index.
+    // A query may name an entry by its command instead of its index.
     assert_eq!(found(&run, "why was x=1 lost"), found(&run, "why was 1 lost"));
     assert_eq!(found(&run, "why was y=2 lost"), found(&run, "why was 1 lost"));
 }

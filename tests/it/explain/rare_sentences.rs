@@ -1,4 +1,5 @@
-//! Sentences that no other test brings about, each provoked by a real input. `docs/languages.md` says how to find them.
+//! Triggers, with real inputs, the messages that no other test produces. `docs/languages.md` says how to find
+//! them.
 
 mod files;
 mod lessons;

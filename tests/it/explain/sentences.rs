@@ -1,4 +1,4 @@
-//! Every event is one sentence; every decision can be explained, broken and graded.
+//! Tests that every event has a sentence, and that guards are explained with their rule on and off.
 
 use wavetank::check::Property;
 use wavetank::explain::{
@@ -29,7 +29,7 @@ fn put(key: &str, value: &str) -> Action {
     }
 }
 
-/// A run from a typed state in which nothing moves by itself, with these rules off.
+/// Starts a run in manual mode from a shorthand state, with these rules off.
 fn by_hand(state: &str, off: &[Rule]) -> Run {
     let servers = state.split('/').count() as u8;
     let setup = Setup { rules_off: Rules::without(off), ..Setup::new(servers, 1) };
@@ -60,7 +60,7 @@ fn deliver(run: &mut Run, from: u8, to: u8) {
     }
 }
 
-/// The last event that carried the decision of that rule.
+/// Returns the last event with a guard for `rule`.
 fn deciding(run: &Run, rule: Rule) -> &Event {
     run.events().iter().rev().find(|event| event.guards.iter().any(|guard| guard.rule == rule)).unwrap()
 }
@@ -69,7 +69,7 @@ fn guard_of(event: &Event, rule: Rule) -> &Guard {
     event.guards.iter().find(|guard| guard.rule == rule).unwrap()
 }
 
-/// Whether a text is prose, and not what a program prints of its values.
+/// Whether a text is prose, without debug output.
 fn plain(text: &str) -> bool {
     let machine = ["{", "}", "Some(", "None", "Index(", "Term(", "Server(", "::", "[", "_"];
     !machine.iter().any(|piece| text.contains(piece))
@@ -88,16 +88,16 @@ fn sentences(run: &Run) -> Vec<Sentence> {
     run.events().iter().map(|event| sentence(event, Scene::of(run))).collect()
 }
 
-/// A thin slice through everything: a rule explained, broken and graded.
+/// An end-to-end case for one rule: its explanation, and the effect of turning it off.
 struct Slice {
     rule: Rule,
     state: &'static str,
     act: fn(&mut Run),
-    /// What the decision is in words.
+    /// The expected description of the guard.
     because: &'static str,
     /// A piece of the sentence of the event, with the rule on.
     on: &'static str,
-    /// The promise that falls with the rule off, in this very run; or the guard alone says it.
+    /// The property that this run violates with the rule off. `None` if only the guard shows a difference.
     falls: Option<Property>,
 }
 
@@ -207,7 +207,7 @@ fn with_its_rule_off_the_step_passes_and_a_promise_falls() {
         assert!(because(guard).contains(". The rule is off, so "), "{}", because(guard));
         assert!(said(&broken, event).contains("A rule is off here"), "{}", said(&broken, event));
         let fallen: Vec<Property> = broken.violations().iter().map(|violation| violation.property).collect();
-        // What it rests on may fall earlier.
+        // A more basic property may be violated first.
         match slice.falls {
             Some(property) => assert!(fallen.contains(&property), "{}: {fallen:?}", slice.rule),
             None => assert_eq!(fallen, [], "{}", slice.rule),
@@ -243,7 +243,7 @@ fn a_vote_that_nothing_refused_was_decided_by_no_rule() {
     assert!(vote.sentence.contains("at least as up to date"), "{}", vote.sentence);
 }
 
-/// A run in which about everything happens.
+/// Returns a run with almost every kind of event.
 fn busy() -> Run {
     let mut setup = Setup::new(5, 7);
     setup.options.link.loss_ppm = 50_000;

@@ -1,4 +1,4 @@
-//! What is drawn of a tape beside the tape itself, pixel by pixel.
+//! Compares the layout of a term history with its data, pixel by pixel.
 
 use crate::common;
 
@@ -36,7 +36,7 @@ impl Judge for Taping {
     }
 }
 
-/// Storms of a minute, each with the time of its end.
+/// Returns the term histories of one-minute fault runs, each with its end time.
 fn tapes() -> &'static [(Tape, f64)] {
     static TAPES: OnceLock<Vec<(Tape, f64)>> = OnceLock::new();
     TAPES.get_or_init(|| {
@@ -58,7 +58,8 @@ fn end_of(tape: &Tape, end_us: f64, measure: Measure) -> f64 {
     }
 }
 
-/// A tape, and a window somewhere on it, from a fraction of a round trip to more than the whole run.
+/// Generates a term history's index and a visible range, from a fraction of a round trip to more than the
+/// whole run.
 fn windows() -> impl Strategy<Value = (usize, Window)> {
     (0..8_usize, any::<bool>(), 0.0..1.0_f64, 0.0..1.0_f64, 40.0..700.0_f64).prop_map(
         |(n, by_events, from, span, width)| {
@@ -91,7 +92,8 @@ proptest! {
                     let middle = window.place(f64::midpoint(stretch.x, stretch.end));
                     prop_assert_eq!(at(row, window.measure, middle), Some(&stretch.point));
                 } else {
-                    // What is merged lies within one pixel, and is one of those that begin there or reach in.
+                    // A merged segment is at most one pixel wide, and shows one of the values that overlap
+                    // that pixel.
                     prop_assert!(stretch.end - stretch.x <= 1.0 + 1e-6);
                     let own = window.x(window.measure.of(&stretch.point));
                     prop_assert!(own < stretch.end);
@@ -119,7 +121,7 @@ proptest! {
             let places = tape.marks(class).iter().map(|mark| window.x(window.measure.of(mark)));
             let visible = places.filter(inside).count();
             let shown: u32 = spots.iter().map(|spot| spot.merged).sum();
-            // At the edges a spot may hold some that are just outside.
+            // At the edges, a merged mark may include some that are just out of view.
             prop_assert!(shown as usize >= visible, "{class:?} {shown} {visible}");
             let near = tape.marks(class).iter().filter(|mark| {
                 let x = window.x(window.measure.of(mark));
@@ -152,7 +154,7 @@ proptest! {
 
 #[test]
 fn an_hour_is_painted_with_no_more_shapes_than_a_minute() {
-    // What a minute shows, sixty times over.
+    // Build an hour by repeating one minute sixty times.
     let (tape, end_us) = &tapes()[0];
     let narrow = Window { width: 1000.0, ..Window::whole(Measure::Time, *end_us, 1000.0) };
     let minute = Picture::of(tape, &narrow, *end_us).shapes();

@@ -1,5 +1,5 @@
-//! Random moves in every step of the course, with *Start over* and *Undo* among them: ticks agree with their goals, and an attempt
-//! that can't go on, or goes on for long, is told so.
+//! Plays random moves, *Start over* and *Undo* in every step of the course. Ticks must agree with their
+//! goals, and a blocked or long attempt must be reported as stuck.
 
 use super::lessons::{names, text};
 use wavetank::check::goal::Lookout;
@@ -8,7 +8,7 @@ use wavetank::raft::Timer;
 use wavetank::sim::Action;
 use wavetank::timeline::{Run, Script};
 
-/// What the card of a step offers now, each as its actions. An empty one lets time run.
+/// Returns the moves that a step offers now, each as a list of actions. An empty list lets time pass.
 fn moves(run: &Run, shown: &StepPresentation, task: &Task) -> Vec<Vec<Action>> {
     let world = run.world();
     let mut singles = vec![("heal", Action::Heal), ("manual", Action::Manual { on: !world.is_manual() })];
@@ -44,7 +44,7 @@ fn moves(run: &Run, shown: &StepPresentation, task: &Task) -> Vec<Vec<Action>> {
     singles.into_iter().map(|(_, action)| vec![action]).chain(buttons).chain(waiting).collect()
 }
 
-/// Which goals hold at the end of a run, by a replay of its own.
+/// Returns which goals hold at the end of a run, from an independent replay.
 fn truth(run: &Run, step: &Step) -> Vec<bool> {
     let (mut replay, mut script) = Script::begin(&run.recording()).unwrap();
     let mut lookouts: Vec<_> = step.goals.iter().map(|part| Lookout::new(part.goal.clone())).collect();

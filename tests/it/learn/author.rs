@@ -1,5 +1,5 @@
-//! Lessons that are recorded by playing: what was played comes back as commands, goals are proposed from what has changed, and the file
-//! is a good lesson.
+//! Tests the recording of lessons: actions become commands, changes become proposed goals, and the file is a
+//! valid lesson.
 
 use wavetank::explore::Plan;
 use wavetank::learn::author::{Aim, Draft, Part, proposals};
@@ -8,7 +8,7 @@ use wavetank::raft::Rules;
 use wavetank::sim::Setup;
 use wavetank::timeline::{Recording, Run, Start, State};
 
-/// A run in which this was done.
+/// Returns a copy of `from` after these commands.
 fn played(from: &Run, lines: &[&str]) -> Run {
     let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
     let mut run = from.clone();
@@ -20,7 +20,7 @@ fn begun(servers: u8) -> Run {
     played(&Run::new(&Setup::new(servers, 1)).unwrap(), &["manual"])
 }
 
-/// What a run looks like. Events are counted without those that did nothing.
+/// Returns a run's state for comparison. The event count omits refused actions.
 fn look(run: &Run) -> serde_json::Value {
     let mut state = serde_json::to_value(State::of(run)).unwrap();
     state.as_object_mut().unwrap().remove("events");
@@ -73,7 +73,7 @@ fn goals_are_proposed_from_what_has_changed_the_most_telling_first() {
     let two = told(&leader, &deposed);
     assert_eq!(two[0], "leaders >= 2", "{two:?}");
 
-    // An entry that was only there on the way: first it is still on a disk.
+    // An entry that is created and lost during the run. At first it is still on a disk.
     let mut lines = [&["propose S1 x=5", "kill S1"][..], &deposed, &["propose S3 x=6"]].concat();
     let kept = told(&leader, &lines);
     assert!(!kept.iter().any(|goal| goal.starts_with("lost")), "{kept:?}");
@@ -84,7 +84,7 @@ fn goals_are_proposed_from_what_has_changed_the_most_telling_first() {
     assert_eq!(told(&begun, &["wait 1ms"]), [""; 0], "nothing has changed");
 }
 
-/// A lesson as somebody plays it: S1 is to be elected, and S2 is the wrong one.
+/// Returns a recorded lesson in which electing S1 is the goal, and electing S2 the mistake.
 fn draft() -> Draft {
     let turn = played(&begun(3), &["kill S3"]);
     let good = played(&turn, &["timeout S1", "exchange S1 S2"]);

@@ -1,5 +1,6 @@
-//! What confronts each common belief about Raft, and each topic of the study: `tests/golden/beliefs.md`. Its texts come from the lessons
-//! themselves, and no cell is empty. `WAVETANK_GOLDEN=write` writes it.
+//! Checks that lessons address each common misconception about Raft and each topic of the user study. The
+//! table is `tests/golden/beliefs.md`: it quotes the lessons, and has no empty cell. `WAVETANK_GOLDEN=write`
+//! regenerates it.
 
 use std::fmt::Write as _;
 use wavetank::learn::broken;
@@ -8,8 +9,8 @@ use wavetank::learn::lesson::{Lesson, Span, Text, parse};
 /// A step of a lesson, by its number from 1.
 type Step = (&'static str, usize);
 
-/// A belief or a topic: where it is predicted, where something is done about it, where else it is asked, and what is to be brought about
-/// without help. That is a challenge, or an experiment of the laboratory (`lab:` and its recording).
+/// A misconception or topic; the steps that predict it, practise it and ask it again; and the unaided
+/// exercise, which is a challenge or a laboratory lesson (`lab:` and its recording).
 type Row = (&'static str, Step, Step, Step, &'static str);
 
 const BELIEFS: [Row; 21] = [

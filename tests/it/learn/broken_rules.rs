@@ -1,9 +1,9 @@
-//! What each rule is good for, as scripts: each plays one of the recordings of `static/broken` with its rule
-//! off. What falls in them, and which step refuses with the rule on, is judged by `kill_matrix.rs`.
+//! Scripts that generate the recordings in `static/broken`, each with one rule off. `kill_matrix.rs` checks
+//! what they violate, and which step refuses with the rule on.
 //!
-//! After a change of a script, its recording is made anew by
-//! `WAVETANK_GOLDEN=write cargo test --test it learn::broken_rules::`, and then what is said of it by the same with
-//! `--test it learn::kill_matrix::`.
+//! After changing a script, regenerate its recording and then its description:
+//! `WAVETANK_GOLDEN=write cargo test --test it learn::broken_rules::`, then the same with `--test it
+//! learn::kill_matrix::`.
 
 use crate::common;
 mod disk;
@@ -19,8 +19,8 @@ use wavetank::learn::broken;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Seed, World, chaos};
 
-/// The rules whose absence alone breaks no promise about what has happened: what makes the others needed
-/// is time, or another rule that is off.
+/// The rules whose absence alone violates no safety property. They matter for liveness, or when another rule
+/// is off.
 const SAFE_ALONE: [Rule; 10] = [
     Rule::RefuseStaleVoteRequest,
     Rule::RandomisedTimeouts,
@@ -66,7 +66,7 @@ const FILES: [&str; 6] = [
 
 #[test]
 fn every_recording_has_its_script() {
-    // However the lines are broken.
+    // Ignore whitespace, so that formatting does not matter.
     let source: String = FILES.concat().split_whitespace().collect();
     for &rule in Rule::ALL {
         let scripts = ["falls", "falls_in", "falls_as"]

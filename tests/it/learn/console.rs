@@ -1,4 +1,4 @@
-//! The console drives real runs: every command does what its help says, and nothing typed can hurt.
+//! Tests the console on real runs: every command does what its help says, and bad input is harmless.
 
 use std::sync::OnceLock;
 use wavetank::console::{COMMANDS, Command, LINE_MAX, Line, Shell, complete, parse, request};
@@ -48,7 +48,7 @@ fn say(run: &mut Run, line: &str) -> Vec<Line> {
     Shell::new().execute(line, run)
 }
 
-/// The one sentence that a line is answered with, done or not.
+/// Executes a line, and returns its single sentence of output, or its error.
 fn answer(run: &mut Run, line: &str) -> Result<String, String> {
     match say(run, line).as_slice() {
         [Line::Text(text)] => Ok(text.clone()),
@@ -70,7 +70,7 @@ fn table(run: &mut Run, line: &str) -> (Vec<String>, Vec<Vec<String>>) {
     }
 }
 
-/// Types a line and waits for what comes of it.
+/// Executes a request, and waits for its outcome.
 fn ask(run: &mut Run, line: &str) -> String {
     let mut shell = Shell::new();
     shell.attach(run);
@@ -139,7 +139,7 @@ fn the_commands_of_the_store_are_redirected_committed_and_answered() {
 fn a_command_to_a_follower_is_redirected_where_everyone_can_see_it() {
     let mut run = cluster();
     let leader = leader(&run).unwrap();
-    // Not whom the client would ask by itself.
+    // Pick a server other than the client's default target.
     let other = run.world().ids().filter(|&id| id != leader && id != run.world().clients()[0].target);
     let other = other.last().unwrap();
     ask(&mut run, &format!("submit {other} hello"));
@@ -548,7 +548,7 @@ fn a_whole_state_is_shown_in_shorthand_and_asks_for_a_new_run() {
     assert_eq!(answer(&mut run, "state").unwrap(), text);
     assert_eq!(say(&mut run, &format!("state {text}")), [Line::Begin(text.into())]);
     assert_eq!(say(&mut run, "state S1:L1"), [Line::Begin("S1:L1".into())]);
-    // One that is impossible opens as well; one that is none does not.
+    // An unreachable state opens too, but a malformed one does not.
     assert_eq!(say(&mut run, "state S1:L2 / S2:L2"), [Line::Begin("S1:L2 / S2:L2".into())]);
     for (line, expected) in [
         ("state S1:Q2 / S2", "F, P, C, L or x"),

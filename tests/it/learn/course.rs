@@ -1,9 +1,10 @@
-//! The course as a whole: its words come in order, its steps need no menu, and its practice explains each case.
+//! Tests the course as a whole: terms are introduced before use, steps need no menu, and practice questions
+//! explain each case.
 
 use super::lessons::{names, text};
 use wavetank::learn::lesson::{AnswerKind, LEVEL_MAX, Span, parse_presented, question};
 
-/// A lesson's lines for the reader, in small letters.
+/// Returns a lesson's prose in lowercase.
 fn prose(name: &str) -> String {
     let text = text("en", name);
     let outside_blocks = text.split("```").step_by(2).flat_map(str::lines);
@@ -74,7 +75,8 @@ fn a_generated_question_explains_its_own_case_and_claims_no_fresh_election() {
     assert!(explained > 30, "{explained}");
 }
 
-/// Of each question with one right answer: the lengths of its choices as they are shown, and the place of the right one.
+/// Returns, for each single-choice question, the lengths of its choices in display order, and the position of
+/// the right one.
 fn list_questions(language: &str) -> Vec<(Vec<usize>, usize)> {
     let mut questions = Vec::new();
     for name in names() {
@@ -139,7 +141,8 @@ fn no_position_and_no_length_gives_the_answer_away() {
     }
 }
 
-/// Stored answers, links to steps and handed-in files rest on these. A lesson that gets another needs a migration.
+/// Stored answers, links to steps and submitted files depend on the lessons' versions. Changing one needs a
+/// migration.
 #[test]
 fn every_lesson_has_the_version_and_steps_that_were_released() {
     for line in include_str!("../../golden/lesson_versions.txt").lines() {

@@ -1,7 +1,7 @@
-//! Figures of the paper, and what surprises people, told step by step on the page: `static/figures`, a document each, whose captions are the names of
-//! the figure's parts.
+//! Generates the examples in `static/figures`: the paper's figures and surprising runs. Each is a document
+//! with a caption for each part.
 //!
-//! `WAVETANK_GOLDEN=write cargo test --test it learn::figures::` writes them anew.
+//! `WAVETANK_GOLDEN=write cargo test --test it learn::figures::` regenerates them.
 
 use crate::common;
 
@@ -33,7 +33,7 @@ fn part(run: &Run, name: &str, captions: &mut Vec<Caption>) {
     captions.push(Caption { until: run.world().events(), text: name.into() });
 }
 
-/// A leader copies its log until the follower has that one.
+/// Replicates until each follower's log is `wanted`.
 fn bring(run: &mut Run, leader: u8, followers: &[u8], wanted: &str) {
     for &follower in followers {
         while log(run, follower) != wanted {
@@ -43,7 +43,7 @@ fn bring(run: &mut Run, leader: u8, followers: &[u8], wanted: &str) {
     drop_all(run, |_| true);
 }
 
-/// A server is elected for a term, and takes so many commands.
+/// Elects a server, and appends `commands` entries to its log.
 fn lead(run: &mut Run, leader: u8, voters: &[u8], commands: usize) {
     elect_by(run, leader, voters);
     drop_all(run, |_| true);
@@ -51,7 +51,8 @@ fn lead(run: &mut Run, leader: u8, voters: &[u8], commands: usize) {
     (0..commands).for_each(|number| take(run, leader, &format!("{term}.{}", number + 1)));
 }
 
-/// Figure 7: from empty logs to a leader of term 8 with all followers (a) to (f), which are S2 to S7. The paper says how (f) comes about.
+/// Figure 7: from empty logs to a leader of term 8 with the followers (a) to (f), which are S2 to S7. The
+/// history of (f) follows the paper.
 fn figure_7() -> Document {
     let mut run = still(&Setup::new(7, 8), "S1 / S2 / S3 / S4 / S5 / S6 / S7");
     let mut captions = Vec::new();
@@ -159,7 +160,7 @@ fn figure_8() -> Document {
             replicate(&mut other, 1, follower);
         }
     }
-    // The followers learn of it.
+    // The followers learn of the commit.
     for follower in [2, 3] {
         common::heartbeat(&mut other, 1, follower);
     }
@@ -200,7 +201,7 @@ fn figure_8() -> Document {
     }
 }
 
-/// A run that is told in one branch.
+/// Returns a document with one branch and these captions.
 fn told(name: &str, run: &Run, captions: Vec<Caption>) -> Document {
     assert_eq!((run.violations(), run.world().rules()), (&[][..], Rules::ALL_ON));
     let mut document = Document::of(run.recording());

@@ -1,7 +1,7 @@
-//! Generated questions have the right answers. Here these are found once more by trying everything out: candidates ask for votes, messages
-//! arrive in every order, and events happen in every order. Nothing of that comes from the code that makes the questions.
+//! Checks the answers to generated questions by brute force, independently of the generator: it tries every
+//! order of messages and events.
 //!
-//! `WAVETANK_LONG` looks at ten thousand.
+//! With `WAVETANK_LONG`, ten thousand questions are checked.
 
 use crate::common::seeds;
 use std::collections::HashSet;
@@ -39,7 +39,7 @@ fn step(servers: &mut [Local], id: ServerId, input: Input) -> Vec<Message> {
 fn wins(start: &[Local], candidate: ServerId) -> bool {
     let latest = start.iter().map(|server| server.node.term()).max().unwrap();
     let mut start = start.to_vec();
-    // Whoever leads has to win again.
+    // A leader must win a new election too.
     step(&mut start, candidate, Input::SteppedDown);
     let mut seen = HashSet::new();
     let mut open = vec![(start, Vec::<Message>::new())];
@@ -52,7 +52,7 @@ fn wins(start: &[Local], candidate: ServerId) -> bool {
         }
         if servers[candidate.slot()].node.term() <= latest {
             let mut servers = servers.clone();
-            // What it has asked before, it asks in vain.
+            // The candidate's earlier requests no longer count.
             let sent = step(&mut servers, candidate, Input::Fired(Timer::Election));
             open.push((servers, sent));
         }
@@ -222,7 +222,7 @@ fn questions_follow_the_learner_from_single_decisions_to_safety_and_back() {
     assert_eq!(predictions(&record), 2);
 }
 
-/// What has happened, as a line of the list says it.
+/// Describes an event as the ordering puzzle lists it.
 fn line(event: &Event, run: &Run) -> String {
     if let (What::Acted { action: Action::Propose { server, .. }, .. }, Some(change)) =
         (&event.what, &event.change)
@@ -236,7 +236,7 @@ fn line(event: &Event, run: &Run) -> String {
     sentence(&plain, Scene::of(run)).text.to_string()
 }
 
-/// Everything that a hand can do to the servers and messages of a run.
+/// Returns every manual action on a run's servers and messages.
 fn hands(run: &Run) -> Vec<Action> {
     let op = Op::Put { key: "y".into(), value: "2".into() };
     let fire = run.world().ids().map(|server| Action::Fire { server, timer: Timer::Election });
@@ -286,7 +286,6 @@ fn the_right_orders_are_those_that_trying_everything_finds() {
     }
 }
 
-/// Every order of so many.
 fn permutations(of: &[usize]) -> Vec<Vec<usize>> {
     if of.len() < 2 {
         return vec![of.to_vec()];
@@ -313,10 +312,10 @@ fn every_order_is_judged_and_a_wrong_one_is_refuted_by_a_run() {
                 assert!(pair.is_none_or(|(first, then)| at(first) > at(then)));
                 assert_ne!(instead.as_ref(), Some(&sorting.events[order[*place]].text));
             }
-            // What is said of it names a line that is there.
+            // The verdict's text must name an existing line.
             assert!(!sorting.said(&verdict, &order).to_string().to_lowercase().contains("line 0"));
         }
-        // The event that can't happen is refused at every place; without one that can, the order is not whole.
+        // The impossible event is rejected in every position, and omitting a possible one is reported.
         for place in 0..=EVENTS {
             let mut order = sorting.orders[0].clone();
             order.insert(place, sorting.odd);

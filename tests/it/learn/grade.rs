@@ -1,4 +1,4 @@
-//! Grading: what learners hand in, honest and tampered with, gets the verdict that it deserves.
+//! Tests the grading of honest and tampered submissions.
 
 use std::sync::Arc;
 use wavetank::learn::grade::{Assignment, Grade, Outcome};
@@ -8,7 +8,7 @@ use wavetank::timeline::{Recording, Run};
 
 const VOTES: &str = include_str!("../../../static/lessons/en/votes.md");
 
-/// What a learner hands in who takes the first way that the lesson shows, and predicts what `choose` says.
+/// Returns the progress of a learner who plays each first solution, and answers as `choose` says.
 fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> Progress {
     let (lesson, presentation) = parse_presented(text).unwrap();
     let mut progress = Progress { lesson: presentation.progress_name("votes"), ..Progress::default() };
@@ -68,7 +68,7 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
                     .tasks
                     .remove(place)
             };
-            // The work on an experiment is the number on its slider.
+            // The solution to an experiment step is its slider's position.
             if let Some(measure) = &assignment.presentation().steps[number].measure {
                 let solution = measure.solution().unwrap().parse().unwrap();
                 assert_eq!(verdict_from(begun.recording(), solution), Outcome::Reached, "{path:?}");
@@ -144,7 +144,7 @@ fn a_file_says_whether_it_was_edited() {
     let edited = file.replacen("\"chosen\":0", "\"chosen\":1", 1);
     assert_ne!(edited, file);
     assert_eq!(Record::from_file(&edited).unwrap().1, Seal::Changed);
-    // As an earlier version saved it.
+    // Earlier versions saved the file without a digest.
     let bare = serde_json::to_string(&record).unwrap();
     assert_eq!(Record::from_file(&bare), Some((record, Seal::None)));
     for wrong in ["", "{}", "{\"lessons\":3}", "[1]", "\"lessons\"", &file[..file.len() / 2]] {

@@ -37,8 +37,8 @@ fn each_rule_is_caught_by_the_property_that_it_is_for() {
     }
 }
 
-/// What the paper and the dissertation make each rule for, as far as they say so: the promise that has to
-/// fall without it.
+/// For each property, the rules that the paper or the dissertation says protect it. Without such a rule, it
+/// must be violated.
 const PURPOSE: [(Property, &str); 7] = [
     (
         Property::ElectionSafety,
@@ -112,7 +112,7 @@ fn what_is_off_besides_breaks_nothing_by_itself_and_hides_the_rest() {
     let rows: Vec<_> = TABLE.iter().filter(|row| !row.besides.is_empty()).collect();
     assert!(!rows.is_empty());
     for row in rows {
-        // With the others off and the rule on nothing falls: that is judged for every row.
+        // Every row is already checked to violate nothing with its rule on and the other listed rules off.
         let alone = replay(&recording(row), Rules::without(&[row.rule]));
         assert_eq!(fallen(row, &alone), [], "{}: the others are not needed", row.name());
     }

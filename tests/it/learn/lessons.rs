@@ -48,9 +48,9 @@ const COURSE: &[(&str, &[&str])] = &[
     ("measure", &["timeouts", "more-servers", TUNING]),
     (STUDY, &["study-before", "study-after"]),
 ];
-/// A challenge without a par.
+/// The challenge that is not scored by moves.
 const TUNING: &str = "continent";
-/// It has one way through each step.
+/// The introductory tour, which has one way through each step.
 const TOUR: &str = "tour";
 /// Questions only: the topics of the study of 2014, before the course and after it.
 const STUDY: &str = "study";
@@ -68,7 +68,7 @@ fn lesson(language: &str, name: &str) -> Lesson {
     parse(&text(language, name)).unwrap_or_else(|flaws| panic!("{language}/{name}: {}", flaws[0]))
 }
 
-/// Everything in a lesson that is not said to the reader: commands, conditions, marks.
+/// Returns the parts of a lesson that translations must share: commands, conditions and marks.
 fn bones(text: &str) -> Vec<&str> {
     let mut inside = false;
     let mut bones = Vec::new();

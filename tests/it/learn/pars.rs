@@ -1,8 +1,8 @@
-//! Every experiment of the laboratory can be solved with a learner's commands, and has a par in
-//! `static/lessons/experiments.json`. `cargo xtask pars` writes that file.
+//! Checks that every laboratory lesson can be solved with a learner's commands, in the fewest moves that
+//! `static/lessons/experiments.json` states. `cargo xtask pars` writes that file.
 //!
-//! Proven pars are searched for each time. For the others, `tests/experiments` has the shortest known solution.
-//! If you find a shorter one, put it there.
+//! Proven minimums are searched for each time. For the others, `tests/experiments` has the shortest known
+//! solution. If you find a shorter one, put it there.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -52,7 +52,7 @@ impl Experiment {
         kept.map_or_else(|_| self.retold.clone(), |text| text.lines().map(String::from).collect())
     }
 
-    /// Finds the par, and saves the solution if it is only the shortest known.
+    /// Finds the fewest moves, and saves the solution if it is not proven minimal.
     fn renew(&self) -> Option<Par> {
         if let Some(gestures) = self.searchable.then(|| fewest(&self.lesson)).flatten() {
             return Some(Par { gestures, proven: true });
@@ -65,7 +65,7 @@ impl Experiment {
     }
 }
 
-/// The fewest gestures that solve an experiment, if the search finds them.
+/// Returns the fewest moves that solve an experiment, if the search finds a solution.
 fn fewest(lesson: &Lesson) -> Option<u32> {
     let (_, quest) = lesson.quest().unwrap();
     // Some experiments begin with long logs.

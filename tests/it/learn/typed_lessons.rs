@@ -84,7 +84,7 @@ fn what_looks_like_a_directive_never_silently_becomes_prose() {
         "**Goal:** S1 leads :: role(S1) = leader",
         "Goal: S1 leads :: role(S1 =",
     ] {
-        // It opens, as it did in earlier versions.
+        // The lesson still parses, as in earlier versions.
         let lesson = parse(&LESSON.replace("One last question.", paragraph)).expect(paragraph);
         assert!(
             judge(&lesson).iter().any(|flaw| flaw.sentence().contains("looks like a directive")),

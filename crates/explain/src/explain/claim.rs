@@ -10,7 +10,7 @@ use serde::Serialize;
 pub enum Claim {
     /// A server has taken a new role, or started another election.
     Role {
-        /// Which server.
+        /// The server whose role changed.
         server: ServerId,
         /// The new role.
         role: RoleName,
@@ -21,7 +21,7 @@ pub enum Claim {
     },
     /// A server's term has risen.
     Term {
-        /// Which server.
+        /// The server whose term rose.
         server: ServerId,
         /// The old term.
         from: Term,
@@ -78,7 +78,7 @@ pub enum Claim {
     },
     /// A server's commitIndex has risen.
     Commit {
-        /// Which server.
+        /// The server whose commitIndex rose.
         server: ServerId,
         /// The old commitIndex.
         from: Index,
@@ -121,24 +121,24 @@ pub enum Claim {
     },
     /// A server neither changes its state nor sends anything.
     Unchanged {
-        /// Which server.
+        /// The server that ignored its input.
         server: ServerId,
     },
     /// A server's outgoing messages wait for a disk write.
     Waits {
-        /// Which server.
+        /// The sender of the waiting messages.
         server: ServerId,
     },
     /// A server sends something to these servers.
     Sends {
-        /// Which server.
+        /// The sender.
         server: ServerId,
         /// The recipients.
         to: ServerSet,
     },
     /// A server's disk reports that a write is durable.
     Durable {
-        /// Which server.
+        /// The owner of the disk.
         server: ServerId,
         /// What was written.
         what: Written,
@@ -147,7 +147,7 @@ pub enum Claim {
     },
     /// A server adopts a new configuration, or learns that its configuration is committed.
     Configuration {
-        /// Which server.
+        /// The server that uses the configuration.
         server: ServerId,
         /// The configuration.
         configuration: Configuration,
@@ -156,7 +156,7 @@ pub enum Claim {
     },
     /// A server takes a snapshot, or installs the leader's.
     Snapshot {
-        /// Which server.
+        /// The server that now has the snapshot.
         server: ServerId,
         /// The last index that the snapshot covers.
         upto: Index,
@@ -174,7 +174,7 @@ pub enum Claim {
     },
     /// A server answers a client's read.
     Read {
-        /// Which server.
+        /// The server that answers.
         server: ServerId,
         /// The client that requested the read.
         client: ClientId,
@@ -192,7 +192,7 @@ pub enum Claim {
     },
     /// A server crashes or restarts.
     Up {
-        /// Which server.
+        /// The server that crashed or restarted.
         server: ServerId,
         /// Whether the server is running after the event.
         up: bool,

@@ -118,7 +118,7 @@ fn weight(rule: Rule) -> u8 {
         | LeaseGivenUpOnTransfer
         | LeaseNeedsStickiness
         | TransferWaitsForCatchUp => 1,
-        // Rules that change the server's role or its right to vote.
+        // Rules that decide the server's role, its configuration, or whether it may vote.
         StepDownOnHigherTerm | CandidateStepsBack | ConfigurationOnAppend | RestartedVoterWaits => 2,
         // Rules for counting a quorum.
         QuorumOfAll

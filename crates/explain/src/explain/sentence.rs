@@ -1,4 +1,4 @@
-//! Turns an event into a sentence. [`sentence`] picks the module that describes each kind of event.
+//! Turns an event into a sentence. [`sentence()`] picks the module that describes each kind of event.
 
 use super::claim::Claim;
 use super::draft::{Draft, draft};

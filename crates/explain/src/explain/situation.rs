@@ -1,6 +1,7 @@
 //! Detects ongoing problems of the cluster, such as a lost majority or a split vote.
 //!
-//! **If a situation says that something is impossible, it stays so until the next action** (`tests/storms/claims/situations.rs`).
+//! **If a problem says that something is impossible, it stays so until the next action**
+//! (`tests/storms/claims/situations.rs`).
 
 use super::draft::more;
 use super::quorums::share;
@@ -60,7 +61,8 @@ pub enum Situation {
     },
 }
 
-/// The most important situation that holds now, if any. Its cost depends only on the numbers of servers and of messages in flight.
+/// Returns the most important current problem, if any. The cost depends only on the numbers of servers and of
+/// messages in flight.
 #[must_use]
 pub fn situation(world: &World) -> Option<Situation> {
     // With a rule off, a minority may elect and commit.

@@ -1,4 +1,4 @@
-//! What is said about odd files: saved runs, client histories, and the logs of other systems.
+//! Tests the messages for unusual files: saved runs, client histories, and the logs of other systems.
 
 use super::{check, error, lines};
 use crate::common::cluster;

@@ -1,4 +1,4 @@
-//! What authors are told about faulty lessons, and learners about generated questions.
+//! Tests the messages for faulty lessons and generated questions.
 
 use super::{check, error, lines};
 use wavetank::learn::grade::Assignment;

@@ -1,4 +1,4 @@
-//! What is said about runs and searches. Most cases are in `runs.txt`.
+//! Tests rare messages about runs and searches. Most cases are in `runs.txt`.
 
 use super::{check, error, lines};
 use crate::common::{cluster, on_way, put, s, state, submit, wait};
@@ -70,7 +70,7 @@ fn compare(start: &Run, run: &Run) -> String {
     lines(comparison.differences.iter().map(|it| difference(it, ["A", "B"])))
 }
 
-/// Plays one paragraph of `runs.txt`, and pairs each expected fragment with what was said.
+/// Plays one paragraph of `runs.txt`, and pairs each expected fragment with the actual output.
 fn story(paragraph: &str) -> Vec<(String, &str)> {
     let mut steps = paragraph.lines().filter(|line| !line.starts_with('#'));
     let Some(start) = steps.next().map(open) else { return Vec::new() };

@@ -1,4 +1,5 @@
-//! What the caption and the story say: situations before events, the news first, and an election as one item.
+//! Tests captions and key events: ongoing problems outrank events, the main point comes first, and an
+//! election is one item.
 
 use super::stories::{THREE, act, change, later, set};
 use super::{by_hand, deliver, put, s, settle, stand};
@@ -26,7 +27,7 @@ fn assert_says(run: &Run, text: &str, detail: &str) {
     assert_eq!((status.text.as_str(), status.detail.as_str()), (text, detail));
 }
 
-/// The story's items, each with the number of its lines.
+/// Returns the groups of key events, each with its size.
 fn story(run: &Run) -> Vec<(String, usize)> {
     let scene = Scene::of(run);
     let events = run.events().iter().filter(|event| !is_repeated_refusal(event, scene));
@@ -205,7 +206,7 @@ fn the_story_has_one_item_for_each_election() {
     assert_eq!(elections(&run), [(won.into(), 6)]);
 }
 
-/// What caption and story show while somebody writes, crashes, restarts, partitions and heals.
+/// Returns the captions and key events of a run with writes, crashes, restarts, partitions and repairs.
 fn shown_in_ordinary_run(seed: u64) -> Vec<(String, bool)> {
     let mut run = Run::new(&Setup::new(5, seed)).unwrap();
     let (mut shown, mut last) = (Vec::new(), None);
@@ -249,7 +250,7 @@ fn ordinary_runs_are_told_briefly_and_without_sections_arrows_or_you() {
     let shown: BTreeSet<_> = (0..10).flat_map(shown_in_ordinary_run).collect();
     assert!(shown.len() > 200, "{}", shown.len());
     for (text, is_headline) in shown {
-        // With `--nocapture`, they can be proofread.
+        // With `--nocapture`, the texts can be proofread.
         println!("{} {text}.", if is_headline { "headline:" } else { "line:" });
         assert!(!is_headline || text.chars().count() < 72, "{text}");
         assert!(!["§", "←", "You ", "you "].iter().any(|unwanted| text.contains(unwanted)), "{text}");

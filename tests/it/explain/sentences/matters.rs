@@ -1,4 +1,4 @@
-//! What belongs to the story of a run, and what somebody who knows Raft takes for granted.
+//! Tests which events are key events, and which are routine.
 
 use super::{by_hand, deliver, put, s, sentences};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use wavetank::raft::{Index, Rule, Rules, ServerId, Term, Timer, TimerRange};
 use wavetank::sim::{Action, ClientId, Event, EventId, Link, Options, Setup, What};
 use wavetank::timeline::Run;
 
-/// The sentences of a run: those of its story, and the others.
+/// Returns the sentences of a run's key events, and those of the others.
 fn told(run: &Run) -> (Vec<String>, Vec<String>) {
     let (story, rest): (Vec<Sentence>, Vec<Sentence>) = sentences(run).into_iter().partition(matters);
     let texts = |sentences: Vec<Sentence>| sentences.iter().map(ToString::to_string).collect();
@@ -71,7 +71,7 @@ fn heartbeats_single_votes_acknowledgements_and_writes_are_not_the_story() {
     assert!(story.len() * 10 < rest.len(), "{} of {} events", story.len(), story.len() + rest.len());
 }
 
-/// Whether it belongs to the story that S1's next request arrives at S2, and how that is told.
+/// Delivers S1's next request to S2. Returns whether that is a key event, and its sentence.
 fn request(run: &mut Run, empty: bool) -> (bool, String) {
     let before = run.events().len();
     run.act(Action::Send { from: s(1), to: s(2), empty }).unwrap();
@@ -86,7 +86,7 @@ fn request(run: &mut Run, empty: bool) -> (bool, String) {
 #[test]
 fn a_deleted_entry_matters_and_one_that_is_there_already_does_not() {
     let mut run = by_hand("S1:L3 13 / S2:F3 12 / S3:F3 1", &[]);
-    // The heartbeat with which it begins.
+    // Deliver the leader's initial heartbeat.
     deliver(&mut run, 1, 2);
     for (deletes, does) in [(true, "discards entry 2 to match S1's log"), (false, "already has entry 2")] {
         run.act(Action::Mislead { leader: s(1), follower: s(2), next: Index(2) }).unwrap();
@@ -130,7 +130,7 @@ fn whatever_you_do_and_every_fault_matters() {
     for sentence in all.iter().filter(|sentence| [Kind::Action, Kind::Fault].contains(&sentence.kind)) {
         assert!(matters(sentence), "{sentence}");
     }
-    // The filter for the story lets through the same, and nothing that is hidden by its kind.
+    // The key-event filter agrees, and still hides the excluded categories.
     let without_faults = Filter::STORY.toggled(Kind::Fault);
     for sentence in &all {
         assert_eq!(Filter::STORY.passes(sentence), matters(sentence), "{sentence}");
@@ -156,7 +156,7 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
     assert!(!matters(&sentence(tick.unwrap(), Scene::of(&run))));
 }
 
-/// Asserts that the story has these lines about a request, and no others.
+/// Asserts that exactly these key events mention a request.
 fn assert_steps(run: &Run, request: &str, expected: &[&str]) {
     let story = told(run).0;
     let steps: Vec<&String> = story.iter().filter(|line| line.contains(request)).collect();
@@ -182,7 +182,7 @@ fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are
         );
         run.run_until(2_000_000);
         assert_steps(&run, "x = 1", &[" sends ", " redirects ", " appends ", " commits ", " tells "]);
-        // Of each of the workload's writes, only the commit is told.
+        // For a write of the workload, only the commit is a key event.
         let (story, rest) = told(&run);
         assert!(story.iter().all(|line| !line.contains(" k") || line.contains(" commits k")), "{story:#?}");
         assert!(rest.iter().any(|line| line.contains("appends k")));
@@ -222,7 +222,7 @@ fn a_client_that_asks_again_matters_and_one_that_asks_does_not() {
     let (mut run, first) = plain_run();
     let again = |run: &Run| told(run).0.iter().filter(|line| line.contains(" retries ")).count();
     assert_eq!(again(&run), 0);
-    // It still believes in the leader that has crashed.
+    // The client still targets the crashed leader.
     assert_eq!(run.world().clients()[0].target, first);
     run.act(put("x", "2")).unwrap();
     run.run_until(6_000_000);

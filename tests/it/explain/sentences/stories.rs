@@ -1,4 +1,4 @@
-//! What the dissertation adds, in sentences: little stories that are told word by word.
+//! Tests the exact sentences for the dissertation's extensions, in short scenarios.
 
 use super::{s, sentences};
 use wavetank::kv::Op;
@@ -34,7 +34,7 @@ pub(super) fn change(run: &mut Run, change: Change) {
     act(run, Action::Change { change, at: None });
 }
 
-/// A short run from a state in which S1 leads, and what is said in it.
+/// A short run from a state in which S1 leads, and its expected sentences.
 struct Story {
     name: &'static str,
     state: &'static str,

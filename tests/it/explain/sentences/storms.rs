@@ -1,5 +1,5 @@
-//! Storms in which everything happens and everything has to be prose; and the answers to why and what if
-//! where there is more than Figure 2.
+//! Tests that every event of a fault run is described in prose, and that explanations cover the extensions
+//! beyond Figure 2.
 
 use super::stories::{THREE, act, change, later, put, set};
 use super::{begins_in_capitals, plain, s, said};
@@ -16,7 +16,7 @@ use wavetank::raft::{
 use wavetank::sim::{Action, Content, Options, Seed, Setup, What, chaos};
 use wavetank::timeline::{Run, Start};
 
-/// What happened, without its particulars: each of these has to be met, and to be a sentence.
+/// Returns the kind of an event without its data. The test must see every kind.
 fn sort(what: &What) -> String {
     let of = |content: &Content| match content {
         Content::Raft(message) => first_word(&format!("{:?}", message.body)),
@@ -199,7 +199,7 @@ fn values_of(rule: Rule) -> Vec<(Value, Value)> {
     vec![one]
 }
 
-/// How a value stands in a sentence; nothing where it is a yes or no, none or zero.
+/// Returns the text by which a sentence must show a value. `None` for flags, absent values and zero.
 fn shown(value: Value) -> Option<String> {
     let number = |n: u64| (n > 0).then(|| n.to_string());
     match value {
@@ -216,7 +216,7 @@ fn shown(value: Value) -> Option<String> {
 
 #[test]
 fn every_decision_names_the_values_that_it_compared() {
-    // One write or two: the words say it without numbers.
+    // The text of `TermAndVoteTogether` does not show its values as numbers.
     for &rule in Rule::ALL.iter().filter(|rule| **rule != Rule::TermAndVoteTogether) {
         for (left, right) in values_of(rule) {
             let text = |on| because(&Guard { rule, on, held: false, left, right });

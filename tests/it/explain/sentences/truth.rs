@@ -1,5 +1,5 @@
-//! Sentences that once said what was not so: with rules off, where a message comes twice or late, and of leaders
-//! that did not lose their leadership the way one expects.
+//! Regression tests for false sentences: with rules off, with duplicate or late messages, and for leaders
+//! that step down in unusual ways.
 
 use super::{by_hand, deciding, deliver, guard_of, s, said, settle, stand};
 use wavetank::explain::because;
@@ -29,7 +29,7 @@ fn heartbeat(run: &mut Run, from: u8, to: u8) {
     deliver(run, from, to);
 }
 
-/// All messages from one server to another that are under way get a copy.
+/// Duplicates all messages in flight from one server to another.
 fn duplicate(run: &mut Run, from: u8, to: u8) {
     let packets = run.world().network().packets();
     let ours = packets.filter(|p| (p.name.from.server(), p.name.to.server()) == (Some(s(from)), Some(s(to))));

@@ -1,5 +1,4 @@
-//! What the rules of the disk are good for (D3.8): with the rule off, a scripted run breaks a promise; with
-//! the rule on, in the same recording the rule is in the way, and every promise holds.
+//! Scripts that violate a property when a persistence rule (D3.8) is off, and none when it is on.
 
 use super::common::*;
 use super::scripts::*;
@@ -10,7 +9,7 @@ use wavetank::sim::Action;
 fn term_and_vote_are_written_together() {
     falls(Rule::TermAndVoteTogether, THREE, |run| {
         time_out(run, 1);
-        // S2 gives its vote to S1. The yes leaves after one write, and S2 crashes before another.
+        // S2 votes for S1. The reply leaves after the first write, and S2 crashes before the second.
         let (message, _) = on_way(run, 1, 2)[0];
         act(run, Action::Deliver { message });
         run.step();
@@ -28,7 +27,7 @@ fn a_torn_entry_is_no_entry() {
     falls(Rule::ChecksumEndsLog, LED, |run| {
         propose(run, 1, "a command of some length");
         settle(run);
-        // The power fails while S2 writes it.
+        // The power fails while S2 writes the entry.
         let (message, _) = on_way(run, 1, 2)[0];
         act(run, Action::Deliver { message });
         act(run, Action::Tear { server: s(2) });

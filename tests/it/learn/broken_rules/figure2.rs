@@ -1,4 +1,4 @@
-//! What the rules of Figure 2 are good for.
+//! Scripts that violate a property when a rule of Figure 2 is off.
 
 use super::common::*;
 use super::scripts::*;
@@ -93,7 +93,7 @@ fn a_higher_term_ends_a_leadership() {
 fn replies_to_older_requests_are_dropped() {
     let five = "S1 1 / S2 1 / S3 1 / S4 1 / S5 1";
     falls(Rule::DropStaleReplies, five, |run| {
-        // S1 is given two votes in term 2, but stands again before it hears of them.
+        // S1 is granted two votes in term 2, but starts another election before they arrive.
         time_out(run, 1);
         deliver(run, 1, 2);
         deliver(run, 1, 3);
@@ -101,7 +101,7 @@ fn replies_to_older_requests_are_dropped() {
         deliver(run, 2, 1);
         deliver(run, 3, 1);
         drop_all(run, |_| true);
-        // In term 3 they are free, and S5 asks them.
+        // Those voters have not voted in term 3, so S5 can get their votes.
         time_out(run, 5);
         drop_all(run, |_| true);
         elect_by(run, 5, &[2, 3]);
@@ -277,7 +277,7 @@ fn the_log_is_cut_only_from_a_conflict() {
 fn append_entries_of_an_older_term_are_refused() {
     let start = "S1:L2 1 / S2:F2 1 / S3:F2 1";
     falls(Rule::RefuseStaleAppend, start, |run| {
-        // An entry of term 2 is long on its way, while term 3 commits another one in its place.
+        // An entry of term 2 is delayed, while term 3 commits another at its index.
         propose(run, 1, "two");
         settle(run);
         let (late, _) = on_way(run, 1, 2)[0];
@@ -298,18 +298,18 @@ fn append_entries_of_an_older_term_are_refused() {
 fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
     let start = "S1:L2 1 / S2:F2 1 / S3:F2 1 / S4:F2 1 / S5:F2 1";
     falls(Rule::CommitOnlyCurrentTerm, start, |run| {
-        // Figure 8. (a)
+        // Figure 8 (a).
         propose(run, 1, "two");
         settle(run);
         ask_by_hand(run, 1, 2);
         drop_all(run, |_| true);
-        // (b)
+        // Figure 8 (b).
         crash(run, 1);
         elect_by(run, 5, &[3, 4]);
         propose(run, 5, "three");
         settle(run);
         drop_all(run, |_| true);
-        // (c)
+        // Figure 8 (c).
         crash(run, 5);
         restart(run, 1);
         time_out(run, 1);
@@ -318,7 +318,7 @@ fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
         replicate(run, 1, 2);
         replicate(run, 1, 3);
         replicate(run, 1, 3);
-        // (d)
+        // Figure 8 (d).
         crash(run, 1);
         restart(run, 5);
         time_out(run, 5);
@@ -369,7 +369,7 @@ fn with_a_conflicting_entry_go_all_that_follow_it() {
     });
 }
 
-// State machines that part.
+// State machines that diverge.
 
 #[test]
 fn heartbeats_are_checked_like_any_append() {
@@ -381,35 +381,34 @@ fn heartbeats_are_checked_like_any_append() {
 fn a_heartbeat_vouches_for_the_entry_before_nextindex_and_for_none_behind() {
     let start = "S1:L3 13 c2 / S2:F2 12 / S3:F3 13 c2";
     falls(Rule::CommitUpToLastNew, start, |run| {
-        // S2 refuses: its second entry is another one.
+        // S2 rejects the heartbeat, since its second entry differs.
         heartbeat(run, 1, 2);
         drop_all(run, |_| true);
-        // About its first entry they agree.
+        // The logs agree on the first entry.
         heartbeat(run, 1, 2);
     });
 }
 
-// A leader that always sends what is missing never begins before the first conflict, and what it sends then
-// replaces the follower's own entries. Without hand-made heartbeats it takes a reply that should not have
-// counted to show what the rule is good for.
+// A leader normally backs up only to the first conflict, so its entries replace the follower's. Without
+// manual heartbeats, the rule matters only if a stale reply makes the leader back up further.
 #[test]
 fn a_follower_commits_up_to_the_last_new_entry() {
     let mut setup = Setup::new(5, 1);
     setup.options.max_entries = 1;
     let start = "S1:L2 1112 / S2:F2 1 / S3:F2 1112 / S4:F2 1112 / S5:F2 1112";
     falls_as(Rule::CommitUpToLastNew, Some("lateReply"), by_hand(setup, start), |run| {
-        // S2 has nothing at the end of S1's log. That it says so is long on its way.
+        // S2's log is shorter than S1's. Its rejection is delayed.
         act(run, Action::Send { from: s(1), to: s(2), empty: false });
         settle(run);
         deliver(run, 1, 2);
         let (late, _) = on_way(run, 2, 1)[0];
-        // S3 brings S2 up to there, and one entry further, which nobody else gets.
+        // S3 fills S2's log up to that index, and adds an entry that nobody else gets.
         elect_by(run, 3, &[4, 5]);
         bring_entries(run, 3, 2);
         propose(run, 3, "three");
         settle(run);
         deliver(run, 3, 2);
-        // S1 leads again, and commits another one in its place.
+        // S1 leads again, and commits a different entry at that index.
         act(run, Action::StepDown { server: s(1) });
         time_out(run, 1);
         drop_all(run, |message| message.from == s(1));
@@ -418,7 +417,7 @@ fn a_follower_commits_up_to_the_last_new_entry() {
         replicate(run, 1, 4);
         replicate(run, 1, 5);
         assert_eq!(commit(run, 1), 5);
-        // Now the reply comes, and S1 goes back by one more than it has to.
+        // The stale rejection arrives, and S1 lowers nextIndex one step too far.
         act(run, Action::Deliver { message: late });
         settle(run);
         deliver(run, 1, 2);

@@ -1,7 +1,8 @@
-//! What the rules are good for that keep a cluster going: timers (§5.2), PreVote (D9.6), the check of the
-//! quorum (D6.2), stickiness (D4.2.3), transfers that wait (D3.10), learners that catch up (D4.2.1), leaders
-//! that lead until they are removed (§6). With the rule off nothing untrue is promised, but something that
-//! ought to happen does not, in a run in time; with the rule on, in the same recording, it does. They mask
+//! Timed scripts for the liveness rules: timers (§5.2), PreVote (D9.6), CheckQuorum (D6.2), stickiness
+//! (D4.2.3), catch-up before a transfer (D3.10) or a promotion (D4.2.1), and a removed leader's step-down
+//! (§6).
+//!
+//! With the rule off, the run stays safe but misses progress that it makes with the rule on. These rules mask
 //! each other, so each recording names its options.
 
 use super::common::*;
@@ -10,7 +11,6 @@ use wavetank::raft::{Change, Rule, Timer, TimerRange};
 use wavetank::sim::{Action, Link, Options, Setup};
 use wavetank::timeline::Run;
 
-/// A setup with these options.
 fn with(options: Options) -> Setup {
     Setup { options, ..Setup::new(3, 1) }
 }
@@ -22,7 +22,7 @@ fn far() -> Link {
 
 #[test]
 fn election_timeouts_are_random() {
-    // All stand at the same moment, again and again, and each votes for itself.
+    // All servers keep timing out at the same moment, and each votes for itself.
     let script = |run: &mut Run| {
         wait(run, 5000);
         submit(run, put("x", "1"));
@@ -36,7 +36,7 @@ fn election_timeouts_are_random() {
 #[test]
 fn a_vote_that_is_refused_does_not_restart_the_election_timer() {
     let script = |run: &mut Run| {
-        // S1 has too short a log to win, and a clock that runs fast: the others never come to stand.
+        // S1's log is too short to win, and its clock runs fast, so the others never time out.
         act(run, Action::SetClock { server: s(1), ppm: 1_000_000 });
         submit(run, put("x", "1"));
         wait(run, 10_000);
@@ -49,7 +49,7 @@ fn a_vote_that_is_refused_does_not_restart_the_election_timer() {
 #[test]
 fn a_leader_of_an_older_term_does_not_restart_the_election_timer() {
     let script = |run: &mut Run| {
-        // S1 is heard and hears nobody, so it does not know that there is a later term, without a leader.
+        // S1 can send but not receive, so it does not learn of the later, leaderless term.
         act(run, Action::Cut { from: s(2), to: s(1) });
         act(run, Action::Cut { from: s(3), to: s(1) });
         act(run, Action::Fire { server: s(2), timer: Timer::Election });
@@ -65,7 +65,7 @@ fn a_leader_of_an_older_term_does_not_restart_the_election_timer() {
 fn nobody_stands_before_a_majority_would_vote_for_it() {
     let options = Options { pre_vote: true, link: far(), ..Options::default() };
     let script = |run: &mut Run| {
-        // S3 is heard and hears nobody.
+        // S3 can send but not receive.
         act(run, Action::Cut { from: s(1), to: s(3) });
         act(run, Action::Cut { from: s(2), to: s(3) });
         act(run, Action::SetClock { server: s(3), ppm: 2_000_000 });
@@ -83,7 +83,7 @@ fn a_pre_vote_looks_at_the_log() {
     let election = TimerRange { min_us: 150_000, max_us: 1_000_000 };
     let options = Options { election, heartbeat_us: 200_000, pre_vote: true, ..Options::default() };
     let script = |run: &mut Run| {
-        // S3 does not hear S1 and has the entries of nobody; S2 hears S1, but not often.
+        // S3 is cut off from S1 and gets no entries. S2 hears S1, but not often.
         act(run, groups("12 23"));
         act(run, Action::SetClock { server: s(3), ppm: 9_000_000 });
         for n in 1..=5 {
@@ -99,7 +99,7 @@ fn a_pre_vote_looks_at_the_log() {
 fn a_leader_that_hears_no_majority_steps_down() {
     let options = Options { check_quorum: true, pre_vote: true, ..Options::default() };
     let script = |run: &mut Run| {
-        // S1 is heard and hears nobody: nothing is committed, and nobody else is elected.
+        // S1 can send but not receive: nothing is committed, and nobody else is elected.
         act(run, Action::Cut { from: s(2), to: s(1) });
         act(run, Action::Cut { from: s(3), to: s(1) });
         submit(run, put("x", "1"));
@@ -176,7 +176,7 @@ fn a_leader_that_is_removed_leads_until_that_is_committed() {
         wait(run, 60);
         assert!(!server(run, 1).node.is_leader());
         crash(run, 1);
-        // S2 has never heard of that, if S1 has told nobody, and needs the vote of S1.
+        // If S1 stepped down before replicating its removal, S2 still needs S1's vote.
         submit(run, put("x", "2"));
         wait(run, 10_000);
         assert_eq!(server(run, 2).node.configuration().voters, set("12"));

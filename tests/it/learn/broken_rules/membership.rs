@@ -1,5 +1,4 @@
-//! What the rules of membership are good for (§6, D4): with the rule off, a scripted run breaks a promise;
-//! with the rule on, in the same recording the rule is in the way, and every promise holds.
+//! Scripts that violate a property when a membership rule (§6, D4) is off, and none when it is on.
 
 use super::common::*;
 use super::scripts::*;
@@ -7,7 +6,7 @@ use wavetank::raft::{Change, Rule};
 use wavetank::sim::Action;
 use wavetank::timeline::Run;
 
-/// By hand: the second server has the leader's first entry, so that is committed.
+/// Commits the leader's first entry by replicating it to S2.
 #[track_caller]
 fn settled(run: &mut Run) {
     replicate(run, 1, 2);
@@ -30,7 +29,7 @@ fn a_configuration_counts_from_the_append_on() {
             bring(run, 1, 2);
         }
         assert_eq!((commit(run, 1), commit(run, 4)), (3, 3));
-        // S2 forgets what is committed, and goes by three servers. S4 goes by five.
+        // S2 forgets its commitIndex, and uses the configuration of three servers. S4 uses that of five.
         crash(run, 2);
         restart(run, 2);
         elect_by(run, 2, &[3]);
@@ -48,7 +47,7 @@ fn one_change_at_a_time() {
         change(run, 1, Change::Add(s(4)));
         change(run, 1, Change::Add(s(5)));
         elect_again(run, 1, &[4, 5]);
-        // S2 and S3 have heard of neither: for them there are three servers.
+        // S2 and S3 have seen neither change, so their configuration has three servers.
         elect_by(run, 2, &[3]);
     });
 }
@@ -69,7 +68,7 @@ fn between_two_configurations_lies_a_joint_one() {
 fn no_change_before_an_entry_of_the_own_term_is_committed() {
     let start = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2";
     falls(Rule::ChangeAfterOwnTermCommit, start, |run| {
-        // The bug of 2015. S1 adds S5, and only S5 hears of it.
+        // The single-server membership bug of 2015. S1 adds S5, and only S5 gets the entry.
         replicate(run, 1, 2);
         replicate(run, 1, 3);
         assert_eq!(commit(run, 1), 1);
@@ -119,7 +118,7 @@ fn a_wiped_server_comes_back_as_somebody_new() {
         replicate(run, 1, 2);
         assert_eq!(commit(run, 1), 2);
         drop_all(run, |_| true);
-        // One of the two that have it forgets it, and votes.
+        // One of the two servers with the entry loses its disk, and then votes.
         act(run, Action::Wipe { server: s(2) });
         settle(run);
         elect_by(run, 3, &[2]);
@@ -135,7 +134,7 @@ fn a_leader_outside_does_not_count_itself() {
         replicate(run, 1, 3);
         assert_eq!(commit(run, 1), 1);
         drop_all(run, |_| true);
-        // S1 removes itself, which S3 and S4 hear; what S1 takes after that, only S2.
+        // S1's own removal reaches S3 and S4. Its next entry reaches only S2.
         change(run, 1, Change::Remove(s(1)));
         deliver(run, 1, 3);
         deliver(run, 1, 4);
@@ -144,19 +143,19 @@ fn a_leader_outside_does_not_count_itself() {
         settle(run);
         ask_by_hand(run, 1, 2);
         drop_all(run, |_| true);
-        // S1 and S2 are not two of S2, S3 and S4.
+        // S1 and S2 were no majority of the new configuration: S2, S3 and S4.
         elect_by(run, 3, &[4]);
         goes_on(run, 3, &[4]);
     });
 }
 
-// A rule of elections, which only changes of the configuration show to be one of safety: a candidate that
-// goes on counts the votes of its term by whatever configuration it has learnt of since.
+// This election rule matters for safety only with membership changes: a candidate that does not step back
+// counts its old votes against a configuration that it has received since.
 #[test]
 fn a_candidate_steps_back_before_it_learns_of_another_configuration() {
     let five = "S1 1 / S2 1 / S3 1 / S4 1 / S5 1";
     falls(Rule::CandidateStepsBack, five, |run| {
-        // S4 stands, and the yes of S5 is long on its way. In the same term S2 is elected.
+        // S4 becomes a candidate, and S5's vote is delayed. S2 is elected in the same term.
         time_out(run, 4);
         deliver(run, 4, 5);
         let (yes, _) = on_way(run, 5, 4)[0];
@@ -167,13 +166,13 @@ fn a_candidate_steps_back_before_it_learns_of_another_configuration() {
         propose_unheard(run, 2, "a");
         bring(run, 2, 1);
         bring(run, 2, 3);
-        // Those who have elected it go, one after the other. S4 is a candidate and hears of that.
+        // S2's voters are removed one by one. S4 gets those entries while still a candidate.
         change(run, 2, Change::Remove(s(1)));
         bring_entries(run, 2, 3);
         bring_entries(run, 2, 4);
         change(run, 2, Change::Remove(s(3)));
         bring_entries(run, 2, 4);
-        // S4 and S5 are two of three now.
+        // S4 and S5 are now a majority of three.
         act(run, Action::Deliver { message: yes });
     });
 }

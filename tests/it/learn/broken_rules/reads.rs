@@ -1,6 +1,4 @@
-//! What the rules of reads are good for (D6.4): with the rule off, a scripted run reads an old value after
-//! a newer one was acknowledged; with the rule on, in the same recording the rule is in the way, and nobody
-//! is told anything untrue.
+//! Scripts that read a stale value when a rule for reads (D6.4) is off, and not when it is on.
 
 use super::common::*;
 use super::scripts::*;
@@ -8,10 +6,10 @@ use wavetank::raft::{Lease, ReadMode, Rule, TimerRange};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;
 
-/// What the client is told without the rule: an old value.
+/// The client's history without the rule: a stale read.
 const STALE: &str = "x←1: OK, x?: (nothing)";
 
-/// By hand: the client writes x at that leader, who replicates it to these others, and is told so.
+/// Writes x at a leader, replicates it to these followers, and delivers the response.
 #[track_caller]
 fn write_by_hand(run: &mut Run, leader: u8, followers: &[u8]) {
     ask_of(run, leader, put("x", "1"), None);
@@ -49,7 +47,7 @@ fn a_read_waits_until_the_leader_has_committed_an_entry_of_its_own_term() {
         drop_all(run, |_| true);
         ask_of(run, 2, get(), Some(ReadMode::ReadIndex));
         arrives(run);
-        // S2 leads indeed, says S3.
+        // S3 confirms S2's leadership.
         replicate(run, 2, 3);
         answered(run);
         assert_eq!(told(run), STALE);
@@ -57,7 +55,7 @@ fn a_read_waits_until_the_leader_has_committed_an_entry_of_its_own_term() {
     falls_in(Rule::ReadAfterOwnTermCommit, by_hand(Setup::new(3, 1), LED), script);
 }
 
-// Leases. Time passes.
+// Leases, in timed runs.
 
 /// Three servers with leases, on a fast network.
 fn leases() -> Setup {
@@ -69,11 +67,11 @@ fn leases() -> Setup {
     setup
 }
 
-/// Until S1 has earned a lease just now.
+/// Runs until S1 has just renewed its lease.
 #[track_caller]
 fn until_lease(run: &mut Run) {
     let confirmed = |run: &Run| server(run, 1).node.leadership().map(|leading| leading.confirmed);
-    // Not the first one: by then everyone has heard of the leader.
+    // Skip the first lease, so that every server has heard from the leader.
     wait(run, 120);
     let before = confirmed(run);
     until(run, 200, "a round is confirmed", |run| confirmed(run) > before);
@@ -81,7 +79,7 @@ fn until_lease(run: &mut Run) {
     assert!(leading.leases.contains(&Lease::Held));
 }
 
-/// Until S2 and S3 no longer withhold their votes.
+/// Runs until S2 and S3 no longer withhold their votes.
 #[track_caller]
 fn until_votes(run: &mut Run) {
     let withholds = |run: &Run, n| server(run, n).node.hears_leader();
@@ -104,7 +102,7 @@ fn a_lease_is_shorter_than_an_election_timeout_by_what_clocks_may_drift() {
     let mut setup = leases();
     setup.options.drift_ppm = 500_000;
     let script = |run: &mut Run| {
-        // 1.2 / 0.8 is 1.5: the clocks drift by what is allowed for.
+        // The clocks drift by the allowed maximum: 1.2 / 0.8 = 1.5.
         act(run, Action::SetClock { server: s(1), ppm: -200_000 });
         act(run, Action::SetClock { server: s(2), ppm: 200_000 });
         act(run, Action::SetClock { server: s(3), ppm: 200_000 });
@@ -126,7 +124,7 @@ fn a_lease_is_given_up_when_leadership_is_handed_over() {
         until_lease(run);
         act(run, Action::Transfer { to: s(3), at: None });
         until(run, 20, "S3 stands", |run| server(run, 3).node.term().0 == 3);
-        // S1 never hears of it.
+        // S1 never learns of the new leader.
         act(run, groups("1 23"));
         write_and_read(run);
     };
@@ -138,7 +136,7 @@ fn a_lease_needs_servers_that_withhold_their_votes() {
     let mut setup = leases();
     setup.options.stickiness = false;
     let script = |run: &mut Run| {
-        // S3 has not heard of S1 for long. S2 has, and votes.
+        // S3 has not heard from S1 for a long time. S2 has, but votes anyway.
         act(run, groups("12 23"));
         until_lease(run);
         act(run, groups("1 23"));
@@ -151,7 +149,7 @@ fn a_lease_needs_servers_that_withhold_their_votes() {
 #[test]
 fn a_voter_that_was_restarted_waits() {
     let script = |run: &mut Run| {
-        // S3 has not heard of S1 for long. S2 has, and forgets it.
+        // S3 has not heard from S1 for a long time. S2 has, but forgets that in a restart.
         wait(run, 5);
         act(run, groups("12 23"));
         until_lease(run);

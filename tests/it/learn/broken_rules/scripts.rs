@@ -1,4 +1,4 @@
-//! What the scripts are written with, and the recordings that they write.
+//! Helpers that play the scripts with a rule off, and write their recordings.
 use super::common::*;
 use serde::Serialize;
 use wavetank::kv::Op;
@@ -12,36 +12,36 @@ pub const THREE: &str = "S1:F1 1 / S2:F1 1 / S3:F1 1";
 /// Three servers, the first of which leads.
 pub const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
 
-/// How a run begins: by hand, or in a world where time passes.
+/// The setup and initial state of a script, and whether it uses manual mode.
 pub struct Begin<'a> {
     setup: Setup,
     start: &'a str,
     by_hand: bool,
 }
 
-/// By hand, with this setup, from this state.
+/// Starts in manual mode from a shorthand state.
 pub fn by_hand(setup: Setup, start: &str) -> Begin<'_> {
     Begin { setup, start, by_hand: true }
 }
 
-/// The same, in a world where time passes.
+/// Starts a timed run from a shorthand state.
 pub fn in_time(setup: Setup, start: &str) -> Begin<'_> {
     Begin { setup, start, by_hand: false }
 }
 
-/// By hand, from that state: the script without the rule.
+/// Plays a script in manual mode with the rule off, and checks its recording.
 #[track_caller]
 pub fn falls(rule: Rule, start: &str, script: impl Fn(&mut Run)) {
     falls_in(rule, by_hand(Setup::new(5, 1), start), script);
 }
 
-/// [`falls`], from another beginning.
+/// Like [`falls`], with a custom setup.
 #[track_caller]
 pub fn falls_in(rule: Rule, begin: Begin, script: impl Fn(&mut Run)) {
     falls_as(rule, None, begin, script);
 }
 
-/// [`falls_in`], where the rule has several recordings.
+/// Like [`falls_in`], for a rule with several recordings.
 #[track_caller]
 pub fn falls_as(rule: Rule, variant: Option<&str>, begin: Begin, script: impl Fn(&mut Run)) {
     let row = broken::of(rule).find(|row| row.variant == variant).expect("the table has a row for it");
@@ -53,7 +53,7 @@ pub fn falls_as(rule: Rule, variant: Option<&str>, begin: Begin, script: impl Fn
     compare(&row.name(), &lines(&run.recording()));
 }
 
-/// The recording is the one that ships; or it is from now on.
+/// Compares the recording with the shipped file, or overwrites that in golden mode.
 #[track_caller]
 fn compare(name: &str, now: &str) {
     let file = format!("{}/static/broken/{name}.json", env!("CARGO_MANIFEST_DIR"));
@@ -84,7 +84,7 @@ fn lines(recording: &Recording) -> String {
     format!("{{{}}}\n", parts.join(",\n"))
 }
 
-// Administrators.
+// Membership and replication.
 
 /// A new server starts.
 #[track_caller]
@@ -93,14 +93,14 @@ pub fn boot(run: &mut Run, n: u8) {
     settle(run);
 }
 
-/// An administrator asks that leader for a change of the configuration, and it begins.
+/// Starts a configuration change at a leader.
 #[track_caller]
 pub fn change(run: &mut Run, at: u8, change: Change) {
     act(run, Action::Change { change, at: Some(s(at)) });
     settle(run);
 }
 
-/// By hand: a command goes into the log of that leader and to its disk; nobody hears of it.
+/// Appends a command to a leader's log and disk, without replicating it.
 #[track_caller]
 pub fn propose_unheard(run: &mut Run, n: u8, text: &str) {
     propose(run, n, text);
@@ -108,7 +108,7 @@ pub fn propose_unheard(run: &mut Run, n: u8, text: &str) {
     drop_all(run, |message| message.from == s(n));
 }
 
-/// By hand: the leader brings that server's log up to its own, and tells it what is committed.
+/// Replicates the leader's whole log and its commitIndex to a server.
 #[track_caller]
 pub fn bring(run: &mut Run, from: u8, to: u8) {
     for _ in 0..20 {
@@ -125,7 +125,7 @@ pub fn bring(run: &mut Run, from: u8, to: u8) {
     panic!("S{to} is not brought up to S{from}\n{}", story(run));
 }
 
-/// By hand: the leader brings that server's log up to its own.
+/// Replicates the leader's whole log to a server.
 #[track_caller]
 pub fn bring_entries(run: &mut Run, from: u8, to: u8) {
     for _ in 0..20 {
@@ -138,7 +138,7 @@ pub fn bring_entries(run: &mut Run, from: u8, to: u8) {
     panic!("S{to} is not brought up to S{from}\n{}", story(run));
 }
 
-/// By hand: the leader gives up, stands again, and these others elect it.
+/// Makes the leader step down, and be elected again by these voters.
 #[track_caller]
 pub fn elect_again(run: &mut Run, n: u8, voters: &[u8]) {
     act(run, Action::StepDown { server: s(n) });
@@ -148,7 +148,7 @@ pub fn elect_again(run: &mut Run, n: u8, voters: &[u8]) {
     drop_all(run, |_| true);
 }
 
-/// By hand: the new leader takes a command, and these others store it: what it lacks is replaced.
+/// Appends a command at a new leader, and replicates it over these servers' conflicting entries.
 #[track_caller]
 pub fn goes_on(run: &mut Run, n: u8, followers: &[u8]) {
     propose_unheard(run, n, "something else");
@@ -161,21 +161,21 @@ pub fn goes_on(run: &mut Run, n: u8, followers: &[u8]) {
 
 // Clients.
 
-/// The person's client, as an end of a link.
+/// The endpoint of the user's client.
 const CLIENT: Endpoint = Endpoint::Client(ClientId(1));
 
-/// The client asks that server.
+/// Makes the client send a request to a server.
 #[track_caller]
 pub fn ask_of(run: &mut Run, n: u8, op: Op, mode: Option<ReadMode>) {
     act(run, Action::Submit { op, to: Some(s(n)), mode, client: None });
 }
 
-/// What is x?
+/// Returns a read of x.
 pub fn get() -> Op {
     Op::Get { key: "x".into() }
 }
 
-/// x ← x + 1.
+/// Returns an increment of x.
 pub fn increment() -> Op {
     Op::Increment { key: "x".into() }
 }
@@ -192,7 +192,7 @@ pub fn answers(run: &Run) -> Vec<PacketName> {
     with_client(run, |name| name.to == CLIENT)
 }
 
-/// By hand: what the client asks arrives at whom it asks.
+/// Delivers the client's request.
 #[track_caller]
 pub fn arrives(run: &mut Run) {
     for message in with_client(run, |name| name.from == CLIENT) {
@@ -201,7 +201,7 @@ pub fn arrives(run: &mut Run) {
     }
 }
 
-/// By hand: the answers arrive at the client.
+/// Delivers the responses to the client.
 #[track_caller]
 pub fn answered(run: &mut Run) {
     for message in answers(run) {
@@ -209,7 +209,7 @@ pub fn answered(run: &mut Run) {
     }
 }
 
-/// What the client asked and was told, oldest first: `x←1: OK, x?: 1`.
+/// Returns the client's requests and results, oldest first: `x←1: OK, x?: 1`.
 pub fn told(run: &Run) -> String {
     let say = |Finished { op, outcome, .. }: &Finished| match outcome {
         Outcome::Done(output) => format!("{op}: {output}"),
@@ -219,7 +219,7 @@ pub fn told(run: &Run) -> String {
     run.world().clients()[0].finished.iter().map(say).collect::<Vec<_>>().join(", ")
 }
 
-/// In a world where time passes: until the client knows what came of what it asked.
+/// Advances time until the client's request has finished.
 #[track_caller]
 pub fn until_told(run: &mut Run, within_ms: u64) {
     until(run, within_ms, "the client knows", |run| run.world().clients()[0].call.is_none());

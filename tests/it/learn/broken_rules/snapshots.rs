@@ -1,6 +1,5 @@
-//! What the rules of snapshots and of sessions are good for (§7, D6.3): with the rule off, a scripted run
-//! breaks a promise; with the rule on, in the same recording the rule is in the way, and every promise
-//! holds.
+//! Scripts that violate a property when a rule for snapshots or sessions (§7, D6.3) is off, and none when it
+//! is on.
 
 use super::common::*;
 use super::scripts::*;
@@ -8,14 +7,14 @@ use wavetank::raft::{Change, Rule};
 use wavetank::sim::{Action, PacketName, Setup};
 use wavetank::timeline::Run;
 
-/// By hand: the server puts a snapshot in the place of what it has applied.
+/// Replaces a server's applied entries with a snapshot.
 #[track_caller]
 fn compact(run: &mut Run, n: u8) {
     act(run, Action::Snapshot { server: s(n) });
     settle(run);
 }
 
-/// By hand: what that leader would send to that server now. It stays on its way.
+/// Makes a leader send its current RPC to a server, and leaves it in flight.
 #[track_caller]
 fn send(run: &mut Run, from: u8, to: u8) -> PacketName {
     act(run, Action::Send { from: s(from), to: s(to), empty: false });
@@ -23,7 +22,7 @@ fn send(run: &mut Run, from: u8, to: u8) -> PacketName {
     on_way(run, from, to).last().expect("it was sent").0
 }
 
-/// By hand: that message arrives, and the answer at whoever sent it.
+/// Delivers a message, and then its reply.
 #[track_caller]
 fn receive(run: &mut Run, message: PacketName) {
     act(run, Action::Deliver { message });
@@ -73,7 +72,7 @@ fn what_follows_a_snapshot_stays_in_the_log() {
         let both = on_way(run, 1, 2).last().expect("it was sent").0;
         receive(run, to_third);
         assert_eq!(commit(run, 1), 2);
-        // That makes one entry a snapshot, which S2 seems to need.
+        // S1 compacts the first entry, so S2 appears to need a snapshot.
         compact(run, 1);
         let snapshot = send(run, 1, 2);
         receive(run, both);
@@ -85,7 +84,7 @@ fn what_follows_a_snapshot_stays_in_the_log() {
     });
 }
 
-/// By hand: S1 takes one more command.
+/// Appends one more command at S1.
 #[track_caller]
 fn propose_behind(run: &mut Run, text: &str) {
     propose(run, 1, text);
@@ -128,7 +127,7 @@ fn sessions() -> Setup {
 fn a_command_that_comes_twice_is_applied_once() {
     let script = |run: &mut Run| {
         ask_of(run, 1, increment(), None);
-        // It is done, and the answer is lost. So the client asks again.
+        // The command is applied, but the response is lost, so the client retries.
         until(run, 1000, "it is applied", |run| server(run, 1).store.get("x").is_some());
         for message in answers(run) {
             act(run, Action::Drop { message });
@@ -153,7 +152,7 @@ fn a_snapshot_carries_the_sessions() {
         ask_of(run, 1, increment(), None);
         until_told(run, 1000);
         until(run, 1000, "S2 has applied it", |run| server(run, 2).applied == server(run, 1).applied);
-        // It was done, says S1. S2 leads, and has not done it: it knows of no such session.
+        // S1 has acknowledged the command. The new leader S2 skipped it, since it lacks the session.
         crash(run, 1);
         elect(run, 2);
         ask_of(run, 2, get(), None);

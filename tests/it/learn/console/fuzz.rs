@@ -1,4 +1,4 @@
-//! Random lines: none panics, and none is lost by being completed.
+//! Tests that random lines cause no panic, and that completion preserves what was typed.
 
 use super::{cluster, later};
 use proptest::prelude::*;

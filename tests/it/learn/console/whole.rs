@@ -12,8 +12,8 @@ fn set(numbers: &[u8]) -> ServerSet {
     numbers.iter().map(|&n| s(n)).collect()
 }
 
-/// Five servers whose leader has committed an entry of its own term, and whom nobody disturbs who was
-/// removed.
+/// Returns five servers whose leader has committed an entry of its term, and which removed servers cannot
+/// disrupt.
 fn settled() -> (Run, ServerId, Vec<ServerId>) {
     let mut run = cluster();
     for option in ["preVote", "stickiness"] {
