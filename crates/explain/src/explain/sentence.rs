@@ -1,4 +1,4 @@
-//! Every event in one plain sentence.
+//! Turns an event into a sentence. [`sentence()`] picks the module that describes each kind of event.
 
 use super::claim::Claim;
 use super::draft::{Draft, draft};
@@ -12,21 +12,21 @@ use crate::sim::{Content, Event, EventId, PacketName, What};
 use serde::Serialize;
 use std::fmt;
 
-/// An event in words.
+/// The description of an event, with its citations and the facts that it states.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Sentence {
     /// The sentence, without sections and without a full stop.
     pub text: Said,
-    /// Where it stands: sections of the paper (§) or of the dissertation (D).
+    /// The cited sections of the Raft paper (§) or the dissertation (D).
     pub sections: Vec<&'static str>,
-    /// What kind of thing happened.
+    /// The event's category, for filtering.
     pub kind: Kind,
-    /// The servers that it concerns.
+    /// The servers that the event concerns.
     pub servers: ServerSet,
-    /// What it speaks of.
+    /// The event, server, message and entry that the sentence refers to.
     pub about: About,
-    /// What it claims.
+    /// The facts that the text states.
     pub claims: Vec<Claim>,
     /// Whether the event is an action, of a person or of a schedule.
     #[serde(skip)]
@@ -39,13 +39,13 @@ pub struct Sentence {
     pub commits: bool,
 }
 
-/// What a sentence speaks of: where a click on it leads.
+/// The objects that a sentence refers to. A click on the sentence selects them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct About {
     /// The event.
     pub event: EventId,
-    /// The server that it happened to.
+    /// The server at which the event happened.
     pub server: Option<ServerId>,
     /// The message.
     pub message: Option<PacketName>,
@@ -54,7 +54,7 @@ pub struct About {
 }
 
 impl Sentence {
-    /// The sections as they stand behind the sentence, "§5.2, §5.4.1"; empty where there are none.
+    /// Returns the cited sections as text, such as "§5.2, §5.4.1". Empty if there are none.
     #[must_use]
     pub fn citation(&self) -> String {
         self.sections.join(", ")
@@ -71,16 +71,19 @@ impl fmt::Display for Sentence {
     }
 }
 
-/// An event in one sentence.
+/// Describes an event.
 #[must_use]
 pub fn sentence(event: &Event, scene: Scene) -> Sentence {
     let draft = guests::step(event).unwrap_or_else(|| own_step(event, scene));
+
+    // A rule may cite several sections in one string. Cite each once.
     let mut sections: Vec<&'static str> = Vec::new();
     for section in draft.sections.iter().flat_map(|sections| sections.split(", ")) {
         if !sections.contains(&section) {
             sections.push(section);
         }
     }
+
     Sentence {
         servers: concerned(event, &draft.text),
         text: draft.text,
@@ -99,13 +102,13 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
     }
 }
 
-/// An event in which our own code has decided, with its reasons.
+/// Describes an event of the built-in Raft or the simulator, with reasons and side effects.
 fn own_step(event: &Event, scene: Scene) -> Draft {
     let mut draft = match &event.what {
         What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
         What::Fired { timer } => timers::fired(event, *timer, scene),
         What::Delivered { message, content } => match content {
-            Content::Raft(said) => delivered(event, said, scene),
+            Content::Raft(rpc) => delivered(event, rpc, scene),
             Content::Request { op, mode, .. } => client::asked(event, *message, op, *mode),
             Content::Response { answer, .. } => client::answered(event, *message, answer, scene),
         },
@@ -115,6 +118,7 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
         What::Woke { client, timed_out, .. } => client::woke(event, *client, *timed_out),
         What::Ticked { client } => client::ticked(event, *client),
     };
+
     side_effects::add(&mut draft, event, scene);
     if let Some(guard) = deciding(event).filter(|guard| guard.broken()) {
         draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
@@ -123,56 +127,57 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
     draft
 }
 
-/// A message of one server has reached another.
-fn delivered(event: &Event, said: &Message, scene: Scene) -> Draft {
-    if let Some(nothing) = nothing(event) {
-        return nothing;
+/// Describes the delivery of a message from one server to another.
+fn delivered(event: &Event, message: &Message, scene: Scene) -> Draft {
+    // The simulator records a state change for every delivery, but a constructed event may lack one.
+    if event.change.is_none() {
+        return draft(Kind::Election, &[], say!("event-bare"));
     }
-    match &said.body {
-        Body::RequestVote { .. } => votes::asked(event, said, scene),
-        Body::RequestVoteReply { asked, granted } => votes::came(event, said, *asked, *granted, scene),
-        Body::PreVote { asked, .. } => votes::would_be_asked(event, said, *asked, scene),
-        Body::PreVoteReply { asked, granted } => votes::would_be_came(event, said, *asked, *granted, scene),
-        Body::TimeoutNow => votes::told_to_stand(event, said, scene),
-        Body::ReadIndex { .. } => client::index_asked(event, said),
-        Body::ReadIndexReply { asked, index, .. } => client::index_came(event, said, *asked, *index),
+
+    match &message.body {
+        Body::RequestVote { .. } => votes::asked(event, message, scene),
+        Body::RequestVoteReply { asked, granted } => votes::came(event, message, *asked, *granted, scene),
+        Body::PreVote { asked, .. } => votes::would_be_asked(event, message, *asked, scene),
+        Body::PreVoteReply { asked, granted } => {
+            votes::would_be_came(event, message, *asked, *granted, scene)
+        }
+        Body::TimeoutNow => votes::told_to_stand(event, message, scene),
+        Body::ReadIndex { .. } => client::index_asked(event, message),
+        Body::ReadIndexReply { asked, index, .. } => client::index_came(event, message, *asked, *index),
         Body::AppendEntries { prev_index, entries, .. } => {
             let last = Index(prev_index.0 + entries.len() as u64);
-            append::came(event, said, *prev_index, last, scene)
+            append::came(event, message, *prev_index, last, scene)
         }
-        Body::InstallSnapshot { .. } => snapshots::came(event, said),
+        Body::InstallSnapshot { .. } => snapshots::came(event, message),
         Body::AppendEntriesReply { .. } | Body::InstallSnapshotReply { .. } if commit::commits(event) => {
-            commit::committed(event, said.to, scene)
+            commit::committed(event, message.to, scene)
         }
-        Body::AppendEntriesReply { asked, outcome, .. } => append::answered(event, said, *asked, *outcome),
+        Body::AppendEntriesReply { asked, outcome, .. } => append::answered(event, message, *asked, *outcome),
         Body::InstallSnapshotReply { asked, last_index, outcome, .. } => {
-            snapshots::answered(event, said, *asked, *last_index, *outcome)
+            snapshots::answered(event, message, *asked, *last_index, *outcome)
         }
     }
 }
 
-/// What is said of a server that has no change: it never happens to events of the world.
-fn nothing(event: &Event) -> Option<Draft> {
-    event.change.is_none().then(|| draft(Kind::Election, &[], say!("event-bare")))
-}
-
-/// The servers that an event concerns: where it happened, the ends of its message, and whom the sentence
-/// names. That a leader also sent something to everyone concerns not everyone.
+/// Returns the servers that an event concerns: its own, the endpoints of its message, an action's targets,
+/// and those named in `text`. Recipients of a broadcast count only if the text names them.
 fn concerned(event: &Event, text: &Said) -> ServerSet {
-    let ends = message_of(event).into_iter().flat_map(|name| [name.from.server(), name.to.server()]);
-    let mut named = ServerSet::EMPTY;
+    let mut servers = acted_on(event);
+    if let Some(server) = event.server {
+        servers.insert(server);
+    }
+    if let Some(message) = message_of(event) {
+        for server in [message.from.server(), message.to.server()].into_iter().flatten() {
+            servers.insert(server);
+        }
+    }
+
     text.each_name(&mut |name| {
         if let Ok(server) = name.parse() {
-            named.insert(server);
+            servers.insert(server);
         }
     });
-    event
-        .server
-        .into_iter()
-        .chain(ends.flatten())
-        .chain(named.iter())
-        .collect::<ServerSet>()
-        .or(acted_on(event))
+    servers
 }
 
 fn acted_on(event: &Event) -> ServerSet {

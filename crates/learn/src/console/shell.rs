@@ -1,4 +1,4 @@
-//! The console without its looks: lines in, answers out, and what was typed before.
+//! The console without its user interface: executes lines, and keeps the command history.
 
 use super::command::{COMMANDS, Command, DiskChange, Help, Target};
 use super::hands::Hands;
@@ -12,37 +12,37 @@ use crate::raft::{ServerId, ServerSet, Timer};
 use crate::sim::{Action, Refusal};
 use crate::timeline::{Actor, Run, Stamp};
 
-/// How many lines are remembered.
+/// The most lines in the history.
 const HISTORY_MAX: usize = 500;
 
-/// The console of one person.
+/// The state of a console session.
 #[derive(Clone, Debug, Default)]
 pub struct Shell {
     history: Vec<String>,
-    /// Where in the history the person is; and what they had typed before they went there.
+    /// While the user browses the history: the current index, and the unsent input.
     place: Option<(usize, String)>,
-    /// The last request of C1 whose end was told.
+    /// The serial number of C1's last request whose outcome was reported.
     told: u32,
 }
 
 impl Shell {
-    /// A console in which nothing was typed yet.
+    /// Creates a console with an empty history.
     #[must_use]
     pub fn new() -> Shell {
         Shell::default()
     }
 
-    /// From now on it is about this run: what C1 knows by now is not told any more.
+    /// Switches to this run. Requests that have already finished will not be reported.
     pub fn attach(&mut self, run: &Run) {
         self.told = last_finished(run);
     }
 
-    /// Does what a line says.
+    /// Executes a line, and returns its output.
     pub fn execute(&mut self, line: &str, run: &mut dyn Actor) -> Vec<Line> {
         self.execute_noting(line, run, &mut |_, _| ())
     }
 
-    /// Does what a line says, and calls `note` with each action before it is applied.
+    /// Executes a line, and calls `note` with each action before it is applied.
     pub fn execute_noting(
         &mut self,
         line: &str,
@@ -56,63 +56,63 @@ impl Shell {
         }
     }
 
-    fn carry_out(&self, command: Command, hands: &mut Hands) -> Vec<Line> {
+    fn carry_out(&self, command: Command, executor: &mut Hands) -> Vec<Line> {
         match command {
-            Command::Status => vec![answers::status(hands.run.run().world())],
+            Command::Status => vec![answers::status(executor.run.run().world())],
             Command::Ask(op, to, mode) => {
                 let note = other_meaning(&op).map(text);
-                std::iter::once(hands.act_and_say(Action::Submit { op, to, mode, client: None }, 0))
+                std::iter::once(executor.act_and_say(Action::Submit { op, to, mode, client: None }, 0))
                     .chain(note)
                     .collect()
             }
-            Command::ShowLog(None) => vec![answers::logs(hands.run.run().world())],
-            Command::ShowLog(Some(server)) => answers::log(hands.run.run().world(), server),
-            Command::Kill(servers) => each(hands, servers, |server| Action::Crash { server }),
-            Command::Restart(servers) => each(hands, servers, |server| Action::Restart { server }),
-            Command::Pause(servers) => each(hands, servers, |server| Action::Pause { server }),
-            Command::Resume(servers) => each(hands, servers, |server| Action::Resume { server }),
+            Command::ShowLog(None) => vec![answers::logs(executor.run.run().world())],
+            Command::ShowLog(Some(server)) => answers::log(executor.run.run().world(), server),
+            Command::Kill(servers) => each(executor, servers, |server| Action::Crash { server }),
+            Command::Restart(servers) => each(executor, servers, |server| Action::Restart { server }),
+            Command::Pause(servers) => each(executor, servers, |server| Action::Pause { server }),
+            Command::Resume(servers) => each(executor, servers, |server| Action::Resume { server }),
             Command::Timeout(servers) => {
-                let fire = |server| hands.act_and_say(Action::Fire { server, timer: Timer::Election }, 1);
+                let fire = |server| executor.act_and_say(Action::Fire { server, timer: Timer::Election }, 1);
                 servers.into_iter().map(fire).collect()
             }
-            Command::State(server, target) => vec![become_that(hands, server, target)],
-            Command::Shorthand => vec![Line::Text(hands.run.run().shorthand())],
+            Command::State(server, target) => vec![become_that(executor, server, target)],
+            Command::Shorthand => vec![Line::Text(executor.run.run().shorthand())],
             Command::Open(state) => vec![Line::Begin(state)],
-            Command::Partition(groups) => vec![partition(hands, groups)],
-            Command::Cut(from, to) => vec![hands.act_and_say(Action::Cut { from, to }, 0)],
-            Command::Mend(from, to) => vec![hands.act_and_say(Action::Mend { from, to }, 0)],
-            Command::Send(from, to, empty) => vec![hands.act_and_say(Action::Send { from, to, empty }, 0)],
-            Command::Heal => vec![hands.act_and_say(Action::Heal, 0)],
-            Command::Links(Some(preset)) => vec![hands.act_and_say(Action::LinkPreset { preset }, 0)],
+            Command::Partition(groups) => vec![partition(executor, groups)],
+            Command::Cut(from, to) => vec![executor.act_and_say(Action::Cut { from, to }, 0)],
+            Command::Mend(from, to) => vec![executor.act_and_say(Action::Mend { from, to }, 0)],
+            Command::Send(from, to, empty) => vec![executor.act_and_say(Action::Send { from, to, empty }, 0)],
+            Command::Heal => vec![executor.act_and_say(Action::Heal, 0)],
+            Command::Links(Some(preset)) => vec![executor.act_and_say(Action::LinkPreset { preset }, 0)],
             Command::Links(None) => vec![answers::link_presets()],
             Command::Schedule(fault, every_us, for_us) => {
-                vec![hands.act_and_say(Action::Schedule { fault, every_us, for_us }, 0)]
+                vec![executor.act_and_say(Action::Schedule { fault, every_us, for_us }, 0)]
             }
-            Command::Schedules => vec![answers::schedules(hands.run.run().world())],
-            Command::Workload(Some(workload)) => vec![hands.act_and_say(Action::Workload(workload), 0)],
-            Command::Workload(None) => vec![answers::workload(hands.run.run().world())],
-            Command::Calm => vec![hands.act_and_say(Action::Calm, 0)],
-            Command::Change(change) => members::change(hands, change),
-            Command::Boot(server) => vec![members::boot(hands, server)],
-            Command::Configurations => vec![members::configurations(hands.run.run().world())],
-            Command::Transfer(to) => vec![hands.act_and_say(Action::Transfer { to, at: None }, 0)],
-            Command::Snapshot(servers) => each(hands, servers, |server| Action::Snapshot { server }),
-            Command::Tear(servers) => servers.into_iter().map(|server| tear(hands, server)).collect(),
-            Command::Wipe(servers) => each(hands, servers, |server| Action::Wipe { server }),
-            Command::Clock(server, ppm) => vec![hands.act_and_say(Action::SetClock { server, ppm }, 0)],
-            Command::Disk(server, change) => disk(hands, server, change),
+            Command::Schedules => vec![answers::schedules(executor.run.run().world())],
+            Command::Workload(Some(workload)) => vec![executor.act_and_say(Action::Workload(workload), 0)],
+            Command::Workload(None) => vec![answers::workload(executor.run.run().world())],
+            Command::Calm => vec![executor.act_and_say(Action::Calm, 0)],
+            Command::Change(change) => members::change(executor, change),
+            Command::Boot(server) => vec![members::boot(executor, server)],
+            Command::Configurations => vec![members::configurations(executor.run.run().world())],
+            Command::Transfer(to) => vec![executor.act_and_say(Action::Transfer { to, at: None }, 0)],
+            Command::Snapshot(servers) => each(executor, servers, |server| Action::Snapshot { server }),
+            Command::Tear(servers) => servers.into_iter().map(|server| tear(executor, server)).collect(),
+            Command::Wipe(servers) => each(executor, servers, |server| Action::Wipe { server }),
+            Command::Clock(server, ppm) => vec![executor.act_and_say(Action::SetClock { server, ppm }, 0)],
+            Command::Disk(server, change) => disk(executor, server, change),
             Command::Set(setting) if setting.is_of_link() => {
-                let actions = setting.link_actions(hands.run.run().world());
-                actions.into_iter().map(|action| hands.act_and_say(action, 0)).collect()
+                let actions = setting.link_actions(executor.run.run().world());
+                actions.into_iter().map(|action| executor.act_and_say(action, 0)).collect()
             }
-            Command::Set(setting) => set(hands, &setting),
+            Command::Set(setting) => set(executor, &setting),
             Command::Fuzz(plan, runs) => vec![Line::Hunt(plan, runs)],
-            Command::Options => vec![options::table(hands.run.run().world().options())],
+            Command::Options => vec![options::table(executor.run.run().world().options())],
             Command::Rule(rule, on) => {
-                let off = hands.run.run().world().rules().set(rule, on);
-                vec![hands.act_and_say(Action::SetRules { off }, 0)]
+                let off = executor.run.run().world().rules().set(rule, on);
+                vec![executor.act_and_say(Action::SetRules { off }, 0)]
             }
-            Command::Rules => vec![answers::rules(hands.run.run().world().rules())],
+            Command::Rules => vec![answers::rules(executor.run.run().world().rules())],
             Command::History => self.history.iter().cloned().map(Line::Text).collect(),
             Command::Help(Some(help)) => help_of(help),
             Command::Help(None) => vec![help_table()],
@@ -121,10 +121,10 @@ impl Shell {
         }
     }
 
-    /// What C1 has learnt since this was last asked: one line for each request that is over.
+    /// Returns a line for each of C1's requests that has finished since the last call.
     pub fn poll(&mut self, run: &Run) -> Vec<Line> {
         let last = last_finished(run);
-        // After a reset or a step back there is less to know: what comes then is news again.
+        // After a reset or a step back, requests that finish again are reported again.
         let told = std::mem::replace(&mut self.told, last).min(last);
         let Some(client) = run.world().clients().first() else { return Vec::new() };
         let news: Vec<Line> =
@@ -134,7 +134,7 @@ impl Shell {
         missed.into_iter().chain(news).collect()
     }
 
-    // What was typed.
+    // Command history.
 
     fn remember(&mut self, line: &str) {
         self.place = None;
@@ -148,8 +148,7 @@ impl Shell {
         self.history.push(line.to_string());
     }
 
-    /// What was typed before the line that is shown; `typed` is what stands there now. Nothing at the
-    /// beginning.
+    /// Returns the previous line of the history, or `None` at its start. `typed` is the current input.
     pub fn older(&mut self, typed: &str) -> Option<String> {
         let (place, draft) = match self.place.take() {
             Some((place, draft)) => (place, draft),
@@ -160,7 +159,7 @@ impl Shell {
         self.history.get(older?).cloned()
     }
 
-    /// What was typed after the line that is shown; at the end, what stood there before one went back.
+    /// Returns the next line of the history, or at its end the input from before the user browsed it.
     pub fn newer(&mut self) -> Option<String> {
         let (place, draft) = self.place.take()?;
         match self.history.get(place + 1) {
@@ -178,16 +177,16 @@ fn last_finished(run: &Run) -> u32 {
     client.and_then(|client| client.finished.back()).map_or(0, |finished| finished.serial)
 }
 
-fn each(hands: &mut Hands, servers: Vec<ServerId>, action: fn(ServerId) -> Action) -> Vec<Line> {
-    servers.into_iter().map(|server| hands.act_and_say(action(server), 0)).collect()
+fn each(executor: &mut Hands, servers: Vec<ServerId>, action: fn(ServerId) -> Action) -> Vec<Line> {
+    servers.into_iter().map(|server| executor.act_and_say(action(server), 0)).collect()
 }
 
-/// Where nothing is being written, how to come by a write is said as well.
-fn tear(hands: &mut Hands, server: ServerId) -> Line {
-    match hands.act(Action::Tear { server }) {
-        Ok(id) => Line::Text(hands.say(id)),
+/// Crashes a server during a write. If no write is pending, explains how to get one.
+fn tear(executor: &mut Hands, server: ServerId) -> Line {
+    match executor.act(Action::Tear { server }) {
+        Ok(id) => Line::Text(executor.say(id)),
         Err(Refusal::Nonsense { why }) => {
-            let world = hands.run.run().world();
+            let world = executor.run.run().world();
             let own = world.server(server).and_then(|server| server.disk.fsync);
             let lasts = span(own.unwrap_or(world.options().fsync));
             error(say!("console-tear", why, lasts, server, manual = world.is_manual()))
@@ -196,9 +195,9 @@ fn tear(hands: &mut Hands, server: ServerId) -> Line {
     }
 }
 
-/// Sets one option. What that brings with it that one may not want is said as well.
-fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
-    let before = hands.run.run().world().options().clone();
+/// Sets an option, and reports any new warnings about the options.
+fn set(executor: &mut Hands, setting: &Setting) -> Vec<Line> {
+    let before = executor.run.run().world().options().clone();
     let mut options = before.clone();
     if let Err(why) = setting.put(&mut options) {
         return vec![error(why)];
@@ -206,9 +205,10 @@ fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
     if options == before {
         return vec![why_not(&Refusal::Already)];
     }
+
     let known = before.warnings();
     let told = setting.told(&options);
-    match hands.act(Action::SetOptions { options: options.clone().into() }) {
+    match executor.act(Action::SetOptions { options: options.clone().into() }) {
         Err(refusal) => vec![why_not(&refusal)],
         Ok(_) => {
             let warnings = options.warnings().into_iter().filter(|warning| !known.contains(warning));
@@ -217,9 +217,9 @@ fn set(hands: &mut Hands, setting: &Setting) -> Vec<Line> {
     }
 }
 
-/// Changes one thing about a disk. What a slow one brings with it that one may not want is said as well.
-fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
-    let world = hands.run.run().world();
+/// Changes one setting of a disk, and warns if the disk is now too slow.
+fn disk(executor: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
+    let world = executor.run.run().world();
     let options = world.options().clone();
     let now = world.server(server).map(|server| &server.disk);
     let (lies, fsync) = now.map_or((false, None), |disk| (disk.lies, disk.fsync));
@@ -228,7 +228,8 @@ fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
         DiskChange::Fsync(fsync) => Action::SetDisk { server, lies, fsync },
         DiskChange::Stall(for_us) => Action::StallDisk { server, for_us },
     };
-    let line = hands.act_and_say(action, 0);
+
+    let line = executor.act_and_say(action, 0);
     let warnings = match (change, &line) {
         (DiskChange::Fsync(Some(range)), Line::Text(_)) => options.warnings_of_disk(range),
         _ => Vec::new(),
@@ -236,31 +237,31 @@ fn disk(hands: &mut Hands, server: ServerId, change: DiskChange) -> Vec<Line> {
     std::iter::once(line).chain(warnings.into_iter().map(Line::Text)).collect()
 }
 
-/// A single group stands against all others.
-fn partition(hands: &mut Hands, mut groups: Vec<ServerSet>) -> Line {
+/// Partitions the network. A single group is separated from all other servers.
+fn partition(executor: &mut Hands, mut groups: Vec<ServerSet>) -> Line {
     if let [one] = groups.as_slice() {
-        let others = hands.run.run().world().ids().collect::<ServerSet>().minus(*one);
+        let others = executor.run.run().world().ids().collect::<ServerSet>().minus(*one);
         if !others.is_empty() {
             groups.push(others);
         }
     }
-    hands.act_and_say(Action::Partition { groups }, 0)
+    executor.act_and_say(Action::Partition { groups }, 0)
 }
 
-fn become_that(hands: &mut Hands, server: ServerId, target: Target) -> Line {
-    let leads = hands.run.run().world().server(server).is_some_and(|s| s.up && s.node.is_leader());
+fn become_that(executor: &mut Hands, server: ServerId, target: Target) -> Line {
+    let leads = executor.run.run().world().server(server).is_some_and(|s| s.up && s.node.is_leader());
     match target {
-        Target::Follower => hands.act_and_say(Action::StepDown { server }, 0),
-        Target::Leader => match elect::elect(hands, server) {
+        Target::Follower => executor.act_and_say(Action::StepDown { server }, 0),
+        Target::Leader => match elect::elect(executor, server) {
             Ok(said) => text(said),
             Err(why) => error(why),
         },
         Target::Candidate => {
             // A leader has no election timer: it steps down first, as it may at any time.
-            if leads && let Err(refusal) = hands.act(Action::StepDown { server }) {
+            if leads && let Err(refusal) = executor.act(Action::StepDown { server }) {
                 return why_not(&refusal);
             }
-            hands.act_and_say(Action::Fire { server, timer: Timer::Election }, 1)
+            executor.act_and_say(Action::Fire { server, timer: Timer::Election }, 1)
         }
     }
 }

@@ -1,11 +1,11 @@
-//! A step's experiment in the place of its cluster.
+//! The plot that an experiment step shows instead of a cluster.
 
 use super::open::Open;
 use super::source::Clip;
 use super::{replay, store};
 use crate::explore::measure::{Results, TrialRun};
 use crate::i18n::{Said, say};
-use crate::learn::record::Work;
+use crate::learn::record::{SolutionContent, Work};
 use crate::ui::acts::{self, DoButton, On};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
@@ -15,10 +15,9 @@ use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
-use std::sync::Arc;
 use yew::prelude::*;
 
-/// The plot, or while one of its runs is watched, the way back to it.
+/// Shows the plot, or a button back to it while one of its trials plays.
 #[component]
 pub fn LessonPlot() -> Html {
     let page = use_page();
@@ -31,6 +30,7 @@ pub fn LessonPlot() -> Html {
         let moved = |at: &String| begun.as_ref().ok()?.with_slider_at(at).ok();
         Some(slider_at.as_ref().and_then(moved).map_or(begun, Ok).map(Rc::new))
     });
+
     let is_asking = open.as_ref().is_some_and(|open| open.asks().is_some());
     let results = use_results((*experiment).clone().and_then(Result::ok).filter(|_| !is_asking));
     let complete = results.clone().filter(|results| results.is_complete());
@@ -39,10 +39,12 @@ pub fn LessonPlot() -> Html {
         clone!([page], move |results| results.iter().for_each(|it| tick_goals(&page, it))),
     );
     use_focus(visit.watched.is_some());
+
     let on_slide = Callback::from(clone!([page], move |at| {
         store::update_lesson(&page, |open| open.visit.slider_at = Some(at));
     }));
     let on_open = Callback::from(clone!([page], move |(run, point)| watch(&page, run, point)));
+
     html! {
         <>
             <div class="lesson-plot" hidden={visit.watched.is_some()}>
@@ -65,19 +67,25 @@ pub fn LessonPlot() -> Html {
     }
 }
 
-/// The learner's number, the solution's, or in a step without goals the one that reached the goals of the step before.
+/// Returns the slider position set by the learner, or else by the shown solution. A step without goals
+/// inherits the position that solved the previous step.
 fn find_slider_position(open: &Open) -> Option<String> {
     let measure = open.shown().measure.as_ref()?;
     let solution = measure.solution().filter(|_| open.visit.shown).map(String::from);
     let reached = || {
         let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
-        open.presentation.steps[before].measure.as_ref().filter(|it| it.has_same_block(measure))?;
-        Some(open.progress.works.iter().rfind(|work| work.step == before)?.from.to_string())
+        let work = open.progress.works.iter().rfind(|work| work.step == before)?;
+        match work.content(&open.presentation.steps[before]) {
+            SolutionContent::Slider { experiment, position } if experiment.has_same_block(measure) => {
+                Some(position.to_string())
+            }
+            _ => None,
+        }
     };
     open.visit.slider_at.clone().or(solution).or_else(reached)
 }
 
-/// What is going to be measured, while the learner predicts it.
+/// Draws the experiment's title and legend without results, while the learner predicts them.
 fn draw_waiting(results: &Results) -> Html {
     html! {
         <div class="plot-waiting">
@@ -91,7 +99,7 @@ fn draw_waiting(results: &Results) -> Html {
     }
 }
 
-/// The focus follows from the plot to its run, and back.
+/// Moves the keyboard focus when a trial opens, and back to the plot when it closes.
 #[hook]
 fn use_focus(is_watching: bool) {
     let has_watched = use_mut_ref(|| false);
@@ -117,23 +125,19 @@ fn return_to_plot(page: &Page) {
     store::update_lesson(page, |open| open.visit.watched = None);
 }
 
-/// Stores the slider's number if it reaches the goals. Grading measures that again.
+/// Stores the slider's position if it reaches the goals. Grading repeats the experiment with it.
 fn tick_goals(page: &Page, results: &Results) {
     let counts = |open: &Open| {
         let is_reached = open.shown().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
         is_reached && !open.visit.shown && !open.is_solved()
     };
     let Some(open) = store::lesson(page).filter(counts) else { return };
+
     let trial = results.replay(results.curves().len() - 1, 0);
     let Some((slider, trial)) = results.experiment().slider().zip(trial) else { return };
     let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));
     store::update_lesson(page, |open| {
         open.progress.reached.extend(goals.iter().map(|goal| (step, *goal)));
-        open.progress.works.push(Work {
-            step,
-            goals,
-            from: slider.at.into(),
-            run: Arc::new(trial.recording),
-        });
+        open.progress.works.push(Work::from_slider(step, goals, slider.at.into(), trial.recording));
     });
 }
