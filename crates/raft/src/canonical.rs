@@ -1,30 +1,34 @@
-//! Which states are the same: what has no influence on what a server does from now on, and what its name
-//! has to do with it. None of this is Raft; whoever searches the states of a cluster needs it.
+//! Canonical forms of a server's state, so that a state-space search recognises equivalent states.
+//!
+//! This is not part of Raft. It clears fields that can't affect the future, and permutes server IDs for
+//! symmetry reduction.
 
 use super::config::{Change, Configuration};
 use super::message::Message;
 use super::node::Node;
+use super::options::Options;
 use super::persistence::{Durable, HardState, Write, Writes};
 use super::role::{Leadership, Mode, Role};
 use super::types::{Index, ServerId, ServerSet, Token};
 
 impl Node {
-    /// This state without what has no influence on what comes, so that states that differ only there are
-    /// equal. Where a write is under way nothing is renumbered.
+    /// Clears the fields that can't affect future behaviour, so that equivalent states compare equal. Write
+    /// tokens are kept while a write is pending.
     #[must_use]
     pub fn canonical(mut self) -> Node {
         if !self.is_writing() {
             self.writes = Writes { durable_index: self.writes.durable_index, ..Writes::default() };
         }
-        let (window, checks) = (self.options.window, self.options.check_quorum);
+
+        let Options { window, check_quorum, .. } = self.options;
         match &mut self.role {
-            // Whom it would send a client to (§8).
+            // The known leader only serves to redirect clients (§8).
             Role::Follower { leader } => *leader = None,
-            Role::Leader(leading) => {
-                if !checks {
-                    leading.heard = ServerSet::EMPTY;
+            Role::Leader(leadership) => {
+                if !check_quorum {
+                    leadership.heard = ServerSet::EMPTY;
                 }
-                for progress in &mut leading.progress {
+                for progress in &mut leadership.progress {
                     if window == 0 && !matches!(progress.mode, Mode::Snapshot { .. }) {
                         progress.mode = Mode::default();
                     }
@@ -35,32 +39,39 @@ impl Node {
         self
     }
 
-    /// Numbers the writes under way anew, from 1. Returns by how much their tokens go down; the caller does
-    /// the same to its own ([`Write::token`]).
+    /// Renumbers the pending writes from 1. Returns the amount subtracted from each token, which the caller
+    /// must also subtract from the tokens that it holds ([`Write::token`]).
     pub fn renumber_writes(&mut self) -> u64 {
-        let Writes { last, last_hard, last_log, last_cut, durable, .. } = &mut self.writes;
-        let by = durable.0;
-        for token in [last, last_hard, last_log, last_cut, durable] {
-            *token = Token(token.0.saturating_sub(by));
+        let writes = &mut self.writes;
+        let shift = writes.durable.0;
+        for token in [
+            &mut writes.last,
+            &mut writes.last_hard,
+            &mut writes.last_log,
+            &mut writes.last_cut,
+            &mut writes.durable,
+        ] {
+            *token = Token(token.0.saturating_sub(shift));
         }
-        by
+        shift
     }
 
-    /// This leader with another nextIndex for a follower, which is its guess at where their logs agree. It
-    /// stays above matchIndex, which is no guess.
+    /// Returns this leader with another nextIndex for `peer`, clamped to lie after matchIndex and at most one
+    /// past the log's end.
     #[must_use]
     pub fn with_next(mut self, peer: ServerId, next: Index) -> Node {
         let last = self.log.last_index();
-        if let Some(leading) = self.leading_mut() {
-            let progress = &mut leading.progress[peer.slot()];
+        if let Some(leadership) = self.leading_mut() {
+            let progress = &mut leadership.progress[peer.slot()];
             progress.next = next.clamp(progress.matched.next(), last.next().max(progress.matched.next()));
         }
         self
     }
 
-    /// The same server under other names. Servers are alike, so what holds of a cluster holds of it with
-    /// its names exchanged. Entries keep what they carry: where a log holds a configuration, or where a
-    /// snapshot does, names stand in what is replicated, and this is not the same server.
+    /// Returns this server with every server ID mapped through `names`.
+    ///
+    /// Servers are symmetric, so permuting their IDs gives an equivalent cluster. Configurations inside the
+    /// log or a snapshot are not renamed: if there are any, the result is not equivalent.
     #[must_use]
     pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Node {
         let all = |set: ServerSet| set.iter().map(names).collect::<ServerSet>();
@@ -75,8 +86,9 @@ impl Node {
                 again: *again,
                 transfer: *transfer,
             },
-            Role::Leader(leading) => Role::Leader(Box::new(leading.renamed(names))),
+            Role::Leader(leadership) => Role::Leader(Box::new(leadership.renamed(names))),
         };
+
         let Configuration { voters, outgoing, learners, auto_leave } = self.configuration;
         let configuration = Configuration {
             voters: all(voters),
@@ -84,6 +96,7 @@ impl Node {
             learners: all(learners),
             auto_leave,
         };
+
         let mut renamed = Node { id: names(self.id), role, configuration, ..self.clone() };
         renamed.voted_for = self.voted_for.map(names);
         renamed.follower_reads.iter_mut().for_each(|read| read.leader = names(read.leader));
@@ -101,6 +114,7 @@ impl Leadership {
             self.sending.iter().map(|(&id, snapshot)| (names(id), snapshot.clone())),
         );
         renamed.heard = self.heard.iter().map(names).collect();
+
         for read in &mut renamed.reads {
             read.follower = read.follower.map(names);
         }
@@ -153,7 +167,7 @@ impl Write {
 }
 
 impl Message {
-    /// The same message between servers of other names.
+    /// Returns this message with its sender and receiver mapped through `names`.
     #[must_use]
     pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Message {
         Message { from: names(self.from), to: names(self.to), ..self.clone() }

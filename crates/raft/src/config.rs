@@ -1,15 +1,14 @@
-//! Who the cluster is made of, and how that changes (§6, D4).
+//! Cluster configurations and the changes between them (§6, D4).
 //!
-//! A change is a pure function here: from one configuration to the next, or a reason why not. Any two
-//! configurations that follow each other this way have overlapping majorities, so no two leaders can
-//! be elected in one term by disjoint halves of the cluster.
+//! A change is a pure function that returns the next configuration or an error. The majorities of consecutive
+//! configurations always overlap, so two disjoint groups can't each elect a leader in the same term.
 
 use super::types::{ServerId, ServerSet};
 use crate::i18n::{Arg, Said, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A configuration: whose votes and acknowledgements count.
+/// The members of the cluster, and which of them vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
 pub struct Configuration {
@@ -20,11 +19,11 @@ pub struct Configuration {
     /// needed as well (§6). Empty otherwise.
     #[serde(skip_serializing_if = "is_empty")]
     pub outgoing: ServerSet,
-    /// Servers that receive the log and are never counted (D4.2.1). One that was a voter before a joint
-    /// change counts among the outgoing ones until the change is over.
+    /// Non-voting members, which only receive the log (D4.2.1). A voter that a joint change demotes still
+    /// counts in `outgoing` until that change ends.
     #[serde(skip_serializing_if = "is_empty")]
     pub learners: ServerSet,
-    /// During joint consensus: whether the leader goes on to the new configuration by itself.
+    /// Whether the leader leaves joint consensus automatically.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub auto_leave: bool,
 }
@@ -33,49 +32,49 @@ fn is_empty(servers: &ServerSet) -> bool {
     servers.is_empty()
 }
 
-/// A change of the configuration, as an administrator asks for it.
+/// A membership change that an administrator requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase", deny_unknown_fields)]
 pub enum Change {
-    /// One server becomes a voter (D4.1), be it new or a learner.
+    /// Adds a voter, or promotes a learner (D4.1).
     Add(ServerId),
-    /// One server becomes a learner, be it new or a voter (D4.2.1).
+    /// Adds a learner, or demotes a voter (D4.2.1).
     Learner(ServerId),
-    /// One server leaves (D4.1).
+    /// Removes one server (D4.1).
     Remove(ServerId),
-    /// Any other configuration, by joint consensus (§6, D4.3).
+    /// Changes to an arbitrary configuration through joint consensus (§6, D4.3).
     Joint {
         /// The new voters.
         voters: ServerSet,
         /// The new learners.
         #[serde(default)]
         learners: ServerSet,
-        /// Whether the joint configuration stays until somebody asks to leave it.
+        /// Whether the joint configuration stays until [`Change::Leave`] is requested.
         #[serde(default)]
         manual: bool,
     },
-    /// From the joint configuration to the new one (C_new, §6).
+    /// Leaves the joint configuration for the new one (C_new, §6).
     Leave,
 }
 
-/// Why a configuration can't be changed so.
+/// Why a membership change is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum ChangeError {
-    /// It is so already.
+    /// The configuration would stay the same.
     NoChange,
-    /// Nobody would be left to vote.
+    /// No voter would remain.
     NoVoters,
-    /// A joint change is under way: it has to be left first.
+    /// A joint change is in progress, and must end first.
     Joint,
-    /// No joint change is under way.
+    /// There is no joint configuration to leave.
     NotJoint,
     /// The same server would be a voter and a learner.
     Both,
 }
 
 impl ChangeError {
-    /// A clause without a full stop.
+    /// Returns the reason as a translatable clause without a full stop.
     #[must_use]
     pub fn said(self) -> Said {
         match self {
@@ -95,7 +94,7 @@ impl fmt::Display for ChangeError {
 }
 
 impl Configuration {
-    /// Nobody: what a server knows of the cluster that has never heard of one.
+    /// The empty configuration, which a server has before it joins a cluster.
     pub const NOBODY: Configuration = Configuration {
         voters: ServerSet::EMPTY,
         outgoing: ServerSet::EMPTY,
@@ -103,7 +102,7 @@ impl Configuration {
         auto_leave: false,
     };
 
-    /// The configuration of these voters and nobody else.
+    /// Returns the configuration with these voters and no learners.
     #[must_use]
     pub fn of(voters: ServerSet) -> Configuration {
         Configuration { voters, ..Configuration::NOBODY }
@@ -121,13 +120,13 @@ impl Configuration {
         !self.outgoing.is_empty()
     }
 
-    /// Everyone whose vote counts.
+    /// Returns the voters, including the outgoing ones during joint consensus.
     #[must_use]
     pub fn all_voters(&self) -> ServerSet {
         self.voters.or(self.outgoing)
     }
 
-    /// Everyone that a leader sends entries to.
+    /// Returns all voters and learners: the servers that a leader replicates to.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         self.all_voters().or(self.learners)
@@ -144,10 +143,10 @@ impl Configuration {
         }
     }
 
-    /// What a change makes of this configuration.
+    /// Returns the configuration that results from `change`.
     ///
     /// # Errors
-    /// When it makes no sense here.
+    /// If the change is invalid for this configuration.
     pub fn changed_by(&self, change: Change) -> Result<Configuration, ChangeError> {
         match change {
             Change::Leave => self.left(),
@@ -159,17 +158,23 @@ impl Configuration {
         }
     }
 
-    /// One server voter, learner or gone: majorities before and after share a server, since at most one
-    /// voter differs (D4.1).
-    fn with_one(&self, id: ServerId, votes: bool, learns: bool) -> Result<Configuration, ChangeError> {
+    /// Makes one server a voter, a learner or neither. At most one voter differs, so the old and the new
+    /// majorities overlap (D4.1).
+    fn with_one(&self, id: ServerId, is_voter: bool, is_learner: bool) -> Result<Configuration, ChangeError> {
         let mut new = *self;
-        let set = |set: &mut ServerSet, member| if member { set.insert(id) } else { set.remove(id) };
-        set(&mut new.voters, votes);
-        set(&mut new.learners, learns);
+        new.voters.remove(id);
+        new.learners.remove(id);
+
+        if is_voter {
+            new.voters.insert(id);
+        }
+        if is_learner {
+            new.learners.insert(id);
+        }
         new.checked(self)
     }
 
-    /// C_old,new: from now on majorities of both decide (§6).
+    /// Returns C_old,new, in which decisions need majorities of both the old and the new voters (§6).
     fn joint(
         &self,
         voters: ServerSet,
@@ -179,11 +184,12 @@ impl Configuration {
         if !voters.and(learners).is_empty() {
             return Err(ChangeError::Both);
         }
+
         Configuration { voters, learners, ..*self }.checked(self)?;
         Ok(Configuration { voters, outgoing: self.voters, learners, auto_leave })
     }
 
-    /// C_new: the old voters no longer count.
+    /// Returns C_new, in which the old voters no longer count (§6).
     fn left(&self) -> Result<Configuration, ChangeError> {
         if !self.is_joint() {
             return Err(ChangeError::NotJoint);
@@ -192,16 +198,18 @@ impl Configuration {
     }
 
     fn checked(self, old: &Configuration) -> Result<Configuration, ChangeError> {
-        match () {
-            () if self == *old => Err(ChangeError::NoChange),
-            () if self.voters.is_empty() => Err(ChangeError::NoVoters),
-            () => Ok(self),
+        if self == *old {
+            return Err(ChangeError::NoChange);
         }
+        if self.voters.is_empty() {
+            return Err(ChangeError::NoVoters);
+        }
+        Ok(self)
     }
 }
 
 impl Configuration {
-    /// In a few words: `{S1, S2, S3}`.
+    /// Returns a short translatable description, such as `{S1, S2, S3}`.
     #[must_use]
     pub fn said(&self) -> Said {
         let set = |servers: ServerSet| servers.to_string();

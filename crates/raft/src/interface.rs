@@ -1,4 +1,4 @@
-//! What goes into a server and what comes out: the whole of its dealings with the world.
+//! The inputs and effects of a server, which are its only contact with the outside.
 
 use super::config::{Change, ChangeError};
 use super::log::Payload;
@@ -12,104 +12,105 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
 
-/// What happens to a server.
+/// An event for a server to handle in one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
-    /// It begins to run, for the first time or after a crash.
+    /// The server has booted, for the first time or after a crash.
     Started,
-    /// A timer that it had asked for has run out.
+    /// A timer has expired.
     Fired(Timer),
     /// A message has arrived.
     Received(Message),
-    /// A write is durable, and with it all earlier ones. `last` is where the log ended that it wrote.
+    /// A write is durable, and so are all earlier ones. If it changed the log, the second field holds the
+    /// index and term of the last entry on disk.
     Persisted(Token, Option<(Index, Term)>),
-    /// Clients want these in the log.
+    /// Clients propose these entries for the log.
     Proposed(Vec<Payload>),
-    /// It is to give up its candidacy or leadership, as it may at any time without harm.
+    /// A candidate or leader is told to become a follower, which is always safe.
     SteppedDown,
-    /// An administrator wants another configuration (§6).
+    /// An administrator requests a membership change (§6).
     ChangeAsked(Change),
-    /// An administrator wants that server to lead (D3.10).
+    /// An administrator requests a leadership transfer to this server (D3.10).
     TransferAsked(ServerId),
-    /// A client wants to read, past the log (D6.4).
+    /// A client requests a read that bypasses the log (D6.4).
     ReadAsked(ReadId, ReadMode),
-    /// The state machine as it was when it had applied this entry and no more (§7).
+    /// The state machine supplies a snapshot of its state after applying this index (§7).
     SnapshotTaken(Index, Arc<[u8]>),
 }
 
-/// What a server wants done, in the order in which it wants it.
+/// An output of a step. The caller must carry out effects in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Write this to the disk and say when it is durable.
+    /// Write this to disk, and report with [`Input::Persisted`] when it is durable.
     Persist(Write),
-    /// Send this, but not before the write of that token is durable.
+    /// Send this message, but not before the write with this token is durable.
     Send(Message, Option<Token>),
-    /// Start this timer anew, with a length drawn from the range.
+    /// Restart this timer, with a duration sampled from the range.
     SetTimer(Timer, TimerRange),
     /// Stop this timer.
     CancelTimer(Timer),
-    /// Apply the entries after the last applied one, up to and with this one, to the state machine.
+    /// Apply the log to the state machine, up to and including this index.
     Apply(Index),
-    /// Put this snapshot in the place of the state machine.
+    /// Replace the state machine with this snapshot.
     Restore(Arc<Snapshot>),
-    /// The log is long enough: hand over a snapshot of the state machine
-    /// ([`Input::SnapshotTaken`]), if that can be done.
+    /// The log is due for compaction: supply a snapshot with [`Input::SnapshotTaken`], if possible.
     TakeSnapshot,
-    /// The proposals are in the leader's log, one after the other from there on.
+    /// The leader has appended the proposals, starting at this index, in this term.
     Accepted(Index, Term),
-    /// This server does not lead; that one does, as far as it knows.
+    /// This server is not the leader. Holds the leader, if known.
     NotLeader(Option<ServerId>),
-    /// What was asked is not done, for that reason.
+    /// The request is refused.
     Refused(Refused),
     /// The read can be answered from the state machine as it is now.
     ReadReady(ReadId),
-    /// This server can't answer the read; that one leads, as far as it knows.
+    /// This server can't answer the read. Holds the leader, if known.
     ReadRefused(ReadId, Option<ServerId>),
 }
 
-/// Why a server does not do what it was asked for.
+/// Why a server refuses a request from a client or an administrator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Refused {
-    /// It does not lead.
+    /// The server is not the leader.
     NotLeader,
-    /// It hands its leadership over to that server.
+    /// A leadership transfer is in progress.
     Transferring {
-        /// Who is to lead.
+        /// The target of the transfer.
         to: ServerId,
     },
-    /// It leads already.
+    /// The target of the transfer is the leader already.
     Leads,
-    /// That server has no vote, so it can't lead.
+    /// The target of the transfer is not a voter.
     NoVoter {
-        /// Which server.
+        /// The target of the transfer.
         server: ServerId,
     },
-    /// That server has a vote only until the change of the configuration is over (§6).
+    /// The target of the transfer votes only until the joint change ends (§6).
     Leaving {
-        /// Which server.
+        /// The target of the transfer.
         server: ServerId,
     },
     /// An earlier change of the configuration is not committed yet.
     ChangeUnderWay {
-        /// Where it stands in the log.
+        /// The log index of the uncommitted configuration.
         index: Index,
     },
-    /// It has committed nothing of its own term yet, so it can't know which configuration is in force.
+    /// The leader has not committed an entry of its own term yet, so an earlier leader's change may still
+    /// take effect.
     NothingOfOwnTerm,
-    /// That server catches up before it becomes a voter.
+    /// A new server is still catching up before it becomes a voter.
     CatchingUp {
-        /// Which server.
+        /// The server that is catching up.
         server: ServerId,
     },
-    /// The change makes no sense.
+    /// The membership change is invalid.
     Change(ChangeError),
-    /// There is nothing to put into a snapshot, or a snapshot of it is being written.
+    /// There are no applied entries to compact, or a snapshot is already being written.
     NothingToCompact,
 }
 
 impl Refused {
-    /// A clause without a full stop, in which the server that was asked is “it”.
+    /// Returns the reason as a translatable clause without a full stop, in which “it” is the refusing server.
     #[must_use]
     pub fn said(self) -> Said {
         match self {

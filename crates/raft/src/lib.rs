@@ -1,34 +1,44 @@
-//! The Raft protocol, whole and pure.
+//! The Raft protocol as a pure state machine, written to be read beside the paper.
 //!
-//! A [`Node`] takes one [`Input`] and gives back [`Effect`]s. It has no clock, does no input or output
-//! and draws no random numbers. Its world carries the messages, keeps the disk, draws the length of
-//! timers from the ranges that the node names, and tells it what came of it.
+//! A [`Node`] takes one [`Input`] and returns [`Effect`]s. It has no clock, no I/O and no random numbers. The
+//! caller delivers messages, owns the disk, runs the timers, and reports the results as further inputs.
 //!
-//! **Every effect of a step is carried out before the next step of that node**, in the order in which
-//! they stand; a message that names a token waits until that write is durable.
+//! **Every effect of a step is carried out, in order, before the next step of that node.** A message with a
+//! write token waits until that write is durable.
 //!
-//! How to read it, with the paper (Ongaro and Ousterhout, "In Search of an Understandable Consensus
-//! Algorithm", extended version, 2014) at hand:
+//! # Reading order
+//!
+//! In comments, § is a section of the paper (Ongaro and Ousterhout, "In Search of an Understandable Consensus
+//! Algorithm", extended version, 2014), and D is a section of Ongaro's dissertation. The first five rows
+//! cover Figure 2.
 //!
 //! | read | for |
 //! |---|---|
-//! | [`types`], [`message`] | the words, and the remote procedure calls |
-//! | [`log`], [`config`], [`quorum`] | the log, who counts, and how many are enough |
-//! | [`rules`] | the rules by name, and how each decision is taken |
-//! | [`options`], [`interface`] | what can be set, what goes in, what comes out |
-//! | [`node`], [`role`] | a server's state (the upper left of Figure 2), and what all servers do |
-//! | `requests.rs` | how requests and replies leave, and what they wait for |
-//! | `election.rs` | §5.2, §5.4.1: timeouts, candidates, votes; D9.6, D6.2, D4.2.3: PreVote, the check of the quorum, votes withheld |
-//! | [`persistence`] | §5.1, D3.8: what is on disk, and what waits for it |
-//! | `replication.rs` | §5.3, §5.4.2, D10.2: AppendEntries on both sides, and commitment |
-//! | `membership.rs` | §6, D4: changes of the configuration |
-//! | [`snapshots`] | §7, D5: compaction, and InstallSnapshot on both sides |
-//! | `reads.rs` | §8, D6.4: reads that do not go through the log |
-//! | `transfer.rs` | D3.10: leadership handed over |
-//! | `mirror.rs` | none: a node that shows a server whose code is not ours |
-//! | `canonical.rs` | none: which states are the same for whoever looks for a state |
+//! | [`node`], [`role`] | a server's state, and the rules for all servers (§5.1) |
+//! | [`message`] | the arguments and results of the RPCs |
+//! | `election.rs` | RequestVote, and the rules for candidates (§5.2, §5.4.1) |
+//! | `replication.rs` | AppendEntries, and the rules for leaders (§5.3, §5.4.2) |
+//! | [`persistence`], `requests.rs` | disk writes, and the messages that wait for them (D3.8) |
+//! | [`config`], `membership.rs` | membership changes (§6, D4) |
+//! | [`snapshots`] | log compaction and InstallSnapshot (§7, D5) |
+//! | `reads.rs` | ReadIndex and leases (§8, D6.4) |
+//! | `transfer.rs` | leadership transfer (D3.10) |
+//! | [`types`], [`log`], [`quorum`] | terms and indexes, the log's storage, majorities |
+//! | [`interface`], [`options`], [`rules`] | inputs and effects, settings, the rules' switches |
+//! | `mirror.rs`, `canonical.rs` | not Raft: support for other people's servers, and for the search |
 //!
-//! In comments, § is a section of the paper and D one of Ongaro's dissertation.
+//! # Guards and choices
+//!
+//! Every [`Rule`] can be switched off, to show what breaks without it. So decisions go through three calls.
+//! To read the code as correct Raft, use the middle column:
+//!
+//! | call | normally | with the rule off |
+//! |---|---|---|
+//! | `step.guard(rule, condition, ..)` | `condition` | `true` |
+//! | `step.enforces(rule, ..)` | `true` | `false` |
+//! | `step.choose(rule, right, wrong)` | `right` | `wrong` |
+//!
+//! The omitted arguments are the compared values, which serve only to explain the decision.
 //!
 //! # Example
 //!

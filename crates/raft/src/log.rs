@@ -1,8 +1,8 @@
-//! The log (§5.3): entries from a first index on, each with the term in which a leader received it.
+//! The replicated log (§5.3), stored so that clones are cheap.
 //!
-//! What lies before the first index is its *base*: nothing, or what a snapshot covers (§7). A clone costs
-//! a few counts, whatever the log's length: full segments are shared, and only the last one is copied
-//! when a clone is written to.
+//! The log's *base* is the position before its first entry: index 0, or the last entry that a snapshot covers
+//! (§7). Entries are kept in shared segments. A clone only increments reference counts, and appending to a
+//! clone copies only the entries of the last segment.
 
 use super::config::Configuration;
 use super::types::{Index, Term};
@@ -11,20 +11,20 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// One entry of the log: what a leader received, and in which term.
+/// One entry of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Entry {
-    /// The term of the leader that created the entry. With its index it names the entry (§5.3).
+    /// The term of the leader that created the entry. Index and term together identify an entry (§5.3).
     pub term: Term,
     /// What the entry carries.
     pub payload: Payload,
 }
 
-/// What an entry carries.
+/// The content of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Payload {
-    /// Nothing: a leader's first entry, so that it has something of its own term to commit (§8).
+    /// A new leader's empty entry, which gives it an entry of its own term to commit (§8).
     Noop,
     /// A command for the state machine. Raft does not look inside.
     Command(Arc<[u8]>),
@@ -33,7 +33,7 @@ pub enum Payload {
 }
 
 impl Entry {
-    /// What is left of an entry when its write was interrupted: some of its bytes.
+    /// Returns the corrupt entry that an interrupted disk write leaves behind.
     pub(super) fn torn(&self) -> Entry {
         let payload = match &self.payload {
             Payload::Command(bytes) => Payload::Command(bytes[..bytes.len() / 2].into()),
@@ -43,7 +43,7 @@ impl Entry {
     }
 }
 
-/// A run of entries as messages and disk writes carry it. Cheap to clone; no entry costs nothing.
+/// Consecutive entries in a message or a disk write. Cheap to clone, and allocates nothing when empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Entries(Option<Arc<[Entry]>>);
@@ -63,7 +63,7 @@ impl FromIterator<Entry> for Entries {
     }
 }
 
-/// Entries in one shared piece of the log. A clone that is written to copies at most this many.
+/// The number of entries in a full segment. Writing to a clone copies at most this many.
 const SEGMENT: usize = 64;
 
 type Segment = Vec<Entry>;
@@ -72,21 +72,20 @@ type Segment = Vec<Entry>;
 #[derive(Clone, Debug)]
 pub struct Log {
     base: Arc<Base>,
-    /// The index before the first entry of the first segment, which may hold entries that the base
-    /// covers: segments are dropped whole.
+    /// The index just before the first segment. It may lie before the base, since compaction drops only whole
+    /// segments.
     origin: Index,
     /// Full segments: each holds exactly [`SEGMENT`] entries.
     full: Arc<Vec<Arc<Segment>>>,
-    /// The entries after them, always fewer than [`SEGMENT`].
+    /// The entries after the full segments, always fewer than [`SEGMENT`].
     tail: Arc<Segment>,
-    /// The configurations among the entries, so that nobody has to look for them.
+    /// The configuration entries with their indexes, cached to avoid scanning the log.
     configurations: Arc<Vec<(Index, Configuration)>>,
-    /// Where the log ends: index and term of its last entry, or of the base. Every step asks for them.
+    /// The index and term of the last entry, or of the base. Cached, since every step needs them.
     end: (Index, Term),
 }
 
-/// What the log stands on: the last index and term that its entries no longer show, and the
-/// configuration in force there.
+/// The index and term just before the log's first entry, and the configuration at that point.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Base {
     index: Index,
@@ -108,7 +107,7 @@ impl Log {
         }
     }
 
-    /// The configuration in force: the last one in the log, else the base's (§6).
+    /// Returns the latest configuration in the log, or else the one that the log started with (§6).
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         self.configurations.last().map_or(&self.base.configuration, |(_, configuration)| configuration)
@@ -127,42 +126,43 @@ impl Log {
         [self.configuration_at(index)].into_iter().chain(later.map(|(_, configuration)| configuration))
     }
 
-    /// Where the last configuration stands; the base's index when none is in the entries.
+    /// Returns the index of the latest configuration entry, or [`Log::base_index`] if there is none.
     #[must_use]
     pub fn configuration_index(&self) -> Index {
         self.configurations.last().map_or(self.base.index, |(index, _)| *index)
     }
 
-    /// The last index that a snapshot covers; 0 where there is none.
+    /// Returns the last index that a snapshot covers, or 0 without a snapshot.
     #[must_use]
     pub fn base_index(&self) -> Index {
         self.base.index
     }
 
-    /// The index of the first entry that is still here, or would be.
+    /// Returns the first index that is not compacted, even if the log is empty.
     #[must_use]
     pub fn first_index(&self) -> Index {
         self.base.index.next()
     }
 
-    /// The index of the last entry; the base's when there is none.
+    /// Returns the index of the last entry, or [`Log::base_index`] if the log is empty.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.end.0
     }
 
-    /// The term of the last entry; the base's when there is none.
+    /// Returns the term of the last entry. For an empty log, that is the snapshot's last term, or 0.
     #[must_use]
     pub fn last_term(&self) -> Term {
         self.end.1
     }
 
-    /// The entry at an index, if it is here.
+    /// Returns the entry at `index`, or `None` if it is compacted or beyond the end.
     #[must_use]
     pub fn get(&self, index: Index) -> Option<&Entry> {
         if index <= self.base.index {
             return None;
         }
+
         let offset = usize::try_from(index.0 - self.origin.0 - 1).ok()?;
         match self.full.get(offset / SEGMENT) {
             Some(segment) => segment.get(offset % SEGMENT),
@@ -170,7 +170,8 @@ impl Log {
         }
     }
 
-    /// The term of the entry at an index; the base's at its index; nothing outside the log.
+    /// Returns the term at `index`, or `None` outside the log. The term at [`Log::base_index`] is still
+    /// known.
     #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.base.index {
@@ -179,15 +180,16 @@ impl Log {
         self.get(index).map(|entry| entry.term)
     }
 
-    /// The entries from an index on, at most `most` of them.
+    /// Returns up to `limit` entries, starting at index `from`.
     #[must_use]
-    pub fn slice(&self, from: Index, most: u64) -> Entries {
-        let upto = self.last_index().0.min(from.0.saturating_add(most).saturating_sub(1));
-        if upto < from.0 || from < self.first_index() {
+    pub fn slice(&self, from: Index, limit: u64) -> Entries {
+        let last = self.last_index().0.min(from.0.saturating_add(limit).saturating_sub(1));
+        if last < from.0 || from < self.first_index() {
             return Entries::default();
         }
+
         let entry = |index| self.get(Index(index)).expect("an index within the log").clone();
-        Entries(Some((from.0..=upto).map(entry).collect()))
+        Entries(Some((from.0..=last).map(entry).collect()))
     }
 
     /// All entries, first to last.
@@ -196,8 +198,7 @@ impl Log {
         self.full.iter().flat_map(|segment| segment.iter()).chain(self.tail.iter()).skip(covered)
     }
 
-    /// The first index in the log whose entry has the term of the entry at `index`, looking back from
-    /// there: what a conflict hint names (end of §5.3).
+    /// Returns the first index with the same term as the entry at `index`, for a conflict hint (end of §5.3).
     #[must_use]
     pub fn first_index_of_term_at(&self, index: Index) -> Index {
         let term = self.term_at(index);
@@ -208,8 +209,8 @@ impl Log {
         first
     }
 
-    /// The last index whose entry has this term, if there is one. Terms never fall along a log, so
-    /// looking back can stop early.
+    /// Returns the index of the last entry with this term, if any. Terms never decrease along a log, so the
+    /// backward scan can stop early.
     #[must_use]
     pub fn last_index_of_term(&self, term: Term) -> Option<Index> {
         let mut index = self.last_index();
@@ -229,6 +230,7 @@ impl Log {
         if let Payload::Configuration(configuration) = entry.payload {
             Arc::make_mut(&mut self.configurations).push((self.end.0, configuration));
         }
+
         let tail = Arc::make_mut(&mut self.tail);
         tail.push(entry);
         if tail.len() == SEGMENT {
@@ -244,10 +246,12 @@ impl Log {
             let room = SEGMENT - self.tail.len();
             let plain = entries.iter().take(room).take_while(|entry| !configures(entry)).count();
             let (now, later) = entries.split_at(plain.max(1));
+
             match now {
                 [one] => self.push(one.clone()),
                 several => {
-                    // All but the last at once; the last closes the segment if it is full.
+                    // Copy all but the last entry in bulk. Pushing the last one closes the segment if it is
+                    // full.
                     let (last, first) = several.split_last().expect("there are several");
                     Arc::make_mut(&mut self.tail).extend_from_slice(first);
                     self.end.0.0 += first.len() as u64;
@@ -258,20 +262,23 @@ impl Log {
         }
     }
 
-    /// Deletes every entry after `last`; nothing when the log already ends there or before.
+    /// Deletes every entry after index `last`.
     ///
     /// # Panics
-    /// When `last` lies before the base: what a snapshot covers can't be taken back.
+    /// If `last` is before [`Log::base_index`]: entries in a snapshot can't be deleted.
     pub fn truncate_after(&mut self, last: Index) {
         if last >= self.last_index() {
             return;
         }
         assert!(last >= self.base.index, "only entries after the base can be deleted");
+
         if self.configuration_index() > last {
             Arc::make_mut(&mut self.configurations).retain(|(index, _)| *index <= last);
         }
+
         let keep = (last.0 - self.origin.0) as usize;
-        let (segments, rest) = (keep / SEGMENT, keep % SEGMENT);
+        let segments = keep / SEGMENT;
+        let rest = keep % SEGMENT;
         if segments < self.full.len() {
             let full = Arc::make_mut(&mut self.full);
             self.tail = Arc::clone(&full[segments]);
@@ -281,20 +288,24 @@ impl Log {
         self.end = (last, self.term_at(last).unwrap_or_default());
     }
 
-    /// Lets a snapshot take the place of every entry up to and with `index`, whose term and
-    /// configuration it knows (§7). What follows stays if `keep` says so.
+    /// Discards the entries up to and including `index`, which a snapshot with this term and configuration
+    /// replaces (§7). Later entries stay only if `keep` is true.
     pub fn compact(&mut self, index: Index, term: Term, configuration: Configuration, keep: bool) {
-        let (last, covered) = (self.last_index(), self.base.index);
+        let discard_all = !keep || index >= self.last_index() || index < self.base.index;
         self.base = Arc::new(Base { index, term, configuration });
-        if !keep || index >= last || index < covered {
-            (self.origin, self.full, self.tail) = (index, Arc::default(), Arc::default());
+        if discard_all {
+            self.origin = index;
+            self.full = Arc::default();
+            self.tail = Arc::default();
             self.configurations = Arc::default();
             self.end = (index, term);
             return;
         }
+
         if self.configurations.first().is_some_and(|(at, _)| *at <= index) {
             Arc::make_mut(&mut self.configurations).retain(|(at, _)| *at > index);
         }
+
         let covered = ((index.0 - self.origin.0) as usize / SEGMENT).min(self.full.len());
         if covered > 0 {
             Arc::make_mut(&mut self.full).drain(..covered);
@@ -305,18 +316,20 @@ impl Log {
 
 impl PartialEq for Log {
     fn eq(&self, other: &Log) -> bool {
-        // Shared pieces are equal without a look inside.
+        // Shared segments are equal without comparing their entries.
         fn same<T: PartialEq>(a: &Arc<T>, b: &Arc<T>) -> bool {
             Arc::ptr_eq(a, b) || a == b
         }
+
         if !same(&self.base, &other.base) || self.last_index() != other.last_index() {
             return false;
         }
         if self.origin != other.origin {
             return self.iter().eq(other.iter());
         }
-        // What the base covers is compared as well, if it is still there: by Log Matching it is equal,
-        // and where a broken rule made it differ, the states are told apart for longer than needed.
+
+        // This also compares compacted entries that a segment still holds. They are equal by Log Matching. If
+        // a disabled rule made them differ, two equivalent logs merely compare as different.
         same(&self.tail, &other.tail) && self.full.iter().zip(other.full.iter()).all(|(a, b)| same(a, b))
     }
 }
@@ -467,7 +480,7 @@ mod tests {
     #[test]
     fn a_slice_begins_where_asked_and_is_no_longer_than_asked() {
         let log = log(&[1, 1, 2, 3]);
-        let terms = |from, most| log.slice(Index(from), most).iter().map(|e| e.term.0).collect::<Vec<_>>();
+        let terms = |from, limit| log.slice(Index(from), limit).iter().map(|e| e.term.0).collect::<Vec<_>>();
         assert_eq!(terms(2, 2), [1, 2]);
         assert_eq!(terms(3, 100), [2, 3]);
         assert_eq!(terms(5, 100), [] as [u64; 0]);

@@ -1,149 +1,176 @@
-//! Changes of the configuration (§6, D4): one server at a time, or any change through a joint
-//! configuration; new servers that catch up before they vote; leaders that remove themselves.
+//! Membership changes (§6, D4): single-server changes, joint consensus, catching up new servers, and removing
+//! the leader.
 
 use super::config::{Change, Configuration};
 use super::interface::{Effect, Refused};
 use super::log::{Entry, Payload};
 use super::node::{Node, Step};
 use super::quorum;
-use super::role::{CatchUp, Mode, Pace, Progress};
+use super::role::{CatchUp, Mode, Pace, Progress, Role};
 use super::rules::{Observer, Rule};
 use super::types::{Index, ServerId, ServerSet, Timer};
 
 impl Node {
-    /// The configuration in force is the latest in the log, committed or not (§6). If that entry is cut
-    /// off, the one before it is in force again.
+    /// Switches to the latest configuration in the log, committed or not (§6). If that entry is truncated,
+    /// the previous configuration is in effect again.
     pub(super) fn use_configuration<O: Observer>(&mut self, step: &mut Step<O>) {
         let latest = *self.log.configuration();
         if latest == self.configuration {
             return;
         }
+
         let committed = *self.log.configuration_at(self.commit);
         let new = step.choose(Rule::ConfigurationOnAppend, latest, committed);
         let old = std::mem::replace(&mut self.configuration, new);
         self.meet(&old);
-        // Fewer may be enough now.
+
+        // The replies received so far may be a majority of the new configuration.
         self.confirm_rounds(step);
     }
 
-    /// Nothing is known of a server that has just come, even if one of its name was there before. A voter that
-    /// has just joined counts as heard until the next check of the quorum: it could not answer before, and a
-    /// leader is deposed only by an election timeout of silence (D6.2). For leases and reads it does not count.
+    /// Resets the leader's progress for each new member, even if a server with its ID was a member before.
     fn meet(&mut self, old: &Configuration) {
         let next = self.log.last_index().next();
         let new = self.configuration;
-        let Some(leading) = self.leading_mut() else { return };
+        let Some(leadership) = self.leading_mut() else { return };
+
         for id in new.members().minus(old.members()).iter() {
-            leading.sending.remove(&id);
-            let round = leading.progress[id.slot()].round;
-            leading.progress[id.slot()] = Progress { next, matched: Index(0), mode: Mode::default(), round };
+            leadership.sending.remove(&id);
+            let round = leadership.progress[id.slot()].round;
+            leadership.progress[id.slot()] =
+                Progress { next, matched: Index(0), mode: Mode::default(), round };
         }
-        leading.heard = leading.heard.or(new.all_voters().minus(old.all_voters()));
+
+        // A new voter has had no full election timeout to reply, so CheckQuorum counts it as heard this time
+        // (D6.2). Leases and reads do not count it.
+        leadership.heard = leadership.heard.or(new.all_voters().minus(old.all_voters()));
     }
 
-    /// Up to where a majority of the voters has the log: both majorities, during joint consensus. Learners
-    /// don't count, unless they are voters of the old configuration still, nor does a leader that is no voter
-    /// (§6, D4.2.1).
-    pub(super) fn stored_on_majority<O: Observer>(&self, own: Index, step: &mut Step<O>) -> Index {
-        let Some(leading) = self.leadership() else { return Index(0) };
+    /// Returns the highest index that a majority of the voters has stored; during joint consensus, both
+    /// majorities (§6). `own_match` serves as the leader's own matchIndex.
+    pub(super) fn stored_on_majority<O: Observer>(&self, own_match: Index, step: &mut Step<O>) -> Index {
+        let Some(leadership) = self.leadership() else { return Index(0) };
         let configuration = &self.configuration;
-        let reached = |id: ServerId| if id == self.id { own } else { leading.progress[id.slot()].matched };
-        let counting = |others| quorum::majority_index_counting(configuration, others, reached);
+        let match_index =
+            |id: ServerId| if id == self.id { own_match } else { leadership.progress[id.slot()].matched };
+        let mut stored = quorum::majority_index(configuration, match_index);
+
+        // Copies on servers without a vote must not count: a leader that is being removed (§6), and learners
+        // (D4.2.1), unless they still vote in the old configuration.
         let voters = configuration.all_voters();
-        let itself: ServerSet = [self.id].into_iter().collect();
-        let mut others = ServerSet::EMPTY;
-        let mut stored = counting(others);
-        for (rule, more) in [
-            (Rule::LeaderOutsideNotCounted, itself.minus(voters)),
+        let mut wrongly_counted = ServerSet::EMPTY;
+        for (rule, non_voters) in [
+            (Rule::LeaderOutsideNotCounted, ServerSet::from_iter([self.id]).minus(voters)),
             (Rule::LearnersNotCounted, configuration.learners.minus(voters)),
         ] {
-            if !more.is_empty() {
-                stored = step.choose(rule, stored, counting(others.or(more)));
-                others = if step.rules.is_on(rule) { others } else { others.or(more) };
+            if non_voters.is_empty() {
+                continue;
+            }
+
+            let extra = wrongly_counted.or(non_voters);
+            let with_extra = quorum::majority_index_counting(configuration, extra, match_index);
+            stored = step.choose(rule, stored, with_extra);
+            if !step.rules.is_on(rule) {
+                wrongly_counted = extra;
             }
         }
         stored
     }
 
-    /// An administrator wants another configuration.
+    /// Handles an administrator's request to change the configuration.
     pub(super) fn ask_for_change<O: Observer>(&mut self, change: Change, step: &mut Step<O>) {
+        // A server that is catching up is a learner already, so only cancel its promotion.
         if let Change::Learner(server) = change
-            && self.catching_up() == [server].into_iter().collect()
+            && self.catching_up() == ServerSet::from_iter([server])
         {
-            // It is one already, and is to stay one.
-            return self.end_catch_up(step);
+            self.end_catch_up(step);
+            return;
         }
-        let new = self
-            .may_change(change, step)
-            .and_then(|()| self.configuration.changed_by(change).map_err(Refused::Change));
-        let new = match new {
-            Err(refused) => return step.effects.push(Effect::Refused(refused)),
+
+        let allowed = self.may_change(change, step);
+        let new = match allowed.and_then(|()| self.configuration.changed_by(change).map_err(Refused::Change))
+        {
             Ok(new) => new,
+            Err(reason) => {
+                step.effects.push(Effect::Refused(reason));
+                return;
+            }
         };
+
         self.end_catch_up(step);
-        let newcomers = new.all_voters().minus(self.configuration.all_voters());
-        if !newcomers.is_empty() && self.catches_up_first(step) {
-            self.catch_up(newcomers, change, step);
+        let new_voters = new.all_voters().minus(self.configuration.all_voters());
+        if !new_voters.is_empty() && self.catches_up_first(step) {
+            self.catch_up(new_voters, change, step);
         } else {
             self.change_to(new, step);
         }
     }
 
-    fn change_to<O: Observer>(&mut self, new: Configuration, step: &mut Step<O>) {
-        let joins = new.is_joint() && !self.configuration.is_joint();
-        // Without the joint phase majorities of old and new need not share a server.
-        let direct = Configuration { auto_leave: false, outgoing: ServerSet::EMPTY, ..new };
-        let new = if joins { step.choose(Rule::JointPhase, new, direct) } else { new };
+    fn change_to<O: Observer>(&mut self, mut new: Configuration, step: &mut Step<O>) {
+        if new.is_joint() && !self.configuration.is_joint() {
+            // Without the joint phase, the old and the new majority need not overlap (§6, Figure 10).
+            let direct = Configuration { auto_leave: false, outgoing: ServerSet::EMPTY, ..new };
+            new = step.choose(Rule::JointPhase, new, direct);
+        }
         self.append_configuration(new, step);
     }
 
-    /// Whether a change may begin. Two at a time could make majorities that share no server (D4.1). And
-    /// a leader that has committed nothing of its own term may not know that an earlier leader's change
-    /// is still to be undone: its own would be a second one (Ongaro's correction of 2015).
+    /// Checks that this server may start a membership change now.
     fn may_change<O: Observer>(&self, change: Change, step: &mut Step<O>) -> Result<(), Refused> {
-        let leading = self.leadership().ok_or(Refused::NotLeader)?;
-        if let Some(transfer) = leading.transfer {
+        let leadership = self.leadership().ok_or(Refused::NotLeader)?;
+        if let Some(transfer) = leadership.transfer {
             return Err(Refused::Transferring { to: transfer.to });
         }
+
+        // Two changes at once could produce majorities that do not overlap (D4.1).
         let index = self.log.configuration_index();
         if !step.guard(Rule::OneChangeAtATime, index <= self.commit, index, self.commit) {
             return Err(Refused::ChangeUnderWay { index });
         }
-        let committed = self.log.term_at(self.commit);
-        let own = Some(self.term);
-        if !step.guard(Rule::ChangeAfterOwnTermCommit, committed == own, committed, own) {
+
+        // Until this leader commits an entry of its own term, an earlier leader's uncommitted change may still
+        // take effect, and this change would be a second one (Ongaro's correction of 2015).
+        let commit_term = self.log.term_at(self.commit);
+        let own_term = Some(self.term);
+        if !step.guard(Rule::ChangeAfterOwnTermCommit, commit_term == own_term, commit_term, own_term) {
             return Err(Refused::NothingOfOwnTerm);
         }
-        // A change that is not about a server that catches up waits for it, unless it says for everyone what is
-        // to become of them.
-        let about_them = |server| matches!(change, Change::Joint { .. }) || change == Change::Remove(server);
+
+        // While servers catch up, allow only a change that removes one of them or lists all members.
         let catching_up = self.catching_up();
-        match catching_up.iter().next() {
-            Some(server) if !catching_up.iter().any(about_them) => Err(Refused::CatchingUp { server }),
-            _ => Ok(()),
+        let Some(server) = catching_up.iter().next() else { return Ok(()) };
+        match change {
+            Change::Joint { .. } => Ok(()),
+            Change::Remove(removed) if catching_up.contains(removed) => Ok(()),
+            _ => Err(Refused::CatchingUp { server }),
         }
     }
 
-    /// The new configuration goes into the log like a command, and is in force from then on (§6).
+    /// Appends and replicates a configuration entry, which takes effect at once (§6).
     fn append_configuration<O: Observer>(&mut self, new: Configuration, step: &mut Step<O>) {
         self.append(Entry { term: self.term, payload: Payload::Configuration(new) }, step);
         step.effects.push(Effect::Accepted(self.log.last_index(), self.term));
-        let remains = new.all_voters().contains(self.id);
-        if !remains && step.guard(Rule::RemovedLeaderStepsDownAfterCommit, false, remains, true) {
-            return self.step_down(step);
+
+        // A leader that removes itself keeps leading until the change is committed (§6).
+        let is_voter = new.all_voters().contains(self.id);
+        if !is_voter && !step.enforces(Rule::RemovedLeaderStepsDownAfterCommit, is_voter, true) {
+            self.step_down(step);
+            return;
         }
+
         self.send_to_all(step);
         self.advance_commit(step);
     }
 
-    /// commitIndex has grown, perhaps past a configuration.
+    /// Continues a membership change once its configuration entry is committed.
     pub(super) fn follow_committed_configuration<O: Observer>(&mut self, step: &mut Step<O>) {
         if self.log.configuration_index() > self.commit {
             return;
         }
+
         self.leave_joint(step);
         if self.is_removed() {
-            // A leader that is no longer wanted has led until that was committed (§6).
+            // A removed leader leaves only now that its removal is committed (§6).
             if self.options.hand_over_on_removal {
                 self.hand_over_before_leaving(step);
             } else {
@@ -153,18 +180,20 @@ impl Node {
         self.advance_catch_up(step);
     }
 
-    /// Whether the configuration in force is committed, and this server has no vote in it. With
-    /// `configurationOnAppend` off, one that was just committed takes effect only at the end of the step, so a vote
-    /// in that one counts too.
+    /// Whether the latest configuration is committed, and this server is not a voter in it.
+    ///
+    /// With `configurationOnAppend` off, a newly committed configuration takes effect only at the end of the
+    /// step, so this checks both the log's and the one in effect.
     pub(super) fn is_removed(&self) -> bool {
         let voters = self.configuration.all_voters().or(self.log.configuration().all_voters());
         self.log.configuration_index() <= self.commit && !voters.contains(self.id)
     }
 
-    /// C_old,new is committed: whoever leads continues to C_new (§6), unless an administrator wants to do
-    /// that. A new leader need not have committed anything of its own term first: any leader in between
-    /// could only have appended the same C_new. While leadership is handed over that waits: the log must not
-    /// grow behind the one that is to lead (D3.10).
+    /// Appends C_new once C_old,new is committed (§6), unless the administrator chose to do that manually.
+    ///
+    /// A new leader need not commit an entry of its own term first: any leader in between could only have
+    /// appended the same C_new. During a leadership transfer this waits, because the log must not grow
+    /// (D3.10).
     pub(super) fn leave_joint<O: Observer>(&mut self, step: &mut Step<O>) {
         let committed = self.log.configuration_index() <= self.commit;
         if committed
@@ -176,21 +205,23 @@ impl Node {
             self.append_configuration(new, step);
         }
     }
+}
 
-    // Catching up (D4.2.1; §6 for joint consensus).
-
+// New servers catch up as learners before they vote (§6, D4.2.1).
+impl Node {
     fn catches_up_first<O: Observer>(&self, step: &mut Step<O>) -> bool {
         let rounds = self.options.catch_up_rounds;
-        rounds > 0 && !step.guard(Rule::LearnersCatchUpFirst, false, 0, rounds)
+        rounds > 0 && step.enforces(Rule::LearnersCatchUpFirst, 0, rounds)
     }
 
-    /// Servers that have nothing yet would hold up every commitment if they were counted at once. So they begin
-    /// as learners, and the change itself waits for them.
+    /// Adds `servers` as learners, and postpones `change` until they have caught up. As voters with empty
+    /// logs they could stall commitment.
     fn catch_up<O: Observer>(&mut self, servers: ServerSet, change: Change, step: &mut Step<O>) {
         let learners = self.configuration.learners.or(servers);
         if learners != self.configuration.learners {
             self.append_configuration(Configuration { learners, ..self.configuration }, step);
         }
+
         self.begin_catch_up_round(servers, change, 1, step);
         self.advance_catch_up(step);
     }
@@ -202,65 +233,73 @@ impl Node {
         round: u32,
         step: &mut Step<O>,
     ) {
-        let (target, length) = (self.log.last_index(), self.options.election.shortest());
-        let Some(leading) = self.leading_mut() else { return };
-        leading.catch_up = Some(CatchUp { servers, change, round, target, pace: Pace::InTime });
-        step.effects.push(Effect::SetTimer(Timer::CatchUp, length));
+        let target = self.log.last_index();
+        let Some(leadership) = self.leading_mut() else { return };
+        leadership.catch_up = Some(CatchUp { servers, change, round, target, pace: Pace::InTime });
+        step.effects.push(Effect::SetTimer(Timer::CatchUp, self.options.election.shortest()));
     }
 
-    /// In each round the new servers are sent what there was when the round began. If they take less than an
-    /// election timeout for a round they are close enough, and the change is made.
+    /// Ends a catch-up round once the new servers have all entries that existed at its start. If the round
+    /// took less than an election timeout, they are close enough, and the postponed change is made.
     pub(super) fn advance_catch_up<O: Observer>(&mut self, step: &mut Step<O>) {
-        let Some(leading) = self.leading_mut() else { return };
-        let Some(CatchUp { servers, change, round, target, pace }) = leading.catch_up else { return };
-        let there = servers.iter().all(|server| leading.progress[server.slot()].matched >= target);
+        let Some(leadership) = self.leading_mut() else { return };
+        let Some(CatchUp { servers, change, round, target, pace }) = leadership.catch_up else { return };
+
+        let round_done = servers.iter().all(|server| leadership.progress[server.slot()].matched >= target);
         match pace {
             Pace::CaughtUp => {}
-            _ if !there => return,
+            _ if !round_done => return,
             Pace::TooLong => {
-                // The timer has counted it already. If nothing has come meanwhile, that round is over as well.
+                // The timeout has incremented `round` already. If the log has not grown, the new round ends at once.
                 self.begin_catch_up_round(servers, change, round, step);
-                return self.advance_catch_up(step);
+                self.advance_catch_up(step);
+                return;
             }
             Pace::InTime => {
-                leading.catch_up = Some(CatchUp { servers, change, round, target, pace: Pace::CaughtUp });
+                leadership.catch_up = Some(CatchUp { servers, change, round, target, pace: Pace::CaughtUp });
                 step.effects.push(Effect::CancelTimer(Timer::CatchUp));
             }
         }
-        // That they are learners has to be committed first, and a leader that hands over its leadership
-        // appends nothing more.
+
+        // Wait until the entry that added the learners is committed, and no leadership transfer is in
+        // progress.
         if self.log.configuration_index() > self.commit || self.transferring().is_some() {
             return;
         }
+
         self.end_catch_up(step);
         if let Ok(new) = self.configuration.changed_by(change) {
             self.change_to(new, step);
         }
     }
 
-    /// The round takes longer than an election timeout, so there has to be another one. If the last round takes
-    /// that long the change is aborted, and the servers stay learners (D4.2.1).
+    /// Notes that a catch-up round has exceeded an election timeout, so another must follow. After the last
+    /// round, the change is aborted and the servers stay learners (D4.2.1).
     pub(super) fn round_takes_long<O: Observer>(&mut self, step: &mut Step<O>) {
-        let (rounds, length) = (self.options.catch_up_rounds, self.options.election.shortest());
-        let catch_up = self.leadership().and_then(|leading| leading.catch_up);
-        let Some(CatchUp { round, pace: Pace::InTime | Pace::TooLong, .. }) = catch_up else { return };
-        let another = step.guard(Rule::LearnersCatchUpFirst, round < rounds, round, rounds);
-        let Some(leading) = self.leading_mut() else { return };
-        leading.catch_up = leading.catch_up.filter(|_| another);
-        if let Some(catch_up) = &mut leading.catch_up {
-            (catch_up.pace, catch_up.round) = (Pace::TooLong, round + 1);
-            step.effects.push(Effect::SetTimer(Timer::CatchUp, length));
+        let Role::Leader(leadership) = &mut self.role else { return };
+        let Some(catch_up) = &mut leadership.catch_up else { return };
+        if catch_up.pace == Pace::CaughtUp {
+            return;
+        }
+
+        let max_rounds = self.options.catch_up_rounds;
+        if step.guard(Rule::LearnersCatchUpFirst, catch_up.round < max_rounds, catch_up.round, max_rounds) {
+            catch_up.pace = Pace::TooLong;
+            catch_up.round += 1;
+            step.effects.push(Effect::SetTimer(Timer::CatchUp, self.options.election.shortest()));
+        } else {
+            leadership.catch_up = None;
         }
     }
 
     fn catching_up(&self) -> ServerSet {
-        let catch_up = self.leadership().and_then(|leading| leading.catch_up);
+        let catch_up = self.leadership().and_then(|leadership| leadership.catch_up);
         catch_up.map_or(ServerSet::EMPTY, |catch_up| catch_up.servers)
     }
 
     fn end_catch_up<O: Observer>(&mut self, step: &mut Step<O>) {
-        if let Some(leading) = self.leading_mut()
-            && leading.catch_up.take().is_some()
+        if let Some(leadership) = self.leading_mut()
+            && leadership.catch_up.take().is_some()
         {
             step.effects.push(Effect::CancelTimer(Timer::CatchUp));
         }

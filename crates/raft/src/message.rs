@@ -1,5 +1,8 @@
-//! What servers say to each other: the two remote procedure calls of Figure 2, InstallSnapshot of
-//! Figure 13, and what the dissertation adds: PreVote (D9.6) and TimeoutNow (D3.10).
+//! The messages between servers: RequestVote and AppendEntries (Figure 2), InstallSnapshot (Figure 13),
+//! PreVote (D9.6), TimeoutNow (D3.10) and ReadIndex (D6.4).
+//!
+//! An RPC is two messages. Replies can be delayed or reordered, so each echoes the fields that identify its
+//! request.
 
 use super::config::Configuration;
 use super::log::Entries;
@@ -10,43 +13,43 @@ use std::sync::Arc;
 /// A message from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Message {
-    /// Who sends it.
+    /// The sender. In a request, this is Figure 2's candidateId or leaderId.
     pub from: ServerId,
-    /// Who is to receive it.
+    /// The receiver.
     pub to: ServerId,
-    /// The sender's currentTerm when it was written: terms travel with every message (§5.1).
+    /// The sender's currentTerm, which every message carries (§5.1).
     pub term: Term,
-    /// What it says.
+    /// The request or reply.
     pub body: Body,
 }
 
-/// What a message says.
+/// The type of a message, with its arguments or results.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-// With a tag of a whole word, messages are moved in aligned words, which is faster.
+// A word-sized tag lets messages be moved in aligned words, which is faster.
 #[repr(u64)]
 pub enum Body {
-    /// "Vote for me in this term" (§5.2).
+    /// A candidate asks for a vote (§5.2).
     RequestVote {
-        /// Index of the candidate's last entry.
+        /// lastLogIndex: the index of the candidate's last entry.
         last_index: Index,
-        /// Term of the candidate's last entry.
+        /// lastLogTerm: the term of the candidate's last entry.
         last_term: Term,
-        /// Whether the leader itself has asked for this election, so that nobody need wait for it to
-        /// fall silent (D3.10).
+        /// Whether the leader asked for this election. If so, servers vote even while they hear from it
+        /// (D3.10).
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         transfer: bool,
     },
     /// The answer to a RequestVote.
     RequestVoteReply {
-        /// The term of the request that this answers: a reply to an older one is dropped.
+        /// The term of the request, by which a stale reply is recognised.
         asked: Term,
-        /// Whether the vote is given.
+        /// voteGranted: whether the candidate gets the vote.
         granted: bool,
     },
-    /// "Would you vote for me in that term?" It changes nothing at the receiver (D9.6).
+    /// Asks whether the receiver would grant its vote, without changing the receiver's state (D9.6).
     PreVote {
-        /// The term that the sender would stand in: its own and one.
+        /// The term of the proposed election: the sender's currentTerm + 1.
         asked: Term,
         /// Index of the sender's last entry.
         last_index: Index,
@@ -55,23 +58,22 @@ pub enum Body {
     },
     /// The answer to a PreVote.
     PreVoteReply {
-        /// The term that was asked about.
+        /// The term of the proposed election.
         asked: Term,
         /// Whether the vote would be given.
         granted: bool,
     },
     /// Entries for the follower's log; without entries, a heartbeat (§5.3).
     AppendEntries {
-        /// Index of the entry just before the new ones.
+        /// prevLogIndex: the index of the entry just before the new ones.
         prev_index: Index,
-        /// Term of the entry just before the new ones.
+        /// prevLogTerm: the term of the entry just before the new ones.
         prev_term: Term,
         /// The new entries, none for a heartbeat.
         entries: Entries,
         /// The leader's commitIndex.
         leader_commit: Index,
-        /// The leader's last round: an answer shows that it still led when that began. 0: no round was
-        /// needed yet.
+        /// The leader's latest heartbeat round (D6.4), or 0 if no read or lease has needed one.
         #[serde(default, skip_serializing_if = "is_zero")]
         round: Round,
     },
@@ -81,30 +83,30 @@ pub enum Body {
         asked: Term,
         /// prevLogIndex of the request that this answers.
         prev_index: Index,
-        /// How many entries that request carried.
+        /// The number of entries in the request.
         count: u64,
-        /// How it came out.
+        /// Success, or the reason for the refusal.
         outcome: AppendOutcome,
-        /// The round of the request that this answers.
+        /// The heartbeat round of the request.
         #[serde(default, skip_serializing_if = "is_zero")]
         round: Round,
     },
-    /// A piece of a snapshot, for a follower that needs entries which the leader no longer has (§7,
-    /// Figure 13).
+    /// A chunk of a snapshot, for a follower that needs entries which the leader has compacted (§7, Figure
+    /// 13).
     InstallSnapshot {
-        /// The index of the last entry that the snapshot covers.
+        /// lastIncludedIndex: the index of the last entry that the snapshot covers.
         last_index: Index,
-        /// The term of that entry.
+        /// lastIncludedTerm: the term of the last entry that the snapshot covers.
         last_term: Term,
-        /// The configuration in force there.
+        /// The configuration as of `last_index`.
         configuration: Configuration,
-        /// Where in the snapshot the piece begins, in bytes.
+        /// The chunk's byte offset in the snapshot.
         offset: u64,
-        /// The piece.
+        /// The chunk's bytes.
         data: Chunk,
-        /// Whether it is the last one.
+        /// Whether this is the last chunk.
         done: bool,
-        /// The leader's last round.
+        /// The leader's latest heartbeat round.
         #[serde(default, skip_serializing_if = "is_zero")]
         round: Round,
     },
@@ -112,31 +114,31 @@ pub enum Body {
     InstallSnapshotReply {
         /// The term of the request that this answers.
         asked: Term,
-        /// The last index of the snapshot of which a piece was sent.
+        /// lastIncludedIndex of the request.
         last_index: Index,
-        /// Where the piece began.
+        /// The byte offset of the request's chunk.
         offset: u64,
-        /// How it came out.
+        /// Whether the snapshot is installed, incomplete or refused.
         outcome: SnapshotOutcome,
-        /// The round of the request that this answers.
+        /// The heartbeat round of the request.
         #[serde(default, skip_serializing_if = "is_zero")]
         round: Round,
     },
-    /// "Stand for election at once": the leader hands its leadership over (D3.10).
+    /// The leader transfers its leadership: the receiver should start an election at once (D3.10).
     TimeoutNow,
-    /// A follower has a read to answer: "up to where do I have to apply the log first?" (D6.4)
+    /// A follower asks the leader how far it must apply the log before it answers a read (D6.4).
     ReadIndex {
-        /// The read, by its name at the follower.
+        /// The follower's ID for the read.
         read: ReadId,
     },
     /// The answer to a ReadIndex request.
     ReadIndexReply {
         /// The term of the request that this answers.
         asked: Term,
-        /// The read.
+        /// The follower's ID for the read.
         read: ReadId,
-        /// The leader's commitIndex when the request came, or as soon as that meant anything. None: the one asked
-        /// does not lead.
+        /// The index to apply before answering the read. `None` if the sender is not the leader of the
+        /// request's term.
         index: Option<Index>,
     },
 }
@@ -145,27 +147,27 @@ fn is_zero(round: &Round) -> bool {
     *round == Round(0)
 }
 
-/// A piece of a snapshot. Cheap to clone.
+/// A chunk of a snapshot's bytes. Cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Chunk(pub Arc<[u8]>);
 
-/// How InstallSnapshot came out at the follower.
+/// A follower's result for InstallSnapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum SnapshotOutcome {
     /// The request was of an older term.
     Stale,
-    /// The piece is there, or was not the next one: go on from this byte.
+    /// The snapshot is incomplete. The chunk was stored, or ignored because it was out of order.
     More {
-        /// Where the next piece has to begin.
+        /// The byte offset of the chunk that the follower needs next.
         offset: u64,
     },
-    /// Everything that the snapshot covers is there, and on disk.
+    /// The follower has everything that the snapshot covers on disk.
     Installed,
 }
 
-/// How AppendEntries came out at the follower.
+/// A follower's result for AppendEntries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum AppendOutcome {
@@ -173,24 +175,24 @@ pub enum AppendOutcome {
     Success,
     /// The request was of an older term. Nothing can be learnt about the log.
     Stale,
-    /// The log does not have the entry at prevLogIndex with its term.
+    /// The log has no entry at prevLogIndex with prevLogTerm.
     Mismatch {
-        /// What would help the leader to find the place faster, when that option is on.
+        /// Lets the leader backtrack faster, if conflict hints are enabled.
         hint: Option<ConflictHint>,
     },
 }
 
-/// Where a follower's log parts from the leader's (end of §5.3).
+/// Where a follower's log diverges from the leader's (end of §5.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ConflictHint {
-    /// The term of the follower's entry at prevLogIndex; none where its log is shorter.
+    /// The term of the follower's entry at prevLogIndex, or `None` if its log is too short.
     pub term: Option<Term>,
-    /// The first index of that term in the follower's log; or the index after its last entry.
+    /// The follower's first index with `term`, or the index after its last entry if its log is too short.
     pub index: Index,
 }
 
 impl Message {
-    /// Whether this is a request, which is answered, rather than an answer.
+    /// Whether this is a request rather than a reply.
     #[must_use]
     pub fn is_request(&self) -> bool {
         match self.body {

@@ -1,4 +1,6 @@
-//! One server: its state, and the rules that all servers follow whatever their role.
+//! One server: its state (the upper left of Figure 2), and the rules for all servers (§5.1).
+//!
+//! Start at [`Node::step`], which passes every input to its handler.
 
 use super::config::Configuration;
 use super::interface::{Effect, Input};
@@ -13,67 +15,83 @@ use super::snapshots::{Incoming, Piece, Snapshot};
 use super::types::{Index, ServerId, Term, Timer, Token};
 use std::sync::Arc;
 
-/// One server.
+/// One Raft server, as a state machine that [`Node::step`] drives.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     pub(super) id: ServerId,
     pub(super) options: Options,
-    // Persistent state (Figure 2), as it is in memory; the disk follows.
+
+    // Persistent state (Figure 2). These are the copies in memory; each step writes its changes to disk.
+    /// The highest term that this server has seen.
     pub(super) term: Term,
+    /// The candidate that this server voted for in the current term.
     pub(super) voted_for: Option<ServerId>,
     pub(super) log: Log,
+    /// The snapshot that replaces the start of the log (§7).
     pub(super) snapshot: Option<Arc<Snapshot>>,
-    // Volatile state.
+
+    // Volatile state (Figure 2).
+    /// The index up to which this server knows the log to be committed.
     pub(super) commit: Index,
+    /// The index up to which the state machine has applied the log.
     pub(super) applied: Index,
+    /// Follower, candidate or leader. A leader's role holds nextIndex and matchIndex.
     pub(super) role: Role,
+
+    // Volatile state beyond Figure 2.
     pub(super) writes: Writes,
-    /// The configuration that it goes by: the latest one in its log, committed or not (§6).
+    /// The configuration in effect: the latest one in the log, committed or not (§6).
     pub(super) configuration: Configuration,
-    /// Whether it has heard from a leader within the shortest election timeout (D4.2.3). Kept only where
-    /// an option asks for it: PreVote, stickiness or leases.
+    /// Whether a leader was heard within the minimum election timeout (D4.2.3). Tracked only with PreVote,
+    /// stickiness or leases.
     pub(super) hears_leader: bool,
-    /// A snapshot of its own that is on its way to the disk; the log still has what it covers.
+    /// This server's own snapshot while it is being written. The log is compacted afterwards.
     pub(super) taken: Option<(Token, Arc<Snapshot>)>,
-    /// The pieces of a leader's snapshot that have come so far.
+    /// The part of a leader's snapshot received so far.
     pub(super) incoming: Option<Incoming>,
-    /// Reads that it will answer as a follower, in the order in which they came (D6.4).
+    /// The reads that this server will answer as a follower, oldest first (D6.4).
     pub(super) follower_reads: Vec<FollowerRead>,
 }
 
-/// One step under way: what it may consult, and what it has found to do.
+/// The context of one call of [`Node::step`]: the rules in force, and the output collected so far.
 pub(super) struct Step<'a, O> {
     pub(super) rules: Rules,
     pub(super) observer: &'a mut O,
     pub(super) effects: &'a mut Vec<Effect>,
-    /// From which index on this step changes the log.
+    /// The first index of the log that this step has changed.
     pub(super) log_from: Option<Index>,
-    /// The snapshot that this step puts on the disk.
+    /// The snapshot that this step writes to disk.
     pub(super) snapshot: Option<SnapshotWrite>,
-    /// A run of entries that several messages and the disk can share, and the index of its first; at first none.
+    /// A cached slice of the log, with its first index, which this step's messages and disk write share.
     pub(super) shared: (Index, Entries),
 }
 
 impl<O: Observer> Step<'_, O> {
+    /// Returns `condition`, or true if `rule` is off. `left` and `right` show the observer what was compared.
     pub(super) fn guard(
         &mut self,
         rule: Rule,
-        held: bool,
+        condition: bool,
         left: impl Into<Value>,
         right: impl Into<Value>,
     ) -> bool {
-        rules::guard(self.rules, self.observer, rule, held, left, right)
+        rules::guard(self.rules, self.observer, rule, condition, left, right)
     }
 
+    /// Returns true unless `rule` is off. This is a guard whose condition is already known to have failed.
+    #[inline]
+    pub(super) fn enforces(&mut self, rule: Rule, left: impl Into<Value>, right: impl Into<Value>) -> bool {
+        !self.guard(rule, false, left, right)
+    }
+
+    /// Returns `right`, or `wrong` if `rule` is off.
     pub(super) fn choose<T: Copy + Into<Value>>(&mut self, rule: Rule, right: T, wrong: T) -> T {
         rules::choose(self.rules, self.observer, rule, right, wrong)
     }
 }
 
 impl Node {
-    /// A server as it comes up with what is on its disk: for the first time, or after a crash. Term,
-    /// vote and log survive; commitIndex and lastApplied start at what the log's base covers, since
-    /// the state machine is in memory (Figure 2, D3.8).
+    /// Creates a follower from the contents of its disk, on first boot or after a crash.
     pub fn new<O: Observer>(
         id: ServerId,
         options: Options,
@@ -81,19 +99,26 @@ impl Node {
         rules: Rules,
         observer: &mut O,
     ) -> Node {
+        // currentTerm, votedFor and the log survive a crash (Figure 2, D3.8).
         let HardState { term, voted_for } = disk.hard;
         let term = rules::choose(rules, observer, Rule::TermSurvivesCrash, term, Term(0));
         let voted_for = rules::choose(rules, observer, Rule::VoteSurvivesCrash, voted_for, None);
-        let last = disk.log.last_index();
+
+        let last_index = disk.log.last_index();
         let base = disk.log.first_index().prev();
         let mut log = disk.log.clone();
-        log.truncate_after(rules::choose(rules, observer, Rule::LogSurvivesCrash, last, base));
-        let (latest, committed) = (*log.configuration(), *log.configuration_at(base));
+        log.truncate_after(rules::choose(rules, observer, Rule::LogSurvivesCrash, last_index, base));
+
+        // The latest configuration in the log is in effect, committed or not (§6).
+        let latest = *log.configuration();
+        let committed = *log.configuration_at(base);
         let configuration = if latest == committed {
             latest
         } else {
             rules::choose(rules, observer, Rule::ConfigurationOnAppend, latest, committed)
         };
+
+        // The state machine is in memory, so commitIndex and lastApplied restart at the snapshot, or at 0.
         Node {
             id,
             options,
@@ -113,7 +138,7 @@ impl Node {
         }
     }
 
-    /// Which server this is.
+    /// Returns this server's ID.
     #[must_use]
     pub fn id(&self) -> ServerId {
         self.id
@@ -125,102 +150,105 @@ impl Node {
         &self.options
     }
 
-    /// Puts other options in force, from the next step on. A timer that runs is not touched.
+    /// Replaces the options from the next step on. Running timers are not affected.
     pub fn set_options(&mut self, options: Options) {
-        let of_leases = |o: &Options| (o.lease, o.stickiness, o.drift_ppm, o.election);
-        if of_leases(&options) != of_leases(&self.options)
-            && let Some(leading) = self.leading_mut()
-        {
-            // A lease that was earned under other options proves nothing under these.
-            leading.leases = Default::default();
+        let old = &self.options;
+        let affects_leases = options.lease != old.lease
+            || options.stickiness != old.stickiness
+            || options.drift_ppm != old.drift_ppm
+            || options.election != old.election;
+        if affects_leases && let Some(leadership) = self.leading_mut() {
+            // A lease acquired under the old options may be unsafe under the new ones.
+            leadership.leases = Default::default();
         }
+
         self.options = options;
     }
 
-    /// currentTerm.
+    /// Returns currentTerm.
     #[must_use]
     pub fn term(&self) -> Term {
         self.term
     }
 
-    /// votedFor in the current term.
+    /// Returns votedFor: the candidate that this server voted for in the current term.
     #[must_use]
     pub fn voted_for(&self) -> Option<ServerId> {
         self.voted_for
     }
 
-    /// The log, as it is in memory.
+    /// Returns the log in memory, which may be ahead of the disk.
     #[must_use]
     pub fn log(&self) -> &Log {
         &self.log
     }
 
-    /// commitIndex.
+    /// Returns commitIndex.
     #[must_use]
     pub fn commit(&self) -> Index {
         self.commit
     }
 
-    /// lastApplied.
+    /// Returns lastApplied.
     #[must_use]
     pub fn applied(&self) -> Index {
         self.applied
     }
 
-    /// The last snapshot that the log stands on, if it stands on one.
+    /// Returns the snapshot that replaces the start of the log, if any.
     #[must_use]
     pub fn snapshot(&self) -> Option<&Arc<Snapshot>> {
         self.snapshot.as_ref()
     }
 
-    /// The configuration that it goes by.
+    /// Returns the configuration in effect on this server.
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         &self.configuration
     }
 
-    /// Whether it has heard from a leader within the shortest election timeout, as far as an option
-    /// makes it keep account of that.
+    /// Whether a leader was heard within the minimum election timeout. Tracked only with PreVote, stickiness
+    /// or leases.
     #[must_use]
     pub fn hears_leader(&self) -> bool {
         self.hears_leader
     }
 
-    /// How many bytes of a leader's snapshot have come so far, and up to which index it goes.
+    /// Returns the last index of the snapshot being received, and the number of its bytes received so far.
     #[must_use]
     pub fn incoming(&self) -> Option<(Index, u64)> {
         self.incoming.as_ref().map(|incoming| (incoming.index, incoming.received()))
     }
 
-    /// What the server is at the moment.
+    /// Returns the server's current role.
     #[must_use]
     pub fn role(&self) -> &Role {
         &self.role
     }
 
-    /// Whether it leads, in its own opinion.
+    /// Whether this server believes that it is the leader.
     #[must_use]
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// What it keeps as a leader.
+    /// Returns the leader's volatile state, or `None` in any other role.
     #[must_use]
     pub fn leadership(&self) -> Option<&Leadership> {
         match &self.role {
-            Role::Leader(leading) => Some(leading),
+            Role::Leader(leadership) => Some(leadership),
             _ => None,
         }
     }
 
     pub(super) fn leading_mut(&mut self) -> Option<&mut Leadership> {
         match &mut self.role {
-            Role::Leader(leading) => Some(leading),
+            Role::Leader(leadership) => Some(leadership),
             _ => None,
         }
     }
 
-    /// Who leads in its term, as far as it knows.
+    /// Returns the leader of the current term, if this server knows it.
     #[must_use]
     pub fn leader(&self) -> Option<ServerId> {
         match self.role {
@@ -230,27 +258,31 @@ impl Node {
         }
     }
 
-    /// What a leader knows of a follower.
+    /// Returns the leader's nextIndex and matchIndex for `peer`. `None` unless this server is the leader and
+    /// `peer` is another server.
     #[must_use]
     pub fn progress(&self, peer: ServerId) -> Option<Progress> {
-        self.leadership().filter(|_| peer != self.id).map(|leading| leading.progress[peer.slot()])
+        if peer == self.id {
+            return None;
+        }
+        Some(self.leadership()?.progress[peer.slot()])
     }
 
-    /// Up to which index the log in memory is on disk.
+    /// Returns the index up to which the log in memory is also on disk.
     #[must_use]
     pub fn durable_index(&self) -> Index {
         self.writes.durable_index
     }
 
-    /// Whether a write is under way.
+    /// Whether a disk write is pending.
     #[must_use]
     pub fn is_writing(&self) -> bool {
         self.writes.last > self.writes.durable
     }
 
-    /// The state of a server in the middle of a run, for stories that begin there: the disk of a server
-    /// that has come up, with another role and commitIndex. A leader has just been elected, a
-    /// candidate has just begun. What is committed is not applied yet: the next step applies it.
+    /// Gives a new node a role and a commitIndex, for scenarios that start in the middle of a run.
+    ///
+    /// A leader starts as if just elected. The next step applies the committed entries.
     #[must_use]
     pub fn in_role(mut self, role: Role, commit: Index) -> Node {
         self.commit = commit.min(self.log.last_index());
@@ -260,8 +292,11 @@ impl Node {
         }
         self
     }
+}
 
-    /// Lets one thing happen to the server. What it wants done is appended to `effects`.
+// Figure 2, rules for all servers.
+impl Node {
+    /// Handles one input, and appends the resulting effects to `effects`.
     pub fn step<O: Observer>(
         &mut self,
         input: Input,
@@ -277,6 +312,7 @@ impl Node {
             snapshot: None,
             shared: Default::default(),
         };
+
         match input {
             Input::Started => self.start(step),
             Input::Fired(timer) => self.time_is_up(timer, step),
@@ -289,18 +325,21 @@ impl Node {
             Input::ReadAsked(id, mode) => self.ask_to_read(id, mode, step),
             Input::SnapshotTaken(index, data) => self.take_snapshot(index, data, step),
         }
+
+        // Any input may have committed entries, unblocked reads or changed the persistent state.
         self.apply_committed(step);
         self.serve_reads(step);
         self.serve_follower_reads(step);
         self.persist_what_changed(step);
+
         assert!(self.applied <= self.commit, "what is applied is committed, whatever rule is off");
     }
 
     fn start<O: Observer>(&mut self, step: &mut Step<O>) {
         self.set_election_timer(step);
-        // It may have heard from a leader just before it crashed, and that leader may hold a lease that
-        // counts on its silence. The dissertation says nothing of restarts; this follows from D6.4.1.
-        if self.options.lease && !step.guard(Rule::RestartedVoterWaits, false, false, true) {
+        // Just before a crash, this server may have replied to a leader whose lease relies on it not voting.
+        // The dissertation does not mention restarts; this follows from D6.4.1.
+        if self.options.lease && step.enforces(Rule::RestartedVoterWaits, false, true) {
             self.withhold_vote(step);
         }
     }
@@ -317,22 +356,26 @@ impl Node {
         }
     }
 
-    /// All servers: a higher term makes a follower before anything else is done with the message; then
-    /// it is handled by kind (§5.1). One's own configuration is not consulted (§6). Three kinds change
-    /// no term: a PreVote and the yes to one, which only ask what would be, and a vote request that a
-    /// server ignores because it hears from a leader.
+    /// Checks a message's term (§5.1), and passes the message to its handler. The sender need not be in this
+    /// server's configuration (§6).
     fn receive<O: Observer>(&mut self, message: Message, step: &mut Step<O>) {
         let Message { from, term, .. } = message;
+
+        // With stickiness, a server that hears from a leader ignores a candidate's term (D4.2.3).
         if let Body::RequestVote { transfer, .. } = message.body
             && self.is_sticky(transfer, step)
         {
-            return self.reply_to_vote_request(from, term, false, step);
+            self.reply_to_vote_request(from, term, false, step);
+            return;
         }
-        let only_asks =
+
+        // Adopt a higher term before handling the message. A PreVote and its grant change no term (D9.6).
+        let is_pre_vote =
             matches!(message.body, Body::PreVote { .. } | Body::PreVoteReply { granted: true, .. });
-        if term > self.term && !only_asks {
+        if term > self.term && !is_pre_vote {
             self.adopt_term(term, step);
         }
+
         match message.body {
             Body::RequestVote { last_index, last_term, .. } => {
                 self.answer_vote_request(from, term, (last_term, last_index), step);
@@ -343,17 +386,23 @@ impl Node {
             }
             Body::PreVoteReply { asked, granted } => self.count_pre_vote(from, asked, granted, step),
             Body::AppendEntries { prev_index, prev_term, entries, leader_commit, round } => {
-                let prev = (prev_term, prev_index);
-                self.answer_append(from, term, Append { prev, entries, leader_commit, round }, step);
+                let request = Append {
+                    prev_log_index: prev_index,
+                    prev_log_term: prev_term,
+                    entries,
+                    leader_commit,
+                    round,
+                };
+                self.answer_append(from, term, request, step);
             }
             Body::AppendEntriesReply { asked, prev_index, count, outcome, round } => {
                 if self.hear_answer(from, asked, round, step) {
-                    self.learn_from_reply(from, (prev_index, count), outcome, step);
+                    self.learn_from_reply(from, prev_index, count, outcome, step);
                 }
             }
             Body::InstallSnapshot { last_index, last_term, configuration, offset, data, done, round } => {
-                let piece = Piece { last_index, last_term, configuration, offset, data, done, round };
-                self.answer_install(from, term, piece, step);
+                let request = Piece { last_index, last_term, configuration, offset, data, done, round };
+                self.answer_install(from, term, request, step);
             }
             Body::InstallSnapshotReply { asked, last_index, offset, outcome, round } => {
                 if self.hear_answer(from, asked, round, step) {
@@ -366,34 +415,37 @@ impl Node {
         }
     }
 
-    /// A higher term: adopt it, forget the vote of the old one, and follow (§5.1). A vote that is withheld
-    /// because a leader was heard stays withheld: leases count on that silence, whatever the term.
+    /// Moves to a higher term, as a follower that has not voted in it (§5.1).
+    ///
+    /// A vote that is withheld because a leader was heard stays withheld: leases rely on that in any term.
     fn adopt_term<O: Observer>(&mut self, term: Term, step: &mut Step<O>) {
-        let own = std::mem::replace(&mut self.term, term);
+        let old_term = self.term;
+        self.term = term;
         self.voted_for = None;
         self.hard_state_changes();
+
         if let Role::Follower { leader } = &mut self.role {
             *leader = None;
-        } else if !step.guard(Rule::StepDownOnHigherTerm, false, own, term) {
+        } else if step.enforces(Rule::StepDownOnHigherTerm, old_term, term) {
             self.become_follower(None, step);
         }
     }
 
-    /// Leaves a candidacy or leadership. A candidate's election timer keeps running, a leader has none
-    /// and starts one.
+    /// Becomes a follower of `leader`. A candidate's election timer keeps running; a leader has none, and
+    /// starts one.
     pub(super) fn become_follower<O: Observer>(&mut self, leader: Option<ServerId>, step: &mut Step<O>) {
         if !matches!(self.role, Role::Follower { .. }) {
             step.effects.push(Effect::CancelTimer(Timer::Heartbeat));
         }
+
         let before = std::mem::replace(&mut self.role, Role::Follower { leader });
-        if let Role::Leader(leading) = before {
-            leading.end(leader, step.effects);
+        if let Role::Leader(leadership) = before {
+            leadership.end(leader, step.effects);
             self.set_election_timer(step);
         }
     }
 
-    /// Gives up a candidacy or leadership without being told to by a higher term. The vote binds until
-    /// the term ends, so it is kept.
+    /// Becomes a follower within the current term, keeping votedFor.
     pub(super) fn step_down<O: Observer>(&mut self, step: &mut Step<O>) {
         if !matches!(self.role, Role::Follower { .. }) {
             self.become_follower(None, step);
@@ -401,8 +453,8 @@ impl Node {
         }
     }
 
-    /// Within a term the vote stays given: when a leader is heard, and when the one who cast it for itself
-    /// steps back.
+    /// Keeps votedFor when a server finds a leader or steps down. Only a new term may clear it, or the server
+    /// could vote twice in one term (§5.2).
     pub(super) fn keep_vote<O: Observer>(&mut self, step: &mut Step<O>) {
         let kept = step.choose(Rule::VoteKeptWithinTerm, self.voted_for, None);
         if self.voted_for != kept {
@@ -411,28 +463,28 @@ impl Node {
         }
     }
 
-    /// All servers: if commitIndex > lastApplied, apply (Figure 2). With rules off, entries can be gone
-    /// that were committed: those can't be applied.
+    /// Applies the entries after lastApplied, up to commitIndex (Figure 2, §5.3).
     fn apply_committed<O: Observer>(&mut self, step: &mut Step<O>) {
-        let upto = self.commit.min(self.log.last_index());
-        if upto > self.applied {
-            self.applied = upto;
-            step.effects.push(Effect::Apply(upto));
+        // With a rule off, committed entries may have been deleted.
+        let last_committed = self.commit.min(self.log.last_index());
+        if last_committed > self.applied {
+            self.applied = last_committed;
+            step.effects.push(Effect::Apply(last_committed));
+
             self.use_configuration(step);
             self.ask_for_snapshot(step);
         }
     }
 
-    /// Starts the election timer anew. Who calls this is what Figure 2 says about the election timeout.
+    /// Resets the election timer. The timeout is random, so that split votes are rare (§5.2).
     pub(super) fn set_election_timer<O: Observer>(&mut self, step: &mut Step<O>) {
         let range = self.options.election;
         let range = step.choose(Rule::RandomisedTimeouts, range, range.shortest());
         step.effects.push(Effect::SetTimer(Timer::Election, range));
     }
 
-    /// Starts the heartbeat timer anew.
     pub(super) fn set_heartbeat_timer<O: Observer>(&mut self, step: &mut Step<O>) {
-        let range = TimerRange { min_us: self.options.heartbeat_us, max_us: self.options.heartbeat_us };
+        let range = TimerRange::exactly(self.options.heartbeat_us);
         step.effects.push(Effect::SetTimer(Timer::Heartbeat, range));
     }
 }

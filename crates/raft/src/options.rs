@@ -1,51 +1,50 @@
-//! What can be set for a server.
+//! A server's settings: timeouts, limits, and the optional extensions of Raft.
 
 use super::rules::Value;
 use serde::{Deserialize, Serialize};
 
-/// What can be set for a server. Times are in microseconds.
+/// A server's settings. Times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Options {
-    /// From which range an election timeout is drawn (§5.2).
+    /// The range from which election timeouts are sampled (§5.2).
     pub election: TimerRange,
-    /// How long a leader may be silent.
+    /// The interval between a leader's heartbeats.
     pub heartbeat_us: u64,
-    /// Whether a leader begins its term with an entry that does nothing (§8).
+    /// Whether a leader begins its term with a no-op entry (§8).
     pub noop: bool,
     /// How a leader finds the place where a follower's log agrees with its own.
     pub backtracking: Backtracking,
-    /// The most entries in one AppendEntries, at least 1.
+    /// The maximum number of entries in one AppendEntries, at least 1.
     pub max_entries: u32,
-    /// How many entries may be under way to a follower, sent and not acknowledged (D10.2.2: pipelining).
-    /// 0: a leader sends what is missing again and again, as in Figure 2.
+    /// The maximum number of unacknowledged entries in flight to a follower (D10.2.2). 0 disables pipelining:
+    /// the leader resends entries until they are acknowledged, as in Figure 2.
     pub window: u32,
-    /// Whether a leader writes its entries to its own disk before it sends them; else at the same time
-    /// (D10.2.1).
+    /// Whether a leader writes entries to its own disk before sending them, instead of in parallel (D10.2.1).
     pub write_before_send: bool,
-    /// Whether a server asks whether it would be elected before it stands (D9.6).
+    /// Whether a server checks that it could win before it starts an election (D9.6).
     pub pre_vote: bool,
     /// Whether a leader that hears no majority steps down (D6.2).
     pub check_quorum: bool,
-    /// Whether a leader that steps down for want of a majority starts an election at once, as OVSDB's do.
+    /// Whether a leader that steps down after losing its majority starts an election at once, as in OVSDB.
     pub stand_after_loss: bool,
     /// Whether servers that hear from a leader ignore vote requests (D4.2.3).
     pub stickiness: bool,
-    /// Whether a server that refuses its vote says nothing at all, as OVSDB's and PySyncObj's do.
+    /// Whether a server sends no reply when it refuses its vote, as in OVSDB and PySyncObj.
     pub silent_refusal: bool,
     /// Whether a candidate whose log is empty needs every vote, as in a new NATS cluster.
     pub unanimous_start: bool,
     /// Whether leaders hold leases, for reads without a round of messages (D6.4.1).
     pub lease: bool,
-    /// By how much each clock may run fast or slow, in millionths: what leases allow for.
+    /// The clock drift that leases allow for, in parts per million.
     pub drift_ppm: u32,
-    /// In at most how many rounds a new server catches up before it becomes a voter (D4.2.1). 0: it is
-    /// a voter at once.
+    /// The maximum number of rounds in which a new server catches up before it votes (D4.2.1). With 0 it
+    /// votes at once.
     pub catch_up_rounds: u32,
     /// Whether a leader that was removed hands its leadership over before it steps down (D3.10).
     pub hand_over_on_removal: bool,
-    /// After how many applied entries a server takes a snapshot (§7). 0: never by itself.
+    /// The number of applied entries between automatic snapshots (§7). 0 disables them.
     pub snapshot_every: u32,
-    /// The most bytes of a snapshot in one message. 0: it is sent whole.
+    /// The maximum size of a snapshot chunk, in bytes. With 0, a snapshot is sent in one message.
     pub snapshot_chunk: u32,
 }
 
@@ -76,14 +75,30 @@ impl Default for Options {
     }
 }
 
-/// The range from which the world draws the length of a timer, both ends included, in microseconds.
+/// The inclusive range from which a timer's duration is sampled, in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TimerRange {
-    /// The shortest length.
+    /// The minimum duration.
     pub min_us: u64,
-    /// The longest length.
+    /// The maximum duration.
     pub max_us: u64,
+}
+
+impl TimerRange {
+    pub(super) fn exactly(us: u64) -> TimerRange {
+        TimerRange { min_us: us, max_us: us }
+    }
+
+    /// Returns the range that holds only this range's minimum.
+    pub(super) fn shortest(self) -> TimerRange {
+        TimerRange::exactly(self.min_us)
+    }
+
+    /// Returns the range that holds only this range's maximum.
+    pub(super) fn longest(self) -> TimerRange {
+        TimerRange::exactly(self.max_us)
+    }
 }
 
 impl From<TimerRange> for Value {

@@ -1,5 +1,8 @@
-//! What is on disk, what is on its way there, and what has to wait for it (Figure 2: "updated on stable
-//! storage before responding to RPCs"; D3.8).
+//! Persistent state (Figure 2, D3.8): the disk's contents, and the tracking of pending writes.
+//!
+//! Handlers change the state in memory and mark it as changed. The step then ends with one asynchronous
+//! write. A message that depends on the change carries that write's token, and leaves only once the write is
+//! durable.
 
 use super::config::Configuration;
 use super::interface::Effect;
@@ -11,15 +14,14 @@ use super::snapshots::Snapshot;
 use super::types::{Index, ServerId, Term, Token};
 use std::sync::Arc;
 
-/// A write to the disk. It becomes durable whole or not at all, but for a crash that tears its entries
-/// ([`Durable::tear`]).
+/// A write to the disk. It is atomic, unless a crash tears its entries ([`Durable::tear`]).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
-    /// Its name.
+    /// Identifies the write, so that messages can wait for it.
     pub token: Token,
     /// Term and vote, written together, if they changed.
     pub hard: Option<HardState>,
-    /// A snapshot that takes the place of what it covers of the log, if there is a new one.
+    /// A new snapshot, if any, which replaces the entries that it covers.
     pub snapshot: Option<SnapshotWrite>,
     /// The log's new end, if the log changed.
     pub log: Option<Suffix>,
@@ -34,21 +36,21 @@ pub struct HardState {
     pub voted_for: Option<ServerId>,
 }
 
-/// The end of a log: everything from `from` on is replaced by the entries.
+/// A change to the log: `entries` replace everything from index `from` on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suffix {
     /// The index of the first of the entries.
     pub from: Index,
-    /// The entries, none when the log only gets shorter.
+    /// The new entries. Empty if the log is only truncated.
     pub entries: Entries,
 }
 
-/// A snapshot on its way to the disk.
+/// The part of a disk write that stores a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SnapshotWrite {
     /// The snapshot.
     pub snapshot: Arc<Snapshot>,
-    /// Whether what follows it stays in the log; else the log is dropped (§7).
+    /// Whether the entries after the snapshot stay. Otherwise the whole log is discarded (§7).
     pub keep: bool,
 }
 
@@ -57,11 +59,11 @@ pub struct SnapshotWrite {
 pub struct Durable {
     /// currentTerm and votedFor.
     pub hard: HardState,
-    /// log\[\].
+    /// The log entries.
     pub log: Log,
-    /// The snapshot that the log stands on.
+    /// The snapshot that replaces the start of the log.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// What a write that a crash tore left behind the log's end: an entry that is not whole.
+    /// A partly written entry that a crash left after the end of the log.
     pub torn: Option<Entry>,
 }
 
@@ -72,7 +74,7 @@ impl Durable {
         Durable { hard: HardState::default(), log: Log::new(configuration), snapshot: None, torn: None }
     }
 
-    /// Carries out a write. Returns where the log ends, if the write was to the log.
+    /// Applies a write. Returns the log's last index and term if the write included entries or a snapshot.
     pub fn write(&mut self, write: &Write) -> Option<(Index, Term)> {
         if let Some(hard) = write.hard {
             self.hard = hard;
@@ -84,48 +86,53 @@ impl Durable {
         if let Some(suffix) = &write.log {
             self.append(suffix, suffix.entries.len());
         }
-        (write.log.is_some() || write.snapshot.is_some())
-            .then(|| (self.log.last_index(), self.log.last_term()))
+
+        let log_changed = write.log.is_some() || write.snapshot.is_some();
+        log_changed.then(|| (self.log.last_index(), self.log.last_term()))
     }
 
-    /// A crash in the middle of a write: the first of its entries are there, the next one is not whole.
-    /// Term and vote come first, and are small enough to be written whole or not at all.
+    /// Simulates a crash during a write: half of its entries are stored, and the next one is corrupt. Term
+    /// and vote are written first, and atomically.
     pub fn tear(&mut self, write: &Write) {
         let Some(suffix) = &write.log else { return };
         self.hard = write.hard.unwrap_or(self.hard);
+
         let whole = suffix.entries.len() / 2;
         self.append(suffix, whole);
         self.torn = suffix.entries.get(whole).map(Entry::torn);
     }
 
-    /// Replaces the log's end by the first entries of a write. What a snapshot covers stays as it is,
-    /// even where a broken rule has a server write there.
+    /// Replaces the log's end with the first `count` entries of `suffix`. Skips indexes that a snapshot
+    /// covers, which a server writes only if a rule is off.
     fn append(&mut self, suffix: &Suffix, count: usize) {
         let before = suffix.from.prev();
         let base = self.log.base_index();
         let covered = base.0.saturating_sub(before.0) as usize;
+
         self.log.truncate_after(before.max(base));
         self.log.extend(suffix.entries[..count].get(covered..).unwrap_or(&[]));
     }
 
-    /// What a server does with its disk before it starts. What is not whole is known by its checksum. It
-    /// can only be the end of a write that was never said to be durable, so nobody counts on it. Returns
-    /// the index of an entry that was taken for whole though it is not.
+    /// Discards a torn entry at startup, as a checksum would. That is safe: its write was never reported as
+    /// durable, so no server relies on it.
+    ///
+    /// With the rule off, keeps the corrupt entry and returns its index.
     pub fn recover<O: Observer>(&mut self, rules: Rules, observer: &mut O) -> Option<Index> {
         let last = self.log.last_index();
         let torn = self.torn.take()?;
         if !rules::guard(rules, observer, Rule::ChecksumEndsLog, false, last.next(), last) {
             return None;
         }
+
         self.log.push(torn);
         Some(self.log.last_index())
     }
 }
 
-/// Which writes are under way.
+/// Tracks which of a server's disk writes are pending, and which are durable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Writes {
-    /// The last write that was asked for.
+    /// The last write that was issued.
     pub(super) last: Token,
     /// The last write of term and vote.
     pub(super) last_hard: Token,
@@ -135,29 +142,32 @@ pub(super) struct Writes {
     pub(super) last_cut: Token,
     /// The last write that is durable.
     pub(super) durable: Token,
-    /// Up to here the log in memory is on disk.
+    /// The index up to which the log in memory is also on disk.
     pub(super) durable_index: Index,
 }
 
 impl Node {
-    /// The write that has to end before a message may bear the current term and vote, or nothing when
-    /// both are on disk.
+    /// Returns the pending write of currentTerm and votedFor, or `None` if both are on disk.
     pub(super) fn hard_state_under_way(&self) -> Option<Token> {
         (self.writes.last_hard > self.writes.durable).then_some(self.writes.last_hard)
     }
 
-    /// The write that has to end before this server may say what its log holds up to `index`.
+    /// Returns the write to wait for until term, vote and the log up to `index` are on disk, or `None` if
+    /// they are.
     pub(super) fn log_under_way(&self, index: Index) -> Option<Token> {
-        let log = (index > self.writes.durable_index).then_some(self.writes.last_log);
-        log.filter(|&token| token > self.writes.durable).max(self.hard_state_under_way())
+        let Writes { last_log, durable, durable_index, .. } = self.writes;
+        let log_write = (index > durable_index && last_log > durable).then_some(last_log);
+
+        // Writes become durable in order, so the later one covers both.
+        log_write.max(self.hard_state_under_way())
     }
 
-    /// Term or vote change in this step: this step's write will carry both.
+    /// Includes currentTerm and votedFor in this step's write.
     pub(super) fn hard_state_changes(&mut self) {
         self.writes.last_hard = self.next_token();
     }
 
-    /// The log changes in this step, from this index on: this step's write will carry it.
+    /// Includes the log from index `from` on in this step's write, and adopts the log's latest configuration.
     pub(super) fn log_changes<O: Observer>(&mut self, from: Index, step: &mut Step<O>) {
         self.writes.last_log = self.next_token();
         self.writes.durable_index = self.writes.durable_index.min(from.prev());
@@ -165,57 +175,56 @@ impl Node {
         self.use_configuration(step);
     }
 
-    /// The change of the log in this step replaces or deletes entries, some perhaps on their way to the disk.
+    /// Records that this step deletes or replaces entries, which earlier writes may still be storing.
     pub(super) fn log_is_cut(&mut self) {
         self.writes.last_cut = self.next_token();
     }
 
+    /// Returns the token that this step's write will have.
     pub(super) fn next_token(&self) -> Token {
         Token(self.writes.last.0 + 1)
     }
 
-    /// One write a step: term and vote together, so that no crash comes between them, a snapshot, and the
-    /// log's new end.
+    /// Ends a step with one disk write for everything that it changed: term and vote, snapshot, and log.
     pub(super) fn persist_what_changed<O: Observer>(&mut self, step: &mut Step<O>) {
         let token = self.next_token();
-        let hard_changes = self.writes.last_hard == token;
-        if !hard_changes && step.log_from.is_none() && step.snapshot.is_none() {
+        let hard_state_changed = self.writes.last_hard == token;
+        if !hard_state_changed && step.log_from.is_none() && step.snapshot.is_none() {
             return;
         }
-        let hard = hard_changes.then_some(HardState { term: self.term, voted_for: self.voted_for });
+
+        let hard = hard_state_changed.then_some(HardState { term: self.term, voted_for: self.voted_for });
         let log = step.log_from.map(|from| Suffix { from, entries: self.entries_to_write(from, step) });
         let snapshot = step.snapshot.take();
         self.writes.last = token;
-        let votes = hard.is_some_and(|hard| hard.voted_for.is_some());
-        if votes && step.choose(Rule::TermAndVoteTogether, 1_u32, 2) == 2 {
-            let half = Some(HardState { term: self.term, voted_for: None });
-            step.effects.push(Effect::Persist(Write { token, hard: half, snapshot, log }));
-            self.writes.last = self.next_token();
-            let vote = Write { token: self.writes.last, hard, snapshot: None, log: None };
-            return step.effects.push(Effect::Persist(vote));
+
+        // Term and vote go into one write, so that no crash can come between them.
+        let has_vote = hard_state_changed && self.voted_for.is_some();
+        let write_count: u32 = if has_vote { step.choose(Rule::TermAndVoteTogether, 1, 2) } else { 1 };
+        if write_count == 1 {
+            step.effects.push(Effect::Persist(Write { token, hard, snapshot, log }));
+            return;
         }
-        step.effects.push(Effect::Persist(Write { token, hard, snapshot, log }));
+
+        // With the rule off, the vote follows in a second write, which no message waits for.
+        let term_only = Some(HardState { term: self.term, voted_for: None });
+        step.effects.push(Effect::Persist(Write { token, hard: term_only, snapshot, log }));
+        self.writes.last = self.next_token();
+        let vote = Write { token: self.writes.last, hard, snapshot: None, log: None };
+        step.effects.push(Effect::Persist(vote));
     }
 
-    /// What goes to the disk: the same piece of memory that a message carries, where one does.
+    /// Returns the log's entries from index `from` on, without a copy if a message of this step has the same.
     fn entries_to_write<O: Observer>(&self, from: Index, step: &Step<O>) -> Entries {
-        let (first, entries) = &step.shared;
-        if *first == from && self.ends_with(from, entries) {
-            entries.clone()
+        let (shared_from, shared) = &step.shared;
+        if *shared_from == from && from.prev().0 + shared.len() as u64 == self.log.last_index().0 {
+            shared.clone()
         } else {
             self.log.slice(from, u64::MAX)
         }
     }
 
-    /// Whether as many entries as these are left from there on.
-    fn ends_with(&self, from: Index, entries: &Entries) -> bool {
-        from.prev().0 + entries.len() as u64 == self.log.last_index().0
-    }
-
-    /// A write has become durable. What it means for the log is judged by index *and* term: entries
-    /// that were replaced while they were being written do not count. Nor do they when the same entry
-    /// has come back in the meantime (the "ABA" race): the write that replaces it is still to come, and
-    /// a crash between that one and the next would lose the entry. So nothing counts before the last cut.
+    /// Handles a write that has become durable. `last` is the last entry on disk, if the write changed the log.
     pub(super) fn learn_of_write<O: Observer>(
         &mut self,
         token: Token,
@@ -223,6 +232,10 @@ impl Node {
         step: &mut Step<O>,
     ) {
         self.writes.durable = self.writes.durable.max(token.min(self.writes.last));
+
+        // Entries that were replaced while being written do not count, so compare the term too. Even a matching
+        // entry may have been deleted and received again (an ABA race). Then a pending write will still delete
+        // it from the disk, and a crash could lose it. So ignore writes from before the last truncation.
         if let Some((index, term)) = last
             && token >= self.writes.last_cut
             && self.log.term_at(index) == Some(term)
@@ -230,6 +243,8 @@ impl Node {
             self.writes.durable_index = self.writes.durable_index.max(index);
         }
         self.drop_what_the_snapshot_covers();
+
+        // The server's own vote or entries may now complete a majority.
         match self.role {
             Role::Candidate { .. } => self.count_own_vote(step),
             Role::Leader(_) => self.advance_commit(step),

@@ -1,5 +1,4 @@
-//! Majorities. Every question "is this enough?" is answered here, from a configuration, and nowhere
-//! else.
+//! Majorities of a configuration, for votes and for commitment. All quorum arithmetic is in this file.
 
 use super::config::Configuration;
 use super::types::{Index, MAX_SERVERS, ServerId, ServerSet};
@@ -10,33 +9,32 @@ pub fn majority_of(n: u32) -> u32 {
     n / 2 + 1
 }
 
-/// Whether these servers are a majority of the voters; during joint consensus, of the old and of the
-/// new ones, each for itself (§6). Without voters nobody is.
+/// Whether `servers` include a majority of the voters. Joint consensus needs separate majorities of the old
+/// and the new voters (§6). False if there are no voters.
 #[must_use]
 pub fn is_quorum(configuration: &Configuration, servers: ServerSet) -> bool {
     is_quorum_with(configuration, servers, 0)
 }
 
-/// [`is_quorum`], if this many were counted in addition to the servers: the mistake of a candidate that counts
-/// messages and not voters.
+/// Like [`is_quorum`], with `more` extra votes. Models a candidate that wrongly counts duplicate replies.
 #[must_use]
 pub fn is_quorum_with(configuration: &Configuration, servers: ServerSet, more: u32) -> bool {
     let enough = |voters: ServerSet| servers.and(voters).len() + more >= majority_of(voters.len());
     enough(configuration.voters) && (configuration.outgoing.is_empty() || enough(configuration.outgoing))
 }
 
-/// What a vote has come to.
+/// The state of an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VoteResult {
-    /// A majority has granted.
+    /// A majority has granted its vote.
     Won,
-    /// Those who have not refused are no longer a majority.
+    /// So many voters have refused that a majority is impossible.
     Lost,
-    /// It can still go either way.
+    /// The election is still undecided.
     Pending,
 }
 
-/// What a vote has come to, when these have granted and those have refused.
+/// Returns the state of an election, given the voters that have granted and refused their votes.
 #[must_use]
 pub fn vote_result(configuration: &Configuration, granted: ServerSet, refused: ServerSet) -> VoteResult {
     if is_quorum(configuration, granted) {
@@ -48,42 +46,49 @@ pub fn vote_result(configuration: &Configuration, granted: ServerSet, refused: S
     }
 }
 
-/// The highest index that a majority has reached, when `reached` tells how far each voter is; during
-/// joint consensus the lower of both majorities' indexes.
+/// Returns the highest index that a majority has reached, where `reached` gives each voter's index. During
+/// joint consensus, returns the lower of the two majorities' indexes.
 pub fn majority_index(configuration: &Configuration, reached: impl Fn(ServerId) -> Index) -> Index {
     majority_index_counting(configuration, ServerSet::EMPTY, reached)
 }
 
-/// [`majority_index`], if these servers' copies were counted as well: the mistake that §6 and D4.2.1 warn
-/// of, for majorities stay as large as the voters make them.
+/// Like [`majority_index`], but also counts the copies on `others`, without enlarging the majority. Models
+/// the mistake of counting non-voters (§6, D4.2.1).
 pub fn majority_index_counting(
     configuration: &Configuration,
     others: ServerSet,
     reached: impl Fn(ServerId) -> Index,
 ) -> Index {
-    let of = |voters: ServerSet| {
-        let counted = voters.or(others);
-        let mut indexes = [Index(0); MAX_SERVERS as usize];
-        let mut count = 0;
-        for index in counted.iter().map(&reached) {
-            // Each is put in its place among those before it, for they are few.
-            let mut place = count;
-            while place > 0 && indexes[place - 1] > index {
-                indexes[place] = indexes[place - 1];
-                place -= 1;
-            }
-            indexes[place] = index;
-            count += 1;
-        }
-        let indexes = &indexes[..count];
-        // From the top, the majority-th: at least that many are there or further.
-        indexes.get(count.wrapping_sub(majority_of(voters.len()) as usize)).copied().unwrap_or_default()
-    };
-    let new = of(configuration.voters);
-    if configuration.outgoing.is_empty() { new } else { new.min(of(configuration.outgoing)) }
+    let new = single_majority_index(configuration.voters, others, &reached);
+    if configuration.is_joint() {
+        new.min(single_majority_index(configuration.outgoing, others, &reached))
+    } else {
+        new
+    }
 }
 
-/// The fewest voters that suffice, and of how many: for explanations ("2 of 5, needs 3").
+/// [`majority_index_counting`] for one set of voters.
+#[inline]
+fn single_majority_index(voters: ServerSet, others: ServerSet, reached: impl Fn(ServerId) -> Index) -> Index {
+    // There are few servers, so an insertion sort will do.
+    let mut sorted = [Index(0); MAX_SERVERS as usize];
+    let mut count = 0;
+    for index in voters.or(others).iter().map(reached) {
+        let mut position = count;
+        while position > 0 && sorted[position - 1] > index {
+            sorted[position] = sorted[position - 1];
+            position -= 1;
+        }
+        sorted[position] = index;
+        count += 1;
+    }
+
+    // At least k servers have reached the k-th highest index.
+    let majority = majority_of(voters.len()) as usize;
+    count.checked_sub(majority).map_or(Index(0), |position| sorted[position])
+}
+
+/// Returns the size of a majority and the number of voters, for explanations such as "2 of 5, needs 3".
 #[must_use]
 pub fn needed(configuration: &Configuration) -> (u32, u32) {
     let n = configuration.voters.len();

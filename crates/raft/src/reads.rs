@@ -1,18 +1,35 @@
-//! Reads that do not go through the log (D6.4): a leader makes sure that it still leads by a round of
-//! requests, or knows it by a lease; then its state machine is as new as anybody's. A follower can take that
-//! work off its leader: it asks only for the index, and answers from its own state machine.
+//! Reads that bypass the log (§8, D6.4).
+//!
+//! The leader notes its commitIndex as the *read index*, and confirms that it is still the leader, by a round
+//! of heartbeats or by a lease. It answers once the read index is applied. A follower can ask the leader for
+//! a read index, and then answer from its own state machine.
 
 use super::interface::Effect;
 use super::message::Body;
 use super::node::{Node, Step};
 use super::options::TimerRange;
 use super::quorum;
-use super::role::{FollowerRead, Leadership, Lease, PendingRead};
+use super::role::{FollowerRead, Leadership, Lease, PendingRead, Role};
 use super::rules::{Observer, Rule};
 use super::types::{Index, ReadId, ReadMode, Round, ServerId, Term, Timer};
 
+/// Clock drift is given in parts per million.
+const MILLION: u128 = 1_000_000;
+
+impl PendingRead {
+    /// Whether the read has its index, but no heartbeat round yet.
+    fn lacks_round(&self) -> bool {
+        self.index.is_some() && self.round.is_none()
+    }
+
+    /// Whether the read must be given a heartbeat round, because no lease covers it.
+    fn needs_round(&self, has_lease: bool) -> bool {
+        self.lacks_round() && !(has_lease && self.mode == ReadMode::Lease)
+    }
+}
+
 impl Leadership {
-    /// Asked again, it is a new read: the answer to the old one may be lost.
+    /// Queues a read. A retry replaces the earlier attempt, and starts over.
     fn take_read(&mut self, new: PendingRead) {
         self.reads.retain(|read| (read.id, read.follower) != (new.id, new.follower));
         self.reads.push(new);
@@ -20,202 +37,222 @@ impl Leadership {
 }
 
 impl Node {
-    /// A client wants to read. Only a local read is for everyone to answer, and promises nothing.
+    /// Handles a client's read. Any server answers a local read at once, possibly with stale data.
     pub(super) fn ask_to_read<O: Observer>(&mut self, id: ReadId, mode: ReadMode, step: &mut Step<O>) {
-        let leader = self.leader();
-        match self.leading_mut() {
-            _ if mode == ReadMode::Local => step.effects.push(Effect::ReadReady(id)),
-            Some(leading) => {
-                leading.take_read(PendingRead { id, follower: None, mode, index: None, round: None });
-            }
-            None => match leader.filter(|_| mode == ReadMode::Follower) {
-                Some(leader) => self.ask_for_read_index(id, leader, step),
-                None => step.effects.push(Effect::ReadRefused(id, leader)),
-            },
+        if mode == ReadMode::Local {
+            step.effects.push(Effect::ReadReady(id));
+        } else if let Some(leadership) = self.leading_mut() {
+            leadership.take_read(PendingRead { id, follower: None, mode, index: None, round: None });
+        } else if mode == ReadMode::Follower
+            && let Some(leader) = self.leader()
+        {
+            self.ask_for_read_index(id, leader, step);
+        } else {
+            step.effects.push(Effect::ReadRefused(id, self.leader()));
         }
     }
 
-    /// Answers the reads that can be answered. Each needs two things: to know an index that covers all
-    /// that was committed when it came, and to know that no newer leader had a majority then.
+    /// Answers each pending read whose index is applied, once the leader knows that it had not been replaced
+    /// when the read arrived.
     pub(super) fn serve_reads<O: Observer>(&mut self, step: &mut Step<O>) {
-        if self.leadership().is_none_or(|leading| leading.reads.is_empty()) {
+        if self.leadership().is_none_or(|leadership| leadership.reads.is_empty()) {
             return;
         }
+
         self.note_read_indexes(step);
-        let by_lease = self.note_rounds(step);
-        let applied = self.applied;
-        let Some(leading) = self.leading_mut() else { return };
-        let confirmed = leading.confirmed;
-        let mut reads = std::mem::take(&mut leading.reads);
-        let mut ready = |read: &PendingRead| {
-            read.index.is_some_and(|index| index <= applied)
-                && match read.round {
-                    Some(round) => step.guard(Rule::ReadConfirmed, round <= confirmed, round, confirmed),
-                    None => by_lease && read.mode == ReadMode::Lease,
-                }
-        };
-        let (answered, waiting): (Vec<_>, Vec<_>) = reads.drain(..).partition(|read| ready(read));
-        leading.reads = waiting;
-        for PendingRead { id, follower, index, .. } in answered {
+        let has_lease = self.note_rounds(step);
+
+        let Role::Leader(leadership) = &mut self.role else { return };
+        let confirmed = leadership.confirmed;
+        let reads = std::mem::take(&mut leadership.reads);
+        let (ready, waiting): (Vec<_>, Vec<_>) = reads.into_iter().partition(|read| {
+            if read.index.is_none_or(|index| index > self.applied) {
+                return false;
+            }
+            match read.round {
+                Some(round) => step.guard(Rule::ReadConfirmed, round <= confirmed, round, confirmed),
+                None => has_lease && read.mode == ReadMode::Lease,
+            }
+        });
+        leadership.reads = waiting;
+
+        for PendingRead { id, follower, index, .. } in ready {
             match follower {
                 None => step.effects.push(Effect::ReadReady(id)),
                 Some(follower) => self.say_read_index(follower, self.term, id, index, step),
             }
         }
     }
+}
 
-    // Reads that a follower answers.
-
-    /// A read has come to a follower. It is not asked for again: if a message is lost, the client asks again.
+// Reads that a follower answers (D6.4).
+impl Node {
+    /// Asks the leader for a read index. If a message is lost, the client retries, not the follower.
     fn ask_for_read_index<O: Observer>(&mut self, id: ReadId, leader: ServerId, step: &mut Step<O>) {
         let term = self.term;
         self.follower_reads.retain(|read| read.id != id);
         self.follower_reads.push(FollowerRead { id, leader, term, index: None });
-        self.reply(leader, Body::ReadIndex { read: id }, self.hard_state_under_way(), step);
+        self.send_to(leader, Body::ReadIndex { read: id }, step);
     }
 
-    /// A follower asks for an index. The leader treats it as a read of its own, which the follower answers.
+    /// Handles a follower's ReadIndex request. The leader queues it like a client's read.
     pub(super) fn answer_read_index<O: Observer>(
         &mut self,
         from: ServerId,
-        asked: Term,
+        term: Term,
         id: ReadId,
         step: &mut Step<O>,
     ) {
-        let current = asked == self.term;
-        match self.leading_mut().filter(|_| current) {
-            Some(leading) => leading.take_read(PendingRead {
-                id,
-                follower: Some(from),
-                mode: ReadMode::ReadIndex,
-                index: None,
-                round: None,
-            }),
-            None => self.say_read_index(from, asked, id, None, step),
+        if term == self.term
+            && let Some(leadership) = self.leading_mut()
+        {
+            let mode = ReadMode::ReadIndex;
+            leadership.take_read(PendingRead { id, follower: Some(from), mode, index: None, round: None });
+        } else {
+            self.say_read_index(from, term, id, None, step);
         }
     }
 
     fn say_read_index<O: Observer>(
         &mut self,
         follower: ServerId,
-        asked: Term,
+        request_term: Term,
         read: ReadId,
         index: Option<Index>,
         step: &mut Step<O>,
     ) {
-        let after = self.hard_state_under_way();
-        self.reply(follower, Body::ReadIndexReply { asked, read, index }, after, step);
+        self.send_to(follower, Body::ReadIndexReply { asked: request_term, read, index }, step);
     }
 
-    /// The leader has answered. An index holds whatever has happened since: what it covers is committed.
+    /// Handles the reply to ReadIndex. The index stays valid even if the leader has changed since, because it
+    /// is committed.
     pub(super) fn learn_read_index<O: Observer>(
         &mut self,
-        asked: Term,
+        request_term: Term,
         id: ReadId,
         index: Option<Index>,
         step: &mut Step<O>,
     ) {
-        let mine = |read: &FollowerRead| read.id == id && read.term == asked && read.index.is_none();
-        let Some(place) = self.follower_reads.iter().position(mine) else { return };
-        match index {
-            Some(_) => self.follower_reads[place].index = index,
-            None => {
-                self.follower_reads.remove(place);
-                step.effects.push(Effect::ReadRefused(id, self.leader()));
-            }
+        let reads = &mut self.follower_reads;
+        let position =
+            reads.iter().position(|read| read.id == id && read.term == request_term && read.index.is_none());
+        let Some(position) = position else { return };
+
+        if index.is_some() {
+            reads[position].index = index;
+        } else {
+            reads.remove(position);
+            step.effects.push(Effect::ReadRefused(id, self.leader()));
         }
     }
 
-    /// Answers what is applied far enough; gives up what was asked of a leader that this server no longer
-    /// follows.
+    /// Answers the follower's reads whose index is applied. Refuses those that still await an index from a
+    /// former leader.
     pub(super) fn serve_follower_reads<O: Observer>(&mut self, step: &mut Step<O>) {
         if self.follower_reads.is_empty() {
             return;
         }
-        let (term, leader, applied) = (self.term, self.leader(), self.applied);
-        self.follower_reads.retain(|read| {
-            let ready = read.index.is_some_and(|index| index <= applied);
-            let follows = term == read.term && leader == Some(read.leader);
-            if ready {
+
+        let leader = self.leader();
+        self.follower_reads.retain(|read| match read.index {
+            Some(index) if index <= self.applied => {
                 step.effects.push(Effect::ReadReady(read.id));
-            } else if !follows && read.index.is_none() {
-                step.effects.push(Effect::ReadRefused(read.id, leader));
+                false
             }
-            !ready && (follows || read.index.is_some())
+            None if read.term != self.term || Some(read.leader) != leader => {
+                step.effects.push(Effect::ReadRefused(read.id, leader));
+                false
+            }
+            _ => true,
         });
     }
+}
 
-    // What a leader has to know.
-
-    /// The first need: commitIndex, once an entry of this leader's own term is committed. Before that it
-    /// may lag behind what earlier leaders have committed (D6.4).
+// The leader's side of ReadIndex (D6.4): read indexes and heartbeat rounds.
+impl Node {
+    /// Gives each new read the current commitIndex as its read index.
     fn note_read_indexes<O: Observer>(&mut self, step: &mut Step<O>) {
-        let (commit, term, own) = (self.commit, self.log.term_at(self.commit), self.term);
-        let Some(leading) = self.leading_mut() else { return };
-        if leading.reads.iter().all(|read| read.index.is_some())
-            || !step.guard(Rule::ReadAfterOwnTermCommit, term == Some(own), term, Some(own))
-        {
+        let Role::Leader(leadership) = &mut self.role else { return };
+        if leadership.reads.iter().all(|read| read.index.is_some()) {
             return;
         }
-        for read in leading.reads.iter_mut().filter(|read| read.index.is_none()) {
-            read.index = Some(commit);
+
+        // Until the leader commits an entry of its own term, its commitIndex may be lower than an earlier
+        // leader's (§8, D6.4).
+        let commit_term = self.log.term_at(self.commit);
+        let own_term = Some(self.term);
+        if !step.guard(Rule::ReadAfterOwnTermCommit, commit_term == own_term, commit_term, own_term) {
+            return;
+        }
+
+        for read in leadership.reads.iter_mut().filter(|read| read.index.is_none()) {
+            read.index = Some(self.commit);
         }
     }
 
-    /// The second need: a lease, or a round that begins now. A round that is under way began before the
-    /// read came, so its answers prove nothing for it. Reads that come meanwhile share the next one.
-    /// Returns whether there is a lease, if a read asks for one.
+    /// Starts a heartbeat round for the reads that need one. Returns true if a read asks for a lease and the
+    /// leader holds one.
     fn note_rounds<O: Observer>(&mut self, step: &mut Step<O>) -> bool {
-        let asks = |read: &PendingRead| read.index.is_some() && read.round.is_none();
-        let wants_lease = |read: &PendingRead| asks(read) && read.mode == ReadMode::Lease;
-        let Some(leading) = self.leadership() else { return false };
-        let by_lease = leading.reads.iter().any(wants_lease) && self.lease_holds(step);
-        let needs_round = |read: &PendingRead| asks(read) && !(by_lease && wants_lease(read));
-        let Some(leading) = self.leading_mut() else { return false };
-        let waited_for = |read: &PendingRead| read.round.is_some_and(|round| round > leading.confirmed);
-        if leading.reads.iter().any(waited_for) || !leading.reads.iter().any(needs_round) {
-            return by_lease;
+        let Some(leadership) = self.leadership() else { return false };
+        let wants_lease =
+            leadership.reads.iter().any(|read| read.lacks_round() && read.mode == ReadMode::Lease);
+        let has_lease = wants_lease && self.lease_holds(step);
+
+        // A round in progress began before the new reads arrived, so it proves nothing for them. They wait, and
+        // share the next round.
+        let Some(Leadership { reads, round, confirmed, .. }) = self.leading_mut() else { return false };
+        let in_progress = reads.iter().any(|read| read.round.is_some_and(|round| round > *confirmed));
+        if in_progress || !reads.iter().any(|read| read.needs_round(has_lease)) {
+            return has_lease;
         }
-        let next = Round(leading.round.0 + 1);
-        leading.reads.iter_mut().filter(|read| needs_round(read)).for_each(|read| read.round = Some(next));
+
+        for read in reads.iter_mut().filter(|read| read.needs_round(has_lease)) {
+            read.round = Some(Round(round.0 + 1));
+        }
         self.begin_round(step);
-        // The requests put off the next heartbeat. What it would bring along comes with them, else reads that keep
-        // coming would hold it up for ever.
+
+        // Sending requests resets the heartbeat timer. Do that timer's other work here too, or a steady stream
+        // of reads would postpone it for ever.
         self.begin_to_check_quorum(step);
         self.repeat_requests(step);
         self.repeat_timeout_now(step);
-        by_lease
+        has_lease
     }
 
-    /// Begins a round: what is sent from now on bears its number, and the answers show who still follows.
+    /// Starts a heartbeat round. Requests carry its number from now on, and replies show who still follows.
     fn begin_round<O: Observer>(&mut self, step: &mut Step<O>) {
         let length = self.lease_length(step);
-        let leases = self.options.lease;
-        let Some(leading) = self.leading_mut() else { return };
-        leading.round = Round(leading.round.0 + 1);
-        let free = leading.leases.iter().position(|lease| *lease != Lease::Held);
-        if let Some(slot) = free.filter(|_| leases) {
-            leading.leases[slot] = Lease::Earning(leading.round);
+        let Role::Leader(leadership) = &mut self.role else { return };
+        leadership.round = Round(leadership.round.0 + 1);
+
+        // A lease is timed from the start of the round, not from the replies (D6.4.1).
+        if self.options.lease
+            && let Some(slot) = leadership.leases.iter().position(|lease| *lease != Lease::Held)
+        {
+            leadership.leases[slot] = Lease::Earning(leadership.round);
             step.effects.push(Effect::SetTimer(Timer::LEASES[slot], length));
         }
+
         self.confirm_rounds(step);
     }
 
-    /// An answer to a request of this leader, if it is one: an older term's is dropped (§5.1). Whatever it
-    /// says, whoever gave it followed this leader at some moment after the round began that it names.
+    /// Records a follower's reply for CheckQuorum and for reads. Returns false if the reply must be dropped,
+    /// because this server is not the leader of the request's term (§5.1).
     pub(super) fn hear_answer<O: Observer>(
         &mut self,
         from: ServerId,
-        asked: Term,
+        request_term: Term,
         round: Round,
         step: &mut Step<O>,
     ) -> bool {
-        if !self.is_leader() || !step.guard(Rule::DropStaleReplies, asked == self.term, asked, self.term) {
+        let Role::Leader(leadership) = &mut self.role else { return false };
+        if !step.guard(Rule::DropStaleReplies, request_term == self.term, request_term, self.term) {
             return false;
         }
-        let Some(leading) = self.leading_mut() else { return false };
-        leading.heard.insert(from);
-        let known = &mut leading.progress[from.slot()].round;
+
+        // Even a refusal proves that the sender followed this leader after `round` began.
+        leadership.heard.insert(from);
+        let known = &mut leadership.progress[from.slot()].round;
         if round > *known {
             *known = round;
             self.confirm_rounds(step);
@@ -223,69 +260,81 @@ impl Node {
         true
     }
 
-    /// The last round that a majority has answered is confirmed, and all before it.
+    /// Confirms all heartbeat rounds up to the latest that a majority has answered.
     pub(super) fn confirm_rounds<O: Observer>(&mut self, step: &mut Step<O>) {
-        let (id, configuration) = (self.id, self.configuration);
-        let Some(leading) = self.leading_mut() else { return };
-        let answered = |peer: ServerId| {
-            Index(if peer == id { leading.round.0 } else { leading.progress[peer.slot()].round.0 })
-        };
-        let confirmed = Round(quorum::majority_index(&configuration, answered).0);
-        if confirmed <= leading.confirmed {
+        let Role::Leader(leadership) = &mut self.role else { return };
+
+        // The majority's round is computed like the majority's matchIndex.
+        let majority = quorum::majority_index(&self.configuration, |id| {
+            let round = if id == self.id { leadership.round } else { leadership.progress[id.slot()].round };
+            Index(round.0)
+        });
+        let confirmed = Round(majority.0);
+        if confirmed <= leadership.confirmed {
             return;
         }
-        leading.confirmed = confirmed;
-        let earned = |lease: &Lease| matches!(lease, Lease::Earning(round) if *round <= confirmed);
-        if let Some(slot) = leading.leases.iter().position(earned) {
-            leading.leases[slot] = Lease::Held;
+        leadership.confirmed = confirmed;
+
+        // The lease that waited for this round replaces the other one.
+        let earned = leadership
+            .leases
+            .iter()
+            .position(|lease| matches!(lease, Lease::Earning(round) if *round <= confirmed));
+        if let Some(slot) = earned {
+            leadership.leases[slot] = Lease::Held;
             let other = 1 - slot;
-            if std::mem::take(&mut leading.leases[other]) != Lease::None {
+            if std::mem::take(&mut leadership.leases[other]) != Lease::None {
                 step.effects.push(Effect::CancelTimer(Timer::LEASES[other]));
             }
         }
     }
+}
 
-    // Leases.
-
-    /// With each heartbeat a leader tries to earn its next lease, unless it is still trying.
+// Leases (D6.4.1).
+impl Node {
+    /// Starts a heartbeat round to renew the lease, unless a renewal is in progress.
     pub(super) fn renew_lease<O: Observer>(&mut self, step: &mut Step<O>) {
-        let earning = |lease: &Lease| matches!(lease, Lease::Earning(_));
-        let free = self.leadership().is_some_and(|leading| !leading.leases.iter().any(earning));
-        if self.options.lease && free {
+        let Some(leadership) = self.leadership() else { return };
+        let renewing = leadership.leases.iter().any(|lease| matches!(lease, Lease::Earning(_)));
+        if self.options.lease && !renewing {
             self.begin_round(step);
         }
     }
 
-    /// How long a lease lasts from the moment at which its round began: as long as nobody who has
-    /// answered can vote for another, by the fastest clock that is allowed for (D6.4.1).
+    /// Returns how long a lease lasts from the start of its round: as long as no server that replied can vote
+    /// for another candidate (D6.4.1).
     fn lease_length<O: Observer>(&mut self, step: &mut Step<O>) -> TimerRange {
-        // It is over before the first of them may vote, not at the same moment.
-        let whole_us = self.options.election.min_us.saturating_sub(1);
-        let always = |us| TimerRange { min_us: us, max_us: us };
+        // The lease must end strictly before the first follower may vote.
+        let timeout_us = self.options.election.min_us.saturating_sub(1);
+        let without_drift = TimerRange::exactly(timeout_us);
         if !self.options.lease {
-            return always(whole_us);
+            return without_drift;
         }
-        // This leader's clock may be as slow as the bound allows, and a voter's as fast.
-        let drift = u64::from(self.options.drift_ppm).min(1_000_000);
-        let us = u128::from(whole_us) * u128::from(1_000_000 - drift) / u128::from(1_000_000 + drift);
-        step.choose(Rule::LeaseBoundedByDrift, always(us as u64), always(whole_us))
+
+        // In the worst case, the leader's clock is slow and a voter's clock is fast.
+        let drift = u128::from(self.options.drift_ppm).min(MILLION);
+        let safe_us = u128::from(timeout_us) * (MILLION - drift) / (MILLION + drift);
+        step.choose(Rule::LeaseBoundedByDrift, TimerRange::exactly(safe_us as u64), without_drift)
     }
 
-    /// Whether this leader holds a lease that is worth something.
+    /// Whether the leader holds a lease that it can trust: voters must be sticky, and no leadership transfer
+    /// may have released them.
     fn lease_holds<O: Observer>(&self, step: &mut Step<O>) -> bool {
-        let Some(leading) = self.leadership() else { return false };
-        let (sticky, handed_over) = (self.options.stickiness, leading.handed_over);
-        leading.leases.contains(&Lease::Held)
+        let Some(leadership) = self.leadership() else { return false };
+        let sticky = self.options.stickiness;
+        let handed_over = leadership.handed_over;
+
+        leadership.leases.contains(&Lease::Held)
             && step.guard(Rule::LeaseNeedsStickiness, sticky, sticky, true)
             && step.guard(Rule::LeaseGivenUpOnTransfer, !handed_over, handed_over, false)
     }
 
-    /// A lease runs out, or was not earned in time.
+    /// Drops a lease that has expired, or whose round was not confirmed in time.
     pub(super) fn lease_ends(&mut self, timer: Timer) {
-        if let Some(leading) = self.leading_mut()
+        if let Some(leadership) = self.leading_mut()
             && let Some(slot) = Timer::LEASES.iter().position(|lease| *lease == timer)
         {
-            leading.leases[slot] = Lease::None;
+            leadership.leases[slot] = Lease::None;
         }
     }
 }

@@ -1,4 +1,7 @@
-//! Log replication (§5.3) and commitment (§5.4.2): AppendEntries on both sides.
+//! Log replication (§5.3) and commitment (§5.4.2).
+//!
+//! The file begins with Figure 2: the receiver of AppendEntries, and the leader. Flow control for the optional
+//! pipelining (D10.2.2) comes last.
 
 use super::interface::{Effect, Refused};
 use super::message::{AppendOutcome, Body, ConflictHint};
@@ -9,226 +12,391 @@ use super::rules::{Observer, Rule};
 use super::types::{Index, Round, ServerId, Term};
 use super::{Entries, Entry, Payload};
 
-/// What an AppendEntries says.
+/// The arguments of AppendEntries (Figure 2), apart from term and leaderId.
 pub(super) struct Append {
-    /// Term and index of the entry before the new ones.
-    pub(super) prev: (Term, Index),
+    pub(super) prev_log_index: Index,
+    pub(super) prev_log_term: Term,
     pub(super) entries: Entries,
     pub(super) leader_commit: Index,
+    /// The leader's heartbeat round, which the reply echoes (D6.4).
     pub(super) round: Round,
 }
 
-// The leader's side.
+impl Append {
+    /// Builds the reply to this request, which was sent in `term`.
+    #[inline]
+    fn reply(&self, term: Term, outcome: AppendOutcome) -> Body {
+        Body::AppendEntriesReply {
+            asked: term,
+            prev_index: self.prev_log_index,
+            count: self.entries.len() as u64,
+            outcome,
+            round: self.round,
+        }
+    }
+}
+
+// Figure 2, the receiver of AppendEntries.
 impl Node {
-    /// Clients' commands: append them first, tell the followers, and answer only when they are applied
-    /// (§5.3). Anyone but a leader says who leads, if it knows (§8).
+    /// Handles AppendEntries. The steps are numbered as in Figure 2.
+    pub(super) fn answer_append<O: Observer>(
+        &mut self,
+        leader: ServerId,
+        term: Term,
+        request: Append,
+        step: &mut Step<O>,
+    ) {
+        // 1. Refuse a request from an older term (§5.1). It must not reset the election timer.
+        if !step.guard(Rule::RefuseStaleAppend, term >= self.term, term, self.term) {
+            if !self.is_leader() && !step.enforces(Rule::AppendTimerOnlyCurrent, term, self.term) {
+                self.set_election_timer(step);
+            }
+            self.send_to(leader, request.reply(term, AppendOutcome::Stale), step);
+            return;
+        }
+
+        // Correct Raft never has two leaders in one term, so the paper does not cover this case.
+        if self.is_leader() {
+            return;
+        }
+
+        // There is a leader, so no election is needed, even if step 2 refuses the request (§5.2).
+        self.follow(leader, step);
+        self.hear_leader(step);
+
+        // 2. Refuse unless the entry at prevLogIndex has prevLogTerm (§5.3).
+        let is_heartbeat = request.entries.is_empty();
+        if !self.agrees_at(request.prev_log_index, request.prev_log_term, is_heartbeat, step) {
+            let hint = match self.options.backtracking {
+                Backtracking::StepByOne => None,
+                Backtracking::ConflictHints => Some(self.conflict_at(request.prev_log_index)),
+            };
+            self.send_to(leader, request.reply(term, AppendOutcome::Mismatch { hint }), step);
+            return;
+        }
+
+        // 3 and 4. Delete conflicting entries, and append the new ones (§5.3).
+        let last_new = self.store(request.prev_log_index, &request.entries, step);
+
+        // 5. Advance commitIndex. A server that skips step 2 for heartbeats wrongly trusts its whole log.
+        let unchecked = is_heartbeat && !step.rules.is_on(Rule::HeartbeatChecked);
+        let last_matching = if unchecked { self.log.last_index() } else { last_new };
+        self.follow_commit(request.leader_commit, last_matching, step);
+
+        // Success means that the log is on disk up to the last new entry, even in reply to a heartbeat.
+        let write = self.log_under_way(last_new);
+        self.send_after(write, leader, request.reply(term, AppendOutcome::Success), step);
+    }
+
+    /// Accepts `leader` as the leader of the current term. A candidate becomes a follower again (§5.2).
+    pub(super) fn follow<O: Observer>(&mut self, leader: ServerId, step: &mut Step<O>) {
+        let is_new_leader = self.leader() != Some(leader);
+        if let Role::Follower { leader: known } = &mut self.role {
+            *known = Some(leader);
+        } else if step.enforces(Rule::CandidateStepsBack, self.term, self.term) {
+            self.become_follower(Some(leader), step);
+        }
+
+        // votedFor stays, since a late RequestVote may still arrive in this term. That is decided once for each
+        // leader. With the rule off, every request from the leader erases the vote.
+        if self.voted_for.is_some() && (is_new_leader || !step.rules.is_on(Rule::VoteKeptWithinTerm)) {
+            self.keep_vote(step);
+        }
+    }
+
+    /// The consistency check (§5.3): whether the log has an entry at `index` with `term`. If so, all earlier
+    /// entries match the leader's too, by the Log Matching property.
+    fn agrees_at<O: Observer>(
+        &self,
+        index: Index,
+        term: Term,
+        is_heartbeat: bool,
+        step: &mut Step<O>,
+    ) -> bool {
+        // A snapshot covers only committed entries, and the leader has the same ones (§7).
+        if index < self.log.base_index() {
+            return true;
+        }
+
+        let last_index = self.log.last_index();
+        let has_entry = index <= last_index;
+        let own_term = self.log.term_at(index);
+        let matches = step.guard(Rule::PrevLogIndex, has_entry, index, last_index)
+            && (!has_entry || step.guard(Rule::PrevLogTerm, own_term == Some(term), own_term, Some(term)));
+
+        // A heartbeat must pass the check like any other AppendEntries.
+        step.choose(Rule::HeartbeatChecked, matches, matches || is_heartbeat)
+    }
+
+    /// Returns the hint that lets the leader skip a whole term after a mismatch at `index` (end of §5.3).
+    fn conflict_at(&self, index: Index) -> ConflictHint {
+        match self.log.term_at(index) {
+            Some(term) => ConflictHint { term: Some(term), index: self.log.first_index_of_term_at(index) },
+            None => ConflictHint { term: None, index: self.log.last_index().next() },
+        }
+    }
+
+    /// Steps 3 and 4 of AppendEntries (§5.3): stores `entries` after `prev_index`. Returns the index of the
+    /// last new entry.
+    fn store<O: Observer>(&mut self, prev_index: Index, entries: &Entries, step: &mut Step<O>) -> Index {
+        let last_index = self.log.last_index();
+        let prev_index = prev_index.min(last_index);
+        let last_new = Index(prev_index.0.saturating_add(entries.len() as u64));
+
+        // Two entries conflict if they have the same index and different terms.
+        let last_matching = self.last_matching_index(prev_index, entries);
+        let conflict = last_matching < last_new && last_matching < last_index;
+
+        // Without a conflict, delete nothing: the request may be a delayed one, and the log longer by now.
+        let mut last_kept = if conflict { last_matching } else { last_index };
+        last_kept = step.choose(Rule::TruncateOnlyOnConflict, last_kept, prev_index);
+        last_kept = last_kept.max(self.log.base_index());
+        if last_matching == last_new && last_kept == last_index {
+            return last_new;
+        }
+
+        // 3. Delete from the conflict to the end of the log, even beyond the last new entry.
+        let mut old_tail = Entries::default();
+        if conflict {
+            last_kept = step.choose(Rule::DeleteConflicts, last_kept, last_index);
+            if last_kept < last_index {
+                old_tail = self.log.slice(last_new.next(), u64::MAX);
+            }
+        }
+        let wrongly_kept = step.choose(Rule::NewTailReplacesSuffix, 0, old_tail.len() as u32);
+        self.log.truncate_after(last_kept);
+
+        // 4. Append the entries that the log lacks.
+        let already_stored = (last_kept.0 - prev_index.0) as usize;
+        self.log.extend(entries.get(already_stored..).unwrap_or(&[]));
+        self.log.extend(&old_tail[..wrongly_kept as usize]);
+
+        // Schedule the disk write. If all entries are new, it shares them with the request.
+        if last_kept == prev_index {
+            step.shared = (prev_index.next(), entries.clone());
+        }
+        let truncated = last_kept < last_index;
+        if truncated {
+            self.log_is_cut();
+        }
+        if truncated || self.log.last_index() > last_kept {
+            self.log_changes(last_kept.next(), step);
+        }
+        last_new
+    }
+
+    /// Returns the index up to which the log or its snapshot already holds `entries`, which follow `prev_index`.
+    #[inline]
+    fn last_matching_index(&self, prev_index: Index, entries: &[Entry]) -> Index {
+        let mut last_matching = prev_index;
+        for entry in entries {
+            let index = last_matching.next();
+            if index > self.log.base_index() && self.log.term_at(index) != Some(entry.term) {
+                break;
+            }
+            last_matching = index;
+        }
+        last_matching
+    }
+
+    /// Step 5 of AppendEntries (Figure 2): raises commitIndex towards leaderCommit.
+    fn follow_commit<O: Observer>(&mut self, leader_commit: Index, last_new: Index, step: &mut Step<O>) {
+        if leader_commit > self.commit {
+            // Stop at the last new entry: later entries of this log may differ from the leader's.
+            let up_to_last_new = leader_commit.min(last_new);
+            let up_to_log_end = leader_commit.min(self.log.last_index());
+            let committed = step.choose(Rule::CommitUpToLastNew, up_to_last_new, up_to_log_end);
+            self.commit = self.commit.max(committed);
+        }
+
+        // Drop a partly received snapshot once the entries that it covers are committed here.
+        if self.incoming.as_ref().is_some_and(|incoming| incoming.index <= self.commit) {
+            self.incoming = None;
+        }
+    }
+}
+
+// Figure 2, rules for leaders.
+impl Node {
+    /// Appends clients' commands to the log and replicates them. A client gets its result only once the entry
+    /// is applied (§5.3).
     pub(super) fn propose<O: Observer>(&mut self, payloads: Vec<Payload>, step: &mut Step<O>) {
+        // Other servers redirect the client to the leader, if they know it (§8).
         if !self.is_leader() {
-            return step.effects.push(Effect::NotLeader(self.leader()));
+            step.effects.push(Effect::NotLeader(self.leader()));
+            return;
         }
         if let Some(to) = self.transferring() {
-            return step.effects.push(Effect::Refused(Refused::Transferring { to }));
+            step.effects.push(Effect::Refused(Refused::Transferring { to }));
+            return;
         }
-        let first = self.log.last_index().next();
-        let term = self.term;
-        payloads.into_iter().for_each(|payload| self.log.push(Entry { term, payload }));
-        self.log_changes(first, step);
-        step.effects.push(Effect::Accepted(first, term));
+
+        let first_index = self.log.last_index().next();
+        for payload in payloads {
+            self.log.push(Entry { term: self.term, payload });
+        }
+        self.log_changes(first_index, step);
+        step.effects.push(Effect::Accepted(first_index, self.term));
+
         self.send_to_all(step);
     }
 
-    /// Appends to the leader's own log. A leader never overwrites or deletes there (Figure 3).
+    /// Appends an entry to the leader's own log, which only ever grows (Leader Append-Only, Figure 3).
     pub(super) fn append<O: Observer>(&mut self, entry: Entry, step: &mut Step<O>) {
         self.log.push(entry);
         self.log_changes(self.log.last_index(), step);
     }
 
-    /// Tells every follower that may be told more now.
-    pub(super) fn send_to_all<O: Observer>(&mut self, step: &mut Step<O>) {
-        let members = self.configuration.members();
-        members.iter().for_each(|peer| self.send_what_fits(peer, step));
-    }
-
-    /// Without a window: all that is missing, once more. With one (pipelining, D10.2.2): as many messages
-    /// as the window takes, one after the other, where the place is known; one at a time while it is
-    /// looked for. Entries that find no room go together in a later message: that is all the batching
-    /// there is, and it grows with the load.
-    fn send_what_fits<O: Observer>(&mut self, peer: ServerId, step: &mut Step<O>) {
-        while let Some(before) = self.progress(peer)
-            && self.may_send(peer, &before)
-        {
-            self.send_request(peer, step);
-            if self.progress(peer).is_none_or(|after| after.next == before.next) {
-                return;
-            }
-        }
-    }
-
-    fn may_send(&self, peer: ServerId, progress: &Progress) -> bool {
-        // Of a server that was removed meanwhile the last answers may still come.
-        self.configuration.members().contains(peer)
-            && match progress.mode {
-                Mode::Snapshot { .. } => false,
-                _ if self.options.window == 0 => true,
-                Mode::Probe { sent } => !sent,
-                Mode::Replicate => self.room(progress) > 0 && progress.next <= self.log.last_index(),
-            }
-    }
-
-    /// How many more entries may be under way to a follower. What is under way is what was sent and not
-    /// acknowledged: it lies between matchIndex and nextIndex.
-    fn room(&self, progress: &Progress) -> u64 {
-        let under_way = progress.next.prev().0.saturating_sub(progress.matched.0);
-        let window = u64::from(self.options.window);
-        match progress.mode {
-            _ if window == 0 => u64::MAX,
-            Mode::Replicate => window.saturating_sub(under_way),
-            Mode::Probe { .. } | Mode::Snapshot { .. } => window,
-        }
-    }
-
-    /// What a leader sends to a follower that is so far: everything from nextIndex on, as far as one
-    /// message goes; nothing is a heartbeat. Where the entry before is gone, a piece of a snapshot.
+    /// Builds the AppendEntries for `peer`, with as many entries from nextIndex on as fit (§5.3). If those
+    /// were compacted, builds an InstallSnapshot instead (§7).
     pub(super) fn append_request_for(
         &self,
         peer: ServerId,
-        leading: &Leadership,
-        entries: impl FnOnce(Index, u64) -> Entries,
+        leadership: &Leadership,
+        get_entries: impl FnOnce(Index, u64) -> Entries,
     ) -> Body {
-        let progress = &leading.progress[peer.slot()];
-        if let Some(piece) = self.snapshot_piece_for(peer, leading) {
-            return piece;
+        if let Some(request) = self.snapshot_piece_for(peer, leadership) {
+            return request;
         }
+
+        let progress = &leadership.progress[peer.slot()];
         let prev_index = progress.next.prev();
-        let most = u64::from(self.options.max_entries.max(1)).min(self.room(progress));
+        let limit = u64::from(self.options.max_entries.max(1)).min(self.room(progress));
         Body::AppendEntries {
             prev_index,
             prev_term: self.log.term_at(prev_index).unwrap_or_default(),
-            entries: entries(progress.next, most),
+            entries: get_entries(progress.next, limit),
             leader_commit: self.commit,
-            round: leading.round,
+            round: leadership.round,
         }
     }
 
-    /// Notes that a request has left: with a window, what it carries counts as sent.
-    pub(super) fn note_sent(&mut self, peer: ServerId, request: &Body) {
-        let pipelines = self.options.window > 0;
-        let Role::Leader(leading) = &mut self.role else { return };
-        let progress = &mut leading.progress[peer.slot()];
-        match (request, &mut progress.mode) {
-            (Body::AppendEntries { .. }, Mode::Probe { sent }) => *sent = true,
-            (Body::AppendEntries { entries, .. }, Mode::Replicate) if pipelines => {
-                progress.next.0 += entries.len() as u64;
-            }
-            (Body::InstallSnapshot { .. }, mode @ (Mode::Probe { .. } | Mode::Replicate)) => {
-                *mode = Mode::Snapshot { offset: 0 };
-                leading.sending.extend(self.snapshot.clone().map(|snapshot| (peer, snapshot)));
-            }
-            _ => {}
-        }
-    }
-
-    /// The answer to AppendEntries, which carried `count` entries after `prev`.
+    /// Handles the reply to an AppendEntries that carried `count` entries after `prev_index`.
     pub(super) fn learn_from_reply<O: Observer>(
         &mut self,
-        from: ServerId,
-        (prev, count): (Index, u64),
+        follower: ServerId,
+        prev_index: Index,
+        count: u64,
         outcome: AppendOutcome,
         step: &mut Step<O>,
     ) {
         match outcome {
-            // A refusal for the term says nothing about the log.
+            AppendOutcome::Success => {
+                let last_sent = Index(prev_index.0.saturating_add(count));
+                self.follower_stored(follower, last_sent, step);
+            }
+            AppendOutcome::Mismatch { hint } => self.follower_differs(follower, prev_index, hint, step),
+            // A refusal because of the term says nothing about the follower's log.
             AppendOutcome::Stale => {}
-            AppendOutcome::Success => self.follower_stored(from, Index(prev.0.saturating_add(count)), step),
-            AppendOutcome::Mismatch { hint } => self.follower_differs(from, prev, hint, step),
         }
     }
 
-    /// A follower has everything up to `upto`. Replies can come late and out of order, so what is
-    /// known only grows.
-    pub(super) fn follower_stored<O: Observer>(&mut self, from: ServerId, upto: Index, step: &mut Step<O>) {
-        let (last, base) = (self.log.last_index(), self.log.base_index());
-        let upto = step.choose(Rule::MatchFromRequest, upto.min(last), last);
-        let pipelines = self.options.window > 0;
-        let Some(leading) = self.leading_mut() else { return };
-        let progress = &mut leading.progress[from.slot()];
-        let news = upto > progress.matched;
-        let found = upto >= progress.matched && !matches!(progress.mode, Mode::Replicate) && upto >= base;
-        if !news && !found {
+    /// Updates matchIndex and nextIndex after a follower has stored the log up to `last_sent` (§5.3).
+    pub(super) fn follower_stored<O: Observer>(
+        &mut self,
+        follower: ServerId,
+        last_sent: Index,
+        step: &mut Step<O>,
+    ) {
+        // The reply covers only what its request carried. The leader's log may have grown since.
+        let last_index = self.log.last_index();
+        let match_index = step.choose(Rule::MatchFromRequest, last_sent.min(last_index), last_index);
+
+        // Replies can arrive late and out of order, so matchIndex never decreases.
+        let Role::Leader(leadership) = &mut self.role else { return };
+        let progress = &mut leadership.progress[follower.slot()];
+        let advanced = match_index > progress.matched;
+        let ends_probing = match_index >= progress.matched
+            && !matches!(progress.mode, Mode::Replicate)
+            && match_index >= self.log.base_index();
+        if !advanced && !ends_probing {
             return;
         }
-        progress.matched = upto;
-        // Where the logs agree is known now, and the entries behind it are still there to be sent.
-        if found {
+        progress.matched = match_index;
+        progress.next = progress.next.max(match_index.next());
+
+        let pipelining = self.options.window > 0;
+        if ends_probing {
+            // The leader now knows where the logs match, and still has all entries after that point.
             progress.mode = Mode::Replicate;
-            progress.next = if pipelines { upto.next() } else { progress.next };
-            leading.sending.remove(&from);
+            if pipelining {
+                progress.next = match_index.next();
+            }
+            leadership.sending.remove(&follower);
         }
-        let progress = &mut leading.progress[from.slot()];
-        progress.next = progress.next.max(upto.next());
-        let behind = progress.next <= last;
-        if news {
+
+        let has_more = progress.next <= last_index;
+        if advanced {
             self.advance_commit(step);
             self.advance_transfer(step);
             self.advance_catch_up(step);
         }
-        if behind && (news || pipelines) {
-            self.send_what_fits(from, step);
+        if has_more && (advanced || pipelining) {
+            self.send_what_fits(follower, step);
         }
     }
 
-    /// A follower does not have the entry at `prev`: go back and try again (§5.3). Only the answer to
-    /// the latest attempt counts; older ones were acted upon.
+    /// Lowers nextIndex and retries, after a follower's consistency check failed at `prev_index` (§5.3).
     fn follower_differs<O: Observer>(
         &mut self,
-        from: ServerId,
-        prev: Index,
+        follower: ServerId,
+        prev_index: Index,
         hint: Option<ConflictHint>,
         step: &mut Step<O>,
     ) {
-        let Some(Progress { next, matched, mode, .. }) = self.progress(from) else { return };
-        // With several messages under way, any of them may be the one that was lost or overtaken.
-        let under_way = mode == Mode::Replicate && self.options.window > 0;
-        let latest = prev.next() == next || under_way;
-        if !latest || prev <= matched || prev >= next || matches!(mode, Mode::Snapshot { .. }) {
+        let Some(Progress { next, matched, mode, .. }) = self.progress(follower) else { return };
+
+        // Only the reply to the latest attempt counts. With pipelining, any request in flight may be the one
+        // that was lost or overtaken.
+        let pipelining = mode == Mode::Replicate && self.options.window > 0;
+        let is_latest = prev_index.next() == next || pipelining;
+        let in_range = matched < prev_index && prev_index < next;
+        if !is_latest || !in_range || matches!(mode, Mode::Snapshot { .. }) {
             return;
         }
-        // prev is known not to match; what matches is known to. The next attempt lies between. Of what
-        // was under way nothing is known: it begins anew behind what was acknowledged.
-        let back = if under_way { matched.next() } else { self.back_from(prev, hint) };
-        let back = back.clamp(matched.next(), prev);
-        if let Some(leading) = self.leading_mut() {
-            let progress = &mut leading.progress[from.slot()];
-            (progress.next, progress.mode) = (back, Mode::Probe { sent: false });
+
+        // The logs match at matchIndex and differ at `prev_index`, so the next attempt lies between the two.
+        // A pipeline restarts after the last acknowledged entry.
+        let next_index = if pipelining { matched.next() } else { self.back_from(prev_index, hint) };
+        if let Some(leadership) = self.leading_mut() {
+            let progress = &mut leadership.progress[follower.slot()];
+            progress.next = next_index.clamp(matched.next(), prev_index);
+            progress.mode = Mode::Probe { sent: false };
         }
-        self.send_request(from, step);
+
+        self.send_request(follower, step);
     }
 
-    /// The next nextIndex to try. By hint: where the follower's conflicting term ends in the leader's
-    /// log, or, when the leader has no entry of that term, where it begins in the follower's.
-    fn back_from(&self, prev: Index, hint: Option<ConflictHint>) -> Index {
-        match hint {
-            Some(hint) if self.options.backtracking == Backtracking::ConflictHints => {
-                hint.term.and_then(|term| self.log.last_index_of_term(term)).map_or(hint.index, Index::next)
-            }
-            _ => prev,
+    /// Returns the nextIndex to try after a mismatch at `prev_index`: one less than before, unless a hint
+    /// allows a jump (end of §5.3).
+    fn back_from(&self, prev_index: Index, hint: Option<ConflictHint>) -> Index {
+        let (Some(hint), Backtracking::ConflictHints) = (hint, self.options.backtracking) else {
+            return prev_index;
+        };
+
+        // Continue after the leader's last entry of the conflicting term. If it has none, skip that term.
+        match hint.term.and_then(|term| self.log.last_index_of_term(term)) {
+            Some(last_of_term) => last_of_term.next(),
+            None => hint.index,
         }
     }
 
-    /// If there is an N > commitIndex that a majority has stored, and log\[N\] is of the current term,
-    /// commit up to N (Figure 2, §5.3, §5.4.2).
+    /// Commits up to the highest index N that a majority has stored, if entry N is from the current term
+    /// (the last rule of Figure 2; §5.3, §5.4.2).
     pub(super) fn advance_commit<O: Observer>(&mut self, step: &mut Step<O>) {
-        let last = self.log.last_index();
-        let own = step.choose(Rule::LeaderCountsSelfWhenDurable, self.durable_index(), last);
-        let stored = self.stored_on_majority(own, step);
-        let n = step.choose(Rule::CommitAfterQuorum, stored, last);
+        // The leader's own copy counts only once it is on disk (D10.2.1).
+        let last_index = self.log.last_index();
+        let own_match = step.choose(Rule::LeaderCountsSelfWhenDurable, self.durable_index(), last_index);
+
+        let majority_match = self.stored_on_majority(own_match, step);
+        let n = step.choose(Rule::CommitAfterQuorum, majority_match, last_index);
         if n <= self.commit {
             return;
         }
-        // Counting copies is not enough for an entry of an older term: a server without it could still
-        // be elected and replace it (Figure 8). An entry of the current term settles that, and all
-        // before it with it. Terms never fall along the log, so if the highest N is of an older term,
-        // so are the others.
+
+        // A majority is not enough for an entry from an older term: a server without it could still be elected
+        // and overwrite it (Figure 8). It is committed together with a later entry from the current term.
+        // Terms never decrease along the log, so if this N fails the check, every lower N does.
         let term = self.log.term_at(n);
         if step.guard(Rule::CommitOnlyCurrentTerm, term == Some(self.term), term, Some(self.term)) {
             self.commit = n;
@@ -237,147 +405,79 @@ impl Node {
     }
 }
 
-// The follower's side.
+// Flow control: how much the leader sends, with and without pipelining (D10.2.2).
 impl Node {
-    /// AppendEntries, at the receiver (Figure 2).
-    pub(super) fn answer_append<O: Observer>(
-        &mut self,
-        leader: ServerId,
-        asked: Term,
-        request: Append,
-        step: &mut Step<O>,
-    ) {
-        let Append { prev, entries, leader_commit, round } = request;
-        let count = entries.len() as u64;
-        let answer = |outcome| Body::AppendEntriesReply { asked, prev_index: prev.1, count, outcome, round };
-        if !step.guard(Rule::RefuseStaleAppend, asked >= self.term, asked, self.term) {
-            if !self.is_leader() && step.guard(Rule::AppendTimerOnlyCurrent, false, asked, self.term) {
-                self.set_election_timer(step);
+    /// Sends new entries to every member, as far as flow control allows.
+    pub(super) fn send_to_all<O: Observer>(&mut self, step: &mut Step<O>) {
+        for peer in self.configuration.members().iter() {
+            self.send_what_fits(peer, step);
+        }
+    }
+
+    /// Sends `peer` the entries from its nextIndex on.
+    ///
+    /// Without pipelining, or while probing, that is one request. With pipelining, requests are sent until the
+    /// window is full. Entries that must wait go together in a later request, so batches grow with the load.
+    fn send_what_fits<O: Observer>(&mut self, peer: ServerId, step: &mut Step<O>) {
+        while let Some(before) = self.progress(peer)
+            && self.may_send(peer, &before)
+        {
+            self.send_request(peer, step);
+
+            // Only a pipelined request advances nextIndex.
+            if self.progress(peer).is_none_or(|after| after.next == before.next) {
+                return;
             }
-            let after = self.hard_state_under_way();
-            return self.reply(leader, answer(AppendOutcome::Stale), after, step);
-        }
-        if self.is_leader() {
-            // Two leaders in one term: only a broken rule can bring that about. Figure 2 has no answer.
-            return;
-        }
-        self.follow(leader, step);
-        // Even if the check below refuses: there is a leader, so there is no need for an election.
-        self.hear_leader(step);
-        if !self.agrees_at(prev, entries.is_empty(), step) {
-            let hint =
-                (self.options.backtracking == Backtracking::ConflictHints).then(|| self.conflict_at(prev.1));
-            let after = self.hard_state_under_way();
-            return self.reply(leader, answer(AppendOutcome::Mismatch { hint }), after, step);
-        }
-        let last_new = self.store(prev.1, &entries, step);
-        // A heartbeat that is not held against the log says nothing about where the two logs agree.
-        let unchecked = entries.is_empty() && !step.rules.is_on(Rule::HeartbeatChecked);
-        let agreed = if unchecked { self.log.last_index() } else { last_new };
-        self.follow_commit(leader_commit, agreed, step);
-        // A success says that everything up to the last new entry is on disk, a heartbeat's too.
-        let after = self.log_under_way(last_new);
-        self.reply(leader, answer(AppendOutcome::Success), after, step);
-    }
-
-    /// Recognises the leader of the current term. A candidate steps back (§5.2). Whoever a server has voted
-    /// for, itself or another, the vote binds until the term ends: a late vote request must find it. That is
-    /// decided when the leader is new; with the rule off the vote is forgotten at each of its requests.
-    pub(super) fn follow<O: Observer>(&mut self, leader: ServerId, step: &mut Step<O>) {
-        let news = self.leader() != Some(leader);
-        if let Role::Follower { leader: known } = &mut self.role {
-            *known = Some(leader);
-        } else if !step.guard(Rule::CandidateStepsBack, false, self.term, self.term) {
-            self.become_follower(Some(leader), step);
-        }
-        if self.voted_for.is_some() && (news || !step.rules.is_on(Rule::VoteKeptWithinTerm)) {
-            self.keep_vote(step);
         }
     }
 
-    /// The consistency check (§5.3): the log must have an entry at prevLogIndex, with prevLogTerm. By
-    /// induction everything before it agrees as well.
-    fn agrees_at<O: Observer>(
-        &self,
-        (term, index): (Term, Index),
-        heartbeat: bool,
-        step: &mut Step<O>,
-    ) -> bool {
-        if index < self.log.base_index() {
-            // Under a snapshot everything is committed, so it is the same in every log (§7).
-            return true;
+    fn may_send(&self, peer: ServerId, progress: &Progress) -> bool {
+        // A late reply from a removed server must not trigger more requests.
+        if !self.configuration.members().contains(peer) {
+            return false;
         }
-        let last = self.log.last_index();
-        let own = self.log.term_at(index);
-        let agrees = step.guard(Rule::PrevLogIndex, index <= last, index, last)
-            && (index > last || step.guard(Rule::PrevLogTerm, own == Some(term), own, Some(term)));
-        step.choose(Rule::HeartbeatChecked, agrees, agrees || heartbeat)
-    }
 
-    /// Where the log parts from a leader's that has another entry at `index`.
-    fn conflict_at(&self, index: Index) -> ConflictHint {
-        match self.log.term_at(index) {
-            Some(term) => ConflictHint { term: Some(term), index: self.log.first_index_of_term_at(index) },
-            None => ConflictHint { term: None, index: self.log.last_index().next() },
+        match progress.mode {
+            Mode::Snapshot { .. } => false,
+            _ if self.options.window == 0 => true,
+            Mode::Probe { sent } => !sent,
+            Mode::Replicate => self.room(progress) > 0 && progress.next <= self.log.last_index(),
         }
     }
 
-    /// Takes over the leader's entries after `prev`: an entry that conflicts goes, with all that follow
-    /// it; what is there already stays, since the request may be an old one and the log longer by now
-    /// (§5.3). Returns the index of the last new entry.
-    fn store<O: Observer>(&mut self, prev: Index, entries: &Entries, step: &mut Step<O>) -> Index {
-        let last = self.log.last_index();
-        let base = self.log.base_index();
-        let prev = prev.min(last);
-        let last_new = Index(prev.0.saturating_add(entries.len() as u64));
-        // What a snapshot covers is there already.
-        let agreed = entries
-            .iter()
-            .zip(prev.next().0..)
-            .take_while(|(entry, index)| {
-                *index <= base.0 || self.log.term_at(Index(*index)) == Some(entry.term)
-            })
-            .count() as u64;
-        let agreed = Index(prev.0 + agreed);
-        let conflict = agreed < last_new && agreed < last;
-        let keep = if conflict { agreed } else { last };
-        let keep = step.choose(Rule::TruncateOnlyOnConflict, keep, prev).max(base);
-        if agreed == last_new && keep == last {
-            return last_new;
+    /// Returns how many more entries may be in flight to a follower.
+    fn room(&self, progress: &Progress) -> u64 {
+        let window = u64::from(self.options.window);
+        if window == 0 {
+            return u64::MAX;
         }
-        let keep = if conflict { step.choose(Rule::DeleteConflicts, keep, last) } else { keep };
-        let cut = conflict && keep < last;
-        let behind = if cut { self.log.slice(last_new.next(), u64::MAX) } else { Entries::default() };
-        let spared = step.choose(Rule::NewTailReplacesSuffix, 0, behind.len() as u32);
 
-        let before = self.log.last_index();
-        self.log.truncate_after(keep);
-        self.log.extend(entries.get((keep.0 - prev.0) as usize..).unwrap_or(&[]));
-        self.log.extend(&behind[..spared as usize]);
-        if keep == prev {
-            step.shared = (prev.next(), entries.clone());
+        // The entries between matchIndex and nextIndex are sent but not acknowledged.
+        let in_flight = progress.next.prev().0.saturating_sub(progress.matched.0);
+        match progress.mode {
+            Mode::Replicate => window.saturating_sub(in_flight),
+            Mode::Probe { .. } | Mode::Snapshot { .. } => window,
         }
-        if keep < before {
-            self.log_is_cut();
-        }
-        if keep < before || self.log.last_index() > keep {
-            self.log_changes(keep.next(), step);
-        }
-        last_new
     }
 
-    /// If leaderCommit > commitIndex, commitIndex = min(leaderCommit, index of the last *new* entry)
-    /// (Figure 2): what lies behind it in this log need not be the leader's.
-    fn follow_commit<O: Observer>(&mut self, leader_commit: Index, last_new: Index, step: &mut Step<O>) {
-        if leader_commit > self.commit {
-            let last = self.log.last_index();
-            let upto =
-                step.choose(Rule::CommitUpToLastNew, leader_commit.min(last_new), leader_commit.min(last));
-            self.commit = self.commit.max(upto);
-        }
-        if self.incoming.as_ref().is_some_and(|incoming| incoming.index <= self.commit) {
-            // The entries themselves have come: the rest of the snapshot is not needed.
-            self.incoming = None;
+    /// Updates a follower's progress for a request that is being sent. With pipelining, nextIndex advances
+    /// without waiting for the reply.
+    pub(super) fn note_sent(&mut self, peer: ServerId, request: &Body) {
+        let Role::Leader(leadership) = &mut self.role else { return };
+        let progress = &mut leadership.progress[peer.slot()];
+
+        match (request, &mut progress.mode) {
+            (Body::AppendEntries { .. }, Mode::Probe { sent }) => *sent = true,
+            (Body::AppendEntries { entries, .. }, Mode::Replicate) if self.options.window > 0 => {
+                progress.next.0 += entries.len() as u64;
+            }
+            (Body::InstallSnapshot { .. }, mode @ (Mode::Probe { .. } | Mode::Replicate)) => {
+                *mode = Mode::Snapshot { offset: 0 };
+                if let Some(snapshot) = &self.snapshot {
+                    leadership.sending.insert(peer, snapshot.clone());
+                }
+            }
+            _ => {}
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What a server is at the moment, and what it keeps only as long as it is that (§5.1).
+//! The roles of a server (§5.1), and the volatile state that belongs to each.
 
 use super::config::Change;
 use super::snapshots::Snapshot;
@@ -7,33 +7,33 @@ use crate::collections::Map;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// What a server is, and what it keeps only as long as it is that.
+/// A server's role, with the state that exists only in that role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Answers, and knows at most who leads.
+    /// Responds to requests from leaders and candidates.
     Follower {
-        /// Whom it has heard as leader in this term.
+        /// The leader of the current term, if known.
         leader: Option<ServerId>,
     },
-    /// Asks whether it would be elected, before it stands (D9.6). Its term has not changed.
+    /// Checks whether it could win an election, before incrementing its term (PreVote, D9.6).
     PreCandidate {
-        /// Who would vote for it, itself included.
+        /// The servers that would grant their vote, including this one.
         granted: ServerSet,
-        /// Who would not.
+        /// The servers that would refuse their vote.
         refused: ServerSet,
     },
-    /// Stands for election.
+    /// Collects votes to become leader (§5.2).
     Candidate {
-        /// Who has granted it a vote. Itself only once its own vote is on disk.
+        /// The servers that have granted their vote. The candidate's own vote counts once it is on disk.
         granted: ServerSet,
-        /// Who has refused.
+        /// The servers that have refused their vote.
         refused: ServerSet,
-        /// How many copies of votes were counted besides, with the rule off that counts a vote once.
+        /// The number of duplicate votes counted. Always 0 unless `countVotesOnce` is off.
         again: u32,
-        /// Whether the leader has asked it to stand (D3.10).
+        /// Whether the leader asked for this election (D3.10).
         transfer: bool,
     },
-    /// Leads.
+    /// Accepts clients' commands and replicates the log (§5.3).
     Leader(Box<Leadership>),
 }
 
@@ -52,7 +52,7 @@ pub enum RoleName {
 }
 
 impl Role {
-    /// The role without what it keeps.
+    /// Returns the role without its state.
     #[must_use]
     pub fn name(&self) -> RoleName {
         match self {
@@ -64,61 +64,61 @@ impl Role {
     }
 }
 
-/// What a leader keeps. In plain Figure 2 only nextIndex and matchIndex matter.
+/// A leader's volatile state. Figure 2 needs only `progress`, which holds nextIndex and matchIndex.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Leadership {
-    /// How far each follower is, by [`ServerId::slot`]; the leader's own is not used.
+    /// Each follower's progress, indexed by [`ServerId::slot`]. The leader's own slot is unused.
     pub progress: [Progress; MAX_SERVERS as usize],
-    /// Snapshots that are being sent. They stay the same until they have arrived, whatever is
-    /// compacted meanwhile.
+    /// The snapshot being sent to each follower. It stays the same even if the leader takes a newer one
+    /// meanwhile.
     pub sending: Map<ServerId, Arc<Snapshot>>,
-    /// Who has answered since the last check of the quorum (D6.2).
+    /// The servers that have replied since the last quorum check (D6.2).
     pub heard: ServerSet,
-    /// Whether the quorum is being checked: the timer runs.
+    /// Whether the CheckQuorum timer is running.
     pub checks_quorum: bool,
     /// The transfer of leadership that is under way (D3.10).
     pub transfer: Option<Transfer>,
-    /// Whether anybody was asked to stand in this term: then there are no leases any more.
+    /// Whether this leader has sent TimeoutNow, which invalidates leases for the rest of its term.
     pub handed_over: bool,
-    /// The last round of requests that was begun.
+    /// The latest heartbeat round that was started (D6.4).
     pub round: Round,
-    /// The last round that a majority has answered.
+    /// The latest heartbeat round that a majority has answered.
     pub confirmed: Round,
-    /// Reads that are not answered yet, in the order in which they came.
+    /// The pending reads, oldest first.
     pub reads: Vec<PendingRead>,
-    /// The two leases, which take turns ([`Timer::LEASES`](super::Timer::LEASES)).
+    /// The current lease and its renewal, in alternating slots ([`Timer::LEASES`](super::Timer::LEASES)).
     pub leases: [Lease; 2],
     /// The servers that catch up before they become voters (D4.2.1).
     pub catch_up: Option<CatchUp>,
 }
 
-/// How far a follower is, as the leader sees it.
+/// The leader's record of how much of its log a follower has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Progress {
     /// nextIndex: the next entry to send.
     pub next: Index,
-    /// matchIndex: up to here the follower's log is known to be the leader's.
+    /// matchIndex: the index up to which the follower's log is known to match the leader's.
     pub matched: Index,
-    /// What the leader does about it.
+    /// How the leader currently replicates to this follower.
     pub mode: Mode,
-    /// The last round that it has answered.
+    /// The latest heartbeat round that this follower has answered.
     pub round: Round,
 }
 
-/// What a leader does about a follower's log.
+/// How a leader replicates to a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Mode {
-    /// It looks for the place where the logs agree.
+    /// The leader searches for the last index at which the logs match.
     Probe {
-        /// Whether it has asked and waits for the answer. Heeded only with a window.
+        /// Whether a probe awaits its reply. Matters only with pipelining.
         sent: bool,
     },
-    /// The place is known; entries are sent as they come.
+    /// The logs are known to match, and the leader sends entries as they arrive.
     Replicate,
-    /// It sends a snapshot, since the entries are gone (§7).
+    /// The leader sends a snapshot, since it has compacted the entries that the follower needs (§7).
     Snapshot {
-        /// The byte at which the next piece begins.
+        /// The byte offset of the next chunk.
         offset: u64,
     },
 }
@@ -132,50 +132,50 @@ impl Default for Mode {
 /// A transfer of leadership under way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transfer {
-    /// Who is to lead.
+    /// The server that should become leader.
     pub to: ServerId,
-    /// Whether it was told to stand.
+    /// Whether TimeoutNow has been sent.
     pub sent: bool,
 }
 
-/// A read that a follower has been asked for, and asks its leader about (D6.4).
+/// A read that a follower will answer, using a read index from its leader (D6.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FollowerRead {
-    /// Which.
+    /// The read's ID.
     pub id: ReadId,
-    /// Whom it has asked.
+    /// The leader that was asked for the read index.
     pub leader: ServerId,
-    /// In which term.
+    /// The term in which the leader was asked.
     pub term: Term,
-    /// What has to be applied first, once the leader has said so.
+    /// The index to apply before answering. `None` until the leader replies.
     pub index: Option<Index>,
 }
 
-/// A read that is not answered yet.
+/// A read that the leader has not answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PendingRead {
-    /// Which.
+    /// The read's ID.
     pub id: ReadId,
-    /// The follower that will answer it. None: a client has asked this leader itself.
+    /// The follower that forwarded the read, or `None` if it came directly from a client.
     pub follower: Option<ServerId>,
-    /// How it is to be answered.
+    /// How the leader confirms its leadership for this read.
     pub mode: ReadMode,
-    /// What has to be applied first: commitIndex as it was when the read came, or as soon as that meant
-    /// anything.
+    /// The index to apply before answering: commitIndex when the read arrived. `None` until the leader has
+    /// committed an entry of its own term.
     pub index: Option<Index>,
-    /// The round that has to be confirmed first.
+    /// The heartbeat round that a majority must answer first.
     pub round: Option<Round>,
 }
 
-/// One of the two leases.
+/// The state of one of a leader's two lease slots (D6.4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Lease {
-    /// None.
+    /// The slot is unused.
     #[default]
     None,
-    /// It will be held once this round is confirmed. Its timer runs since the round began.
+    /// The lease becomes valid once a majority answers this round. Its timer started with the round.
     Earning(Round),
-    /// It is held until its timer fires.
+    /// The lease is valid until its timer fires.
     Held,
 }
 
@@ -183,25 +183,25 @@ pub enum Lease {
 /// the log held when the round began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CatchUp {
-    /// Which servers.
+    /// The servers that are catching up.
     pub servers: ServerSet,
-    /// The change of the configuration that waits for them.
+    /// The membership change to make once they have caught up.
     pub change: Change,
-    /// Which round it is, from 1.
+    /// The number of the current round, from 1.
     pub round: u32,
-    /// Up to where they have to come in this round.
+    /// The index that the servers must reach in this round.
     pub target: Index,
-    /// How the round stands.
+    /// Whether the round is within its time limit.
     pub pace: Pace,
 }
 
-/// How a round of catching up stands.
+/// The status of a round in which new servers catch up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pace {
-    /// It is shorter than an election timeout so far.
+    /// The round has taken less than an election timeout so far.
     InTime,
-    /// It has lasted an election timeout, so another one has to follow.
+    /// The round has exceeded an election timeout, so another must follow.
     TooLong,
-    /// The servers got through in time. The change is made as soon as the leader may make it.
+    /// The servers finished a round in time. The leader makes the change as soon as it may.
     CaughtUp,
 }

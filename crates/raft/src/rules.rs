@@ -1,10 +1,9 @@
-//! Every decision of the protocol is a *guard* or a *choice* of a named rule, and every rule can be
-//! switched off.
+//! The named rules of Raft, each of which can be switched off.
 //!
-//! A guard asks whether something holds; switched off, it passes. A choice takes the right one of two
-//! values; switched off, it takes the wrong one. Both tell an observer what they compared, so that a
-//! run can be explained, broken and graded by one mechanism. Without an observer there remain the
-//! comparison and the test of one bit.
+//! Every decision of the protocol is a *guard* or a *choice*. A guard checks a condition, and always passes
+//! if its rule is off. A choice takes the right one of two values, or the wrong one if its rule is off. Both
+//! report the compared values to an observer, which is how runs are explained and graded. Without an
+//! observer, a decision costs only its comparison and one bit test.
 
 use super::config::Configuration;
 use super::types::{Index, Round, ServerId, ServerSet, Term, Token};
@@ -32,8 +31,8 @@ macro_rules! rules {
                 match self { $(Rule::$rule => $name),+ }
             }
 
-            /// Where the rule stands: a section of the paper (§) or of the dissertation (D); "follows from" a
-            /// section that needs it without saying it, or "practice" where neither text has it.
+            /// Returns the rule's source: a section of the paper (§) or the dissertation (D). It says
+            /// "follows from" if the section only implies the rule, and "practice" if neither text has it.
             #[must_use]
             pub fn section(self) -> &'static str {
                 match self { $(Rule::$rule => $section),+ }
@@ -57,16 +56,15 @@ rules! {
     RefuseStaleVoteRequest = "refuseStaleVoteRequest", "§5.1";
     /// Off: a server votes for everyone who asks.
     OneVotePerTerm = "oneVotePerTerm", "§5.2";
-    /// Off: a server forgets for whom it voted when it hears from its term's leader, even if its log refuses
-    /// what the leader sends, and when it steps back within the term.
+    /// Off: a server clears votedFor within a term, when it steps down or gets any request from the leader.
     VoteKeptWithinTerm = "voteKeptWithinTerm", "§5.2";
-    /// Off: the candidate's log is not looked at.
+    /// Off: voters do not check the candidate's log.
     LogUpToDate = "logUpToDate", "§5.4.1";
     /// Off: only the lengths of the two logs are compared.
     LastTermFirst = "lastTermFirst", "§5.4.1";
     /// Off: only the terms of the two last entries are compared.
     LengthBreaksTies = "lengthBreaksTies", "§5.4.1";
-    /// Off: a majority of those who have answered is enough.
+    /// Off: a candidate needs only a majority of the voters that have replied.
     QuorumOfAll = "quorumOfAll", "§5.2";
     /// Off: a candidate that hears the leader of its own term goes on as a candidate.
     CandidateStepsBack = "candidateStepsBack", "§5.2";
@@ -74,7 +72,7 @@ rules! {
     RefuseStaleAppend = "refuseStaleAppend", "§5.1";
     /// Off: entries whose predecessor is missing go to the end of the log.
     PrevLogIndex = "prevLogIndex", "§5.3";
-    /// Off: the term of the entry at prevLogIndex may be any.
+    /// Off: the term of the entry at prevLogIndex is not checked.
     PrevLogTerm = "prevLogTerm", "§5.3";
     /// Off: AppendEntries without entries skip the consistency check, and leaderCommit counts as far as the
     /// follower's log goes.
@@ -83,11 +81,11 @@ rules! {
     DeleteConflicts = "deleteConflicts", "§5.3";
     /// Off: everything after prevLogIndex is deleted before entries are appended.
     TruncateOnlyOnConflict = "truncateOnlyOnConflict", "§5.3";
-    /// Off: entries behind the last new one stay, though one before them was replaced.
+    /// Off: entries after the last new one stay, although an earlier entry was replaced.
     NewTailReplacesSuffix = "newTailReplacesSuffix", "§5.3";
     /// Off: a follower takes leaderCommit as it is, as far as its log goes.
     CommitUpToLastNew = "commitUpToLastNew", "Fig. 2";
-    /// Off: an acknowledged follower is believed to have the leader's whole log.
+    /// Off: after any successful reply, the leader assumes that the follower has its whole log.
     MatchFromRequest = "matchFromRequest", "Fig. 2";
     /// Off: a leader counts its own entries before they are on its disk.
     LeaderCountsSelfWhenDurable = "leaderCountsSelfWhenDurable", "D10.2.1";
@@ -95,7 +93,7 @@ rules! {
     CommitAfterQuorum = "commitAfterQuorum", "§5.3";
     /// Off: any entry that a majority has stored is committed, whatever its term (Figure 8).
     CommitOnlyCurrentTerm = "commitOnlyCurrentTerm", "§5.4.2";
-    /// Off: messages leave before what they promise is on disk.
+    /// Off: messages are sent before the state that they depend on is on disk.
     ReplyAfterFsync = "replyAfterFsync", "§5.1, D3.8";
     /// Off: a restarted server begins in term 0.
     TermSurvivesCrash = "termSurvivesCrash", "D3.8";
@@ -103,16 +101,16 @@ rules! {
     VoteSurvivesCrash = "voteSurvivesCrash", "D3.8";
     /// Off: a restarted server has an empty log.
     LogSurvivesCrash = "logSurvivesCrash", "D3.8";
-    /// Off: term and vote are written one after the other, and what waits for both leaves after the first.
+    /// Off: term and vote are written separately, and messages wait only for the term.
     TermAndVoteTogether = "termAndVoteTogether", "follows from D3.8";
-    /// Off: what a torn write left at the end of the log is taken for an entry.
+    /// Off: a partly written entry at the end of the log is accepted as valid.
     ChecksumEndsLog = "checksumEndsLog", "practice";
     /// Off: a server whose disk was wiped comes back under its old name.
     FreshIdentity = "freshIdentity", "D3.8";
-    /// Off: a follower that hears from no leader stands at once; and whoever is asked whether it would vote
-    /// says yes though it hears from a leader.
+    /// Off: a follower that times out starts an election at once, and servers grant a PreVote even while they
+    /// hear from a leader.
     PreVote = "preVote", "D9.6";
-    /// Off: a leader goes on though nobody hears it.
+    /// Off: a leader stays leader although no majority replies.
     CheckQuorum = "checkQuorum", "D6.2";
     /// Off: a server votes though it hears from a leader.
     Stickiness = "stickiness", "D4.2.3";
@@ -132,11 +130,11 @@ rules! {
     LearnersCatchUpFirst = "learnersCatchUpFirst", "D4.2.1";
     /// Off: a leader that is not in its configuration counts itself.
     LeaderOutsideNotCounted = "leaderOutsideNotCounted", "§6";
-    /// Off: a leader that is removed steps down as soon as it has appended that.
+    /// Off: a leader steps down as soon as it has appended its own removal.
     RemovedLeaderStepsDownAfterCommit = "removedLeaderStepsDownAfterCommit", "§6";
     /// Off: a snapshot is installed though it covers less than what is committed here.
     SnapshotOnlyIfNewer = "snapshotOnlyIfNewer", "§7";
-    /// Off: with a snapshot the whole log goes.
+    /// Off: installing a snapshot always discards the whole log.
     SnapshotKeepsSuffix = "snapshotKeepsSuffix", "§7";
     /// Off: a server that installs a snapshot keeps the configuration it knew.
     SnapshotCarriesConfiguration = "snapshotCarriesConfiguration", "§7";
@@ -146,9 +144,9 @@ rules! {
     Sessions = "sessions", "D6.3";
     /// Off: a leader answers reads without asking whether it still leads.
     ReadConfirmed = "readConfirmed", "D6.4";
-    /// Off: a leader takes its commitIndex for the cluster's from the first moment.
+    /// Off: a new leader serves reads before it has committed an entry of its own term.
     ReadAfterOwnTermCommit = "readAfterOwnTermCommit", "D6.4";
-    /// Off: a lease lasts as long as the shortest election timeout, by whatever clock the leader has.
+    /// Off: a lease lasts the minimum election timeout, with no margin for clock drift.
     LeaseBoundedByDrift = "leaseBoundedByDrift", "D6.4.1";
     /// Off: a leader that hands over its leadership keeps its lease.
     LeaseGivenUpOnTransfer = "leaseGivenUpOnTransfer", "D6.4.1";
@@ -163,7 +161,7 @@ rules! {
 }
 
 impl Rule {
-    /// The rule in one clause.
+    /// Returns the rule's translatable title.
     #[must_use]
     pub fn title(self) -> Said {
         say!("rule-title", rule = self.name())
@@ -210,7 +208,7 @@ impl Rules {
         Rules { off: off.iter().fold(0, |bits, &rule| bits | 1_u128 << rule as u8) }
     }
 
-    /// The same rules, with this one in force or not.
+    /// Returns these rules with `rule` switched on or off.
     #[must_use]
     pub fn set(self, rule: Rule, on: bool) -> Rules {
         let bit = 1_u128 << rule as u8;
@@ -255,21 +253,22 @@ impl<'de> Deserialize<'de> for Rules {
                 Ok(rules)
             }
         }
+
         deserializer.deserialize_seq(Off)
     }
 }
 
-/// A value that a decision looked at.
+/// A value that a rule's decision compared, kept to explain the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Value {
-    /// A yes or no.
+    /// A boolean.
     Flag(bool),
     /// A number of servers or entries.
     Count(u32),
     /// A term.
     Term(Term),
-    /// The term of an entry that may not be there.
+    /// The term of an entry, or `None` if the entry is missing.
     EntryTerm(Option<Term>),
     /// An index.
     Index(Index),
@@ -281,9 +280,9 @@ pub enum Value {
     Servers(ServerSet),
     /// A range of microseconds.
     RangeUs(u64, u64),
-    /// A write to the disk that has to end first, or none.
+    /// The disk write that a message waits for, if any.
     Write(Option<Token>),
-    /// A round of requests.
+    /// A heartbeat round.
     Round(Round),
     /// A configuration.
     Configuration(Configuration),
@@ -308,46 +307,47 @@ impl From<(Term, Index)> for Value {
     }
 }
 
-/// What one decision compared, and how it came out.
+/// The record of one decision by a rule: the compared values and the result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Guard {
     /// The rule that decided.
     pub rule: Rule,
     /// Whether the rule was in force.
     pub on: bool,
-    /// A guard: whether the condition held. A choice: whether right and wrong were the same here.
+    /// For a guard, whether the condition held. For a choice, whether the right and the wrong value were
+    /// equal.
     pub held: bool,
-    /// A guard: the value that is judged. A choice: the right value.
+    /// For a guard, the checked value. For a choice, the right value.
     pub left: Value,
-    /// A guard: what it is judged against. A choice: the wrong value.
+    /// For a guard, the value that `left` is compared with. For a choice, the wrong value.
     pub right: Value,
 }
 
 impl Guard {
-    /// Whether the step was turned away here: the condition did not hold and the rule was in force.
+    /// Whether the rule intervened: it was on, and its condition did not hold.
     #[must_use]
     pub fn refused(&self) -> bool {
         self.on && !self.held
     }
 
-    /// Whether the run took a wrong turn here: it would have gone another way with the rule on.
+    /// Whether the rule was broken: it was off, and would have changed the decision.
     #[must_use]
     pub fn broken(&self) -> bool {
         !self.on && !self.held
     }
 }
 
-/// Someone who wants to know what was decided, and why.
+/// Receives a record of every decision that a rule makes.
 pub trait Observer {
-    /// Whether to build the values at all. The same as long as it looks on; where it is one number, an
-    /// observer that does not watch compiles away.
+    /// Whether this observer wants records. The answer must not change while it observes. If it is a constant
+    /// `false`, the reporting compiles away.
     fn watches(&self) -> bool;
 
     /// Called once for each decision, in the order in which they are taken.
     fn decided(&mut self, guard: Guard);
 }
 
-/// Nobody is watching.
+/// An observer that ignores all decisions.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Unobserved;
 
@@ -369,8 +369,7 @@ impl Observer for Vec<Guard> {
     }
 }
 
-/// The one way to ask whether a rule lets a step pass: yes when the condition held, or when the rule
-/// is off.
+/// Returns true if the condition `held` or `rule` is off, and reports the decision to the observer.
 #[inline]
 pub fn guard<O: Observer>(
     rules: Rules,
@@ -387,8 +386,7 @@ pub fn guard<O: Observer>(
     held || !on
 }
 
-/// The one way to take a value that a rule decides: the right one, or, when the rule is off, the
-/// wrong one.
+/// Returns `right`, or `wrong` if `rule` is off, and reports the decision to the observer.
 #[inline]
 pub fn choose<O: Observer, T: Copy + Into<Value>>(
     rules: Rules,

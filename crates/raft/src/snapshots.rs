@@ -1,5 +1,7 @@
-//! Snapshots and log compaction (§7, D5): the state machine, as it was after some entry, takes the place
-//! of the log up to there; a follower that needs what is gone receives it piece by piece.
+//! Snapshots and log compaction (§7, D5).
+//!
+//! A snapshot of the state machine replaces the log up to some index. A follower that needs compacted entries
+//! receives the snapshot instead, in chunks (Figure 13).
 
 use super::config::Configuration;
 use super::interface::{Effect, Refused};
@@ -11,25 +13,25 @@ use super::rules::{Observer, Rule};
 use super::types::{Index, Round, ServerId, Term};
 use std::sync::Arc;
 
-/// A state machine as it was after an entry, with what Raft itself has to know of that point.
+/// The state machine's state after some entry, with Raft's metadata for that entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    /// The index of the last entry that it covers.
+    /// lastIncludedIndex: the index of the last entry that the snapshot covers.
     pub index: Index,
-    /// The term of that entry.
+    /// lastIncludedTerm: the term of the last entry that the snapshot covers.
     pub term: Term,
-    /// The configuration in force there.
+    /// The configuration as of `index`.
     pub configuration: Configuration,
     /// The state machine, clients' sessions included. Raft does not look inside.
     pub data: Arc<[u8]>,
 }
 
-/// The pieces of a leader's snapshot that have come so far. A crash loses them: the leader begins anew.
+/// The part of a leader's snapshot received so far. A crash loses it, and the leader starts over.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Incoming {
-    /// In which term: another leader's pieces may be cut otherwise.
+    /// The sender's term. Chunks from different leaders must not be mixed.
     asked: Term,
-    /// What the snapshot covers.
+    /// The last index that the snapshot covers.
     pub(super) index: Index,
     term: Term,
     data: Vec<u8>,
@@ -41,7 +43,7 @@ impl Incoming {
     }
 }
 
-/// What an InstallSnapshot says.
+/// The arguments of InstallSnapshot (Figure 13), apart from term and leaderId.
 pub(super) struct Piece {
     pub(super) last_index: Index,
     pub(super) last_term: Term,
@@ -52,9 +54,17 @@ pub(super) struct Piece {
     pub(super) round: Round,
 }
 
-// Taking one.
+impl Piece {
+    /// Builds the reply to this request, which was sent in `term`.
+    fn reply(&self, term: Term, outcome: SnapshotOutcome) -> Body {
+        let Piece { last_index, offset, round, .. } = *self;
+        Body::InstallSnapshotReply { asked: term, last_index, offset, outcome, round }
+    }
+}
+
+// Taking a snapshot.
 impl Node {
-    /// Whether so much was applied since the last snapshot that the next one is due.
+    /// Asks the state machine for a snapshot if enough entries were applied since the last one.
     pub(super) fn ask_for_snapshot<O: Observer>(&mut self, step: &mut Step<O>) {
         let every = u64::from(self.options.snapshot_every);
         let applied = self.applied.0.saturating_sub(self.log.base_index().0);
@@ -63,20 +73,24 @@ impl Node {
         }
     }
 
-    /// Here is the state machine as it was after that entry. It goes to the disk together with the
-    /// configuration of that point; the log gives up what it covers only when it is there.
+    /// Writes the state machine's snapshot at `index` to disk, with the configuration at that index. The log
+    /// is compacted only once the write is durable.
     pub(super) fn take_snapshot<O: Observer>(&mut self, index: Index, data: Arc<[u8]>, step: &mut Step<O>) {
-        let term = self.log.get(index).map(|entry| entry.term);
-        let Some(term) = term.filter(|_| index <= self.applied && self.taken.is_none()) else {
-            return step.effects.push(Effect::Refused(Refused::NothingToCompact));
+        let term = match self.log.get(index) {
+            Some(entry) if index <= self.applied && self.taken.is_none() => entry.term,
+            _ => {
+                step.effects.push(Effect::Refused(Refused::NothingToCompact));
+                return;
+            }
         };
+
         let configuration = *self.log.configuration_at(index);
         let snapshot = Arc::new(Snapshot { index, term, configuration, data });
         self.taken = Some((self.next_token(), Arc::clone(&snapshot)));
         step.snapshot = Some(SnapshotWrite { snapshot, keep: true });
     }
 
-    /// Writes have become durable, perhaps that of a snapshot.
+    /// Compacts the log if this server's pending snapshot has reached the disk.
     pub(super) fn drop_what_the_snapshot_covers(&mut self) {
         if self.taken.as_ref().is_some_and(|(token, _)| *token <= self.writes.durable)
             && let Some((_, snapshot)) = self.taken.take()
@@ -88,20 +102,22 @@ impl Node {
     }
 }
 
-// The leader's side.
+// The sender of InstallSnapshot.
 impl Node {
-    /// The piece of a snapshot that a follower needs next, if it needs one: because the entry before the
-    /// next one is gone.
-    pub(super) fn snapshot_piece_for(&self, peer: ServerId, leading: &Leadership) -> Option<Body> {
-        let progress = &leading.progress[peer.slot()];
+    /// Builds the next InstallSnapshot for `peer`. Returns `None` if the log still has the entries that it
+    /// needs.
+    pub(super) fn snapshot_piece_for(&self, peer: ServerId, leadership: &Leadership) -> Option<Body> {
+        let progress = &leadership.progress[peer.slot()];
         let (snapshot, from) = match progress.mode {
-            Mode::Snapshot { offset } => (leading.sending.get(&peer)?, offset),
+            Mode::Snapshot { offset } => (leadership.sending.get(&peer)?, offset),
             _ if progress.next <= self.log.base_index() => (self.snapshot.as_ref()?, 0),
             _ => return None,
         };
-        let (size, most) = (snapshot.data.len(), self.options.snapshot_chunk as usize);
+
+        let size = snapshot.data.len();
+        let chunk_size = self.options.snapshot_chunk as usize;
         let begin = (from as usize).min(size);
-        let end = if most == 0 { size } else { size.min(begin + most) };
+        let end = if chunk_size == 0 { size } else { size.min(begin + chunk_size) };
         Some(Body::InstallSnapshot {
             last_index: snapshot.index,
             last_term: snapshot.term,
@@ -109,16 +125,16 @@ impl Node {
             offset: begin as u64,
             data: Chunk(snapshot.data[begin..end].into()),
             done: end == size,
-            round: leading.round,
+            round: leadership.round,
         })
     }
 
-    /// The answer to a piece of a snapshot.
+    /// Handles the reply to the InstallSnapshot with this `last_index` and `offset`.
     pub(super) fn learn_of_snapshot<O: Observer>(
         &mut self,
         from: ServerId,
         last_index: Index,
-        answered: u64,
+        offset: u64,
         outcome: SnapshotOutcome,
         step: &mut Step<O>,
     ) {
@@ -130,101 +146,110 @@ impl Node {
                 self.follower_stored(from, last_index, step);
             }
             SnapshotOutcome::More { offset: next } => {
-                let Some(leading) = self.leading_mut() else { return };
-                let sent = leading.sending.get(&from).is_some_and(|snapshot| snapshot.index == last_index);
-                let mode = &mut leading.progress[from.slot()].mode;
-                if !sent || *mode != (Mode::Snapshot { offset: answered }) || next == answered {
+                let Some(leadership) = self.leading_mut() else { return };
+
+                // Only a reply to the latest chunk counts, and only if it asks for another chunk.
+                let same_snapshot =
+                    leadership.sending.get(&from).is_some_and(|snapshot| snapshot.index == last_index);
+                let mode = &mut leadership.progress[from.slot()].mode;
+                if !same_snapshot || *mode != (Mode::Snapshot { offset }) || next == offset {
                     return;
                 }
+
                 *mode = Mode::Snapshot { offset: next };
                 self.send_request(from, step);
             }
         }
     }
 
-    /// A snapshot is sent no more. What follows may be in the log; or the log has been compacted further
-    /// meanwhile, and the next snapshot's turn has come.
+    /// Returns a follower to probing after it has installed the snapshot. If the leader has compacted further
+    /// meanwhile, another snapshot will follow.
     fn snapshot_arrived(&mut self, from: ServerId, index: Index) {
-        let Some(leading) = self.leading_mut() else { return };
-        if leading.sending.get(&from).is_some_and(|snapshot| snapshot.index == index) {
-            leading.sending.remove(&from);
-            leading.progress[from.slot()].mode = Mode::default();
+        let Some(leadership) = self.leading_mut() else { return };
+        if leadership.sending.get(&from).is_some_and(|snapshot| snapshot.index == index) {
+            leadership.sending.remove(&from);
+            leadership.progress[from.slot()].mode = Mode::default();
         }
     }
 }
 
-// The follower's side.
+// The receiver of InstallSnapshot.
 impl Node {
-    /// InstallSnapshot, at the receiver (Figure 13).
+    /// Handles InstallSnapshot. The steps are numbered as in Figure 13.
     pub(super) fn answer_install<O: Observer>(
         &mut self,
         leader: ServerId,
-        asked: Term,
-        piece: Piece,
+        term: Term,
+        request: Piece,
         step: &mut Step<O>,
     ) {
-        let Piece { last_index, offset, round, .. } = piece;
-        let answer = |outcome| Body::InstallSnapshotReply { asked, last_index, offset, outcome, round };
-        if !step.guard(Rule::RefuseStaleAppend, asked >= self.term, asked, self.term) {
-            let after = self.hard_state_under_way();
-            return self.reply(leader, answer(SnapshotOutcome::Stale), after, step);
+        // 1. Refuse a request from an older term (§5.1).
+        if !step.guard(Rule::RefuseStaleAppend, term >= self.term, term, self.term) {
+            self.send_to(leader, request.reply(term, SnapshotOutcome::Stale), step);
+            return;
         }
+
+        // Correct Raft never has two leaders in one term, so the paper does not cover this case.
         if self.is_leader() {
             return;
         }
         self.follow(leader, step);
         self.hear_leader(step);
+
+        // Everything up to commitIndex is here already, in the log or in a snapshot.
+        let Piece { last_index, last_term, configuration, .. } = request;
         if !step.guard(Rule::SnapshotOnlyIfNewer, last_index > self.commit, last_index, self.commit) {
-            // It ends before commitIndex: all of it is in the log, or under an own snapshot.
             self.incoming = None;
-            let after = self.log_under_way(last_index);
-            return self.reply(leader, answer(SnapshotOutcome::Installed), after, step);
+            let write = self.log_under_way(last_index);
+            self.send_after(write, leader, request.reply(term, SnapshotOutcome::Installed), step);
+            return;
         }
-        match self.collect(asked, &piece) {
-            Err(next) => {
-                let after = self.hard_state_under_way();
-                self.reply(leader, answer(SnapshotOutcome::More { offset: next }), after, step);
-            }
+
+        match self.collect(term, &request) {
+            // 2 to 4. Collect chunks until the snapshot is complete.
+            Err(offset) => self.send_to(leader, request.reply(term, SnapshotOutcome::More { offset }), step),
+            // 5 to 8. Install the snapshot, and reply once it is on disk.
             Ok(data) => {
-                let Piece { last_index: index, last_term: term, configuration, .. } = piece;
-                self.install(Snapshot { index, term, configuration, data }, step);
-                let after = Some(self.next_token()).max(self.hard_state_under_way());
-                self.reply(leader, answer(SnapshotOutcome::Installed), after, step);
+                self.install(Snapshot { index: last_index, term: last_term, configuration, data }, step);
+                let write = Some(self.next_token()).max(self.hard_state_under_way());
+                self.send_after(write, leader, request.reply(term, SnapshotOutcome::Installed), step);
             }
         }
     }
 
-    /// Takes in a piece: all of the snapshot if that was the last one missing, else the byte at which the
-    /// next one has to begin. Pieces of another snapshot are forgotten.
-    fn collect(&mut self, asked: Term, piece: &Piece) -> Result<Arc<[u8]>, u64> {
-        let Piece { last_index: index, last_term: term, offset, data, done, .. } = piece;
-        let same = |known: &Incoming| (known.asked, known.index, known.term) == (asked, *index, *term);
-        if !self.incoming.as_ref().is_some_and(same) {
-            self.incoming = Some(Incoming { asked, index: *index, term: *term, data: Vec::new() });
-        }
-        let incoming = self.incoming.as_mut().expect("it was just put there");
-        if incoming.received() == *offset {
-            incoming.data.extend_from_slice(&data.0);
-            if *done {
-                return Ok(self.incoming.take().map(|whole| whole.data.into()).unwrap_or_default());
+    /// Stores a chunk. Returns the snapshot's data if it is complete, or else the offset of the next chunk.
+    fn collect(&mut self, request_term: Term, request: &Piece) -> Result<Arc<[u8]>, u64> {
+        // Chunks of any other snapshot are discarded.
+        let Piece { last_index: index, last_term: term, .. } = *request;
+        let mut incoming = match self.incoming.take() {
+            Some(known) if known.asked == request_term && known.index == index && known.term == term => known,
+            _ => Incoming { asked: request_term, index, term, data: Vec::new() },
+        };
+
+        if incoming.received() == request.offset {
+            incoming.data.extend_from_slice(&request.data.0);
+            if request.done {
+                return Ok(incoming.data.into());
             }
         }
-        Err(incoming.received())
+
+        let next_offset = incoming.received();
+        self.incoming = Some(incoming);
+        Err(next_offset)
     }
 
-    /// The whole snapshot is here. If the log has the entry that it ends with, what follows is kept, and
-    /// else there is nothing in the log worth keeping (§7). The state machine, the configuration and the
-    /// sessions are the snapshot's.
+    /// Replaces the state machine, the configuration and the start of the log with a complete snapshot (§7).
     fn install<O: Observer>(&mut self, snapshot: Snapshot, step: &mut Step<O>) {
-        let Snapshot { index, term, configuration: carried, data } = snapshot;
-        let known = *self.log.configuration();
-        let configuration = step.choose(Rule::SnapshotCarriesConfiguration, carried, known);
-        let agrees = self.log.term_at(index) == Some(term);
-        // An own snapshot on its way to the disk covers less than this one; only a broken rule has it
-        // otherwise, and then nothing of the log is worth keeping.
-        let agrees = agrees && self.taken.as_ref().is_none_or(|(_, taken)| taken.index <= index);
-        let keep = step.choose(Rule::SnapshotKeepsSuffix, agrees, false);
+        let Snapshot { index, term, configuration: received, data } = snapshot;
+        let own = *self.log.configuration();
+        let configuration = step.choose(Rule::SnapshotCarriesConfiguration, received, own);
         let snapshot = Arc::new(Snapshot { index, term, configuration, data });
+
+        // If the log has the snapshot's last entry, keep the entries after it. Otherwise discard the log. Also
+        // discard it if a newer snapshot of this server's own is being written, which needs a rule to be off.
+        let has_last_entry = self.log.term_at(index) == Some(term);
+        let is_newest = self.taken.as_ref().is_none_or(|(_, pending)| pending.index <= index);
+        let keep = step.choose(Rule::SnapshotKeepsSuffix, has_last_entry && is_newest, false);
 
         self.writes.last_log = self.next_token();
         if !keep {
@@ -232,10 +257,13 @@ impl Node {
             self.writes.durable_index = self.writes.durable_index.min(self.commit).min(index);
         }
         self.log.compact(index, term, configuration, keep);
-        (self.commit, self.applied) = (index, index);
+
+        self.commit = index;
+        self.applied = index;
         self.taken = None;
         self.snapshot = Some(Arc::clone(&snapshot));
         self.use_configuration(step);
+
         step.effects.push(Effect::Restore(Arc::clone(&snapshot)));
         step.snapshot = Some(SnapshotWrite { snapshot, keep });
     }

@@ -1,4 +1,5 @@
-//! The small words of the protocol: terms, indexes, servers, sets of servers, timers, tokens.
+//! The protocol's basic types: terms, indexes, server IDs and their sets, timers, and IDs of writes and
+//! reads.
 
 use crate::i18n::{self, Arg, say};
 use serde::{Deserialize, Serialize};
@@ -76,7 +77,7 @@ impl From<ServerSet> for Arg {
     }
 }
 
-/// A server, S1 to S9. It is written `S3` wherever people or files see it.
+/// A server's ID, S1 to S9. It is displayed and serialised as `S3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(u8);
 
@@ -87,13 +88,13 @@ impl ServerId {
         (1..=MAX_SERVERS).contains(&n).then_some(ServerId(n))
     }
 
-    /// The number, from 1.
+    /// Returns the server's number, from 1.
     #[must_use]
     pub fn number(self) -> u8 {
         self.0
     }
 
-    /// The place in an array that has one element per server, from 0.
+    /// Returns the server's index, from 0, in an array with one element per server.
     #[must_use]
     pub fn slot(self) -> usize {
         usize::from(self.0 - 1)
@@ -243,7 +244,7 @@ impl<'de> Deserialize<'de> for ServerSet {
                 write!(f, "{}", say!("error-expects-servers"))
             }
 
-            // One by one: a list of ten million names needs no memory.
+            // Insert one by one, so that even a huge list needs no memory.
             fn visit_seq<A: serde::de::SeqAccess<'de>>(self, mut seq: A) -> Result<ServerSet, A::Error> {
                 let mut set = ServerSet::EMPTY;
                 while let Some(id) = seq.next_element()? {
@@ -256,8 +257,8 @@ impl<'de> Deserialize<'de> for ServerSet {
     }
 }
 
-/// The timers that a server asks its world for. The world draws the length from the range that the
-/// server names, and fires the timer by [`Input::Fired`](super::Input::Fired).
+/// A server's timers. The caller samples each duration from the requested range, and reports expiry with
+/// [`Input::Fired`](super::Input::Fired).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Timer {
@@ -269,8 +270,8 @@ pub enum Timer {
     Quorum,
     /// A server that has heard from a leader withholds its vote for this long (D4.2.3).
     Stickiness,
-    /// How long a leader's lease lasts from the round of heartbeats that earned it (D6.4.1). While one
-    /// lease runs the next is being earned, so there are two, which take turns.
+    /// Ends a leader's lease, timed from the start of its heartbeat round (D6.4.1). A lease overlaps with its
+    /// renewal, so two timers alternate.
     LeaseA,
     /// See [`Timer::LeaseA`].
     LeaseB,
@@ -281,8 +282,8 @@ pub enum Timer {
 }
 
 impl Timer {
-    /// All timers, in the order in which they fire at the same instant: what a server may no longer rely
-    /// on ends before it does anything else.
+    /// All timers, in the order in which they fire if due at the same instant. Leases and stickiness expire
+    /// first, so that no other handler relies on them.
     pub const ALL: [Timer; 8] = [
         Timer::LeaseA,
         Timer::LeaseB,
@@ -294,7 +295,7 @@ impl Timer {
         Timer::CatchUp,
     ];
 
-    /// Its place in [`Timer::ALL`].
+    /// Returns this timer's index in [`Timer::ALL`].
     #[must_use]
     pub const fn place(self) -> usize {
         match self {
@@ -309,22 +310,22 @@ impl Timer {
         }
     }
 
-    /// The two that take turns for the lease.
+    /// The two alternating lease timers.
     pub const LEASES: [Timer; 2] = [Timer::LeaseA, Timer::LeaseB];
 }
 
-/// Names a write to the disk. Tokens of one server grow with each write, and writes become
-/// durable in that order.
+/// Identifies a disk write. A server's tokens increase with each write, and writes become durable in that
+/// order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Token(pub u64);
 
-/// Names a read, by a number that whoever asks has chosen.
+/// Identifies a read. The caller chooses the number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct ReadId(pub u64);
 
-/// Counts the rounds of requests by which a leader makes sure that it still leads (D6.4).
+/// The number of a round of heartbeats, by which a leader confirms that it is still the leader (D6.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Round(pub u64);
@@ -340,10 +341,10 @@ pub enum ReadMode {
     ReadIndex,
     /// By the leader, as long as its lease lasts; else by ReadIndex (D6.4.1).
     Lease,
-    /// By whoever is asked, from what it has applied, be it old: no promise at all.
+    /// By any server, from its own state machine. The result may be stale.
     Local,
-    /// By the follower that is asked: it asks its leader for a ReadIndex, and answers from its own state
-    /// machine once that has come so far (D6.4). A leader that is asked answers by ReadIndex.
+    /// By a follower, once it has applied the read index that it got from the leader (D6.4). A leader treats
+    /// this as ReadIndex.
     Follower,
 }
 
