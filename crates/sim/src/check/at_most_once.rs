@@ -1,8 +1,7 @@
-//! At Most Once (§8, D6.3): in the history of a state machine each command of a client's session takes
-//! effect once, however often it was sent and stands in the log.
+//! At Most Once (§8, D6.3): a state machine executes each command of a client's session at most once, however
+//! often it was sent or appears in the log.
 //!
-//! A command without a session promises nothing of the kind: its retries may take effect as well, and that
-//! is no fault. So only sessions are looked at.
+//! Commands without a session have no such guarantee, and are not checked.
 
 use super::Finding;
 use super::past::Past;
@@ -14,14 +13,14 @@ use crate::kv::Command;
 use crate::raft::{Index, Log, Payload, ServerId};
 use crate::sim::{EventId, TookEffect};
 
-/// Remembers where which command took effect.
+/// Remembers the log index at which each command took effect.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AtMostOnce {
-    /// By client, in the order of the clients' numbers for their commands.
+    /// Each client's executed commands, sorted by serial number.
     effects: Map<u8, Past<Effect>>,
 }
 
-/// A command that took effect: at which index, and on whom first.
+/// The log index at which a command took effect, and the server that applied it first.
 #[derive(Clone, Copy, Debug)]
 struct Effect {
     serial: u32,
@@ -41,7 +40,7 @@ impl AtMostOnce {
                     let effect = Effect { serial, index, on: look.id, event: look.event };
                     effects.insert(effect, |effect| effect.serial);
                 }
-                // The same entry, on another server or once more after a restart, is the same effect.
+                // Applying the same entry on another server, or again after a restart, is not a duplicate.
                 Some(first) if first.index < now.index && first.is_in(look.node.log(), now) => {
                     finding = finding.or_else(|| Some(first.comes_twice(now, look)));
                 }
@@ -53,7 +52,7 @@ impl AtMostOnce {
 }
 
 impl Effect {
-    /// Whether the entry that it came from is in that log too. What a snapshot covers is the same for all.
+    /// Whether `log` also has this command at this index. Entries under a snapshot are assumed to match.
     fn is_in(&self, log: &Log, now: &TookEffect) -> bool {
         match log.get(self.index).map(|entry| &entry.payload) {
             None => self.index <= log.base_index(),

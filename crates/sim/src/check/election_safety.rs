@@ -8,20 +8,20 @@ use crate::i18n::say;
 use crate::raft::{ServerId, Term};
 use crate::sim::EventId;
 
-/// Remembers who led each term.
+/// Remembers the leader of each term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ElectionSafety {
-    /// In the order of their terms.
+    /// Sorted by term.
     leaders: Past<Led>,
 }
 
-/// Who led a term first, and since when.
+/// The first leader of a term, and the event in which it became leader.
 #[derive(Clone, Copy, Debug)]
 struct Led {
     term: Term,
     leader: ServerId,
     event: EventId,
-    /// Whether it was elected in that term; else it led an older one and took the term over (§5.1).
+    /// False if the leader of an older term adopted this term without stepping down (§5.1).
     elected: bool,
 }
 
@@ -30,6 +30,7 @@ impl ElectionSafety {
         if !look.newly_leads() {
             return None;
         }
+
         let (term, id) = (look.now.term, look.id);
         let Some(&Led { leader: first, event, elected, .. }) = self.leaders.find(term, |led| led.term) else {
             self.leaders
@@ -41,7 +42,7 @@ impl ElectionSafety {
         (first != id).then(|| two_leaders(look, first, event, elected))
     }
 
-    /// When that server came to lead that term, if it was the first.
+    /// Returns the event in which `leader` became the leader of `term`, if it was that term's first leader.
     pub(super) fn elected(&self, leader: ServerId, term: Term) -> Option<EventId> {
         let led = self.leaders.find(term, |led| led.term)?;
         (led.leader == leader).then_some(led.event)
@@ -61,6 +62,7 @@ fn two_leaders(look: &Look, first: ServerId, event: EventId, elected: bool) -> F
     let (term, id) = (look.now.term, look.id);
     let (first_elected, second_elected) = (elected, !look.took_over());
     let sentence = say!("property-two-leaders", term, first, second = id, first_elected, second_elected);
+
     let mut finding =
         Finding::new([first, id], sentence).since([event]).value(say!("property-fact-term"), term);
     for id in [first, id] {

@@ -1,4 +1,4 @@
-//! What clients asked and were told, as data: the history that linearizability is judged by.
+//! A history of clients' operations and their results, which is the input of the linearizability check.
 //!
 //! As JSON a history is an array of operations, in any order:
 //!
@@ -10,18 +10,18 @@
 //!
 //! | field | meaning |
 //! |---|---|
-//! | `client` | the client's number; 0 is nobody in particular, whose operations need not follow each other. Any other does one thing at a time, so it asks nothing between the call and the return of an operation; what was not answered it has given up by the time of its next one |
-//! | `key` | a text; the store's single value has the key `""` |
+//! | `client` | the client's number. A client has one operation at a time, and abandons an unanswered one before its next. Client 0 is anonymous, and its operations may overlap |
+//! | `key` | a string; the store's single value has the key `""` |
 //! | `op` | `put`, `append`, `get`, `cas`, `delete` or `increment` |
-//! | `value` | what `put`, `append` and `cas` write; the others have none |
-//! | `expect` | what `cas` expects; null or absent: that there is nothing |
-//! | `out` | what `get` read, what `cas` found, what `increment` made of it; null: nothing was there. A `cas` may be without: then it is not known what it found, only whether that was what it expected |
-//! | `ok` | true; of a `cas`, whether it found what it expected and wrote |
-//! | `call` | when it was asked, in microseconds |
-//! | `ret` | when the answer came, in microseconds; null: none came, so that it may have taken effect at any time since, may still do so, or never will; then there is neither `out` nor `ok` |
+//! | `value` | the value that `put`, `append` or `cas` writes |
+//! | `expect` | the value that `cas` expects; null or absent if it expects no value |
+//! | `out` | the value that `get` read, `cas` found or `increment` produced; null for no value. A `cas` may omit it, and then only its success is known |
+//! | `ok` | true, except for a `cas` that did not find the expected value |
+//! | `call` | the time of the call, in microseconds |
+//! | `ret` | the time of the response, in microseconds. If null, the operation may take effect at any time after its call, or never, and has neither `out` nor `ok` |
 //!
-//! An operation that is known to have failed, so that it never takes effect, is not in the history. What
-//! returns at the very microsecond at which another is called comes before it.
+//! Operations that are known to have failed are left out. An operation that returns in the microsecond in
+//! which another is called precedes it.
 
 use crate::i18n::{Arg, Said, say};
 use crate::kv::{Op, Output};
@@ -31,35 +31,35 @@ use serde::de::{self, Error, MapAccess, SeqAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// What one client asked, and what it was told.
+/// One client operation, with its call time and its response.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(into = "Fields")]
 pub struct Operation {
-    /// The client's number; 0 for nobody in particular.
+    /// The client's number, or 0 for an anonymous client.
     pub client: u32,
-    /// What it asked: something about one key.
+    /// The requested operation on one key.
     pub op: Op,
-    /// When, in microseconds.
+    /// The time of the call, in microseconds.
     pub call_us: u64,
-    /// The answer. None: it may take effect at any time from the call on, or never.
+    /// The response. If `None`, the operation may take effect at any time after the call, or never.
     pub done: Option<Done>,
 }
 
-/// An answer.
+/// The response to an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Done {
-    /// When it came, in microseconds.
+    /// The time of the response, in microseconds.
     pub at_us: u64,
-    /// What it said.
+    /// The operation's result.
     pub answer: Answer,
 }
 
-/// What an answer said.
+/// The result of an operation, as far as the history records it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// All that the store says.
+    /// The store's complete output.
     Output(Output),
-    /// That a compare-and-set has not found what it expected. What it found instead is not known.
+    /// A compare-and-set failed, and the value that it found is not recorded.
     Mismatch,
 }
 
@@ -78,7 +78,7 @@ impl fmt::Display for Answer {
     }
 }
 
-/// Operations, in any order.
+/// The operations of all clients, in any order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct History(pub Vec<Operation>);
@@ -87,17 +87,17 @@ impl History {
     /// Reads a history from JSON.
     ///
     /// # Errors
-    /// A sentence that says what is wrong, and in which line and column, or with which operations.
+    /// A message with the line and column of the error, or with the operations that overlap.
     pub fn parse(text: &str) -> Result<History, String> {
         let history: History = serde_json::from_str(text)
             .map_err(|error| shortened(say!("error-history-unreadable", why = error.to_string()).into()))?;
         history.check_clients().map(|()| history)
     }
 
-    /// Whether each client did one thing at a time.
+    /// Checks that no client has two operations in progress at once.
     ///
     /// # Errors
-    /// A sentence about two operations that overlap.
+    /// A message that names two overlapping operations.
     pub fn check_clients(&self) -> Result<(), String> {
         let Some((one, other)) = self.overlap() else { return Ok(()) };
         Err(say!(
@@ -110,8 +110,8 @@ impl History {
         .into())
     }
 
-    /// Two operations of one client, of which the second was asked before the first one's answer came. An
-    /// unanswered one was given up by the time of the client's next.
+    /// Finds two operations of one client where the second was called before the first returned. Unanswered
+    /// operations count as abandoned.
     fn overlap(&self) -> Option<(usize, usize)> {
         let of_clients = (0..self.0.len()).filter(|at| self.0[*at].client != 0);
         let mut operations: Vec<usize> = of_clients.collect();
@@ -119,7 +119,8 @@ impl History {
         crate::collections::sort_by_key(&mut operations, |at| {
             (self.0[*at].client, self.0[*at].call_us, returned(at))
         });
-        // The one whose answer came last so far.
+
+        // The most recent operation that has a response.
         let mut waited: Option<usize> = None;
         for at in operations {
             let same = waited.filter(|before| self.0[*before].client == self.0[at].client);
@@ -144,17 +145,17 @@ impl History {
     }
 }
 
-/// The longest that is told of an operation, in letters.
+/// The maximum length of an operation's description, in characters.
 const TOLD_MAX: usize = 240;
 
 impl Operation {
-    /// It in words, as in a sentence; without the middle where it is about something long.
+    /// Describes the operation for use in a sentence. A long description is shortened in the middle.
     #[must_use]
     pub fn told(&self) -> String {
         shortened_to(TOLD_MAX, printable(&self.to_string()).into())
     }
 
-    /// The same with another name for the client, or without one.
+    /// Like [`Operation::told`], with the given name for the client, or with none.
     #[must_use]
     pub fn told_of(&self, client: Option<&str>) -> String {
         shortened_to(TOLD_MAX, printable(&self.words(client).to_string()).into())
@@ -167,6 +168,7 @@ impl Operation {
         };
         let time = |number: u64| say!("time-us", number);
         let call = time(self.call_us);
+
         match &self.done {
             Some(Done { at_us, answer }) => {
                 let answer = match answer {
@@ -189,7 +191,7 @@ impl fmt::Display for Operation {
     }
 }
 
-/// The operations of the format.
+/// The values of the JSON field `op`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Kind {
@@ -201,7 +203,7 @@ enum Kind {
     Increment,
 }
 
-/// An operation as it is written. Of the doubled options the outer one says whether the field is there.
+/// An operation's JSON fields. In a nested `Option`, the outer one says whether the field is present.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Fields {
@@ -248,7 +250,7 @@ impl<'de> Visitor<'de> for Whole {
 }
 
 impl<'de> Deserialize<'de> for Operation {
-    // A derived reader would take an array of the fields' values as well.
+    // A derived implementation would also accept an array of the fields' values.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Operation, D::Error> {
         deserializer.deserialize_map(Named)
     }
@@ -269,7 +271,7 @@ impl<'de> Visitor<'de> for Named {
     }
 }
 
-/// A text, and nothing that others write in its place.
+/// Accepts only a string, with a translated error for any other type.
 struct Text;
 
 impl Visitor<'_> for Text {
@@ -310,7 +312,7 @@ fn client<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
     deserializer.deserialize_u32(Number)
 }
 
-/// A text, or null.
+/// Accepts a string or null.
 struct Maybe;
 
 impl<'de> Visitor<'de> for Maybe {
@@ -341,7 +343,8 @@ fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<S
     deserializer.deserialize_option(Maybe).map(Some)
 }
 
-// With a function of its own the field has to be there: what was forgotten is no unknown outcome.
+// A custom deserialiser makes `ret` mandatory, so that a forgotten field is not taken for an unanswered
+// operation.
 fn nullable<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u64>, D::Error> {
     Option::deserialize(deserializer)
 }
@@ -358,6 +361,7 @@ impl TryFrom<Fields> for Operation {
         let done = fields.done()?;
         let Fields { client, key, op, value, expect, call, .. } = fields;
         let name = format!("{op:?}").to_lowercase();
+
         let takes_value = matches!(op, Kind::Put | Kind::Append | Kind::Cas);
         if takes_value != value.is_some() {
             return Err(say!("error-history-value", op = name, needed = takes_value).into());
@@ -366,6 +370,7 @@ impl TryFrom<Fields> for Operation {
         if op != Kind::Cas && expect.is_some() {
             return Err(say!("error-history-expect", op = name).into());
         }
+
         let value = value.unwrap_or_default();
         let op = match op {
             Kind::Put => Op::Put { key, value },
@@ -380,7 +385,7 @@ impl TryFrom<Fields> for Operation {
 }
 
 impl Fields {
-    /// The answer, if there was one.
+    /// Validates and returns the response, or `None` for an unanswered operation.
     fn done(&self) -> Result<Option<Done>, String> {
         let Fields { op, out, ok, call, ret, .. } = self;
         let Some(at_us) = *ret else {
@@ -389,6 +394,7 @@ impl Fields {
                 _ => Err(say!("error-history-no-ret").into()),
             };
         };
+
         if at_us < *call {
             return Err(say!(
                 "error-history-ret-before-call",
@@ -397,10 +403,11 @@ impl Fields {
             )
             .into());
         }
+
         let output = match (op, ok, out) {
             (_, None, _) => return Err(say!("error-history-lacks", field = "ok").into()),
             (Kind::Cas, Some(false), None) => return Ok(Some(Done { at_us, answer: Answer::Mismatch })),
-            // It has found what it expected.
+            // A successful compare-and-set found the expected value.
             (Kind::Cas, Some(true), None) => {
                 Output::Cas { swapped: true, was: self.expect.clone().flatten() }
             }
@@ -428,10 +435,11 @@ impl From<Operation> for Fields {
             Op::Cas { key, expect, value } => (key, Kind::Cas, Some(value), Some(expect)),
             Op::Delete { key } => (key, Kind::Delete, None, None),
             Op::Increment { key } => (key, Kind::Increment, None, None),
-            // Neither is in a history: they are about no key.
+            // `Submit` and `Register` have no key, and never occur in a history.
             Op::Get { key } | Op::Submit { text: key } => (key, Kind::Get, None, None),
             Op::Register { .. } => (String::new(), Kind::Get, None, None),
         };
+
         let ret = done.as_ref().map(|done| done.at_us);
         let (out, ok) = match done.map(|done| done.answer) {
             None => (None, None),

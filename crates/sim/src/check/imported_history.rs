@@ -1,43 +1,43 @@
-//! A history that was read from a file, with the names and remarks that the file has for it.
+//! A client history imported from a file, with the file's client names and annotations.
 
 use super::history::{History, Operation};
 use super::linearizability::Failure;
 use crate::i18n::Said;
 
-/// A history, and what its file says besides.
+/// A client history, with the metadata of the file that it came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Account {
     /// The operations.
     pub history: History,
     /// The clients' names: client 1 of the history has the first. Client 0 has none.
     pub clients: Vec<String>,
-    /// For each operation its place in the file, from 0: of its event, its line, or its member of the array.
+    /// For each operation, the position of its event, line or array element in the file, from 0.
     pub places: Vec<usize>,
-    /// What the file says about stretches of time.
+    /// The file's notes on time intervals.
     pub annotations: Vec<Annotation>,
-    /// What was left out or changed in reading, and why.
+    /// Warnings about anything that the import skipped or changed.
     pub remarks: Vec<Said>,
 }
 
-/// A remark about a stretch of time: a partition, a crash, a phase of a test.
+/// A note on a time interval, such as a partition, a crash or a phase of a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Annotation {
-    /// When it begins and ends, in microseconds; of a moment both are the same.
+    /// The start of the interval, in microseconds.
     pub from_us: u64,
-    /// See `from_us`.
+    /// The end of the interval, in microseconds. Equals `from_us` for an instant.
     pub to_us: u64,
-    /// What it says.
+    /// The text of the note.
     pub text: String,
 }
 
 impl Account {
-    /// A history in our own format: clients have numbers, and the place is that in the array.
+    /// Wraps a history in Wavetank's own format, which has no client names or annotations.
     #[must_use]
     pub fn of(history: History) -> Account {
         Account { places: (0..history.0.len()).collect(), history, ..Account::default() }
     }
 
-    /// What a client is called. Client 0 is nobody in particular.
+    /// Returns a client's name, or `None` for the anonymous client 0.
     #[must_use]
     pub fn client(&self, number: u32) -> Option<String> {
         let place = number.checked_sub(1)?;
@@ -49,13 +49,13 @@ impl Account {
     pub fn sentence(&self, failure: &Failure) -> String {
         let sentence = failure.sentence_with(&|operation| self.told(operation));
         let sentence = crate::spelling::printable(&sentence);
-        // Clients' names begin with small letters, as a rule.
+        // Capitalise the sentence, which often starts with a lower-case client name.
         let mut letters = sentence.chars();
         let first = letters.next().map(|first| first.to_ascii_uppercase());
         first.into_iter().chain(letters).collect()
     }
 
-    /// An operation in words, its client by the name that the file has for it.
+    /// Describes an operation, using the file's name for its client.
     #[must_use]
     pub fn told(&self, operation: &Operation) -> String {
         operation.told_of(self.client(operation.client).as_deref())

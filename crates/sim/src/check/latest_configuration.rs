@@ -1,5 +1,5 @@
-//! Latest Configuration (§6): a server uses the latest configuration in its log, committed or not; where
-//! its entries hold none, the one of its snapshot (§7).
+//! Latest Configuration (§6): a server uses the latest configuration in its log, committed or not. If the log
+//! has none, it uses its snapshot's (§7).
 
 use super::Finding;
 use super::step_view::Look;
@@ -13,6 +13,7 @@ pub(super) fn look(look: &Look) -> Option<Finding> {
     if !touched && is.configuration == was.configuration {
         return None;
     }
+
     let (log, goes_by) = (look.node.log(), is.configuration);
     let (index, latest) = latest(look);
     (goes_by != latest).then(|| {
@@ -25,8 +26,8 @@ pub(super) fn look(look: &Look) -> Option<Finding> {
     })
 }
 
-/// The last configuration there is, and where. What was just written is looked through; where nothing is
-/// found, the log's own account of the rest is taken.
+/// Returns the latest configuration and its index. Scans the entries written in this step, and trusts the
+/// log's cache for older ones.
 fn latest(look: &Look) -> (Index, Configuration) {
     let log = look.node.log();
     let mut index = log.last_index();
@@ -39,6 +40,7 @@ fn latest(look: &Look) -> (Index, Configuration) {
         }
         index = index.prev();
     }
+
     let carried = look.node.snapshot().filter(|snapshot| log.configuration_index() == snapshot.index);
     let configuration = carried.map_or(log.configuration(), |snapshot| &snapshot.configuration);
     (log.configuration_index(), *configuration)

@@ -12,6 +12,7 @@ pub(super) fn look(look: &Look, leaders: &ElectionSafety) -> Option<Finding> {
     if !led || from > look.before.last {
         return None;
     }
+
     let (id, term) = (look.id, look.now.term);
     let sentence = say!("property-leader-overwrote", leader = id, term, index = from);
     let finding = Finding::new([id], sentence).at(from).since(leaders.elected(id, term));

@@ -10,16 +10,16 @@ use crate::i18n::say;
 use crate::raft::{Entry, Index, Log, Node, ServerId, Term};
 use crate::sim::EventId;
 
-/// Remembers what was committed, and in which term.
+/// Remembers every committed entry, and the term in which it was committed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaderCompleteness {
-    /// By index.
+    /// The first commit at each log index.
     committed: Past<Committed>,
-    /// The terms in which it was committed, each with the last index of its stretch.
+    /// Each term in which entries were committed, with the last index committed in it.
     stretches: Past<(Term, Index)>,
 }
 
-/// An entry that was committed: which, by whom first, in which term and when.
+/// A committed entry, with the server, term and event that first committed it.
 #[derive(Clone, Debug)]
 pub(super) struct Committed {
     pub(super) entry: Entry,
@@ -29,8 +29,8 @@ pub(super) struct Committed {
 }
 
 impl Committed {
-    /// Whether a log has the entry, as far as can be seen: what a snapshot covers is no longer there, but
-    /// for the term of its last entry.
+    /// Whether `log` has this entry at `index`. Compacted entries are assumed to match, except that the
+    /// snapshot's last term is compared.
     pub(super) fn is_in(&self, log: &Log, index: Index) -> bool {
         match log.get(index) {
             Some(entry) => *entry == self.entry,
@@ -45,6 +45,7 @@ impl Committed {
         let (leader, term) = (node.id(), node.term());
         let (of_term, in_term) = (lost.term, *in_term);
         let sentence = say!("property-leader-lacks", leader, term, index, of_term, by = *by, in_term);
+
         let finding = Finding::new([*by, leader], sentence).at(index);
         let finding = finding.since([*event]).since(leaders.elected(leader, term));
         finding
@@ -54,12 +55,12 @@ impl Committed {
 }
 
 impl LeaderCompleteness {
-    /// Notes what the server's commitIndex covers that no commitIndex had covered before. Whether there
-    /// is something.
+    /// Records the entries that this server is the first to commit. Returns whether there were any.
     pub(super) fn note_commits(&mut self, look: &Look) -> bool {
         if look.now.commit <= self.committed() {
             return false;
         }
+
         let log = look.node.log();
         let known = self.committed();
         while self.committed() < look.now.commit
@@ -68,6 +69,7 @@ impl LeaderCompleteness {
             let (by, in_term, event) = (look.id, look.now.term, look.event);
             self.committed.push(Committed { entry: entry.clone(), by, in_term, event });
         }
+
         let upto = self.committed();
         if upto > known {
             if self.stretches.last().is_some_and(|(term, _)| *term == look.now.term) {
@@ -78,9 +80,10 @@ impl LeaderCompleteness {
         upto > known
     }
 
-    /// `news`: whether something was committed just now, so that all who lead have to have it.
-    pub(super) fn look(&self, look: &Look, news: bool, leaders: &ElectionSafety) -> Option<Finding> {
-        let found = if news {
+    /// Checks a newly elected leader, or all leaders if `new_commit` says that this step committed a new
+    /// entry.
+    pub(super) fn look(&self, look: &Look, new_commit: bool, leaders: &ElectionSafety) -> Option<Finding> {
+        let found = if new_commit {
             let servers = look.world.servers().iter().filter(|server| server.up);
             servers.map(|server| &server.node).find_map(|node| self.lacks(node))
         } else if look.newly_leads() {
@@ -91,34 +94,36 @@ impl LeaderCompleteness {
         found.map(|(node, index, committed)| committed.is_missed(node, index, leaders))
     }
 
-    /// An entry that was committed in an earlier term and that this server lacks, though it leads. Where
-    /// the log has the last of them, it has, by Log Matching, all before it.
+    /// If `node` is a leader, finds an entry committed in an earlier term that it lacks. By Log Matching, it
+    /// has them all if it has the last one.
     fn lacks<'a>(&self, node: &'a Node) -> Option<(&'a Node, Index, &Committed)> {
         if !node.is_leader() {
             return None;
         }
+
         let last = self.last_before(node.term())?;
         if self.get(last)?.is_in(node.log(), last) {
             return None;
         }
+
         let earlier = |committed: &Committed| committed.in_term < node.term();
         self.first_lacking(node.log(), earlier).map(|(index, committed)| (node, index, committed))
     }
 
-    /// The first entry like this that was committed and is not in that log.
+    /// Returns the first committed entry that satisfies `predicate` and is missing from `log`.
     pub(super) fn first_lacking(
         &self,
         log: &Log,
-        like: impl Fn(&Committed) -> bool,
+        predicate: impl Fn(&Committed) -> bool,
     ) -> Option<(Index, &Committed)> {
-        let lacking = |(index, one): &(Index, &Committed)| like(one) && !one.is_in(log, *index);
+        let lacking = |(index, one): &(Index, &Committed)| predicate(one) && !one.is_in(log, *index);
         (1..).map(Index).zip(self.committed.iter()).find(lacking)
     }
 
     /// The last index that was committed in a term before this one.
     fn last_before(&self, term: Term) -> Option<Index> {
-        // Mostly it is the stretch before the last, or the last. Stretches come in the order in which they
-        // were committed, and only broken rules have a term come after a later one.
+        // Search backwards, since the answer is usually among the last two. The terms are ascending unless a
+        // rule is off.
         let mut n = self.stretches.len();
         while let Some((in_term, last)) = self.stretches.get(n) {
             if *in_term < term {

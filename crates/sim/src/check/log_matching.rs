@@ -1,8 +1,8 @@
 //! Log Matching (Figure 3, §5.3): if two logs contain an entry with the same index and term, then the
 //! logs are identical in all entries up through the given index.
 //!
-//! It is enough to remember, for each (index, term) that ever stood in any log, the entry and the term
-//! of its predecessor: where these are the same everywhere, so are, by induction, the whole prefixes.
+//! For each (index, term) that was ever in a log, the checker remembers the entry and its predecessor's term.
+//! If these agree in all logs, then by induction the whole prefixes do.
 
 use super::Finding;
 use super::past::Past;
@@ -16,9 +16,9 @@ use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMatching {
-    /// By index: the entry of the first term that stood there. Mostly there is no other.
+    /// The first entry seen at each index. Usually it is the only one.
     first: Past<Seen>,
-    /// Those of other terms.
+    /// The entries of other terms at the same indexes.
     others: Arc<BTreeMap<(Index, Term), Seen>>,
 }
 
@@ -36,6 +36,7 @@ impl LogMatching {
         let log = look.node.log();
         let mut index = look.log_from?.max(log.first_index());
         let mut before = log.term_at(index.prev()).unwrap_or_default();
+
         while let Some(entry) = log.get(index) {
             let Some(seen) = self.seen(index, entry.term) else {
                 self.remember(index, before, entry, look);
@@ -68,7 +69,7 @@ impl LogMatching {
         }
     }
 
-    /// When that entry first stood in a log.
+    /// Returns the event in which the entry with this index and term first appeared in a log.
     pub(super) fn appeared(&self, index: Index, term: Term) -> Option<EventId> {
         self.seen(index, term).map(|seen| seen.event)
     }
@@ -94,6 +95,7 @@ impl Seen {
                 same = on == id
             )
         };
+
         let label = |server| say!("property-fact-previous-term", server);
         Finding::new([on, id], sentence)
             .at(index)

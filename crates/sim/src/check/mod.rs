@@ -1,9 +1,8 @@
-//! What must always hold, whatever happens in the world: Raft's promises (Figure 3), and what they rest
-//! on. It watches and never changes; a broken promise is a value, not a panic.
+//! Checks Raft's properties during a run: those of Figure 3, and the invariants that they rest on. The
+//! checker never changes the world, and a violation is a value, not a panic.
 //!
-//! Each property keeps what it has to remember of the whole history, and looks at a step only at what
-//! the step changed: the cost of a step does not grow with the run, and a step that changes nothing that
-//! anybody looks at costs next to nothing. A clone of a checker shares the history.
+//! Each property keeps the history that it needs, and examines only what a step changed. So the cost of a
+//! step does not grow with the run. Clones of a checker share their history.
 
 mod at_most_once;
 mod durable_commit;
@@ -37,7 +36,7 @@ use durable_commit::DurableCommit;
 use step_view::{Known, Look};
 use violation::{Finding, START};
 
-/// Everything that is checked, with what it remembers.
+/// Checks all properties after each step of a run, and collects their violations.
 #[derive(Clone, Debug)]
 pub struct Checker {
     known: [Option<Known>; MAX_SERVERS as usize],
@@ -51,7 +50,7 @@ pub struct Checker {
     linearizability: linearizability::Watching,
     liveness: liveness::Liveness,
     violations: Vec<Violation>,
-    /// How many steps were looked at.
+    /// The number of server steps checked.
     looked: u64,
 }
 
@@ -73,6 +72,7 @@ impl Checker {
             violations: Vec::new(),
             looked: 0,
         };
+
         for id in world.ids() {
             let (event, log_from) = (START, Some(Index(1)));
             let took_effect = &[];
@@ -90,17 +90,20 @@ impl Checker {
         checker
     }
 
-    /// Looks at what a step has changed.
+    /// Checks the properties that a step may have affected.
     pub fn look(&mut self, world: &World, step: &Stepped) {
         self.look_at_client(world, step);
         if let Some(finding) = self.liveness.look(world, step.acted) {
             self.report(Property::Liveness, finding, step.event, world);
         }
+
         let Some((id, server)) = step.server.and_then(|id| Some((id, world.server(id)?))) else { return };
         self.looked += 1;
         if let Some(disordered) = order::disordered(server) {
             self.report(Property::Order, order::judge(id, disordered), step.event, world);
         }
+
+        // Most steps change nothing that the remaining properties depend on.
         let known = &mut self.known[id.slot()];
         if step.log_from.is_none()
             && !step.reborn
@@ -110,30 +113,34 @@ impl Checker {
         {
             return;
         }
+
         let now = Known::of(server);
         let before = known.replace(now);
-        // A server that was never looked at has a life that begins here.
+        // Treat a server that is seen for the first time as just restarted.
         let step = &Stepped { reborn: step.reborn || before.is_none(), ..*step };
         self.look_closely(world, server, step, before.unwrap_or(now), now);
     }
 
-    /// Something has changed that a property may be about.
+    /// Checks the safety properties after a server's state has changed.
     fn look_closely(&mut self, world: &World, server: &Server, step: &Stepped, before: Known, now: Known) {
         let Stepped { event, log_from, reborn, took_effect, .. } = *step;
         let node = &server.node;
         let look = &Look { world, event, server, node, id: node.id(), now, before, log_from, reborn };
-        // What is remembered comes first where another property goes by it.
+
+        // These three go first, because other properties use the history that they record.
         let election_safety = self.election_safety.look(look);
         let log_matching = self.log_matching.look(look);
-        let news = self.leader_completeness.note_commits(look);
+        let new_commit = self.leader_completeness.note_commits(look);
         let leaders = &self.election_safety;
         let durable_commit = DurableCommit { committed: &self.leader_completeness, seen: &self.log_matching };
-        // What is wrong once may be so for long, and is not looked up again and again.
+
+        // Skip the expensive checks once they have failed, since a violation may persist for many steps.
         let holds = |property| self.violations.iter().all(|violation| violation.property != property);
         let completeness = holds(Property::LeaderCompleteness)
-            .then(|| self.leader_completeness.look(look, news, leaders))
+            .then(|| self.leader_completeness.look(look, new_commit, leaders))
             .flatten();
-        let durable = holds(Property::DurableCommit).then(|| durable_commit.look(look, news)).flatten();
+        let durable = holds(Property::DurableCommit).then(|| durable_commit.look(look, new_commit)).flatten();
+
         let findings = [
             (Property::ElectionSafety, election_safety),
             (Property::LeaderAppendOnly, leader_append_only::look(look, leaders)),
@@ -148,6 +155,7 @@ impl Checker {
             (Property::AtMostOnce, self.at_most_once.look(look, took_effect)),
         ];
         self.linearizability.look_at_log(look);
+
         for (property, finding) in findings {
             if let Some(finding) = finding {
                 self.report(property, finding, event, world);
@@ -155,7 +163,7 @@ impl Checker {
         }
     }
 
-    /// What a client asks and is told.
+    /// Passes a client's call or response to the linearizability check.
     fn look_at_client(&mut self, world: &World, step: &Stepped) {
         let client = step.client.and_then(|id| world.client(id));
         if let Some(finding) = client.and_then(|client| self.linearizability.look(client, step.event)) {
@@ -163,7 +171,7 @@ impl Checker {
         }
     }
 
-    /// The first time that a promise is broken is what counts: what follows is often only its echo.
+    /// Records a violation if it is the property's first. Later ones are often just its consequences.
     fn report(&mut self, property: Property, finding: Finding, event: EventId, world: &World) {
         if property.is_checked_in(world)
             && self.violations.iter().all(|violation| violation.property != property)
@@ -172,7 +180,7 @@ impl Checker {
         }
     }
 
-    /// What was broken, in the order in which it was: the first time for each property.
+    /// Returns the first violation of each property, in the order in which they occurred.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
         &self.violations
@@ -183,57 +191,58 @@ impl Checker {
         self.election_safety.leaders()
     }
 
-    /// Who led a term first.
+    /// Returns the first leader of `term`, if it had one.
     #[must_use]
     pub fn leader_of(&self, term: Term) -> Option<ServerId> {
         self.election_safety.leader_of(term)
     }
 
-    /// What was committed first at an index: the term of the entry, and the term in which it was.
+    /// Returns the term of the first entry committed at `index`, and the term in which it was committed.
     #[must_use]
     pub fn committed_at(&self, index: Index) -> Option<(Term, Term)> {
         self.leader_completeness.get(index).map(|committed| (committed.entry.term, committed.in_term))
     }
 
-    /// The entry that was committed first at an index, and the term in which it was.
+    /// Returns the first entry committed at `index`, and the term in which it was committed.
     #[must_use]
     pub fn entry_committed_at(&self, index: Index) -> Option<(Entry, Term)> {
         self.leader_completeness.get(index).map(|committed| (committed.entry.clone(), committed.in_term))
     }
 
-    /// Up to here the log was committed somewhere, some time.
+    /// Returns the highest index that any server has ever committed.
     #[must_use]
     pub fn committed(&self) -> Index {
         self.leader_completeness.committed()
     }
 
-    /// How many answers to clients linearizability was not decided for: too much was possible by then.
+    /// Returns the number of responses whose linearizability was not decided, because there were too many
+    /// possible orders.
     #[must_use]
     pub fn undecided(&self) -> u64 {
         self.linearizability.unjudged()
     }
 
-    /// The majority to which [`Property::Liveness`] promises a leader as the world is, and as far as was looked:
-    /// nothing is in its way. None where nobody is promised anything.
+    /// Returns the servers that [`Property::Liveness`] currently requires to elect a leader, or `None` if no
+    /// majority is healthy.
     #[must_use]
     pub fn promised(&self) -> Option<ServerSet> {
         self.liveness.majority()
     }
 
-    /// How many times it was looked whether that majority had a leader when one was due.
+    /// Returns how often the liveness check has required a leader.
     #[must_use]
     pub fn leaders_due(&self) -> u64 {
         self.liveness.judged()
     }
 
-    /// How many steps of servers were looked at.
+    /// Returns the number of server steps checked.
     #[must_use]
     pub fn looked(&self) -> u64 {
         self.looked
     }
 }
 
-// A checker can look on by itself, where nobody wants a trace.
+// A checker can observe a world directly, if no trace is needed.
 impl Observer for Checker {
     fn watches(&self) -> bool {
         false

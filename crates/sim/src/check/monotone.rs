@@ -1,8 +1,8 @@
-//! What only grows (Figure 2: "increases monotonically"): terms, and within one life of a server its
-//! commitIndex and lastApplied.
+//! Monotone (Figure 2): a server's currentTerm never decreases. Nor do commitIndex and lastApplied, except in
+//! a restart.
 //!
-//! A term that a crash caught before it was on the disk is lost, and that is no harm: nothing that bore
-//! it has left. So a term is held against a later life only from the disk on.
+//! A crash may lose a term that was not on disk yet. That is harmless, since no message with that term was
+//! sent. So after a restart, the term is compared with the one on disk.
 
 use super::Finding;
 use super::step_view::Look;
@@ -11,13 +11,13 @@ use crate::i18n::say;
 use crate::raft::MAX_SERVERS;
 use crate::sim::EventId;
 
-/// Remembers since when each server's values are what they are.
+/// Remembers when each server's currentTerm, commitIndex and lastApplied last changed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Monotone {
     since: [Since; MAX_SERVERS as usize],
 }
 
-/// The events of a server in which its values last changed.
+/// The events in which a server's currentTerm, commitIndex and lastApplied last changed.
 #[derive(Clone, Copy, Debug)]
 struct Since {
     term: EventId,
@@ -34,6 +34,7 @@ impl Default for Since {
 impl Monotone {
     pub(super) fn look(&mut self, look: &Look) -> Option<Finding> {
         let finding = self.falls_back(look);
+
         let (was, is, since) = (&look.before, &look.now, &mut self.since[look.id.slot()]);
         if is.term != was.term {
             since.term = look.event;
@@ -58,6 +59,7 @@ impl Monotone {
         };
         let decreased =
             |what: &str, was: u64, is: u64| say!("property-decreased", server = id, what, was, is);
+
         if look.reborn && is.term < on_disk {
             let sentence = say!("property-restarted-behind", server = id, term = is.term, on_disk);
             return finding("currentTerm", (on_disk.0, is.term.0), since.term, sentence);
@@ -65,6 +67,7 @@ impl Monotone {
         if !look.same_life() {
             return None;
         }
+
         if is.term < was.term {
             let sentence = decreased("currentTerm", was.term.0, is.term.0);
             return finding("currentTerm", (was.term.0, is.term.0), since.term, sentence);

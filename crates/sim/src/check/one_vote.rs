@@ -1,8 +1,7 @@
-//! One Vote (§5.2): each server votes for at most one candidate in a given term, whatever happens to it in
-//! between.
+//! One Vote (§5.2): a server votes for at most one candidate in a term, even across crashes.
 //!
-//! Within one life a vote binds from the moment at which it is in memory. A crash may take it back as long
-//! as it is not on the disk and nobody was told: nothing depends on it then (Figure 2, "before responding").
+//! While a server runs, a vote is binding as soon as it is in memory. A crash may undo a vote that was
+//! neither on disk nor sent, since nothing depends on it yet (Figure 2).
 
 use super::Finding;
 use super::past::Past;
@@ -20,11 +19,11 @@ pub(super) struct OneVote {
 /// The votes of one server.
 #[derive(Clone, Debug, Default)]
 struct Votes {
-    /// In the order of their terms.
+    /// The final votes, sorted by term.
     cast: Past<Vote>,
-    /// Those that a crash may still take back, oldest first. Mostly there are none.
+    /// The votes that a crash may still undo, oldest first. Usually empty.
     pending: Vec<Vote>,
-    /// The last write that was durable when these were looked at. Until the next one they can't become final.
+    /// The last durable write at the previous check. Pending votes can't become final before the next one.
     synced: Token,
 }
 
@@ -36,7 +35,7 @@ struct Vote {
 }
 
 impl OneVote {
-    /// Whether a vote of that server could still be taken back, and may be final by now.
+    /// Whether the server has a pending vote that a disk write may have made final since the last check.
     pub(super) fn is_pending(&self, id: ServerId, server: &Server) -> bool {
         let Votes { pending, synced, .. } = &self.votes[id.slot()];
         !pending.is_empty() && *synced != server.synced()
@@ -48,7 +47,8 @@ impl OneVote {
         if look.reborn {
             pending.clear();
         }
-        // Before the vote of this step: what was told until now binds.
+
+        // Compare the current vote with any earlier vote in the same term.
         let finding = look.now.voted_for.and_then(|candidate| {
             let vote = Vote { term: look.now.term, candidate, event: look.event };
             let bound = pending.iter().rfind(|bound| bound.term == vote.term);
@@ -60,6 +60,7 @@ impl OneVote {
                 Some(bound) => (bound.candidate != candidate).then(|| bound.contradicts(vote, look.id)),
             }
         });
+
         pending.retain(|vote| {
             let final_ = vote.is_final(look.server);
             if final_ {
@@ -72,12 +73,13 @@ impl OneVote {
 }
 
 impl Vote {
-    /// Whether it binds whatever happens: it is on the disk, or somebody was told.
+    /// Whether the vote must survive a crash, because it is on disk or has been sent.
     fn is_final(&self, server: &Server) -> bool {
         let on_disk = server.disk.durable.hard;
         if (on_disk.term, on_disk.voted_for) == (self.term, Some(self.candidate)) {
             return true;
         }
+
         let id = server.node.id();
         let tells = |message: &Message| match message.body {
             Body::RequestVote { .. } => self.candidate == id,
@@ -85,7 +87,8 @@ impl Vote {
             _ => false,
         };
         let waits = |message: &Message| message.term == self.term && tells(message);
-        // A candidate that is alone tells nobody.
+
+        // The only voter of a cluster sends no requests.
         let others = server.node.configuration().all_voters().iter().any(|peer| peer != id);
         server.up
             && (self.candidate != id || others)

@@ -1,6 +1,5 @@
-//! The order of a server's indexes (Figure 2): what a snapshot covers is applied, what is applied is
-//! committed, what is committed is in the log. And of a leader's: what is to be sent to a follower next
-//! lies behind what it is known to have (matchIndex < nextIndex).
+//! Order (Figure 2): on every server, snapshot index ≤ lastApplied ≤ commitIndex ≤ last log index. On a
+//! leader, matchIndex < nextIndex for every follower.
 
 use super::Finding;
 use super::step_view::{Known, Look};
@@ -8,7 +7,7 @@ use crate::i18n::say;
 use crate::raft::{Index, Leadership, Progress, ServerId, ServerSet};
 use crate::sim::Server;
 
-/// A server's own indexes.
+/// Checks the order of a server's own indexes.
 pub(super) fn look(look: &Look) -> Option<Finding> {
     let Known { base, applied, commit, last, .. } = look.now;
     (![base, applied, commit, last].is_sorted()).then(|| crossed(look.id, [base, applied, commit, last]))
@@ -23,12 +22,13 @@ fn crossed(id: ServerId, [base, applied, commit, last]: [Index; 4]) -> Finding {
     } else {
         (commit, say!("property-committed-not-there", server = id, commit, last))
     };
+
     let finding = Finding::new([id], sentence).at(index);
     let finding = finding.value(say!("property-fact-snapshot"), base).value("lastApplied", applied);
     finding.value("commitIndex", commit).value(say!("property-fact-log-end"), last)
 }
 
-/// The first follower, of those that this server leads, whose indexes are not in order.
+/// If `server` is a leader, returns the first follower with matchIndex ≥ nextIndex.
 pub(super) fn disordered(server: &Server) -> Option<(ServerId, Progress)> {
     let node = &server.node;
     let leading = node.leadership()?;
@@ -42,7 +42,7 @@ fn first_disordered(leading: &Leadership, peers: ServerSet) -> Option<(ServerId,
     known.find(|(_, progress)| progress.matched >= progress.next).map(|(peer, progress)| (peer, *progress))
 }
 
-/// A leader that would send a follower next what it already knows it to have.
+/// Builds the finding for a follower with matchIndex ≥ nextIndex.
 #[cold]
 pub(super) fn judge(leader: ServerId, (peer, progress): (ServerId, Progress)) -> Finding {
     let Progress { next, matched, .. } = progress;
@@ -60,7 +60,7 @@ mod tests {
     use crate::check::Property;
     use crate::sim::EventId;
 
-    // No rule that is off brings a leader to this, so there is no run in which it falls.
+    // No disabled rule produces this violation, so the test builds the state directly.
     #[test]
     fn what_is_sent_next_lies_behind_what_is_known_to_be_there() {
         let [s1, s2, s3] = [1, 2, 3].map(|n| ServerId::new(n).unwrap());

@@ -1,4 +1,4 @@
-//! What can still become of the entries in a cluster's logs: which are in the log of every future leader, of some, or of none.
+//! Decides the fate of log entries: whether every future leader will have an entry, only some, or none.
 //!
 //! A server can be elected if its log is at least as up-to-date as those of a majority (§5.4.1), so the median log decides who can
 //! lead. That median can fall: a leader that overwrites a follower may stop after the first entry, which can be older than those that
@@ -12,23 +12,23 @@ use crate::sim::Digest;
 use crate::sim::notation::Shorthand;
 use serde::Serialize;
 
-/// The most states that the search looks at.
+/// The maximum number of states that the search visits.
 const STATES_MAX: usize = 20_000;
-/// The term of a server after an election that is still to come. No leader of today can overwrite its log.
+/// A server's term after a future election. No current leader can overwrite its log.
 const LATER: Term = Term(u64::MAX);
 
-/// What can become of an entry.
+/// Whether a log entry will survive future elections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum EntryFate {
-    /// Every future leader has it.
+    /// Every future leader has the entry.
     Safe,
-    /// It can be committed, and it can be overwritten.
+    /// The entry may be committed, or may be overwritten.
     Open,
-    /// No future leader has it, so it will never be committed.
+    /// No future leader has the entry, so it will never be committed.
     Doomed,
-    /// It is not known.
+    /// The fate could not be determined.
     Unknown,
 }
 
@@ -37,31 +37,33 @@ pub enum EntryFate {
 pub struct Outlook {
     /// Logs with which a server can be elected.
     certain: Vec<Vec<Term>>,
-    /// Logs for which that has not been ruled out.
+    /// Logs with which an election is neither confirmed nor ruled out.
     doubtful: Vec<Vec<Term>>,
 }
 
 type Log<'a> = &'a [Term];
 
-/// How up-to-date a log is (§5.4.1).
+/// Returns a log's last term and length, which order logs by how up to date they are (§5.4.1).
 #[must_use]
 pub fn recency(log: &[Term]) -> (Term, usize) {
     (log.last().copied().unwrap_or_default(), log.len())
 }
 
 impl Outlook {
-    /// The outlook of these servers, whose logs are not compacted.
+    /// Computes the electable logs for these servers, whose logs must not be compacted.
     #[must_use]
     pub fn of(servers: &[Shorthand]) -> Outlook {
         let appended: Vec<Option<Vec<Term>>> = servers.iter().map(with_next_entry).collect();
         let logs: Vec<Log> = servers.iter().map(|server| &server.entries[..]).collect();
         let of_leaders: Vec<Log> = appended.iter().flatten().map(|log| &log[..]).collect();
+
         let mut certain = at_least(median(&logs), &[&logs[..], &of_leaders].concat());
         let mut doubtful = upper_bound(&logs, &of_leaders);
         doubtful.retain(|log| recency(log) < median(&logs));
         if !doubtful.is_empty() && search(servers, &appended, &mut certain) {
             doubtful.clear();
         }
+
         let owned = |logs: Vec<Log>| logs.into_iter().map(<[Term]>::to_vec).collect();
         Outlook { certain: owned(certain), doubtful: owned(doubtful) }
     }
@@ -72,7 +74,7 @@ impl Outlook {
         self.doubtful.is_empty()
     }
 
-    /// What can become of the entry of that term at that index.
+    /// Returns the fate of the entry with this index and term.
     #[must_use]
     pub fn fate(&self, index: Index, term: Term) -> EntryFate {
         let place = usize::try_from(index.0).ok().and_then(|index| index.checked_sub(1));
@@ -91,7 +93,7 @@ fn with_next_entry(server: &Shorthand) -> Option<Vec<Term>> {
     (server.role == Some(RoleName::Leader)).then(|| [&server.entries[..], &[server.term]].concat())
 }
 
-/// The least recency that gets the votes of a majority.
+/// Returns the lowest last term and length with which a candidate gets a majority of the votes.
 fn median(logs: &[Log]) -> (Term, usize) {
     let mut all: Vec<(Term, usize)> = logs.iter().map(|log| recency(log)).collect();
     sort_by_key(&mut all, |recency| *recency);
@@ -108,7 +110,8 @@ fn after_one_entry<'a>(follower: Log, leader: Log<'a>) -> Option<Log<'a>> {
     leader.get(..=common)
 }
 
-/// The logs that are worth telling apart: those that are there, and those that end right after two of them diverge.
+/// Returns the logs that the search must distinguish: the existing ones, and their prefixes that end just
+/// after two logs diverge.
 fn milestones<'a>(logs: &[Log<'a>]) -> Vec<Log<'a>> {
     let forks = logs.iter().flat_map(|one| {
         logs.iter().filter(|other| !other.starts_with(one)).filter_map(|other| after_one_entry(one, other))
@@ -147,7 +150,7 @@ fn oldest_after_repairs<'a>(log: Log<'a>, senders: &[Log<'a>], all: &[Log<'a>]) 
     reached.into_iter().min_by_key(|log| recency(log)).unwrap_or(log)
 }
 
-/// The milestones that a leader can make of a follower's log.
+/// Returns the logs among `all` into which `leader` can turn `follower` by sending entries.
 fn repairs<'a>(follower: Log, leader: Log<'a>, all: &[Log<'a>]) -> Vec<Log<'a>> {
     all.iter().copied().filter(|log| leader.starts_with(log) && !follower.starts_with(log)).collect()
 }
@@ -168,6 +171,7 @@ fn search<'a>(servers: &'a [Shorthand], appended: &'a [Option<Vec<Term>>], found
         }
         digest.0
     };
+
     let (mut seen, mut waiting) = (Set::new(), vec![start]);
     while let Some(state) = waiting.pop() {
         let logs: Vec<Log> = state.iter().map(|(log, _)| *log).collect();
@@ -182,7 +186,8 @@ fn search<'a>(servers: &'a [Shorthand], appended: &'a [Option<Vec<Term>>], found
     true
 }
 
-/// What today's leaders can do without an election: append an entry, or repair a server that has not seen a later term.
+/// Returns the states reachable without an election: a current leader appends an entry, or repairs a server
+/// that has not seen a later term.
 fn by_leaders<'a>(
     state: &State<'a>,
     servers: &[Shorthand],
@@ -201,7 +206,8 @@ fn by_leaders<'a>(
     next
 }
 
-/// What a new leader can do to one server. From here on servers are interchangeable, so they are sorted.
+/// Returns the states in which a newly elected leader has repaired one server. Servers are then
+/// interchangeable, so they are sorted.
 fn by_elections<'a>(logs: &[Log<'a>], electable: &[Log<'a>], all: &[Log<'a>]) -> Vec<State<'a>> {
     let mut next = Vec::new();
     for (at, own) in logs.iter().enumerate() {

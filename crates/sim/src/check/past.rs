@@ -1,19 +1,19 @@
-//! What is remembered of the past, one thing after the other.
+//! A vector that is cheap to clone, for the history that the checkers keep.
 //!
-//! A clone costs two counts, however long the past: full segments are shared, and only what is written
-//! to after a clone is copied, a segment at a time. (The log does the same.)
+//! As in the Raft log, items are stored in shared segments. A clone increments two reference counts, and a
+//! later write copies the items of one segment.
 
 use std::sync::Arc;
 
-/// How much lies in one shared piece.
+/// The number of items in a full segment.
 const SEGMENT: usize = 64;
 
-/// Things in their order, from number 1 on.
+/// A copy-on-write vector, indexed from 1.
 #[derive(Clone, Debug)]
 pub(super) struct Past<T> {
-    /// Full segments: each holds exactly [`SEGMENT`] things.
+    /// Full segments, each with exactly [`SEGMENT`] items.
     full: Arc<Vec<Arc<Vec<T>>>>,
-    /// What comes after them, always less than [`SEGMENT`].
+    /// The items after the full segments, always fewer than [`SEGMENT`].
     tail: Arc<Vec<T>>,
 }
 
@@ -28,7 +28,7 @@ impl<T: Clone> Past<T> {
         (self.full.len() * SEGMENT + self.tail.len()) as u64
     }
 
-    /// Number `n`, from 1.
+    /// Returns item `n`, counting from 1.
     pub(super) fn get(&self, n: u64) -> Option<&T> {
         let offset = usize::try_from(n.checked_sub(1)?).ok()?;
         match self.full.get(offset / SEGMENT) {
@@ -45,9 +45,9 @@ impl<T: Clone> Past<T> {
         self.full.iter().flat_map(|segment| segment.iter()).chain(self.tail.iter())
     }
 
-    pub(super) fn push(&mut self, thing: T) {
+    pub(super) fn push(&mut self, item: T) {
         let tail = Arc::make_mut(&mut self.tail);
-        tail.push(thing);
+        tail.push(item);
         if tail.len() == SEGMENT {
             let segment = std::mem::take(&mut self.tail);
             Arc::make_mut(&mut self.full).push(segment);
@@ -61,29 +61,29 @@ impl<T: Clone> Past<T> {
         Arc::make_mut(&mut self.tail).pop()
     }
 
-    /// How many of them, from the first on, are like this, where all that are like this come first.
-    pub(super) fn partition_point(&self, like: impl Fn(&T) -> bool) -> u64 {
-        let whole = self.full.partition_point(|segment| segment.last().is_some_and(&like));
+    /// Returns the number of items that satisfy `predicate`, all of which must come first.
+    pub(super) fn partition_point(&self, predicate: impl Fn(&T) -> bool) -> u64 {
+        let whole = self.full.partition_point(|segment| segment.last().is_some_and(&predicate));
         let rest = self.full.get(whole).unwrap_or(&self.tail);
-        (whole * SEGMENT + rest.partition_point(like)) as u64
+        (whole * SEGMENT + rest.partition_point(predicate)) as u64
     }
 
-    /// The one with this key, where they stand in the order of their keys. What is looked for is mostly
-    /// the last one.
+    /// Finds the item with this key in a sorted vector. Tries the last item first, which is the usual hit.
     pub(super) fn find<K: Ord>(&self, key: K, key_of: impl Fn(&T) -> K) -> Option<&T> {
         let last = self.last().filter(|last| key_of(last) <= key);
         let found = last.or_else(|| self.get(self.partition_point(|one| key_of(one) < key) + 1))?;
         (key_of(found) == key).then_some(found)
     }
 
-    /// Puts it where it belongs by its key. What comes out of order is mostly late by little.
-    pub(super) fn insert<K: Ord>(&mut self, thing: T, key_of: impl Fn(&T) -> K) {
+    /// Inserts an item into a sorted vector. Searches from the end, since items rarely arrive far out of
+    /// order.
+    pub(super) fn insert<K: Ord>(&mut self, item: T, key_of: impl Fn(&T) -> K) {
         let mut later = Vec::new();
-        while self.last().is_some_and(|last| key_of(last) > key_of(&thing)) {
+        while self.last().is_some_and(|last| key_of(last) > key_of(&item)) {
             later.extend(self.pop());
         }
-        self.push(thing);
-        later.into_iter().rev().for_each(|thing| self.push(thing));
+        self.push(item);
+        later.into_iter().rev().for_each(|item| self.push(item));
     }
 }
 
@@ -112,7 +112,7 @@ mod tests {
                 }
             }
             earlier.push((past, plain));
-            // What was cloned then is as it was then.
+            // Later inserts must not have changed the earlier clones.
             for (past, plain) in earlier {
                 prop_assert_eq!(past.len(), plain.len() as u64);
                 prop_assert_eq!(past.last(), plain.last());

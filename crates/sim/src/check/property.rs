@@ -1,10 +1,10 @@
-//! The promises by name.
+//! The list of checked properties, with their names and descriptions.
 
 use crate::i18n::{Said, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A promise.
+/// A safety or liveness property that the checker verifies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Property {
@@ -18,8 +18,7 @@ pub enum Property {
     LeaderCompleteness,
     /// No two servers apply different commands at the same index (§5.4.3).
     StateMachineSafety,
-    /// Terms never go back on a server, once they are on its disk; commitIndex and lastApplied don't
-    /// within one life (Figure 2).
+    /// A term on disk never decreases. Nor do commitIndex and lastApplied, except in a restart (Figure 2).
     Monotone,
     /// What a leader commits is on the disks of a majority then, of both majorities in joint consensus,
     /// and no server that lacks it can be elected later (§5.4, D10.2.1).
@@ -28,26 +27,26 @@ pub enum Property {
     OneVote,
     /// Snapshot ≤ lastApplied ≤ commitIndex ≤ the end of the log, and matchIndex < nextIndex (Figure 2).
     Order,
-    /// A server goes by the last configuration in its log, else by its snapshot's (§6).
+    /// A server uses the last configuration in its log, or else its snapshot's (§6).
     LatestConfiguration,
     /// A command takes effect at most once, however often it is sent (§8, D6.3).
     AtMostOnce,
     /// To clients it looks as if there were one copy, on which each operation takes effect at one moment
     /// between its call and its return (§8, D6).
     Linearizability,
-    /// When everything is well again there is a leader, logs converge and requests are served, in time
+    /// A healthy majority elects a leader, makes its logs converge and answers requests, in bounded time
     /// (§5.2, D9).
     Liveness,
 }
 
 impl Property {
-    /// Whether enough is known of the world's servers to check it.
+    /// Whether the world's servers expose enough state to check this property.
     #[doc(hidden)]
     #[must_use]
     pub fn is_checked_in(self, world: &crate::sim::World) -> bool {
         match self {
             Property::ElectionSafety | Property::StateMachineSafety => true,
-            // How soon a guest has to recover depends on timers that the options don't describe.
+            // The recovery time of a user's own server depends on timers that the options don't describe.
             Property::Liveness => world.guest_seats().is_empty(),
             _ => !world.is_black_box(),
         }
@@ -70,7 +69,7 @@ impl Property {
         Property::Liveness,
     ];
 
-    /// Those of Figure 3.
+    /// The five properties of the paper's Figure 3.
     pub const FIGURE_3: [Property; 5] = [
         Property::ElectionSafety,
         Property::LeaderAppendOnly,
@@ -79,13 +78,13 @@ impl Property {
         Property::StateMachineSafety,
     ];
 
-    /// The name by which commands and goals know it, in every language: `ElectionSafety`.
+    /// Returns the untranslated identifier used in commands and goals, such as `ElectionSafety`.
     #[must_use]
     pub fn word(self) -> String {
         format!("{self:?}")
     }
 
-    /// What it is called in a sentence.
+    /// Returns the property's translatable name.
     #[must_use]
     pub fn name(self) -> Said {
         say!("property-title", property = self.word())

@@ -9,18 +9,18 @@ use crate::i18n::say;
 use crate::raft::{Entry, Index, MAX_SERVERS, ServerId, Term};
 use crate::sim::{Digest, EventId};
 
-/// Remembers what was applied at each index, and where first; and what each snapshot held.
+/// Remembers the first entry applied at each index, and a digest of each snapshot.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StateMachineSafety {
-    /// By index.
+    /// The first entry applied at each log index.
     applied: Past<Applied>,
-    /// In the order of the last index that they cover.
+    /// Sorted by the last index that each snapshot covers.
     snapshots: Past<Held>,
-    /// By server: the last snapshot that was looked at.
+    /// For each server, the index of the last snapshot checked.
     looked: [Index; MAX_SERVERS as usize],
 }
 
-/// An entry, and who applied it first.
+/// An entry, and the server that applied it first.
 #[derive(Clone, Debug)]
 struct Applied {
     entry: Entry,
@@ -28,7 +28,7 @@ struct Applied {
     event: EventId,
 }
 
-/// A snapshot: a fingerprint of the state machine, and whose it was first.
+/// The digest of the first snapshot at an index, and the server that had it.
 #[derive(Clone, Copy, Debug)]
 struct Held {
     index: Index,
@@ -46,8 +46,9 @@ impl StateMachineSafety {
 
     fn compare(&mut self, look: &Look) -> Option<Finding> {
         let log = look.node.log();
-        // A new life begins with the snapshot, and applies the log once more.
+        // A restarted server applies its log again, starting after its snapshot.
         let from = if look.reborn { log.base_index() } else { look.before.applied.max(log.base_index()) };
+
         for index in (from.0 + 1..=look.now.applied.0).map(Index) {
             let Some(entry) = log.get(index) else { continue };
             match self.applied.get(index.0) {
@@ -65,21 +66,24 @@ impl StateMachineSafety {
         None
     }
 
-    /// Whoever has applied the same entries has the same state machine.
+    /// Checks that snapshots at the same index have the same contents.
     fn look_at_snapshot(&mut self, look: &Look) -> Option<Finding> {
         let looked = &mut self.looked[look.id.slot()];
         if look.now.base == *looked {
             return None;
         }
         *looked = look.now.base;
+
         let (snapshot, id, event) = (look.node.snapshot()?, look.id, look.event);
         let mut digest = Digest::default();
         digest.bytes(&snapshot.data);
         let index = snapshot.index;
+
         let Some(first) = self.snapshots.find(index, |held| held.index) else {
             self.snapshots.insert(Held { index, digest, by: id, event }, |held| held.index);
             return None;
         };
+
         let Held { by, digest: known, event, .. } = *first;
         (known != digest).then(|| {
             let sentence = say!("property-snapshots-differ", first = by, second = id, index, same = by == id);
@@ -96,7 +100,8 @@ impl Applied {
         let Applied { entry: first, by, event } = self;
         let (one, other) = (first.term, entry.term);
         let finding = |sentence| Finding::new([*by, id], sentence).at(index).since([*event]);
-        // Only the entries of a black box have no term.
+
+        // Term 0 marks an entry of a black-box server, whose terms are unknown.
         if one == Term(0) {
             return finding(say!(
                 "property-applied-other-command",
@@ -106,6 +111,7 @@ impl Applied {
                 same = *by == id
             ));
         }
+
         let sentence = say!(
             "property-applied-other",
             index,

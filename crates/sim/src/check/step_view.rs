@@ -1,9 +1,9 @@
-//! What a property looks at.
+//! The input of each property's check: one server's state before and after a step.
 
 use crate::raft::{Configuration, Index, Node, RoleName, ServerId, Term};
 use crate::sim::{EventId, Server, World};
 
-/// As much of a server as has to be known to see what a step has changed.
+/// The fields of a server that the checker compares to detect what a step changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Known {
     pub(super) up: bool,
@@ -13,7 +13,7 @@ pub(super) struct Known {
     /// The index of the last entry.
     pub(super) last: Index,
     pub(super) last_term: Term,
-    /// What the log stands on.
+    /// The last index that the snapshot covers, or 0.
     pub(super) base: Index,
     pub(super) commit: Index,
     pub(super) applied: Index,
@@ -37,13 +37,13 @@ impl Known {
         }
     }
 
-    /// Whether it leads, in its own opinion.
+    /// Whether the server is up and believes that it is the leader.
     pub(super) fn leads(&self) -> bool {
         self.up && self.role == RoleName::Leader
     }
 }
 
-/// What a property looks at: a server after a step, and what was known of it before.
+/// One server's state before and after a step.
 pub(super) struct Look<'a> {
     pub(super) world: &'a World,
     pub(super) event: EventId,
@@ -52,30 +52,31 @@ pub(super) struct Look<'a> {
     pub(super) id: ServerId,
     pub(super) now: Known,
     pub(super) before: Known,
-    /// From which index on the log was written to.
+    /// The first log index that the step wrote, if any.
     pub(super) log_from: Option<Index>,
-    /// Whether the server has begun a new life.
+    /// Whether the server booted or restarted in this step.
     pub(super) reborn: bool,
 }
 
 impl Look<'_> {
-    /// Whether it leads now.
+    /// Whether the server is a leader after the step.
     pub(super) fn leads(&self) -> bool {
         self.now.leads()
     }
 
-    /// Whether it leads now, and did not lead in this term before.
+    /// Whether the server became the leader of its current term in this step.
     pub(super) fn newly_leads(&self) -> bool {
         let led = self.before.leads() && self.before.term == self.now.term && !self.reborn;
         self.leads() && !led
     }
 
-    /// Whether it leads a term that it took over while it led an older one: without the rule of §5.1.
+    /// Whether the server was a leader before the step too. For a new term's leader, this means that it
+    /// failed to step down (§5.1).
     pub(super) fn took_over(&self) -> bool {
         self.same_life() && self.before.leads()
     }
 
-    /// Whether it runs on from before the step.
+    /// Whether the server was up before and after the step, without a restart.
     pub(super) fn same_life(&self) -> bool {
         self.before.up && self.now.up && !self.reborn
     }

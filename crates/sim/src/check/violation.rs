@@ -1,4 +1,4 @@
-//! A broken promise: which one, by whom, with which values, and through which events.
+//! The report of a violated property, with the servers, values and events involved.
 
 use super::Property;
 use crate::i18n::{Arg, Said, say};
@@ -8,40 +8,39 @@ use crate::sim::EventId;
 use serde::{Serialize, Serializer};
 use std::sync::Arc;
 
-/// Stands for the start of a run where an event is remembered.
+/// A placeholder event for facts that held from the start of the run.
 pub(super) const START: EventId = EventId(u64::MAX);
 
-/// A promise that was broken.
+/// A violation of a property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Violation {
-    /// Which one.
+    /// The violated property.
     pub property: Property,
-    /// The event after which it no longer held; the first one, if it did not hold from the start.
+    /// The event that violated the property, or the first event if the initial state did.
     pub event: EventId,
-    /// When, in microseconds.
+    /// The time of the violation, in microseconds.
     pub at_us: u64,
-    /// The servers that make it so.
+    /// The servers involved.
     pub servers: ServerSet,
-    /// The index in question, if there is one.
+    /// The log index involved, if any.
     pub index: Option<Index>,
-    /// The values that make it so.
+    /// The values that show the violation.
     pub values: Vec<Fact>,
-    /// The events that make it so, in the order in which they happened; what was so from the start is
-    /// left out. The last one is `event`.
+    /// The events that led to the violation, in order, ending with `event`.
     pub events: Vec<EventId>,
     /// What is wrong, in one sentence.
     pub sentence: Said,
 }
 
-/// A value with its name, in words.
+/// A labelled value in the report of a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Fact {
-    /// What it is: `S1's entry 2`.
+    /// The label, such as `S1's entry 2`.
     #[serde(serialize_with = "written")]
     pub label: Arg,
-    /// What it is worth: `term 3, x = 1`.
+    /// The value, such as `term 3, x = 1`.
     #[serde(serialize_with = "written")]
     pub text: Arg,
 }
@@ -50,7 +49,7 @@ fn written<S: Serializer>(arg: &Arg, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(arg)
 }
 
-/// What a property found wrong, before it is dated. In a box: mostly there is nothing to hand on.
+/// A violation that has no property, event or time yet. Boxed, so that the usual `None` is cheap to return.
 #[derive(Debug)]
 pub(super) struct Finding(Box<Found>);
 
@@ -80,7 +79,7 @@ impl Finding {
         self
     }
 
-    /// Also because of that event.
+    /// Adds events that contributed to the violation.
     pub(super) fn since(mut self, event: impl IntoIterator<Item = EventId>) -> Finding {
         self.0.events.extend(event);
         self
@@ -88,17 +87,19 @@ impl Finding {
 
     pub(super) fn dated(self, property: Property, event: EventId, at_us: u64) -> Violation {
         let Found { servers, index, values, mut events, sentence } = *self.0;
-        // What was so from the start was brought about by no event.
+
+        // Facts of the initial state have no event to cite.
         events.retain(|event| *event != START);
         let event = if event == START { EventId(0) } else { event };
         events.push(event);
         crate::collections::sort(&mut events);
         events.dedup();
+
         Violation { property, event, at_us, servers, index, values, events, sentence }
     }
 }
 
-/// Whether two entries carry the same. Most servers share the memory of an entry with its leader.
+/// Whether two payloads are equal. Compares pointers first, since servers usually share a command's bytes.
 pub(super) fn same(one: &Payload, other: &Payload) -> bool {
     match (one, other) {
         (Payload::Command(one), Payload::Command(other)) => Arc::ptr_eq(one, other) || one == other,
@@ -106,12 +107,12 @@ pub(super) fn same(one: &Payload, other: &Payload) -> bool {
     }
 }
 
-/// An entry in a few words.
+/// Describes an entry's term and content.
 pub(super) fn entry(entry: &Entry) -> Said {
     say!("property-entry", term = entry.term, content = payload(&entry.payload))
 }
 
-/// What an entry carries, in a few words.
+/// Describes an entry's content.
 pub(super) fn payload(payload: &Payload) -> Arg {
     match payload {
         Payload::Noop => say!("property-noop").into(),
@@ -123,7 +124,7 @@ pub(super) fn payload(payload: &Payload) -> Arg {
     }
 }
 
-/// What stands at a place of a log, in a few words.
+/// Describes the entry at `index`, or says that it is compacted or beyond the log's end.
 pub(super) fn stands_at(log: &Log, index: Index) -> Said {
     match log.get(index) {
         Some(there) => entry(there),
@@ -135,7 +136,7 @@ pub(super) fn stands_at(log: &Log, index: Index) -> Said {
     }
 }
 
-/// The label of what is on a server.
+/// Returns the label for a value stored on `server`.
 pub(super) fn on(server: ServerId) -> Said {
     say!("property-fact-on", server)
 }

@@ -13,44 +13,44 @@ use std::sync::Arc;
 /// The longest key or value, in bytes.
 pub const TEXT_MAX: usize = 4096;
 
-/// What a client asks of the store.
+/// An operation on the key-value store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub enum Op {
-    /// key ← value.
+    /// Sets a key's value.
     Put {
         /// The key.
         key: String,
-        /// Its new value.
+        /// The new value.
         value: String,
     },
-    /// What is key? A read goes through the log like a write, so it sees every write before it.
+    /// Reads a key. By default a read goes through the log, so it sees every earlier write.
     Get {
         /// The key.
         key: String,
     },
-    /// Forget key.
+    /// Removes a key.
     Delete {
         /// The key.
         key: String,
     },
-    /// key ← what key was, and then value.
+    /// Appends to a key's value.
     Append {
         /// The key.
         key: String,
-        /// What is appended.
+        /// The string to append.
         value: String,
     },
-    /// key ← value, if key is what is expected.
+    /// Compare-and-set: writes `value` only if the key has the expected value.
     Cas {
         /// The key.
         key: String,
-        /// What it has to be; none: it has to be absent.
+        /// The expected value, or `None` if the key must be absent.
         expect: Option<String>,
-        /// Its new value then.
+        /// The value to write.
         value: String,
     },
-    /// The one value of small Raft programs, kept under the empty key.
+    /// Sets the empty key, to imitate Raft programs that replicate a single value.
     Set {
         /// The new value.
         value: String,
@@ -60,36 +60,37 @@ pub enum Op {
         /// The text.
         text: String,
     },
-    /// key ← key + 1; what is no number counts as 0. Done twice, it shows.
+    /// Adds one to a key, where a non-numeric value counts as 0. It is not idempotent, so it reveals
+    /// duplicates.
     Increment {
         /// The key.
         key: String,
     },
-    /// Opens the client's session, or opens it anew (D6.3). Clients do that by themselves.
+    /// Opens or reopens the client's session (D6.3). Clients send this automatically.
     Register {
-        /// After how many entries without a command of the client the session ends; 0: never.
+        /// The session expires after this many entries without a command from the client. 0 means never.
         life: u32,
     },
 }
 
-/// A client's request as it stands in the log.
+/// A client's request, as stored in a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Command {
-    /// The number of the client that asks; 0 for entries that stood in the log at the start.
+    /// The client's number, or 0 for manual proposals and entries of the initial state.
     pub client: u8,
-    /// The client's number for this request. A retry bears the same one.
+    /// The request's serial number, which a retry reuses.
     pub serial: u32,
-    /// Whether it is to take effect at most once, by the client's session (D6.3).
+    /// Whether the command belongs to a session, and so takes effect at most once (D6.3).
     pub session: bool,
-    /// What is asked.
+    /// The requested operation.
     pub op: Op,
 }
 
-/// What the store answers.
+/// The store's response to a command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Output {
-    /// It is done.
+    /// The operation succeeded, and returns no value.
     Done,
     /// The value of the key, or none.
     Value(Option<String>),
@@ -97,13 +98,13 @@ pub enum Output {
     Cas {
         /// Whether the value was set.
         swapped: bool,
-        /// What was there.
+        /// The key's previous value.
         was: Option<String>,
     },
-    /// Nothing was done: the client has no session, or has one no longer. Whether the command was applied
-    /// before, while there was one, nobody can tell.
+    /// Rejected, because the client's session is missing or expired. An earlier attempt may or may not have
+    /// been applied.
     NoSession,
-    /// Nothing was done: the client has had an answer to a later command, so it can't wait for this one.
+    /// Rejected, because a later command of the same client has been applied.
     Outdated,
 }
 
@@ -118,7 +119,7 @@ impl Op {
         Op::Get { key: key.into() }
     }
 
-    /// The key that it is about, if it is about one.
+    /// Returns the key that the operation reads or writes, if any.
     #[must_use]
     pub fn key(&self) -> Option<&str> {
         match self {
@@ -185,7 +186,8 @@ impl Op {
         }
     }
 
-    /// Whether it has the form of the text that typed states and searches put into entries: term and index, as in `2.3`.
+    /// Whether this is a filler command such as `2.3` (term and index), as in the entries of typed states and
+    /// searches.
     #[must_use]
     pub fn is_placeholder(&self) -> bool {
         let Op::Submit { text } = self else { return false };
@@ -226,8 +228,8 @@ impl From<&Output> for Arg {
 }
 
 impl Command {
-    /// The bytes that stand for the command in the log: kind, client, serial, then the texts, each
-    /// behind its length. The encoding is frozen: digests depend on it.
+    /// Encodes the command for the log: kind, client, serial number, then length-prefixed strings. The
+    /// encoding is frozen, since digests depend on it.
     #[must_use]
     pub fn encode(&self) -> Arc<[u8]> {
         let (kind, texts): (u8, [Option<&str>; 3]) = match &self.op {
@@ -242,6 +244,7 @@ impl Command {
             Op::Increment { key } => (8, [Some(key), None, None]),
             Op::Register { .. } => (9, [None, None, None]),
         };
+
         let texts = texts.into_iter().flatten();
         let mut bytes = Vec::with_capacity(6 + texts.clone().map(|text| 4 + text.len()).sum::<usize>());
         bytes.extend([kind | if self.session { IN_SESSION } else { 0 }, self.client]);
@@ -256,13 +259,14 @@ impl Command {
         bytes.into()
     }
 
-    /// The command that these bytes stand for, if they stand for one.
+    /// Decodes a command. Returns `None` if the bytes are not a valid one.
     #[must_use]
     pub fn decode(bytes: &[u8]) -> Option<Command> {
         let mut rest = Reader(bytes);
         let [kind, client] = *rest.take(2)? else { return None };
         let serial = rest.number()?;
         let (kind, session) = (kind & !IN_SESSION, kind & IN_SESSION != 0);
+
         if kind == 9 {
             let life = rest.number()?;
             return rest.0.is_empty().then_some(Command {
@@ -272,6 +276,7 @@ impl Command {
                 op: Op::Register { life },
             });
         }
+
         let mut text = || rest.text();
         let op = match kind {
             0 => Op::Put { key: text()?, value: text()? },
@@ -292,7 +297,7 @@ impl Command {
     }
 }
 
-/// The bit of the kind that says that a command stands in a session.
+/// The bit of the kind byte that marks a command as part of a session.
 const IN_SESSION: u8 = 0x80;
 
 struct Reader<'a>(&'a [u8]);

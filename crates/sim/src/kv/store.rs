@@ -6,38 +6,38 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The state machine of one server. A clone is cheap: what is large is shared until someone writes.
+/// One server's key-value state machine. Clones are cheap, since the tables are copied on write.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Store {
     table: Arc<BTreeMap<String, String>>,
     submitted: u32,
-    /// By the client's number.
+    /// The sessions, keyed by client number.
     sessions: Arc<Map<u8, Session>>,
 }
 
-/// What is kept of a client, so that none of its commands takes effect twice (D6.3). A client has one
-/// command under way at a time, so the last answer is all that it can ask for again.
+/// A client's session, which keeps its commands from taking effect twice (D6.3). A client has one pending
+/// command at a time, so only the last response is cached.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Session {
-    /// The number of its last command.
+    /// The serial number of the client's last command.
     pub serial: u32,
-    /// The answer to that.
+    /// The response to the last command.
     pub output: Output,
-    /// The index of the entry of that command.
+    /// The log index of the last command.
     pub used: u64,
-    /// After how many entries without a command of the client the session ends; 0: never.
+    /// The session expires after this many entries without a command from the client. 0 means never.
     pub life: u32,
-    /// Whether it has ended. What is left is the number, so that nothing from before comes to life again
-    /// when a late copy arrives.
+    /// Whether the session has expired. It keeps its serial number, so that a delayed duplicate can't reopen
+    /// it.
     pub ended: bool,
 }
 
-/// What came of a command.
+/// The result of applying a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
-    /// The answer.
+    /// The response for the client.
     pub output: Output,
-    /// Whether the command was carried out, and not answered from memory or refused.
+    /// Whether the command was executed, rather than rejected or answered from the session's cache.
     pub carried_out: bool,
 }
 
@@ -53,13 +53,13 @@ impl Store {
         self.table.iter().map(|(key, value)| (key.as_str(), value.as_str()))
     }
 
-    /// How many bare texts have been applied.
+    /// Returns the number of [`Op::Submit`] operations applied.
     #[must_use]
     pub fn submitted(&self) -> u32 {
         self.submitted
     }
 
-    /// The sessions, by the clients' numbers, also those that have ended.
+    /// Returns all sessions, including expired ones, keyed by client number.
     #[must_use]
     pub fn sessions(&self) -> &Map<u8, Session> {
         &self.sessions
@@ -71,7 +71,7 @@ impl Store {
         serde_json::to_vec(self).unwrap_or_default().into()
     }
 
-    /// The store that these bytes stand for, if they stand for one.
+    /// Decodes a snapshot. Returns `None` if the bytes are not a valid store.
     #[must_use]
     pub fn decode(bytes: &[u8]) -> Option<Store> {
         serde_json::from_str(std::str::from_utf8(bytes).ok()?).ok()
@@ -83,23 +83,27 @@ impl Store {
         Store { sessions: Arc::default(), ..self }
     }
 
-    /// Applies the command of the entry at `index`. The same commands in the same order give the same
-    /// store everywhere: what a session allows, and when it ends, depends on the log alone (D6.3).
-    /// `once` says whether sessions are heeded.
+    /// Applies the command at log index `index`. Sessions filter duplicates only if `once` is true.
+    ///
+    /// The same commands in the same order give the same store on every server, because even session expiry
+    /// depends only on the log (D6.3).
     pub fn apply(&mut self, index: u64, command: &Command, once: bool) -> Applied {
         self.end_sessions(index);
+
         let Command { client, serial, session, op } = command;
         if let Op::Register { life } = *op {
             let new = Session { serial: *serial, output: Output::Done, used: index, life, ended: false };
-            // One that comes late must not put the session back to an earlier command.
+            // A delayed registration must not reset the session to an earlier serial number.
             if self.sessions.get(client).is_none_or(|known| known.serial < *serial) {
                 Arc::make_mut(&mut self.sessions).insert(*client, new);
             }
             return Applied { output: Output::Done, carried_out: false };
         }
+
         if !*session || !once {
             return Applied { output: self.carry_out(op), carried_out: true };
         }
+
         let output = match self.sessions.get(client) {
             None => Output::NoSession,
             Some(known) if known.serial > *serial => Output::Outdated,
@@ -127,7 +131,7 @@ impl Store {
         }
     }
 
-    /// Does what an operation says, whoever asks and however often.
+    /// Executes an operation without checking any session.
     pub fn carry_out(&mut self, op: &Op) -> Output {
         match op {
             Op::Get { key } => return Output::Value(self.table.get(key).cloned()),

@@ -1,4 +1,4 @@
-//! The smallest parts of a goal, and what stands in their parentheses.
+//! Parses the primary expressions of the goal language: literals, variables and function calls.
 
 use super::kind::Kind;
 use super::lexer::{Piece, Token};
@@ -50,11 +50,13 @@ impl Parser {
             self.next();
             return Ok(Expr::Server(id));
         }
+
         if let Some(variable) = self.scope.iter().find(|known| known.name.eq_ignore_ascii_case(word)) {
             let variable = variable.clone();
             self.next();
             return Ok(Expr::Variable(variable));
         }
+
         let lower = word.to_ascii_lowercase();
         let roles = [RoleName::Follower, RoleName::PreCandidate, RoleName::Candidate, RoleName::Leader];
         if let Some(role) =
@@ -63,6 +65,7 @@ impl Parser {
             self.next();
             return Ok(Expr::Role(role));
         }
+
         match lower.as_str() {
             "none" => self.alone(Expr::Nobody),
             "empty" => self.alone(Expr::Log(Vec::new())),
@@ -102,13 +105,14 @@ impl Parser {
         }
     }
 
-    /// A word of the table, and what it takes.
+    /// Parses a built-in function and its arguments.
     fn call(&mut self, word: Word) -> Parsed {
         self.next();
         let kinds = word.arguments();
         if kinds.is_empty() {
             return Ok(Expr::Word(word, Vec::new()));
         }
+
         let example = match kinds {
             [Kind::Server] => "(S1)",
             [Kind::Server, Kind::Server] => "(S1, S2)",
@@ -116,6 +120,7 @@ impl Parser {
             _ => "(2)",
         };
         let example = say!("goal-write", example = format!("{}{example}", word.name()));
+
         self.need_sign("(", example.clone())?;
         let mut arguments = Vec::new();
         for (number, &kind) in kinds.iter().enumerate() {
@@ -132,7 +137,7 @@ impl Parser {
         self.deeper(Parser::sum)
     }
 
-    /// What stands in the parentheses of a word with a grammar of its own.
+    /// Parses the arguments of a function with its own syntax, such as `count` or `committed`.
     fn special(&mut self, word: &str) -> Parsed {
         match word {
             "count" => {
@@ -165,7 +170,7 @@ impl Parser {
         }
     }
 
-    /// `term 3`, after `of` or `in`.
+    /// Parses `term 3` after `of` or `in`.
     fn term(&mut self) -> Parsed {
         if !self.take_word("term") {
             return self.fail(say!("goal-needs-term"));
@@ -178,10 +183,12 @@ impl Parser {
         let Piece::Word(word) = self.peek() else {
             return self.fail(say!("goal-needs-property", found = self.shown()));
         };
+
         if let Some((_, property)) = names().find(|(name, _)| name.eq_ignore_ascii_case(word)) {
             self.next();
             return Ok(Expr::Violated(Some(property)));
         }
+
         let known: Vec<String> = names().map(|(name, _)| name).collect();
         match nearest(word, known.iter().map(String::as_str)) {
             Some(near) => self.fail(say!("goal-property-misspelled", found = self.shown(), near)),
@@ -189,8 +196,8 @@ impl Parser {
         }
     }
 
-    /// Where something is remembered that says this: a bit for each value of the variables in it that
-    /// are given from outside.
+    /// Reserves memory for a `once` or `lost` expression: one bit for each combination of values of its free
+    /// variables.
     fn recall(&mut self, parts: &[&Expr], column: usize) -> Result<Recall, GoalError> {
         let used = |variable: &&Variable| parts.iter().any(|part| uses(part, variable));
         let axes: Vec<Variable> = self.scope.iter().filter(used).cloned().collect();
@@ -199,6 +206,7 @@ impl Parser {
             let what = say!("goal-remembers-too-much", bits, most = MEMORY_MAX);
             return Err(GoalError { column, what });
         }
+
         let recall = Recall { first: self.facts.bits, axes };
         self.facts.bits = bits as u32;
         self.facts.remembers_servers |= recall.axes.iter().any(|axis| axis.domain == Domain::Servers);
@@ -206,7 +214,7 @@ impl Parser {
     }
 }
 
-/// Whether a variable is used somewhere in it.
+/// Whether `variable` occurs in `expr`.
 fn uses(expr: &Expr, variable: &Variable) -> bool {
     matches!(expr, Expr::Variable(used) if used.slot == variable.slot)
         || expr.parts().into_iter().any(|part| uses(part, variable))

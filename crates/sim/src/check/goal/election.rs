@@ -1,10 +1,10 @@
-//! Who could be elected: tried on clones, by the rules of the core itself.
+//! Decides whether a server could be elected, by running an election on clones of the nodes.
 
 use super::Scene;
 use crate::raft::{Body, Effect, Input, Message, Node, Rules, ServerId, Term, Timer, Unobserved};
 
-/// Whether this server could win an election that began now, in a term that is new to everyone, if it
-/// asked all voters that run, one after the other (§5.2, §5.4.1). Nothing happens to the scene.
+/// Whether server `id` could win an election that starts now in a new term, if it reaches all running voters
+/// (§5.2, §5.4.1). The cluster is not changed.
 #[must_use]
 pub fn can_win(scene: &impl Scene, id: ServerId) -> bool {
     let Some(node) = scene.node(id).filter(|_| scene.up(id)) else { return false };
@@ -12,7 +12,8 @@ pub fn can_win(scene: &impl Scene, id: ServerId) -> bool {
     let others = || ServerId::first(scene.servers()).filter(|&other| other != id && scene.up(other));
     let nodes = others().filter_map(|other| scene.node(other));
     candidate.stand_after(nodes.map(|node| (node.term(), node.id())).max());
-    // Where servers ask before they stand (D9.6), each is asked twice.
+
+    // Ask every voter twice, since PreVote (D9.6) needs two rounds.
     for voter in others().chain(others()).filter_map(|voter| scene.node(voter)) {
         if candidate.node.is_leader() {
             return true;
@@ -26,15 +27,15 @@ pub fn can_win(scene: &impl Scene, id: ServerId) -> bool {
     candidate.node.is_leader()
 }
 
-/// A clone of a server, on which something is tried.
+/// A clone of a server in a trial election.
 struct Trial {
     node: Node,
     rules: Rules,
 }
 
 impl Trial {
-    /// Stands for election, whatever it is now, in the term after the latest that the others know: it
-    /// would hear of that from whoever refuses, and stand again.
+    /// Starts an election in a term above `latest`, the highest term of the other servers. A real candidate
+    /// would learn that term from a refusal, and try again.
     fn stand_after(&mut self, latest: Option<(Term, ServerId)>) {
         self.step(Input::SteppedDown);
         if let Some((term, from)) = latest.filter(|(term, _)| *term > self.node.term()) {
@@ -44,11 +45,12 @@ impl Trial {
         self.step(Input::Fired(Timer::Election));
     }
 
-    /// One step, with everything that it writes. What it answers.
+    /// Runs one step and completes its disk writes. Returns the node's reply, if any.
     fn step(&mut self, input: Input) -> Option<Message> {
         let mut effects = Vec::new();
         let mut answer = None;
         self.node.step(input, self.rules, &mut Unobserved, &mut effects);
+
         let mut done = 0;
         while let Some(effect) = effects.get(done).cloned() {
             done += 1;

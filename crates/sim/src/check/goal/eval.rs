@@ -1,4 +1,4 @@
-//! Whether a goal holds, and what it remembers.
+//! Evaluates a goal on a cluster's state, and updates the goal's memory of earlier states.
 
 use super::kind::Kind;
 use super::parser::VARIABLES_MAX;
@@ -11,7 +11,7 @@ use crate::raft::{Configuration, Index, MAX_SERVERS, Node, RoleName, Rules, Serv
 use crate::sim::notation::Shorthand;
 use std::cell::OnceCell;
 
-/// What something in a goal is at a moment.
+/// The value of an expression in a goal.
 #[derive(Clone, Copy)]
 enum Value<'a> {
     Truth(bool),
@@ -21,20 +21,20 @@ enum Value<'a> {
     Log(Terms<'a>),
 }
 
-/// The terms of a log.
+/// A log in a comparison: a server's log, or a literal list of terms.
 #[derive(Clone, Copy)]
 enum Terms<'a> {
     Of(&'a Node),
     Typed(&'a [Term]),
 }
 
-/// A look at a moment.
+/// Evaluates expressions on one state of the cluster.
 struct Look<'a, S> {
     scene: &'a S,
     memory: u64,
-    /// The values of the variables: numbers, also of servers.
+    /// The current value of each variable. A server is stored as its number.
     values: [u64; VARIABLES_MAX],
-    /// Worked out when it is first asked for, since that may take a search.
+    /// Computed on first use, since it may need a search.
     outlook: OnceCell<Option<Outlook>>,
 }
 
@@ -62,10 +62,10 @@ pub(super) fn remember(condition: &Expr, scene: &impl Scene, memory: Memory) -> 
     Memory(look.memory)
 }
 
-// What it remembers.
+// Updating the memory.
 impl<S: Scene> Look<'_, S> {
-    /// Sets the bits of everything that is so now. What stands inside comes first: what is outside may
-    /// ask for it.
+    /// Sets the memory bit of each `once` and `lost` whose condition holds now. Inner expressions go first,
+    /// since outer ones may read their bits.
     fn note(&mut self, expr: &Expr) {
         expr.parts().into_iter().for_each(|part| self.note(part));
         match expr {
@@ -87,13 +87,13 @@ impl<S: Scene> Look<'_, S> {
         });
     }
 
-    /// The bit of something remembered, for the values that the variables have.
+    /// Returns the memory bit for the variables' current values.
     fn bit(&self, recall: &Recall) -> u64 {
         recall.bit(&self.values)
     }
 
-    /// Gives the variables from that one on all their values in turn, as long as `look` says to go on.
-    /// Whether it always did. Where they are to differ, no two of them are the same server.
+    /// Calls `look` for each assignment of `variables[from..]`. Stops and returns false as soon as it returns
+    /// false. With `differ`, no two variables are the same server.
     fn each(
         &mut self,
         variables: &[Variable],
@@ -106,6 +106,7 @@ impl<S: Scene> Look<'_, S> {
             Domain::Servers => 1..=u64::from(self.scene.servers().min(MAX_SERVERS)),
             Domain::Numbers(first, last) => first..=last,
         };
+
         for value in values {
             self.values[variable.slot] = value;
             let taken =
@@ -120,13 +121,13 @@ impl<S: Scene> Look<'_, S> {
     }
 }
 
-// What it says.
+// Evaluating expressions.
 impl<'a, S: Scene> Look<'a, S> {
     fn truth(&mut self, expr: &Expr) -> bool {
         matches!(self.value(expr), Value::Truth(true))
     }
 
-    /// A term or an index. What is below 0 or too large is none that exists.
+    /// Evaluates a term or an index. A result out of range becomes `u64::MAX`, which matches no real one.
     fn number(&mut self, expr: &Expr) -> u64 {
         match self.value(expr) {
             Value::Number(number) => u64::try_from(number).unwrap_or(u64::MAX),
@@ -195,7 +196,7 @@ impl<'a, S: Scene> Look<'a, S> {
             Expr::Implies(premise, conclusion) => !self.truth(premise) || self.truth(conclusion),
             Expr::Any(variables, part) => !self.each(variables, 0, true, &mut |look| !look.truth(part)),
             Expr::All(variables, part) => self.each(variables, 0, true, &mut |look| look.truth(part)),
-            // Everything else is no condition, and the parser has seen to that.
+            // The parser allows no other expression as a condition.
             _ => false,
         }
     }
@@ -218,6 +219,7 @@ impl<'a, S: Scene> Look<'a, S> {
         let scene = self.scene;
         let number = |number: u64| Value::Number(i128::from(number));
         let [one, other] = [arguments.first(), arguments.get(1)];
+
         match word.arguments() {
             [] => {
                 let leads = |id: &ServerId| role(scene, *id) == Some(RoleName::Leader);
@@ -239,6 +241,7 @@ impl<'a, S: Scene> Look<'a, S> {
             }
             _ => {}
         }
+
         let id = one.and_then(|one| self.server(one));
         let Some((id, node)) = id.and_then(|id| Some((id, scene.node(id)?))) else { return nothing(word) };
         match word {
@@ -278,7 +281,7 @@ impl<'a, S: Scene> Look<'a, S> {
         }
     }
 
-    /// The words that take two servers.
+    /// Evaluates a built-in function that takes two servers.
     fn of_two<'v>(&self, word: Word, node: &Node, peer: ServerId) -> Value<'v> {
         let progress = node.progress(peer).filter(|_| self.scene.up(node.id())).unwrap_or_default();
         match word {
@@ -299,7 +302,8 @@ impl<'a, S: Scene> Look<'a, S> {
         }
     }
 
-    /// What can become of the entries, if all rules are on and all servers are voters.
+    /// Computes which logs future leaders can have. `None` unless all rules are on and all servers are
+    /// voters.
     fn outlook(&self) -> Option<Outlook> {
         let scene = self.scene;
         let state = |server: ServerId| {
@@ -315,11 +319,13 @@ impl<'a, S: Scene> Look<'a, S> {
                 commit: node.commit(),
             })
         };
+
         let servers: Vec<Shorthand> = ServerId::first(scene.servers()).map(state).collect::<Option<_>>()?;
         (scene.rules() == Rules::ALL_ON).then(|| Outlook::of(&servers))
     }
 
-    /// The term of an entry. What a snapshot covers was committed, and so it is known.
+    /// Returns the term of a server's entry. For a compacted entry, uses the term that was committed at that
+    /// index.
     fn term_at(&self, node: &Node, index: Index) -> Option<Term> {
         let log = node.log();
         match log.term_at(index).filter(|_| index > Index(0)) {
@@ -328,7 +334,7 @@ impl<'a, S: Scene> Look<'a, S> {
         }
     }
 
-    /// Whether the entry of that index and term is in any log, also of a server that is down.
+    /// Whether any server, even a crashed one, has the entry with this index and term.
     fn stands(&mut self, index: &Expr, of: &Expr) -> bool {
         let (index, term) = (Index(self.number(index)), Term(self.number(of)));
         let mut nodes = ServerId::first(self.scene.servers()).filter_map(|id| self.scene.node(id));
@@ -344,6 +350,7 @@ impl<'a, S: Scene> Look<'a, S> {
             Terms::Of(node) => self.term_at(node, Index(index)),
             Terms::Typed(terms) => terms.get(index as usize - 1).copied(),
         };
+
         length(one) == length(other) && (1..=length(one)).all(|index| term(one, index) == term(other, index))
     }
 }
@@ -353,7 +360,7 @@ fn role(scene: &impl Scene, id: ServerId) -> Option<RoleName> {
     scene.node(id).filter(|_| scene.up(id)).map(|node| node.role().name())
 }
 
-/// What a word says of a server that is not there.
+/// Returns the result of a built-in function for a server that does not exist.
 fn nothing<'v>(word: Word) -> Value<'v> {
     match word.result() {
         Kind::Truth => Value::Truth(false),

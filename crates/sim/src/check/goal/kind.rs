@@ -1,11 +1,11 @@
-//! The kinds of what a goal speaks of: words ask for them, and expressions have them.
+//! The types of the goal language.
 
 use crate::i18n::Arg;
 
-/// What something in a goal is.
+/// The type of an expression in a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It holds or not.
+    /// A boolean.
     Truth,
     /// A term, an index or a count.
     Number,
@@ -17,7 +17,7 @@ pub(super) enum Kind {
     Log,
 }
 
-/// Messages select by it.
+/// Lets an error message choose its wording by type.
 impl From<Kind> for Arg {
     fn from(kind: Kind) -> Arg {
         Arg::Name(format!("{kind:?}").to_lowercase())

@@ -1,9 +1,9 @@
-//! From letters to the pieces of a goal.
+//! Splits the text of a goal into tokens.
 
 use super::{GOAL_MAX, GoalError};
 use crate::i18n::{Said, say};
 
-/// A piece, and where it begins.
+/// A token and the column at which it starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Token {
     pub(super) column: usize,
@@ -14,17 +14,17 @@ pub(super) struct Token {
 pub(super) enum Piece {
     /// Letters and digits, beginning with a letter.
     Word(String),
-    /// Digits.
+    /// An unsigned integer.
     Digits(String),
-    /// Digits with dots: a log whose terms are above 9.
+    /// A log literal whose terms are separated by dots, as terms above 9 require.
     Dotted(String),
-    /// Something else, as it is written in the canonical form.
+    /// An operator or punctuation, in its canonical spelling.
     Sign(&'static str),
     /// The end of the text.
     End,
 }
 
-/// All signs. Those of two letters come first; some are written in two ways.
+/// Each symbol with its canonical spelling. Two-character symbols come first, so that the longest matches.
 const SIGNS: [(&str, &str); 18] = [
     ("..", ".."),
     ("<=", "<="),
@@ -46,29 +46,32 @@ const SIGNS: [(&str, &str); 18] = [
     (":", ":"),
 ];
 
-/// The pieces of a text, the end as the last.
+/// Returns the tokens of `text`, ending with [`Piece::End`].
 pub(super) fn tokens(text: &str) -> Result<Vec<Token>, GoalError> {
     if text.len() > GOAL_MAX {
         let what = say!("goal-too-long", bytes = text.len(), most = GOAL_MAX);
         return Err(GoalError { column: 1, what });
     }
+
     let mut tokens = Vec::new();
     let (mut rest, mut column) = (text, 1);
     loop {
         let trimmed = rest.trim_start();
         column += rest.chars().count() - trimmed.chars().count();
         let Some(first) = trimmed.chars().next() else { break };
+
         let (piece, bytes) = piece(trimmed, first).map_err(|what| GoalError { column, what })?;
         tokens.push(Token { column, piece });
         let (taken, after) = trimmed.split_at(bytes);
         column += taken.chars().count();
         rest = after;
     }
+
     tokens.push(Token { column, piece: Piece::End });
     Ok(tokens)
 }
 
-/// The piece at the beginning of a text, and its length in bytes.
+/// Returns the first token of `text`, and its length in bytes.
 fn piece(text: &str, first: char) -> Result<(Piece, usize), Said> {
     if first.is_ascii_digit() {
         return Ok(digits(text));
@@ -78,13 +81,14 @@ fn piece(text: &str, first: char) -> Result<(Piece, usize), Said> {
         let length = text.find(|letter| !is_letter(letter)).unwrap_or(text.len());
         return Ok((Piece::Word(text[..length].into()), length));
     }
+
     match SIGNS.iter().find(|(sign, _)| text.starts_with(sign)) {
         Some((sign, meaning)) => Ok((Piece::Sign(meaning), sign.len())),
         None => Err(say!("goal-no-sign", sign = first.escape_debug().to_string())),
     }
 }
 
-/// A number, or a log with dots in it. Two dots are those of a range.
+/// Scans a number or a dotted log literal. Stops before `..`, the range operator.
 fn digits(text: &str) -> (Piece, usize) {
     let mut length = 0;
     let mut dotted = false;
@@ -96,6 +100,7 @@ fn digits(text: &str) -> (Piece, usize) {
             _ => break,
         }
     }
+
     let digits = text[..length].into();
     (if dotted { Piece::Dotted(digits) } else { Piece::Digits(digits) }, length)
 }

@@ -1,12 +1,12 @@
-//! Goals: what is looked for in a run, as a condition that people can type.
+//! The goal language: conditions on a cluster's current and earlier states, which users type to search or
+//! stop a run.
 //!
-//! `leaders >= 2`, `committed(1 of term 1 in term 3)`, `any i in 1..3, t in 1..4: lost(i of term t)`: a
-//! condition on the servers at one moment, and on what was before. The grammar and every word stand in
-//! `docs/goals.md`, each with an example that the tests try.
+//! Examples are `leaders >= 2`, `committed(1 of term 1 in term 3)` and `any i in 1..3, t in 1..4: lost(i of
+//! term t)`. `docs/goals.md` has the grammar, and a tested example of every function.
 //!
-//! What a goal has to remember of the past it says itself, by `once(…)`: [`Goal::remembers`] bits, which
-//! whoever goes from moment to moment keeps in a [`Memory`]. A search keeps them in each state, so it
-//! knows before it begins what that costs.
+//! `once(…)` and `lost(…)` refer to earlier states. They need [`Goal::remembers`] bits, which the caller
+//! carries from state to state in a [`Memory`]. The number is known after parsing, so a search knows the size
+//! of its states in advance.
 
 mod atoms;
 mod election;
@@ -35,7 +35,7 @@ pub use words::words;
 
 /// The longest goal, in bytes.
 pub const GOAL_MAX: usize = 4000;
-/// The most that a goal can remember, in bits.
+/// The maximum size of a goal's memory, in bits.
 pub const MEMORY_MAX: u32 = 64;
 
 /// A condition on the state of a cluster and its past.
@@ -45,28 +45,28 @@ pub struct Goal {
     facts: Facts,
 }
 
-/// What is known of a goal from its text alone.
+/// Facts about a goal that the parser collects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Facts {
-    /// The highest server that is named.
+    /// The highest server ID that the goal mentions.
     highest: Option<ServerId>,
-    /// Whether it remembers something of a particular server.
+    /// Whether the goal has a memory bit for each server.
     remembers_servers: bool,
-    /// How many bits it remembers.
+    /// The number of memory bits that the goal needs.
     bits: u32,
 }
 
-/// What a goal remembers of the moments that were: a bit for each `once(…)` and each value of the
-/// variables in it. Bits are set and never cleared.
+/// A goal's memory of earlier states: one bit for each `once(…)` and each assignment of its variables. Bits
+/// are never cleared.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Memory(pub u64);
 
-/// Why a text is no goal.
+/// A syntax or type error in a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoalError {
-    /// Where, in letters from 1.
+    /// The position of the error, in characters from 1.
     pub column: usize,
-    /// What is wrong there, and what to write instead.
+    /// The error message, with a suggested fix.
     pub what: Said,
 }
 
@@ -78,78 +78,78 @@ impl fmt::Display for GoalError {
 
 impl std::error::Error for GoalError {}
 
-/// A moment of a run, and what has to be known of its past whatever the goal.
+/// The cluster state on which a goal is evaluated, with its history of leaders, commits and violations.
 pub trait Scene {
-    /// How many servers there are, S1 first.
+    /// Returns the number of servers, which are numbered from S1.
     fn servers(&self) -> u8;
-    /// A server's node; of a crashed server, what it would find on its disk.
+    /// Returns a server's node. For a crashed server, this is the state that it would recover from disk.
     fn node(&self, id: ServerId) -> Option<&Node>;
     /// Whether the server runs.
     fn up(&self, id: ServerId) -> bool;
     /// The rules in force.
     fn rules(&self) -> Rules;
-    /// Who was elected first in a term, if anybody was.
+    /// Returns the first leader of `term`, if it had one.
     fn leader_of(&self, term: Term) -> Option<ServerId>;
-    /// What was committed first at an index: the term of the entry, and the term in which it was.
+    /// Returns the term of the first entry committed at `index`, and the term in which it was committed.
     fn committed(&self, index: Index) -> Option<(Term, Term)>;
-    /// Whether a promise is broken.
+    /// Whether `property` has been violated.
     fn violated(&self, property: Property) -> bool;
 }
 
 impl Goal {
-    /// Whether it holds at this moment. `memory` has to have taken this moment in already, by
-    /// [`Goal::remember`].
+    /// Whether the goal holds in this state. First update `memory` for the state with [`Goal::remember`].
     #[must_use]
     pub fn holds(&self, scene: &impl Scene, memory: Memory) -> bool {
         eval::holds(&self.condition, scene, memory)
     }
 
-    /// What it remembers after this moment, given what it remembered before. To be called for each
-    /// moment in turn, the first one too, before [`Goal::holds`].
+    /// Returns `memory` updated with this state. Call it for every state in order, including the first,
+    /// before [`Goal::holds`].
     #[must_use]
     pub fn remember(&self, scene: &impl Scene, memory: Memory) -> Memory {
         if self.facts.bits == 0 { memory } else { eval::remember(&self.condition, scene, memory) }
     }
 
-    /// Whether all that it asks is known at this moment. The fate of an entry may not be.
+    /// Whether the goal can be evaluated exactly in this state. `safe`, `open` and `doomed` can't always be
+    /// decided.
     #[must_use]
     pub fn is_decided(&self, scene: &impl Scene) -> bool {
         eval::is_decided(&self.condition, scene)
     }
 
-    /// How many bits it remembers; 0 if it looks at the present alone, and at what every scene knows.
+    /// Returns the number of memory bits that the goal needs: 0 unless it uses `once` or `lost`.
     #[must_use]
     pub fn remembers(&self) -> u32 {
         self.facts.bits
     }
 
-    /// Whether servers have to be told apart: one is named, or something is remembered of each. If
-    /// not, renaming the servers of a state changes nothing for this goal.
+    /// Whether the goal distinguishes servers, by naming one or by having a memory bit for each. If not,
+    /// permuting server IDs does not affect it.
     #[must_use]
     pub fn names_servers(&self) -> bool {
         self.facts.highest.is_some() || self.facts.remembers_servers
     }
 
-    /// Whether it asks who led a term, or in which term something was committed: what a search may forget
-    /// of terms that all servers have left, unless this is so.
+    /// Whether the goal asks for a term's leader or for the term of a commit. If not, a search may forget
+    /// both for terms that all servers have left.
     #[must_use]
     pub fn names_old_terms(&self) -> bool {
         self.condition.names_old_terms()
     }
 
-    /// Whether a search can tell. It knows less than a timed run does: the promises of Figure 3 alone, and
-    /// not whom a server follows, which has no influence on what comes.
+    /// Checks that a state-space search can evaluate the goal. A search tracks only the properties of Figure
+    /// 3, and not which leader a follower knows.
     ///
     /// # Errors
-    /// A sentence, when it asks for something else.
+    /// A message that names the unsupported part.
     pub fn fits_search(&self) -> Result<(), String> {
         self.condition.beyond_search().map_or(Ok(()), |why| Err(why.into()))
     }
 
-    /// Whether it makes sense for a cluster of this size.
+    /// Checks that the goal is valid for a cluster of this size.
     ///
     /// # Errors
-    /// A sentence, when it names a server that is not there.
+    /// A message, if the goal names a server that does not exist.
     pub fn fits(&self, servers: u8) -> Result<(), String> {
         match self.facts.highest {
             Some(id) if id.number() > servers => {
@@ -175,7 +175,7 @@ impl fmt::Display for Goal {
     }
 }
 
-/// A number in the language of goals, such as `count(s: canWin(s))`.
+/// A numeric expression in the goal language, such as `count(s: canWin(s))`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quantity(Expr);
 
@@ -186,7 +186,7 @@ impl Quantity {
         eval::is_decided(&self.0, scene)
     }
 
-    /// Its value at this moment; `None` if that is negative.
+    /// Evaluates the expression in this state. Returns `None` if the result is negative.
     #[must_use]
     pub fn value(&self, scene: &impl Scene) -> Option<u64> {
         Some(eval::number(&self.0, scene)).filter(|number| *number != u64::MAX)
@@ -210,7 +210,7 @@ impl fmt::Display for Quantity {
     }
 }
 
-/// A goal that is watched for, moment after moment.
+/// Evaluates a goal on the successive states of a run, and keeps the goal's memory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lookout {
     goal: Goal,
@@ -218,20 +218,20 @@ pub struct Lookout {
 }
 
 impl Lookout {
-    /// Nothing was seen yet.
+    /// Creates a monitor that has seen no state yet.
     #[must_use]
     pub fn new(goal: Goal) -> Lookout {
         Lookout { goal, memory: Memory::default() }
     }
 
-    /// Takes a moment in. Whether the goal holds then.
+    /// Observes the next state, and returns whether the goal holds in it.
     pub fn look(&mut self, scene: &impl Scene) -> bool {
         self.memory = self.goal.remember(scene, self.memory);
         self.goal.holds(scene, self.memory)
     }
 }
 
-/// A timed run: the world, and the checker that has watched it.
+/// A simulated run: the world supplies the current state, and the checker the history.
 impl Scene for (&World, &Checker) {
     fn servers(&self) -> u8 {
         self.0.servers().len() as u8

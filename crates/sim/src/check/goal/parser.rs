@@ -1,4 +1,4 @@
-//! From the pieces of a goal to the goal, or to a sentence that says where it is none and why.
+//! A recursive-descent parser and type checker for the goal language.
 
 use super::kind::Kind;
 use super::lexer::{Piece, Token, tokens};
@@ -9,25 +9,26 @@ use crate::i18n::{Said, say};
 use crate::raft::MAX_SERVERS;
 use crate::sim::notation;
 
-/// The most that can stand inside each other.
+/// The maximum nesting depth of expressions.
 const DEPTH_MAX: u32 = 32;
-/// The most variables at one place.
+/// The maximum number of variables in scope.
 pub(super) const VARIABLES_MAX: usize = 8;
-/// The most digits of a number.
+/// The maximum number of digits in a number.
 const DIGITS_MAX: usize = 15;
-/// The most that a look at one moment may cost: parts of the goal, times the values of their variables.
+/// The maximum cost of evaluating a goal once: its subexpressions times the assignments of their variables.
 const COST_MAX: u64 = 100_000;
 
-/// An entry's fate takes a look at all logs.
+/// The cost of `safe`, `open` and `doomed`, which examine all logs.
 const FATE_COST: u64 = 100;
 
 pub(super) type Parsed = Result<Expr, GoalError>;
 
-/// Reads a goal, or an expression of another kind.
+/// Parses an expression of type `kind`.
 pub(super) fn parse(text: &str, kind: Kind) -> Result<(Expr, Facts), GoalError> {
     let mut parser =
         Parser { tokens: tokens(text)?, at: 0, scope: Vec::new(), depth: 0, facts: Facts::default() };
     let condition = parser.of_kind(kind, Parser::anything)?;
+
     match parser.peek() {
         Piece::End => {}
         Piece::Sign(")") => return parser.fail(say!("goal-closes-nothing")),
@@ -35,13 +36,14 @@ pub(super) fn parse(text: &str, kind: Kind) -> Result<(Expr, Facts), GoalError> 
             return parser.fail(say!("goal-needs-connection", found = parser.shown()));
         }
     }
+
     if cost(&condition) > COST_MAX {
         return Err(GoalError { column: 1, what: say!("goal-too-many-values") });
     }
     Ok((condition, parser.facts))
 }
 
-/// How many parts have to be looked at, at most.
+/// Returns an upper bound on the number of subexpressions that one evaluation visits.
 fn cost(expr: &Expr) -> u64 {
     let parts = expr.parts().into_iter().map(cost).fold(1_u64, u64::saturating_add);
     let times = match expr {
@@ -53,7 +55,7 @@ fn cost(expr: &Expr) -> u64 {
     parts.saturating_mul(times)
 }
 
-/// How many values some variables can have together.
+/// Returns the number of possible assignments of `variables`.
 pub(super) fn values(variables: &[Variable]) -> u64 {
     let each = variables.iter().map(|variable| match variable.domain {
         Domain::Servers => u64::from(MAX_SERVERS),
@@ -62,17 +64,17 @@ pub(super) fn values(variables: &[Variable]) -> u64 {
     each.fold(1, u64::saturating_mul)
 }
 
-/// A goal that is being read.
+/// The state of parsing one goal.
 pub(super) struct Parser {
     pub(super) tokens: Vec<Token>,
     pub(super) at: usize,
-    /// The variables that mean something here.
+    /// The variables in scope, outermost first.
     pub(super) scope: Vec<Variable>,
     depth: u32,
     pub(super) facts: Facts,
 }
 
-// Pieces.
+// Reading tokens.
 impl Parser {
     pub(super) fn peek(&self) -> &Piece {
         &self.tokens[self.at].piece
@@ -82,7 +84,7 @@ impl Parser {
         self.tokens[self.at].column
     }
 
-    /// Goes on to the next piece. The end stays the last.
+    /// Advances to the next token, but never past the end token.
     pub(super) fn next(&mut self) {
         self.at = (self.at + 1).min(self.tokens.len() - 1);
     }
@@ -111,7 +113,7 @@ impl Parser {
         if self.take_sign(sign) { Ok(()) } else { self.fail(say!("goal-needs-sign", sign, why)) }
     }
 
-    /// The piece here, as it is named in a sentence.
+    /// Describes the current token for an error message.
     pub(super) fn shown(&self) -> Said {
         match self.peek() {
             Piece::Word(text) | Piece::Digits(text) | Piece::Dotted(text) => {
@@ -128,7 +130,7 @@ impl Parser {
         Err(GoalError { column: self.column(), what })
     }
 
-    /// What stands one level deeper.
+    /// Runs `inside` one nesting level deeper, or fails at the depth limit.
     pub(super) fn deeper(&mut self, inside: impl FnOnce(&mut Parser) -> Parsed) -> Parsed {
         if self.depth >= DEPTH_MAX {
             return self.fail(say!("goal-too-deep", most = DEPTH_MAX));
@@ -140,13 +142,13 @@ impl Parser {
     }
 }
 
-// Conditions, from the loosest to the tightest.
+// The grammar, from the lowest precedence to the highest.
 impl Parser {
     pub(super) fn condition(&mut self) -> Parsed {
         self.of_kind(Kind::Truth, Parser::anything)
     }
 
-    /// A condition, or something else in parentheses.
+    /// Parses an expression of any type.
     pub(super) fn anything(&mut self) -> Parsed {
         self.deeper(|parser| {
             let column = parser.column();
@@ -175,6 +177,7 @@ impl Parser {
         if !self.is_word(by) {
             return Ok(first);
         }
+
         require(Kind::Truth, &first, column)?;
         let mut parts = vec![first];
         while self.take_word(by) {
@@ -188,6 +191,7 @@ impl Parser {
             let part = self.deeper(|parser| parser.of_kind(Kind::Truth, Parser::negated))?;
             return Ok(Expr::Not(Box::new(part)));
         }
+
         let quantifier = match self.peek() {
             Piece::Word(word) if word.eq_ignore_ascii_case("any") => Expr::Any,
             Piece::Word(word) if word.eq_ignore_ascii_case("all") => Expr::All,
@@ -198,7 +202,7 @@ impl Parser {
         Ok(quantifier(variables, Box::new(part)))
     }
 
-    /// Variables, a colon, and what is said of them.
+    /// Parses the rest of a quantifier: variables, a colon and a condition.
     pub(super) fn quantified(&mut self) -> Result<(Vec<Variable>, Expr), GoalError> {
         let outer = self.scope.len();
         loop {
@@ -208,6 +212,7 @@ impl Parser {
                 break;
             }
         }
+
         self.need_sign(":", say!("goal-needs-colon"))?;
         let part = self.condition()?;
         Ok((self.scope.split_off(outer), part))
@@ -217,6 +222,7 @@ impl Parser {
         let Piece::Word(word) = self.peek() else {
             return self.fail(say!("goal-needs-variable", found = self.shown()));
         };
+
         let name = word.to_ascii_lowercase();
         let reserved =
             || SPECIAL.iter().chain(&CONNECTING).chain(&ROLES).any(|word| word.eq_ignore_ascii_case(&name));
@@ -229,6 +235,7 @@ impl Parser {
         if self.scope.len() >= VARIABLES_MAX {
             return self.fail(say!("goal-too-many-variables", most = VARIABLES_MAX));
         }
+
         self.next();
         let domain = if self.take_word("in") { self.range()? } else { Domain::Servers };
         Ok(Variable { name, slot: self.scope.len(), domain })
@@ -274,6 +281,7 @@ impl Parser {
         let Some(relation) = self.take_relation() else { return Ok(left) };
         let right_column = self.column();
         let right = self.sum()?;
+
         let left = if right.kind() == Kind::Log { self.as_log(left, column)? } else { left };
         let right = if left.kind() == Kind::Log { self.as_log(right, right_column)? } else { right };
         if left.kind() == Kind::Truth {
@@ -284,6 +292,7 @@ impl Parser {
             let what = say!("goal-no-order", kind = left.kind());
             return Err(GoalError { column, what });
         }
+
         if self.take_relation().is_some() {
             self.at -= 1;
             return self.fail(say!("goal-compares-two"));
@@ -298,7 +307,7 @@ impl Parser {
         Some(relation)
     }
 
-    /// Digits beside a log are its terms.
+    /// Reinterprets a number that is compared with a log: each digit is the term of an entry.
     fn as_log(&self, expr: Expr, column: usize) -> Parsed {
         match expr {
             Expr::Number(number) => {
@@ -327,7 +336,7 @@ impl Parser {
         Ok(if parts.len() > 1 { Expr::Sum(parts) } else { parts.swap_remove(0).1 })
     }
 
-    /// Something of that kind.
+    /// Runs `parse`, and checks that the expression has type `kind`.
     pub(super) fn of_kind(&mut self, kind: Kind, parse: impl FnOnce(&mut Parser) -> Parsed) -> Parsed {
         let column = self.column();
         let expr = parse(self)?;
@@ -336,11 +345,12 @@ impl Parser {
     }
 }
 
-/// Complains where something is not of that kind.
+/// Returns a type error, with a hint if possible, unless `expr` has type `kind`.
 fn require(kind: Kind, expr: &Expr, column: usize) -> Result<(), GoalError> {
     if expr.kind() == kind {
         return Ok(());
     }
+
     let help = match (kind, expr.kind()) {
         (Kind::Truth, Kind::Number) => Some("term(S1) > 2"),
         (Kind::Truth, Kind::Role) => Some("role(S1) = leader"),
@@ -348,6 +358,7 @@ fn require(kind: Kind, expr: &Expr, column: usize) -> Result<(), GoalError> {
         (Kind::Truth, Kind::Log) => Some("log(S1) = 1122"),
         _ => None,
     };
+
     let is = expr.kind();
     let found = say!("goal-kind", found = is);
     let what = match help {
@@ -358,7 +369,7 @@ fn require(kind: Kind, expr: &Expr, column: usize) -> Result<(), GoalError> {
     Err(GoalError { column, what })
 }
 
-/// Whether a word looks like the name of a server: variables are called otherwise.
+/// Whether `word` starts like a server ID, such as `S1`. Variables can't have such names.
 pub(super) fn is_like_server(word: &str) -> bool {
     word.strip_prefix(['S', 's']).is_some_and(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
 }

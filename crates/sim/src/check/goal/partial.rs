@@ -1,7 +1,7 @@
-//! Whether a goal holds where only a part is known: yes, no, or unknown (`None`), by Kleene's logic.
+//! Evaluates a goal on a partly known state, in Kleene's three-valued logic: true, false or unknown (`None`).
 //!
-//! Numbers are ranges, so one known leader decides `leaders >= 1` whatever the other servers are. This is apart from `eval.rs`,
-//! which a search calls for every state and which should not pay for doubt.
+//! Numbers are intervals, so one known leader decides `leaders >= 1` whatever the other servers are. This is
+//! separate from `eval.rs`, which a search calls for every state and which must stay fast.
 
 use super::Goal;
 use super::evidence::{Committed, Evidence, Known};
@@ -31,7 +31,7 @@ fn same<T: PartialEq>(one: Option<T>, other: Option<T>) -> Truth {
     Some(one? == other?)
 }
 
-/// The least and the most that a number can be.
+/// The inclusive lower and upper bounds of a partly known number.
 #[derive(Clone, Copy)]
 struct Span(i128, i128);
 
@@ -50,7 +50,8 @@ impl Span {
         })
     }
 
-    /// As a term or an index. What is below 0 or too large is none that exists.
+    /// Returns the number if it is known exactly. One out of range becomes `u64::MAX`, which matches no real
+    /// term or index.
     fn known(self) -> Option<u64> {
         (self.0 == self.1).then(|| u64::try_from(self.0).unwrap_or(u64::MAX))
     }
@@ -64,14 +65,14 @@ impl Span {
     }
 }
 
-/// The terms of a log.
+/// A log in a comparison: a server's log, or a literal list of terms.
 #[derive(Clone, Copy)]
 enum Terms<'a> {
     Of(ServerId),
     Typed(&'a [Term]),
 }
 
-/// What the words say of `none`.
+/// The state that built-in functions see when their server argument is `none`.
 const NOBODY: Known = Known {
     up: Some(false),
     role: Some(None),
@@ -83,7 +84,7 @@ const NOBODY: Known = Known {
     voters: Some(ServerSet::EMPTY),
 };
 
-/// A goal that is watched for in evidence, moment after moment.
+/// Evaluates a goal on successive, partly known states.
 #[derive(Clone, Debug)]
 pub struct Inquiry<'a> {
     condition: &'a Expr,
@@ -91,7 +92,7 @@ pub struct Inquiry<'a> {
     missing: BTreeSet<&'static str>,
 }
 
-/// The bits of what has certainly been so, and of what may have been.
+/// A goal's memory bits: the conditions that certainly held earlier, and those that may have.
 #[derive(Clone, Copy, Debug, Default)]
 struct Past {
     surely: u64,
@@ -99,18 +100,19 @@ struct Past {
 }
 
 impl<'a> Inquiry<'a> {
-    /// Nothing was seen yet.
+    /// Creates a monitor that has seen no state yet.
     #[must_use]
     pub fn new(goal: &'a Goal) -> Inquiry<'a> {
         Inquiry { condition: &goal.condition, past: Past::default(), missing: BTreeSet::new() }
     }
 
-    /// Takes a moment in. Whether the goal holds then, if the evidence decides it.
+    /// Observes the next state. Returns whether the goal holds in it, or `None` if too little is known.
     pub fn look(&mut self, evidence: &dyn Evidence) -> Option<bool> {
         let mut look =
             Look { evidence, past: self.past, values: [0; VARIABLES_MAX], missing: BTreeSet::new() };
         look.note(self.condition);
         let truth = look.truth(self.condition);
+
         self.past = look.past;
         if truth.is_none() {
             self.missing.extend(look.missing);
@@ -118,13 +120,13 @@ impl<'a> Inquiry<'a> {
         truth
     }
 
-    /// The words of the goal whose values were unknown at undecided moments.
+    /// Returns the names of the functions whose values were unknown when the goal could not be decided.
     pub fn missing(&self) -> impl Iterator<Item = &'static str> {
         self.missing.iter().copied()
     }
 }
 
-/// A look at a moment.
+/// Evaluates expressions on one partly known state.
 struct Look<'a> {
     evidence: &'a dyn Evidence,
     past: Past,
@@ -132,21 +134,23 @@ struct Look<'a> {
     missing: BTreeSet<&'static str>,
 }
 
-// Variables and the past.
+// Variables and memory.
 impl Look<'_> {
-    /// Passes the value of a word on, and notes if it is unknown.
+    /// Returns `value`, and records the function name `word` if the value is unknown.
     fn noted<T>(&mut self, word: &'static str, value: Option<T>) -> Option<T> {
         self.missing.extend(value.is_none().then_some(word));
         value
     }
 
-    /// Gives the variables all their values in turn. With `taken`, servers differ from these and from each other.
+    /// Calls `see` for each assignment of `variables`. If the bit set `taken` is given, server variables
+    /// differ from its members and from each other.
     fn each(&mut self, variables: &[Variable], taken: Option<u16>, see: &mut dyn FnMut(&mut Self)) {
         let Some((variable, rest)) = variables.split_first() else { return see(self) };
         let values = match variable.domain {
             Domain::Servers => 1..=self.evidence.servers().len() as u64,
             Domain::Numbers(first, last) => first..=last,
         };
+
         for value in values {
             let bit = if variable.domain == Domain::Servers { 1 << value } else { 0 };
             if taken.is_none_or(|taken| taken & bit == 0) {
@@ -162,7 +166,7 @@ impl Look<'_> {
         truths
     }
 
-    /// Remembers what is so now, from the inside out.
+    /// Updates the memory bits for the current state, inner expressions first.
     fn note(&mut self, expr: &Expr) {
         expr.parts().into_iter().for_each(|part| self.note(part));
         let (Expr::Once(_, recall) | Expr::Lost { recall, .. }) = expr else { return };
@@ -172,6 +176,7 @@ impl Look<'_> {
                 Expr::Lost { index, of, .. } => look.stands(index, of),
                 _ => None,
             };
+
             let bit = recall.bit(&look.values);
             look.past.surely |= if truth == Some(true) { bit } else { 0 };
             look.past.maybe |= if truth == Some(false) { 0 } else { bit };
@@ -339,7 +344,7 @@ impl Look<'_> {
                 let (one, other) = (self.log(one)?, self.log(other)?);
                 return Some(self.agree(one, other));
             }
-            // `applied`, `next`, `match` and `snapshot`.
+            // Imported logs do not reveal `applied`, `next`, `match` or `snapshot`.
             _ => return None,
         }))
     }
@@ -347,7 +352,7 @@ impl Look<'_> {
 
 // Logs.
 impl Look<'_> {
-    /// A log, or that of a server.
+    /// Evaluates a log expression. A server expression means that server's log.
     fn log<'e>(&mut self, expr: &'e Expr) -> Option<Terms<'e>> {
         match expr {
             Expr::Log(terms) => Some(Terms::Typed(terms)),
@@ -380,6 +385,7 @@ impl Look<'_> {
         let (Some(end), Some(other_end)) = (self.length(one), self.length(other)) else {
             return Span::of(None);
         };
+
         let (end, mut agreed) = (end.min(other_end), 0);
         while agreed < end {
             match self.stretch(one, agreed + 1).zip(self.stretch(other, agreed + 1)) {

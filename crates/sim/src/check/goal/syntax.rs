@@ -1,4 +1,4 @@
-//! What a goal is made of, and how it is written.
+//! The syntax tree of a goal, and its canonical text form.
 
 use super::kind::Kind;
 use super::words::{ROLES, Word};
@@ -8,7 +8,7 @@ use crate::raft::{MAX_SERVERS, RoleName, ServerId, Term};
 use crate::sim::notation;
 use std::fmt;
 
-/// How two things are compared.
+/// A comparison operator of the goal language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Relation {
     Equal,
@@ -29,31 +29,32 @@ impl Relation {
         (">=", Relation::AtLeast),
     ];
 
-    /// Whether it asks for an order, which only numbers have.
+    /// Whether this is `<`, `<=`, `>` or `>=`, which apply only to numbers.
     pub(super) fn orders(self) -> bool {
         !matches!(self, Relation::Equal | Relation::Unequal)
     }
 }
 
-/// What a variable stands for.
+/// The values that a quantified variable ranges over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Domain {
     /// Any server of the cluster.
     Servers,
-    /// Any number from the first to the second.
+    /// An inclusive range of numbers.
     Numbers(u64, u64),
 }
 
-/// A variable.
+/// A variable that `any`, `all` or `count` binds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Variable {
     pub(super) name: String,
-    /// Where its value stands.
+    /// The variable's index in the evaluator's array of values.
     pub(super) slot: usize,
     pub(super) domain: Domain,
 }
 
-/// Where something is remembered: from which bit on, and the variables whose values each have one.
+/// The memory bits of one `once` or `lost`. They start at `first`, with one bit for each assignment of the
+/// variables in `axes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Recall {
     pub(super) first: u32,
@@ -61,7 +62,7 @@ pub(super) struct Recall {
 }
 
 impl Recall {
-    /// Its bit, for these values of the variables.
+    /// Returns the mask of the bit for these values of the variables.
     #[inline]
     pub(super) fn bit(&self, values: &[u64]) -> u64 {
         let place = self.axes.iter().fold(0, |place, axis| {
@@ -75,7 +76,7 @@ impl Recall {
     }
 }
 
-/// A part of a goal.
+/// An expression of the goal language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Expr {
     Number(u64),
@@ -85,13 +86,13 @@ pub(super) enum Expr {
     Log(Vec<Term>),
     Variable(Variable),
     Word(Word, Vec<Expr>),
-    /// Something was committed at an index; the entry of a term, in a term.
+    /// `committed(index of term … in term …)`, where both terms are optional.
     Committed {
         index: Box<Expr>,
         of: Option<Box<Expr>>,
         within: Option<Box<Expr>>,
     },
-    /// The entry of that index and term stood in a log, and stands in none.
+    /// The entry with this index and term was once in a log, and is now in none.
     Lost {
         index: Box<Expr>,
         of: Box<Expr>,
@@ -100,7 +101,7 @@ pub(super) enum Expr {
     Violated(Option<Property>),
     Once(Box<Expr>, Recall),
     Count(Vec<Variable>, Box<Expr>),
-    /// Each with whether it is taken away.
+    /// The operands, each with a flag that is true if it is subtracted.
     Sum(Vec<(bool, Expr)>),
     Compare(Relation, Box<Expr>, Box<Expr>),
     Not(Box<Expr>),
@@ -125,7 +126,7 @@ impl Expr {
         }
     }
 
-    /// What it is made of.
+    /// Returns the direct subexpressions.
     pub(super) fn parts(&self) -> Vec<&Expr> {
         match self {
             Expr::Number(_)
@@ -160,7 +161,7 @@ impl Expr {
         names || self.parts().into_iter().any(Expr::names_old_terms)
     }
 
-    /// Whether it asks what can become of an entry.
+    /// Whether the expression uses `safe`, `open` or `doomed`.
     pub(super) fn asks_fate(&self) -> bool {
         matches!(self, Expr::Word(Word::Safe | Word::Open | Word::Doomed, _))
             || self.parts().into_iter().any(Expr::asks_fate)
@@ -170,7 +171,7 @@ impl Expr {
     pub(super) fn beyond_search(&self) -> Option<Said> {
         let beyond = match self {
             Expr::Word(Word::Leader, _) => Some(say!("goal-search-leader")),
-            // A search takes states for equal that differ in what these words look at.
+            // A search merges states that these functions could distinguish.
             Expr::Word(word @ (Word::Safe | Word::Open | Word::Doomed), _) => {
                 Some(say!("goal-search-fate", word = word.name()))
             }
@@ -182,13 +183,13 @@ impl Expr {
         beyond.or_else(|| self.parts().into_iter().find_map(Expr::beyond_search))
     }
 
-    /// Whether it needs parentheses as an operand of `and`, `or` and `not`.
+    /// Whether the expression needs parentheses as an operand of `and`, `or` or `not`.
     fn is_loose(&self) -> bool {
         matches!(self, Expr::And(_) | Expr::Or(_) | Expr::Implies(..) | Expr::Any(..) | Expr::All(..))
     }
 }
 
-/// Writes it in parentheses, if it needs them.
+/// Displays an expression, in parentheses if the flag is set.
 struct Closed<'a>(&'a Expr, bool);
 
 impl fmt::Display for Closed<'_> {

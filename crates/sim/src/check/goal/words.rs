@@ -1,10 +1,10 @@
-//! The words of the language that take something in parentheses, or stand alone for a number.
+//! The built-in functions and keywords of the goal language.
 
 use super::kind::Kind;
 
 macro_rules! words {
     ($($word:ident = $name:literal ($($argument:ident),*) $result:ident;)+) => {
-        /// A word that says something of servers, indexes or terms.
+        /// A built-in function of the goal language.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(super) enum Word {
             $($word,)+
@@ -13,17 +13,17 @@ macro_rules! words {
         impl Word {
             pub(super) const ALL: &[Word] = &[$(Word::$word),+];
 
-            /// As it is written.
+            /// Returns the function's name in goals.
             pub(super) fn name(self) -> &'static str {
                 match self { $(Word::$word => $name),+ }
             }
 
-            /// What stands in its parentheses; it has none where that is nothing.
+            /// Returns the argument types. A function without arguments is written without parentheses.
             pub(super) fn arguments(self) -> &'static [Kind] {
                 match self { $(Word::$word => &[$(Kind::$argument),*]),+ }
             }
 
-            /// What it is.
+            /// Returns the result type.
             pub(super) fn result(self) -> Kind {
                 match self { $(Word::$word => Kind::$result),+ }
             }
@@ -62,28 +62,29 @@ words! {
 }
 
 impl Word {
-    /// The word of this name, in whatever letters.
+    /// Looks up a function by name, ignoring case.
     pub(super) fn of(name: &str) -> Option<Word> {
         Word::ALL.iter().copied().find(|word| word.name().eq_ignore_ascii_case(name))
     }
 
-    /// Whether no variable may have this name. Goals for release 53864b0 may have variables named as the later words.
+    /// Whether variables may not have this name. Functions added after release 53864b0 are not reserved, so
+    /// that older goals stay valid.
     pub(super) fn is_reserved(self) -> bool {
         !matches!(self, Word::WouldVote | Word::Safe | Word::Open | Word::Doomed)
     }
 }
 
-/// Words with a grammar of their own, and what connects.
+/// Built-in names that have their own syntax.
 pub(super) const SPECIAL: [&str; 6] = ["count", "once", "committed", "lost", "violated", "empty"];
-/// Words that no variable can be called.
+/// Keywords, which can't be used as variable names.
 pub(super) const CONNECTING: [&str; 9] = ["and", "or", "not", "implies", "any", "all", "of", "in", "none"];
-/// What a server can be.
+/// The role literals.
 pub(super) const ROLES: [&str; 4] = ["follower", "preCandidate", "candidate", "leader"];
 
-/// Every word of the language, for those who help with typing.
+/// Returns all function names and keywords of the goal language, for autocompletion.
 pub fn words() -> impl Iterator<Item = &'static str> {
     let of_table = Word::ALL.iter().map(|word| word.name());
-    // `leader` is a role, and in front of a parenthesis whom a server follows.
+    // `leader` is both a role and a function, so list it only once.
     let roles = ROLES.into_iter().filter(|role| Word::of(role).is_none());
     of_table.chain(roles).chain(SPECIAL).chain(CONNECTING)
 }

@@ -1,14 +1,14 @@
-//! One key while a run goes on: everything that it may hold by now, judged by what clients were told.
+//! Checks one key's linearizability during a run, by tracking every value that the key may have.
 //!
-//! Lowe's just-in-time linearization (Testing for Linearizability, 2017): nothing is ordered before it has
-//! to be. When an operation returns, it has to have taken effect; so from every state that was possible
-//! until then, operations that are under way are ordered in all ways, this one last. What comes out is
-//! kept, and everything before it can be forgotten. If nothing comes out, the answer fits nowhere.
+//! This is Lowe's just-in-time linearization (Testing for Linearizability, 2017). When an operation returns,
+//! it must have taken effect. So each *candidate* linearization is extended by the pending operations in
+//! every order, ending with this one. Only the resulting candidates are kept. If there are none, the response
+//! is a violation.
 //!
-//! Operations without an answer stay for ever, as *loose ends* that may take effect once, some time. Of two
-//! ways to the same state, the one that has used fewer of them can do all that the other can, so the other
-//! is dropped. Where there are too many loose ends, or too many ways, the key is given up: for the time
-//! being, until an operation alone makes clear again what it holds; or for good.
+//! An *unanswered* operation may take effect once, at any later time. Of two candidates with the same state,
+//! the one that has used a subset of the unanswered operations subsumes the other. With too many candidates,
+//! checking pauses until an operation that overlaps no other reveals the value. With too many unanswered
+//! operations, it stops for good.
 
 use super::model::{self, State, only_reads, overwrites, step};
 use crate::i18n::{Arg, Said, say};
@@ -16,23 +16,23 @@ use crate::kv::{Op, Output};
 use crate::sim::EventId;
 use std::sync::Arc;
 
-/// The most loose ends of a key: they are counted in the bits of a number.
+/// The maximum number of unanswered operations on a key. Each needs a bit of a `u128`.
 const LOOSE_MAX: usize = u128::BITS as usize;
-/// Of how many of them a sentence tells.
+/// The maximum number of possible values that a violation's message lists.
 const TOLD: usize = 3;
-/// The most states, ways to them included, that are looked at for one answer.
+/// The maximum number of candidate linearizations to explore for one response.
 const WAYS_MAX: usize = 400;
 
-/// An operation that was asked.
+/// An operation that a client has called.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Asked {
-    /// Its number among all that were asked.
+    /// A number that is unique among the run's operations.
     pub(super) id: u64,
-    /// Who asked; 0 for nobody in particular.
+    /// The calling client, or 0 for a manual proposal.
     pub(super) client: u8,
     pub(super) op: Op,
     pub(super) call_us: u64,
-    /// In which event.
+    /// The event of the call.
     pub(super) event: EventId,
 }
 
@@ -45,7 +45,7 @@ impl Asked {
         }
     }
 
-    /// The key that it is about, as a sentence names it.
+    /// Returns the operation's key as a message names it.
     pub(super) fn place(&self) -> Arg {
         match self.op.key() {
             Some("") | None => say!("property-the-value").into(),
@@ -54,21 +54,21 @@ impl Asked {
     }
 }
 
-/// One way in which everything may have gone so far.
+/// The outcome of one possible order of the operations so far.
 #[derive(Clone, Debug)]
 struct Way {
     state: State,
-    /// What has taken effect, though it has not returned: with the answer that it will have to have. In the
-    /// order of numbers.
+    /// The pending operations that have already taken effect, sorted by ID, with the output that each must
+    /// return.
     early: Vec<(u64, Output)>,
-    /// The loose ends that have taken effect, a bit each.
+    /// A bit set of the unanswered operations that have taken effect.
     used: u128,
-    /// What made the state, to be told: which way is the same does not depend on it.
+    /// The operation that wrote `state`. Used only for messages, and ignored when candidates are compared.
     wrote: Option<Arc<Asked>>,
 }
 
 impl Way {
-    /// The way on, on which this takes effect next. And its answer.
+    /// Returns this candidate extended by one operation, and that operation's output.
     fn then(&self, asked: &Arc<Asked>) -> (Way, Output) {
         let (state, output) = step(&asked.op, &self.state);
         let wrote =
@@ -81,98 +81,99 @@ impl Way {
     }
 }
 
-/// Ways, of which none can do only what another can do as well.
+/// A set of candidate linearizations, none of which subsumes another.
 #[derive(Clone, Debug, Default)]
 struct Ways(Vec<Way>);
 
 impl Ways {
-    /// Takes a way in, unless there is one at least as good.
+    /// Adds a candidate and removes those that it subsumes. Returns false if it is subsumed itself.
     fn insert(&mut self, way: Way) -> bool {
         let same = |a: &Way, b: &Way| a.state == b.state && a.early == b.early;
         if self.0.iter().any(|other| other.used & !way.used == 0 && same(other, &way)) {
             return false;
         }
+
         self.0.retain(|other| !(way.used & !other.used == 0 && same(other, &way)));
         self.0.push(way);
         true
     }
 }
 
-/// Whether it is known what the key may hold.
+/// How much the checker knows about a key's possible values.
 #[derive(Clone, Debug)]
 enum Known {
-    /// One of these ways.
+    /// One of these candidates is the true one.
     Ways(Ways),
-    /// No longer; an operation alone will tell.
+    /// The value is unknown until an operation that overlaps no other reveals it.
     NotNow,
-    /// Never again.
+    /// The key is no longer checked.
     NeverAgain,
 }
 
-/// What is known of one key.
+/// Checks the responses for one key as they arrive.
 #[derive(Clone, Debug)]
 pub(super) struct Frontier {
     known: Known,
-    /// What is under way.
+    /// The operations that were called and have not returned.
     asked: Vec<Arc<Asked>>,
-    /// Of that, what has been alone ever since it was asked.
+    /// The ID of the pending operation that has overlapped no other, if any.
     alone: Option<u64>,
-    /// What was not answered and may still take effect.
+    /// The unanswered operations that may still take effect, indexed by their bit.
     loose: Vec<Option<Loose>>,
 }
 
-/// A loose end.
+/// An operation that will never get a response, but may still take effect.
 #[derive(Clone, Debug)]
 struct Loose {
     asked: Arc<Asked>,
-    /// The places at which loose ends did the same when this one or they came, a bit each. What stands there no
-    /// longer is not asked about.
+    /// A bit set of the slots that hold an identical operation. Bits of emptied slots are stale, and never
+    /// read.
     alike: u128,
 }
 
-/// What an answer shows.
+/// The result of checking one response.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Shows {
-    /// It fits.
+    /// Some linearization explains the response.
     Fits,
-    /// It fits nowhere.
+    /// No linearization explains the response.
     Wrong(Wrong),
-    /// Nothing: what the key holds is not known.
+    /// The response was not checked, since the key's value is unknown.
     Nothing,
 }
 
-/// What fits nowhere, and why.
+/// A response that no linearization explains, with the details for its report.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Wrong {
     pub(super) sentence: Said,
     pub(super) asked: Arc<Asked>,
-    /// What it was told; nothing: that it has failed.
+    /// The output that the client received, or `None` if the operation was reported as failed.
     pub(super) answered: Option<Output>,
-    /// What the key could hold by then, and what had made it so.
+    /// The values that the key could have had, each with the operation that wrote it.
     pub(super) could_be: Vec<Said>,
     pub(super) by: Vec<Arc<Asked>>,
 }
 
 impl Frontier {
-    /// A key that holds nothing; or of which nothing is known.
+    /// Creates the checker for a key that starts absent if `known` is true, or else with an unknown value.
     pub(super) fn new(known: bool) -> Frontier {
         let start = Way { state: None, early: Vec::new(), used: 0, wrote: None };
         let known = if known { Known::Ways(Ways(vec![start])) } else { Known::NotNow };
         Frontier { known, asked: Vec::new(), alone: None, loose: Vec::new() }
     }
 
-    /// Somebody asks.
+    /// Records the call of an operation.
     pub(super) fn call(&mut self, asked: Arc<Asked>) {
         self.alone = self.asked.is_empty().then_some(asked.id);
         self.asked.push(asked);
     }
 
-    /// It is asked once more, and what was asked before may take effect as well. Whichever of the two has
-    /// taken effect already, the other still can.
+    /// Records a retry of operation `id`. Both attempts may take effect, in either order.
     pub(super) fn call_again(&mut self, id: u64) {
         let Some(asked) = self.asked.iter().find(|asked| asked.id == id).cloned() else { return };
         let Some(bit) = self.loosen(asked) else { return };
         let Known::Ways(ways) = &mut self.known else { return };
+
         for mut way in ways.0.clone() {
             if way.has_early(id) {
                 way.early.retain(|(early, _)| *early != id);
@@ -182,11 +183,12 @@ impl Frontier {
         }
     }
 
-    /// Nobody knows what becomes of it.
+    /// Records that operation `id` will get no response, so that its outcome is unknown.
     pub(super) fn lose_sight(&mut self, id: u64) {
         let Some(asked) = self.take(id) else { return };
         let bit = if only_reads(&asked.op) { Some(0) } else { self.loosen(asked) };
         let (Some(bit), Known::Ways(ways)) = (bit, &mut self.known) else { return };
+
         for mut way in std::mem::take(ways).0 {
             if way.has_early(id) {
                 way.early.retain(|(early, _)| *early != id);
@@ -196,28 +198,30 @@ impl Frontier {
         }
     }
 
-    /// It never takes effect, and never did.
+    /// Records that operation `id` has definitely failed, and checks that no client saw its effect.
     pub(super) fn fail(&mut self, id: u64) -> Shows {
         let (Some(asked), Known::Ways(ways)) = (self.take(id), &mut self.known) else {
             return Shows::Nothing;
         };
+
         ways.0.retain(|way| !way.has_early(id));
         if !ways.0.is_empty() {
             return Shows::Fits;
         }
+
         self.known = Known::NotNow;
         let sentence = say!("property-failure-seen", request = asked.said());
         Shows::Wrong(Wrong { sentence, asked, answered: None, could_be: Vec::new(), by: Vec::new() })
     }
 
-    /// A command that nobody waits for may take effect from now on.
+    /// Records a command that no client waits for, which may take effect at any time from now on.
     pub(super) fn let_loose(&mut self, asked: Arc<Asked>) {
         if !only_reads(&asked.op) {
             self.loosen(asked);
         }
     }
 
-    /// It has returned with this answer.
+    /// Checks the response to operation `id`.
     pub(super) fn done(&mut self, id: u64, output: &Output, at_us: u64) -> Shows {
         let Some(asked) = self.take(id) else { return Shows::Nothing };
         match &self.known {
@@ -251,16 +255,18 @@ impl Frontier {
         Some(self.asked.remove(at))
     }
 
-    /// One more loose end, if there is room. Returns its bit.
+    /// Adds an unanswered operation and returns its bit. If all slots are full, gives up on the key.
     fn loosen(&mut self, asked: Arc<Asked>) -> Option<u128> {
         if matches!(self.known, Known::NeverAgain) {
             return None;
         }
+
         let at = self.loose.iter().position(Option::is_none).unwrap_or(self.loose.len());
         if at == LOOSE_MAX {
             (self.known, self.loose) = (Known::NeverAgain, Vec::new());
             return None;
         }
+
         self.loose.resize(self.loose.len().max(at + 1), None);
         let (bit, mut alike) = (1 << at, 0);
         for (place, other) in self.loose.iter_mut().enumerate() {
@@ -272,17 +278,19 @@ impl Frontier {
                 other.alike &= !bit;
             }
         }
+
         self.loose[at] = Some(Loose { asked, alike });
         Some(bit)
     }
 
-    /// Loose ends that have taken effect on every way are no longer loose.
+    /// Frees the slots of the unanswered operations that have taken effect in every candidate.
     fn tie_up(&mut self) {
         let Known::Ways(ways) = &mut self.known else { return };
         let tied = ways.0.iter().fold(u128::MAX, |tied, way| tied & way.used);
         if tied == 0 {
             return;
         }
+
         ways.0.iter_mut().for_each(|way| way.used &= !tied);
         for (at, loose) in self.loose.iter_mut().enumerate() {
             if tied >> at & 1 == 1 {
@@ -291,13 +299,15 @@ impl Frontier {
         }
     }
 
-    /// All ways on, on which this takes effect with this answer, and nothing after it. None: too many.
+    /// Returns all extensions of the candidates in which `asked` has taken effect with `output`. `None` if
+    /// there are too many.
     fn ways_on(&self, ways: &Ways, asked: &Arc<Asked>, output: &Output) -> Option<Ways> {
         let mut next = Ways::default();
         let mut seen = Ways::default();
         let wanted = self.wanted(asked, output);
         let mut looked_at = 0;
         let mut to_do: Vec<(Way, bool)> = Vec::new();
+
         for way in &ways.0 {
             match way.early.iter().position(|(early, _)| *early == asked.id) {
                 Some(at) if way.early[at].1 == *output => {
@@ -309,21 +319,25 @@ impl Frontier {
                 None => to_do.push((way.clone(), false)),
             }
         }
+
         while let Some((way, after_loose)) = to_do.pop() {
             looked_at += 1;
             if looked_at > WAYS_MAX {
                 return None;
             }
+
             let (after, answer) = way.then(asked);
             let fits = answer == *output;
             if fits {
                 next.insert(after);
             }
+
             let mut others = self.asked.iter().filter(|other| !way.has_early(other.id)).peekable();
-            // With its answer it says itself what there is afterwards, whatever was before.
+            // Except after an append, the response determines the new value, so other orders add nothing.
             if fits && others.peek().is_none() && !matches!(asked.op, Op::Append { .. }) {
                 continue;
             }
+
             for other in others {
                 let (mut after, answer) = way.then(other);
                 let place = after.early.partition_point(|(id, _)| *id < other.id);
@@ -332,6 +346,7 @@ impl Frontier {
                     to_do.push((after, false));
                 }
             }
+
             for after in self.loose_after(&way, after_loose) {
                 let leads_on = wanted.as_ref().is_none_or(|wanted| begins(wanted, &after.state));
                 if leads_on && seen.insert(after.clone()) {
@@ -342,8 +357,8 @@ impl Frontier {
         Some(next)
     }
 
-    /// What there has to be before the operation, where the answer says that, and loose ends can come to it
-    /// only by appending.
+    /// Returns the value that the response observed, if only unanswered writes and appends can precede it.
+    /// Then only prefixes of that value are worth exploring.
     fn wanted(&self, asked: &Asked, output: &Output) -> Option<State> {
         let appends =
             |loose: &Loose| matches!(loose.asked.op, Op::Append { .. }) || overwrites(&loose.asked.op);
@@ -356,8 +371,8 @@ impl Frontier {
         }
     }
 
-    /// The ways on, on which a loose end takes effect next. Of several that are alike, the first; and none
-    /// that only undoes the loose end before it.
+    /// Returns the extensions of `way` by one unanswered operation. Skips duplicates, and writes that would
+    /// only overwrite the previous unanswered operation.
     fn loose_after(&self, way: &Way, after_loose: bool) -> Vec<Way> {
         let mut after = Vec::new();
         let mut before: u128 = 0;
@@ -365,11 +380,13 @@ impl Frontier {
             let Some(Loose { asked, alike }) = loose.as_ref().filter(|_| way.used >> at & 1 == 0) else {
                 continue;
             };
+
             let is_first = alike & before == 0;
             before |= 1 << at;
             if !is_first || after_loose && overwrites(&asked.op) {
                 continue;
             }
+
             let (mut next, _) = way.then(asked);
             if next.state != way.state {
                 next.used |= 1 << at;
@@ -379,9 +396,10 @@ impl Frontier {
         after
     }
 
-    /// It is not known what the key holds. If nothing else was under way meanwhile, most operations tell.
-    /// Loose ends that may have been used by then count as unused: so more is allowed than should be, never
-    /// less.
+    /// Recovers an unknown value from the response to an operation that overlapped no other.
+    ///
+    /// All unanswered operations then count as unused. That may miss a violation, but never reports a false
+    /// one.
     fn learn_from(&mut self, asked: &Arc<Asked>, output: &Output) {
         let state = match (&asked.op, output) {
             _ if self.alone != Some(asked.id) => return,
@@ -395,12 +413,13 @@ impl Frontier {
                 _ => None,
             },
         };
+
         let way = Way { state, early: Vec::new(), used: 0, wrote: Some(asked.clone()) };
         self.known = Known::Ways(Ways(vec![way]));
     }
 }
 
-/// Whether this can become that by appending.
+/// Whether appends can turn `state` into `whole`.
 fn begins(whole: &State, state: &State) -> bool {
     match (whole, state) {
         (Some(whole), Some(state)) => whole.starts_with(&**state),
@@ -409,12 +428,13 @@ fn begins(whole: &State, state: &State) -> bool {
     }
 }
 
-/// Why an answer fits nowhere.
+/// Explains why no linearization produces `output`.
 fn wrong(ways: &Ways, asked: &Arc<Asked>, output: &Output, at_us: u64) -> Wrong {
     let (request, at) = (asked.said(), Arg::Moment(at_us));
     let early =
         |way: &Way| way.early.iter().find(|(id, _)| *id == asked.id).map(|(_, output)| output.clone());
     let earlier: Vec<Output> = ways.0.iter().filter_map(early).collect();
+
     let mut could_be: Vec<Said> = Vec::new();
     let mut by: Vec<Arc<Asked>> = Vec::new();
     for Way { state, wrote, .. } in &ways.0 {
@@ -428,14 +448,16 @@ fn wrong(ways: &Ways, asked: &Arc<Asked>, output: &Output, at_us: u64) -> Wrong 
             by.extend(wrote.clone());
         }
     }
+
     let more = could_be.len().saturating_sub(TOLD);
     could_be.truncate(TOLD);
     by.truncate(TOLD);
     let either = could_be.iter().cloned().reduce(|some, next| say!("property-or", some, next));
     let either = either.unwrap_or_else(|| say!("property-nothing"));
+
     let quoted = |output: &Output| output.in_sentence(output.to_string());
     let sentence = match &earlier[..] {
-        // It has taken effect on all of them: others have seen that.
+        // The operation has already taken effect in every candidate, because other clients saw its result.
         [seen, ..] if earlier.len() == ways.0.len() => {
             say!("property-reply-against-others", request, output = quoted(output), at, seen = quoted(seen))
         }

@@ -1,9 +1,9 @@
-//! Answers that no order at all makes right, found without a search: texts that can't have come about.
+//! A quick test before the search: finds reads of values that no order of the writes can produce.
 //!
-//! What a key holds was written whole (by a put, a compare-and-set or an increment), or it is something
-//! written whole, or nothing, with words behind it that were appended. So a text that can't be put together
-//! from what was asked before it was seen was never there. That is looked at as if each word could be
-//! appended at any time and several times: the test may miss what a search finds, and what it finds is so.
+//! A key's value is the result of a put, a compare-and-set or an increment (or is empty), followed by
+//! appended strings. So a value is impossible if it can't be assembled from the operations called before it
+//! was read. The test lets each append happen at any time and repeatedly. It may therefore miss a violation,
+//! but never reports a false one.
 
 use super::super::history::{Answer, Operation};
 use crate::kv::{Op, Output};
@@ -12,8 +12,7 @@ use std::collections::HashMap;
 /// The most bytes to compare. Anything beyond that is left to the search.
 const BYTES_MAX: usize = 50_000_000;
 
-/// An operation that saw a text which can't have come about, if there is one: of several the one that was
-/// answered first.
+/// Returns the index of the first operation to return a value that no writes can produce.
 pub(super) fn impossible(operations: &[&Operation]) -> Option<usize> {
     let mut seen: Vec<(u64, &str, usize)> = Vec::new();
     for (which, operation) in operations.iter().enumerate() {
@@ -26,9 +25,11 @@ pub(super) fn impossible(operations: &[&Operation]) -> Option<usize> {
         }
     }
     crate::collections::sort(&mut seen);
+
     let pieces = Pieces::of(operations);
     let mut bytes_left = BYTES_MAX;
-    // What was seen later may have been made by more: the first time is telling.
+
+    // Check only the earliest read of each value, since later reads have more writes to explain them.
     let mut looked_at = HashMap::new();
     seen.retain(|(_, text, _)| looked_at.insert(*text, ()).is_none());
     let impossible = |(at_us, text, _): &&(u64, &str, usize)| {
@@ -37,7 +38,7 @@ pub(super) fn impossible(operations: &[&Operation]) -> Option<usize> {
     seen.iter().find(impossible).map(|(_, _, which)| *which)
 }
 
-/// Of what texts are made, each with the time at which it was asked for first.
+/// The strings that operations write, each with the time of its earliest call.
 #[derive(Default)]
 struct Pieces<'a> {
     wholes: Texts<'a>,
@@ -63,8 +64,8 @@ impl<'a> Texts<'a> {
         self.lengths.dedup();
     }
 
-    /// The lengths of those that stand at the beginning of a text, and were asked for by then. Nothing, if
-    /// that takes too long to find out.
+    /// Calls `found` with the length of each prefix of `text` whose write was called by `by_us`. Returns
+    /// `None` if the budget runs out.
     fn begin(
         &self,
         text: &[u8],
@@ -103,26 +104,29 @@ impl<'a> Pieces<'a> {
                 Op::Get { .. } | Op::Delete { .. } | Op::Submit { .. } | Op::Register { .. } => {}
             }
         }
+
         pieces.wholes.measure();
         pieces.words.measure();
         pieces
     }
 
-    /// Whether a text can be made of what was asked for by then. Nothing, if that takes too long to find out.
+    /// Whether the writes called by `by_us` can produce `text`. Returns `None` if the budget runs out.
     fn can_make(&self, text: &[u8], by_us: u64, bytes_left: &mut usize) -> Option<bool> {
         if self.wholes.called_us.get(text).is_some_and(|call_us| *call_us <= by_us) {
             return Some(true);
         }
-        // To where pieces reach.
+
+        // `reached[n]` says whether the first n bytes can be produced.
         let mut reached = vec![false; text.len() + 1];
         *bytes_left = bytes_left.checked_sub(text.len())?;
         self.wholes.begin(text, by_us, bytes_left, |length| reached[length] = true)?;
         if self.increment.is_some_and(|call_us| call_us <= by_us) {
             numbers(text).for_each(|length| reached[length] = true);
         }
+
         let whole = text.len();
         for at in 0..=whole {
-            // Words may be appended to nothing.
+            // An append also works on an absent key.
             if at == 0 || reached[at] {
                 let rest = &text[at..];
                 self.words.begin(rest, by_us, bytes_left, |length| reached[at + length] = true)?;
@@ -132,7 +136,7 @@ impl<'a> Pieces<'a> {
     }
 }
 
-/// The lengths at which a text begins with a number as an increment writes it.
+/// Returns the lengths of the prefixes of `text` that an increment could have written.
 fn numbers(text: &[u8]) -> impl Iterator<Item = usize> {
     const LONGEST: usize = "-9223372036854775808".len();
     (1..=text.len().min(LONGEST)).filter(|&length| {

@@ -1,12 +1,12 @@
 //! Linearizability (Herlihy and Wing 1990; §8, D6): to clients it looks as if there were one copy of the
 //! store, on which each operation takes effect at one moment between its call and its return.
 //!
-//! Keys have nothing to do with each other, so each is judged alone: a history is linearizable if that of
-//! every key is. An operation without an answer may take effect at any time from its call on, or never.
+//! Keys are independent, so a history is linearizable if each key's history is. An unanswered operation may
+//! take effect at any time after its call, or never.
 //!
-//! [`check`] and [`judge`] look at a whole history, by a search for each key, all keys by turns. While a run
-//! goes on `watching` does, key by key and answer by answer, and forgets what is settled, so that the cost of
-//! an answer does not grow with the run.
+//! [`check`] and [`judge`] examine a complete history, with one search for each key. During a run, an online
+//! checker handles each response as it arrives and discards settled operations, so that its cost does not
+//! grow with the run.
 
 mod frontier;
 mod impossible;
@@ -23,41 +23,41 @@ use super::history::{History, Operation};
 
 pub(super) use watching::Watching;
 
-/// How many steps [`check`] mostly takes for a key: some seconds at most.
+/// The usual limit of search steps per key for [`check`].
 pub const STEPS: u64 = 5_000_000;
 
-/// How much memory a check takes where nobody says otherwise, in bytes: 256 MB.
+/// The default memory limit of a check, in bytes.
 pub const BYTES: u64 = 256_000_000;
 
-/// What came of a check.
+/// Whether a history is linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It is linearizable.
+    /// The history is linearizable.
     Yes,
-    /// It is not.
+    /// The history is not linearizable.
     No(Failure),
-    /// Within the bounds that could not be found out.
+    /// The check reached a limit before it could decide.
     Undecided,
 }
 
-/// Operations that can't be ordered.
+/// The evidence that a key's operations are not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The key that they are about.
+    /// The affected key.
     pub key: String,
     /// How many operations on the key there are, besides unanswered reads.
     pub of_key: usize,
-    /// The longest order that was found: places in the history, from 0. Unanswered operations are in it only
-    /// where an answer needs them.
+    /// The longest valid order found, as indexes into the history. It includes unanswered operations only
+    /// where a response requires them.
     pub order: Vec<usize>,
-    /// What fits nowhere after it, though it may be the next in time: first what has to be, then the rest.
-    /// One operation, where its answer fits after no order at all.
+    /// The operations that could follow `order` in time but whose results contradict it, earliest return
+    /// first. Holds just one operation if no order at all explains its result.
     pub nowhere: Vec<usize>,
-    /// The first of those; and before it, if there is one, the one that made the key what it is then.
+    /// The last write in `order`, if relevant, followed by the first operation of `nowhere`.
     pub operations: Vec<Operation>,
-    /// All that in one sentence.
+    /// A one-sentence explanation of the failure.
     pub sentence: String,
-    /// What of the sentence is not about the operations themselves.
+    /// The data needed to rebuild `sentence` with other client names.
     reason: told::Reason,
 }
 
@@ -69,39 +69,39 @@ impl Failure {
     }
 }
 
-/// How far a check goes.
+/// The resource limits of a linearizability check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// The most steps for each key: operations that are put at some place of an order.
+    /// The maximum number of steps per key. A step places one operation in an order.
     pub steps: u64,
     /// How much memory the searches may take together, in bytes, beside the history itself.
     pub bytes: u64,
 }
 
 impl Default for Bounds {
-    /// No end of steps, and [`BYTES`] of memory.
+    /// Unlimited steps, and [`BYTES`] of memory.
     fn default() -> Bounds {
         Bounds { steps: u64::MAX, bytes: BYTES }
     }
 }
 
-/// What ended a search before its end.
+/// Why the search for a key's order stopped without a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bound {
-    /// The most steps for a key were taken.
+    /// The step limit was reached.
     Steps,
-    /// All memory was taken, and this key had the largest part of it.
+    /// The memory limit was reached, and this key's search used the most.
     Memory,
-    /// Whoever watched has ended it.
+    /// The progress callback cancelled the check.
     Stopped,
 }
 
-/// How far a check has come.
+/// The progress of a linearizability check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// How many keys there are.
     pub keys: usize,
-    /// For how many of them an order was found.
+    /// The number of keys found linearizable so far.
     pub judged: usize,
     /// Steps taken, for all keys.
     pub steps: u64,
@@ -109,27 +109,27 @@ pub struct Progress {
     pub bytes: u64,
 }
 
-/// What came of a check, and why.
+/// The verdict of a linearizability check, with details for each key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgement {
-    /// In a word.
+    /// Whether the history is linearizable.
     pub verdict: Verdict,
-    /// By name: all keys where the history is linearizable; those that are undecided where that is the
-    /// verdict; none where it is not linearizable, of which the verdict itself says all.
+    /// The results, sorted by key: all keys if the history is linearizable, the undecided keys if it is
+    /// undecided, and none if it is not linearizable.
     pub keys: Vec<OfKey>,
-    /// How far it has come.
+    /// The progress when the check ended.
     pub progress: Progress,
 }
 
-/// What was found of one key.
+/// The result of the search for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OfKey {
     /// The key.
     pub key: String,
-    /// An order of its operations that fits, or, where a bound ended the search, the longest one until then:
-    /// places in the history, from 0. Unanswered operations are in it only where an answer needs them.
+    /// A valid order of the key's operations, as indexes into the history; the longest one found if the
+    /// search stopped early. It includes unanswered operations only where a response requires them.
     pub order: Vec<usize>,
-    /// What ended the search, if anything has.
+    /// Why the search stopped early, if it did.
     pub bound: Option<Bound>,
 }
 
@@ -140,8 +140,8 @@ pub fn check(history: &History, steps: u64) -> Verdict {
     judge(history, Bounds { steps, ..Bounds::default() }, |_| true).verdict
 }
 
-/// Whether a history is linearizable, and by which orders. All keys are searched by turns, and after each
-/// turn, which takes a moment, `watch` says whether to go on.
+/// Checks a history, and returns the order found for each key. The keys are searched in short turns. After
+/// each turn, `watch` may return false to cancel.
 #[must_use]
 pub fn judge(history: &History, bounds: Bounds, watch: impl FnMut(&Progress) -> bool) -> Judgement {
     turns::judge(history, bounds, watch)
@@ -158,17 +158,18 @@ mod tests {
     use rand::{Rng, SeedableRng};
     use std::sync::Arc;
 
-    /// A key that is asked and answers, rightly or not: for the frontier, answer by answer, and as a history.
+    /// Feeds random operations on one key, some with wrong responses, to both the online checker and the
+    /// search.
     struct Both {
         dice: Xoshiro256PlusPlus,
         frontier: Frontier,
         history: Vec<Operation>,
-        /// What the key holds, if nobody lies.
+        /// The key's true value.
         state: model::State,
-        /// What was asked twice, and the second time.
+        /// The indexes of a retried operation and of its retry.
         twice: Option<(usize, usize)>,
         now_us: u64,
-        /// Whether it is known what there is at the start.
+        /// Whether the online checker knows the key's initial value.
         known: bool,
     }
 
@@ -200,7 +201,7 @@ mod tests {
             Arc::new(Asked { id: which as u64, client: 1, op, call_us, event: EventId(0) })
         }
 
-        /// It takes effect, if it is done in time; the answer is right, as a rule.
+        /// Executes an operation. Sometimes loses its write, or returns a random value.
         fn answer(&mut self, which: usize) -> Output {
             let (after, output) = model::step(&self.history[which].op, &self.state);
             if self.below(6) > 0 {
@@ -212,8 +213,8 @@ mod tests {
             }
         }
 
-        /// Whether the search agrees that by now all is well, or not. Of what was asked twice, the answer
-        /// may be that to the first or to the second.
+        /// Asserts that the search finds the history linearizable exactly if `well`. The response to a
+        /// retried operation may belong to either attempt.
         fn agrees(&self, well: bool) {
             let mut other = self.history.clone();
             if let Some((first, second)) = self.twice {
@@ -225,8 +226,8 @@ mod tests {
             assert_eq!(verdicts.contains(&Verdict::Yes), well, "{verdicts:?} {:?}\n{history}", self.twice);
         }
 
-        /// Lets clients ask and be answered in some order. Whether all was well to the end; nothing, if that
-        /// was too much to find out.
+        /// Plays random calls and responses. Returns whether they were linearizable, or `None` if the online
+        /// checker could not decide.
         fn run(mut self) -> Option<bool> {
             let mut open: Vec<usize> = Vec::new();
             let mut sure = self.known;
@@ -247,7 +248,7 @@ mod tests {
                         self.frontier.lose_sight(open.remove(at) as u64);
                     }
                     8 if !open.is_empty() && self.twice.is_none() => {
-                        // Asked once more: the same again, without an answer.
+                        // A retry appears in the history as an unanswered copy.
                         let which = open[self.below(open.len() as u64) as usize];
                         self.twice = Some((which, self.history.len()));
                         let again = Operation { call_us: self.now_us, ..self.history[which].clone() };
@@ -263,7 +264,7 @@ mod tests {
                         let at_us = self.now_us;
                         let shows = self.frontier.done(which as u64, &output, at_us);
                         self.history[which].done = Some(Done { at_us, answer: output.into() });
-                        // What was not decided once may count as right ever after.
+                        // After one undecided response, the online checker may miss violations.
                         sure &= shows != Shows::Nothing;
                         if sure || matches!(shows, Shows::Wrong(_)) {
                             self.agrees(shows == Shows::Fits);
@@ -328,12 +329,12 @@ mod tests {
     fn where_too_much_is_possible_nothing_is_claimed_until_it_is_clear_again() {
         let mut frontier = Frontier::new(true);
         (0..7).for_each(|id| append_loose(&mut frontier, id));
-        // In which order seven words may have come before this one is more than is looked at.
+        // Seven unanswered appends have more orders than the checker explores.
         let op = Op::Append { key: "x".into(), value: "!".into() };
         frontier.call(Arc::new(Asked { id: 9, client: 1, op, call_us: 9, event: EventId(9) }));
         assert_eq!(frontier.done(9, &Output::Done, 9), Shows::Nothing);
         assert_eq!(get(&mut frontier, 10, "what?"), Shows::Nothing);
-        // Now it is clear what there is, and words may follow.
+        // The read has revealed the value, and the unanswered appends may still follow.
         assert_eq!(get(&mut frontier, 11, "what?3"), Shows::Fits);
         assert_eq!(put(&mut frontier, 12, "a"), Shows::Fits);
         assert_eq!(get(&mut frontier, 13, "a052"), Shows::Fits);

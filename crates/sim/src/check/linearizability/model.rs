@@ -1,13 +1,14 @@
-//! What one key of the store does, told a second time: the store is not asked whether it is right.
+//! The sequential specification of one key. It is independent of the store's code, so that the check can
+//! catch the store's bugs.
 
 use crate::i18n::{Said, say};
 use crate::kv::{Op, Output};
 use std::sync::Arc;
 
-/// What a key holds, or nothing.
+/// A key's value, or `None` if the key is absent.
 pub(super) type State = Option<Arc<str>>;
 
-/// What an operation makes of a state, and what it answers.
+/// Applies `op` to `state`. Returns the new state and the output.
 pub(super) fn step(op: &Op, state: &State) -> (State, Output) {
     let text = || state.as_deref().map(str::to_string);
     match op {
@@ -28,22 +29,22 @@ pub(super) fn step(op: &Op, state: &State) -> (State, Output) {
             let next = number.wrapping_add(1).to_string();
             (Some(next.as_str().into()), Output::Value(Some(next)))
         }
-        // About no key.
+        // These operations touch no key.
         Op::Submit { .. } | Op::Register { .. } => (state.clone(), Output::Done),
     }
 }
 
-/// Whether the state after it is the same whatever was before, and so is the answer.
+/// Whether the operation's result and output are independent of the previous value.
 pub(super) fn overwrites(op: &Op) -> bool {
     matches!(op, Op::Put { .. } | Op::Set { .. } | Op::Delete { .. })
 }
 
-/// Whether it changes nothing, ever.
+/// Whether the operation never changes the value.
 pub(super) fn only_reads(op: &Op) -> bool {
     matches!(op, Op::Get { .. })
 }
 
-/// A state in words.
+/// Describes a key's value for a message.
 pub(super) fn told(state: &State) -> Said {
     match state {
         Some(value) => say!("property-value", value = &**value),

@@ -1,98 +1,98 @@
-//! The operations on one key, in the form in which they are searched.
+//! Preprocesses one key's operations for the linearizability search.
 
 use super::super::history::{Answer, Operation};
 use super::texts::{State, Texts};
 use crate::kv::{Op, Output};
 use std::collections::HashMap;
 
-/// What an operation makes of a state.
+/// How an operation changes a key's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Effect<'a> {
-    /// Nothing else, ever.
+    /// Leaves the value unchanged.
     Read,
-    /// This, whatever was there.
+    /// Replaces the value.
     Write(State),
-    /// That, and then this.
+    /// Appends these bytes.
     Append(&'a [u8]),
-    /// The second, if it is the first.
+    /// Writes the second value if the key has the first.
     Swap(State, State),
-    /// One more.
+    /// Adds one to the value.
     Increment,
 }
 
-/// What has to be before an operation, for its answer to be right.
+/// The value that a key must have before an operation, for the recorded response to be correct.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Need {
-    /// Anything will do.
+    /// Any value.
     Anything,
-    /// This.
+    /// Exactly this value.
     Exactly(State),
-    /// Anything but this.
+    /// Any value but this one.
     Not(State),
-    /// What an increment takes for this number.
+    /// Any value that an increment reads as this number.
     Number(i64),
-    /// Nothing will do: the answer can never be right.
+    /// No value can explain the response.
     Impossible,
 }
 
-/// An operation that was answered. With what it needs before it, its effect is known: what increments and
-/// what swaps says itself what it has written.
+/// An operation with a response. The response reveals what an increment or a compare-and-set wrote, so these
+/// become plain writes or reads with a precondition.
 #[derive(Clone, Debug)]
 pub(super) struct Answered<'a> {
-    /// Its number among the operations on the key.
+    /// The operation's index among those on the key.
     pub(super) which: u32,
-    /// When it was called and returned: places in the order of all calls and returns.
+    /// The position of the call among all calls and returns; likewise `ret`.
     pub(super) call: u32,
     pub(super) ret: u32,
     pub(super) effect: Effect<'a>,
     pub(super) need: Need,
-    /// Of those that do and need the same, the one that returns before it.
+    /// The previous operation, in order of return, with the same effect and precondition.
     pub(super) alike: Option<u32>,
 }
 
 impl Answered<'_> {
-    /// Whether it overwrites what was there, and does not tell what that was.
+    /// Whether this is a blind write, which replaces the value without observing it.
     pub(super) fn overwrites(&self) -> bool {
         self.need == Need::Anything && matches!(self.effect, Effect::Write(_))
     }
 }
 
-/// Operations without an answer that do the same: *loose ends*. Any of them will do where one is needed, so
-/// the one that was called first is taken first.
+/// Unanswered operations with the same effect. They are interchangeable, so the search uses them in order of
+/// their calls.
 #[derive(Clone, Debug)]
 pub(super) struct Loose<'a> {
     pub(super) effect: Effect<'a>,
-    /// When they were called, and their numbers among the operations on the key.
+    /// Each operation's call position and its index among those on the key, sorted.
     pub(super) calls: Vec<(u32, u32)>,
 }
 
-/// What there is of a kind among all operations on a key.
+/// Which kinds of operation occur on a key. The search prunes more if some are absent.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Kinds {
-    /// Loose ends that append, that swap, that increment.
+    /// Whether any unanswered operation is an append; likewise the next two fields.
     pub(super) loose_appends: bool,
     pub(super) loose_swaps: bool,
     pub(super) loose_increments: bool,
-    /// Whether a state that nothing looks for can ever be of use: to a failed compare-and-set of which it
-    /// is not known what it found, or to an increment, to which it is 0.
+    /// Whether a value that is never observed can still explain a response: that of a failed compare-and-set
+    /// without output, or of an increment, which reads it as 0.
     pub(super) other_is_useful: bool,
 }
 
-/// The operations on one key.
+/// One key's operations, prepared for the search.
 #[derive(Debug)]
 pub(super) struct Problem<'a> {
     pub(super) texts: Texts<'a>,
-    /// By return.
+    /// Sorted by return time.
     pub(super) answered: Vec<Answered<'a>>,
     pub(super) loose: Vec<Loose<'a>>,
-    /// Loose ends that write or swap, by what there is after them.
+    /// For each value, the classes of unanswered operations that write it.
     pub(super) makes: HashMap<State, Vec<u32>>,
     pub(super) kinds: Kinds,
-    /// The calls and returns of what was answered, in their order.
+    /// The calls and returns of the answered operations, in time order.
     pub(super) in_time: Vec<Entry>,
 }
 
-/// A call or a return, of an answered operation by its number here.
+/// The call or the return of the answered operation with this index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Entry {
     Call(u32),
@@ -100,11 +100,12 @@ pub(super) enum Entry {
 }
 
 impl<'a> Problem<'a> {
-    /// Of the operations on one key, in any order.
+    /// Prepares one key's operations, which may be in any order.
     pub(super) fn new(operations: &[&'a Operation]) -> Problem<'a> {
         let increments = operations.iter().any(|operation| matches!(operation.op, Op::Increment { .. }));
         let mut texts = Texts::new(looked_for(operations), increments);
         let times = times(operations);
+
         let mut answered = Vec::new();
         let mut loose: Vec<Loose> = Vec::new();
         let mut alike: HashMap<Effect, usize> = HashMap::new();
@@ -124,21 +125,24 @@ impl<'a> Problem<'a> {
                 }
             }
         }
+
         loose.iter_mut().for_each(|class| crate::collections::sort(&mut class.calls));
         crate::collections::sort_by_key(&mut answered, |operation| operation.ret);
         link_alike(&mut answered);
+
         let mut makes: HashMap<State, Vec<u32>> = HashMap::new();
         for (class, Loose { effect, .. }) in (0..).zip(&loose) {
             if let Effect::Write(after) | Effect::Swap(_, after) = effect {
                 makes.entry(*after).or_default().push(class);
             }
         }
+
         let kinds = kinds(&answered, &loose);
         let in_time = entries(&answered);
         Problem { texts, answered, loose, makes, kinds, in_time }
     }
 
-    /// What an operation makes of a state.
+    /// Returns the value after applying `effect` to `state`.
     pub(super) fn after(&mut self, effect: Effect<'a>, state: State) -> State {
         match effect {
             Effect::Read => state,
@@ -150,7 +154,7 @@ impl<'a> Problem<'a> {
         }
     }
 
-    /// Whether this is a right state before an operation that needs that.
+    /// Whether `state` satisfies the precondition `need`.
     pub(super) fn fits(&self, need: Need, state: State) -> bool {
         match need {
             Need::Anything => true,
@@ -183,7 +187,7 @@ fn effect<'a>(op: &'a Op, texts: &mut Texts<'a>) -> Effect<'a> {
             Effect::Swap(texts.of_maybe(expect.as_deref()), texts.of(value.as_bytes()))
         }
         Op::Increment { .. } => Effect::Increment,
-        // The last two are about no key.
+        // `Submit` and `Register` touch no key.
         Op::Get { .. } | Op::Submit { .. } | Op::Register { .. } => Effect::Read,
     }
 }
@@ -235,20 +239,21 @@ fn kinds(answered: &[Answered], loose: &[Loose]) -> Kinds {
     }
 }
 
-/// The places of each operation's call and return in the order of all: of a return that never comes, the
-/// last one.
+/// Returns the positions of each operation's call and return among all calls and returns. A missing return is
+/// at `u32::MAX`.
 fn times(operations: &[&Operation]) -> Vec<(u32, u32)> {
     let mut moments = Vec::with_capacity(2 * operations.len());
     for (which, operation) in operations.iter().enumerate() {
         let at_once = operation.done.as_ref().is_some_and(|done| done.at_us == operation.call_us);
         moments.push((operation.call_us, if at_once { 1 } else { 3 }, which));
         if let Some(done) = &operation.done {
-            // At the same moment, what was called before returns first; then come operations that take no
-            // time at all, side by side; then calls.
+            // Ties in time are ranked: returns (0), then the calls (1) and returns (2) of instantaneous
+            // operations, then other calls (3).
             moments.push((done.at_us, if at_once { 2 } else { 0 }, which));
         }
     }
     crate::collections::sort(&mut moments);
+
     let mut times = vec![(0, u32::MAX); operations.len()];
     for (place, (_, rank, which)) in (0..).zip(moments) {
         *if rank % 2 == 1 { &mut times[which].0 } else { &mut times[which].1 } = place;

@@ -1,58 +1,61 @@
-//! Whether the operations on one key can be put in an order: a search that tries, and takes back.
+//! A backtracking search for a linearization of one key's operations.
 //!
-//! Wing and Gong (Testing and Verifying Concurrent Objects, 1993): of the operations that no other one has
-//! to precede, try each as the next; if the rest can't be ordered, take it back. Lowe (Testing for
-//! Linearizability, 2017): calls and returns stand in a linked list from which an operation is lifted, and
-//! put back, in no time; and where the search has been is remembered.
+//! The algorithm is Wing and Gong's (Testing and Verifying Concurrent Objects, 1993): try each operation that
+//! no other must precede, and backtrack if the rest can't be ordered. As in Lowe (Testing for
+//! Linearizability, 2017), calls and returns are in a linked list with constant-time removal and reinsertion,
+//! and visited positions are cached.
 //!
-//! Less is tried than there is. Let σ be an order of what is left that fits. In each case there is then one
-//! that the search tries:
+//! # Pruning
 //!
-//! 1. *What only reads, and fits now, comes at once.* It changes nothing where it stands in σ, so it may as
-//!    well stand at its front; earlier than it stands it keeps every order in time, since nothing has to
-//!    precede it any more.
-//! 2. *Of those that do and need the same, the one that returns first comes first.* If in σ another one
-//!    does, they change places: the one moves to the front of where it may stand already, and whatever has
-//!    to follow the other has to follow this one too, since it returns no later.
-//! 3. *Loose ends (operations without an answer) come only directly before an answered operation that needs
-//!    it, and each of them changes the state.* One that changes nothing, that is overwritten by the next
-//!    operation, or that nothing follows is left out of σ: it need not take effect. So loose ends stand in
-//!    chains, each before an operation that does not overwrite, and only the first of a chain overwrites.
-//!    A chain before an operation whose answer fits without it is needed only before an append: what reads
-//!    and fits came at once (1), and an increment or a compare-and-set that fits leaves the same state with
-//!    the chain and without it. Among loose ends that do the same, the one that was called first comes first.
-//! 4. *A state that nothing looks for* ([`State::Other`]) *is left only by what overwrites.* If an operation
-//!    that needs something else returns before anything of that kind is called, there is no σ. And no chain
-//!    ends in it before an append: until something overwrites it, what follows in σ fits any state, where
-//!    nothing compares it and nothing increments it.
-//! 5. *Where the search has been, with no more loose ends used, it need not go again*: σ would have been one
-//!    from there too.
+//! Let σ be a valid order of the remaining operations. Each rule leaves some valid order for the search to
+//! find.
+//!
+//! **Reads that match the current value go first.** Such a read changes nothing, and no remaining operation
+//! must precede it, so it can move to the front of σ.
+//!
+//! **Of equivalent operations, the one that returns first goes first.** If σ starts with another, swap the
+//! two. Whatever must follow the other must also follow this one, which returns no later.
+//!
+//! **Unanswered operations come only in a *chain* directly before an answered one that needs them.** One that
+//! changes nothing, is overwritten at once, or comes last can be dropped from σ. So a chain precedes an
+//! operation that does not overwrite, and only its first member may overwrite. If a response is valid without
+//! a chain, only an append can still need one: a read has gone first, and an increment or a compare-and-set
+//! leaves the same value either way. Equivalent unanswered operations are used in order of their calls.
+//!
+//! **Only an overwrite leaves a value that is never observed** ([`State::Other`]). If an operation that needs
+//! another value returns before any overwrite is called, there is no σ. And no chain before an append ends in
+//! such a value, unless an operation compares or increments it: up to the next overwrite, σ is valid for any
+//! value.
+//!
+//! **A position is skipped if it was visited with a subset of the unanswered operations used.** σ would have
+//! been found from there.
 
 use super::problem::{Effect, Entry, Need, Problem};
 use super::seen::{Seen, Visit, push_number};
 use super::texts::State;
 
-/// What the search came to.
+/// The outcome of running the search for one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Found {
-    /// There is an order.
+    /// A valid order exists.
     Order,
-    /// There is none.
+    /// No valid order exists.
     NoOrder,
-    /// It took more steps than allowed; it may go on.
+    /// The step budget is used up. The search can be resumed.
     OutOfSteps,
-    /// It would take more memory than allowed; with more it may go on.
+    /// The memory limit is reached. The search can be resumed with a higher one.
     OutOfMemory,
 }
 
-/// An operation that is put next: an answered one, or one more loose end of some class, for an answered one.
+/// The next operation of an order: an answered one, or an unanswered one of `class` that prepares the
+/// answered operation `target`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Move {
     Answered(u32),
     Loose { class: u32, target: u32 },
 }
 
-/// What was put, and how it was before.
+/// A move, with the search's previous state for undoing it.
 #[derive(Clone, Copy, Debug)]
 struct Step {
     put: Move,
@@ -61,58 +64,59 @@ struct Step {
     first: u32,
 }
 
-/// A place from which there is more than one way on.
+/// A position with untried moves, to which the search can backtrack.
 #[derive(Debug)]
 struct Fork {
-    /// How much was ordered there.
+    /// The length of the order at this position.
     ordered: u32,
-    /// The way to try next, and where those after it are.
+    /// The move to try next. `cursor` yields the ones after it.
     next: Move,
     cursor: Cursor,
 }
 
-/// Where the ways on from some place are looked for.
+/// The state of an iteration over a position's possible moves.
 #[derive(Clone, Copy, Debug)]
 struct Cursor {
     pass: Pass,
-    /// A place in the list.
+    /// The current node in the list of calls and returns.
     at: usize,
-    /// Of those before which loose ends may come, this many classes were tried.
+    /// The number of classes of unanswered operations already tried for the current target.
     nth: u32,
 }
 
-/// The ways on in the order in which they are tried.
+/// The groups of moves, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pass {
-    /// Answered operations that lead to what is looked for.
+    /// Answered operations whose resulting value some operation may observe.
     Useful,
-    /// Answered operations that lead to anything else.
+    /// The remaining answered operations.
     Other,
-    /// Loose ends.
+    /// Unanswered operations.
     Loose,
     Over,
 }
 
-/// A search that can be interrupted.
+/// A resumable search for a linearization of one key's operations.
 #[derive(Debug)]
 pub(super) struct Search<'a> {
     problem: Problem<'a>,
     list: List,
     seen: Seen,
     state: State,
-    /// The operation before which loose ends are being put.
+    /// The answered operation that the current chain of unanswered ones prepares.
     target: Option<u32>,
-    /// The answered operation that returns first of those that are left.
+    /// The earliest-returning answered operation that is not ordered yet.
     first: u32,
-    /// Those that return later and are ordered already.
+    /// The operations that return after `first` but are already ordered, sorted.
     early: Vec<u32>,
-    /// How many loose ends of each class are used; and the classes of all that are, in order.
+    /// The number of unanswered operations used from each class. `used_classes` holds the same as a sorted
+    /// multiset.
     used: Vec<u32>,
     used_classes: Vec<u32>,
     order: Vec<Step>,
     forks: Vec<Fork>,
     longest: Longest,
-    /// Room for the names of places, to be used again.
+    /// Reusable buffers for encoding the current position.
     place: (Vec<u8>, Vec<u8>),
 }
 
@@ -121,7 +125,7 @@ pub(super) struct Search<'a> {
 struct Longest {
     answered: usize,
     order: Vec<Move>,
-    /// So much of it is still part of the order that is tried.
+    /// The length of the prefix that this order shares with the current one.
     common: usize,
 }
 
@@ -144,9 +148,9 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// How much memory the search has taken since its beginning.
+    /// Returns the memory that the search has allocated since it started, in bytes.
     pub(super) fn bytes(&self) -> u64 {
-        // With room for one more, which may double it.
+        // Allow for one more push, which may double the capacity.
         let forks = self.forks.capacity().max(2 * self.forks.len() + 8);
         self.seen.bytes() + self.problem.texts.bytes() + (forks * size_of::<Fork>()) as u64
     }
@@ -157,6 +161,7 @@ impl<'a> Search<'a> {
             if self.bytes() > bytes_max {
                 return Found::OutOfMemory;
             }
+
             let before = self.order.len();
             self.put_what_reads();
             let found = if self.is_over() { Some(Found::Order) } else { self.go_on(bytes_max) };
@@ -172,11 +177,12 @@ impl<'a> Search<'a> {
         self.first as usize == self.problem.answered.len()
     }
 
-    /// One operation more, or, from the last fork, another one.
+    /// Extends the order by one operation, or backtracks. Returns `Some` if the search must stop.
     fn go_on(&mut self, bytes_max: u64) -> Option<Found> {
         let mut cursor = self.start();
         let next = if self.is_lost() { None } else { self.next(&mut cursor) };
         let Some(next) = next else { return self.go_back() };
+
         if let Some(other) = self.next(&mut cursor) {
             match self.visit(bytes_max) {
                 Visit::Known => return self.go_back(),
@@ -185,6 +191,7 @@ impl<'a> Search<'a> {
             }
             self.forks.push(Fork { ordered: self.order.len() as u32, next: other, cursor });
         }
+
         self.put(next);
         None
     }
@@ -195,6 +202,7 @@ impl<'a> Search<'a> {
         while self.order.len() > ordered as usize {
             self.take_back();
         }
+
         if let Some(other) = self.next(&mut cursor) {
             self.forks.push(Fork { ordered, next: other, cursor });
         }
@@ -202,13 +210,14 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Comes to where the search is now.
+    /// Looks up the current position in the visited set, and records it.
     fn visit(&mut self, bytes_max: u64) -> Visit {
-        // One more fork will count as two.
+        // Reserve memory for one more backtrack point, which `bytes` counts twice.
         let besides = self.bytes() - self.seen.bytes() + 2 * size_of::<Fork>() as u64;
         let (place, used) = &mut self.place;
         place.clear();
         used.clear();
+
         let state = match self.state {
             State::Absent => [Some(0), None, None],
             State::Other => [Some(1), None, None],
@@ -223,10 +232,11 @@ impl<'a> Search<'a> {
         self.seen.visit(place, used, bytes_max.saturating_sub(besides))
     }
 
-    /// Puts an operation next.
+    /// Appends an operation to the order.
     fn put(&mut self, put: Move) {
         let (state, target, first) = (self.state, self.target, self.first);
         self.order.push(Step { put, state, target, first });
+
         match put {
             Move::Answered(number) => {
                 self.state = self.problem.after(self.problem.answered[number as usize].effect, state);
@@ -237,6 +247,7 @@ impl<'a> Search<'a> {
                     self.early.insert(at, number);
                     return;
                 }
+
                 let follow =
                     (first + 1..).zip(&self.early).take_while(|(next, early)| next == *early).count();
                 self.early.drain(..follow);
@@ -270,15 +281,18 @@ impl<'a> Search<'a> {
                 }
             }
         }
+
         (self.state, self.target, self.first) = (state, target, first);
         self.longest.common = self.longest.common.min(self.order.len());
     }
 
-    /// Puts everything that only reads and fits now. That changes no state, so one look at each will do.
+    /// Orders every available read that matches the current value. Reads change nothing, so one pass is
+    /// enough.
     fn put_what_reads(&mut self) {
         if self.target.is_some() {
             return;
         }
+
         let mut at = self.list.first();
         loop {
             match self.list.entry(at) {
@@ -288,7 +302,7 @@ impl<'a> Search<'a> {
                         self.put(Move::Answered(number));
                     }
                 }
-                // What was just lifted still shows what came after it.
+                // A node that was just unlinked may still point to its own return.
                 Some(Entry::Return(number)) if self.is_done(number) => {}
                 _ => return,
             }
@@ -300,18 +314,18 @@ impl<'a> Search<'a> {
         number < self.first || self.early.binary_search(&number).is_ok()
     }
 
-    /// When the next operation has to be put at the latest: whatever is called later can't be the next.
+    /// Returns the position of the earliest remaining return. An operation called after it can't be next.
     fn latest(&self) -> u32 {
         self.problem.answered[self.first as usize].ret
     }
 
-    // The ways on.
+    // Generating moves.
 
     fn start(&self) -> Cursor {
         Cursor { pass: Pass::Useful, at: self.list.first(), nth: 0 }
     }
 
-    /// The next way on from here.
+    /// Returns the next untried move from the current position.
     fn next(&mut self, cursor: &mut Cursor) -> Option<Move> {
         match self.target {
             Some(target) => self.next_in_chain(target, cursor),
@@ -319,7 +333,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The operation that the chain was for, if it may come now; or one more loose end.
+    /// Returns the chain's target if it is valid now, or else another unanswered operation.
     fn next_in_chain(&mut self, target: u32, cursor: &mut Cursor) -> Option<Move> {
         if cursor.pass == Pass::Useful {
             let operation = &self.problem.answered[target as usize];
@@ -327,6 +341,7 @@ impl<'a> Search<'a> {
             let fits = self.problem.fits(need, self.state);
             let done = fits && need != Need::Anything;
             cursor.pass = if done { Pass::Over } else { Pass::Loose };
+
             let useful = self.problem.kinds.other_is_useful
                 || need != Need::Anything
                 || self.problem.after(effect, self.state) != State::Other;
@@ -334,6 +349,7 @@ impl<'a> Search<'a> {
                 return Some(Move::Answered(target));
             }
         }
+
         if cursor.pass == Pass::Over {
             return None;
         }
@@ -354,7 +370,7 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Whether this is tried in that pass.
+    /// Whether answered operation `number` is a valid move that belongs to `pass`.
     fn leads_on(&mut self, number: u32, pass: Pass) -> bool {
         let operation = &self.problem.answered[number as usize];
         let effect = operation.effect;
@@ -365,7 +381,7 @@ impl<'a> Search<'a> {
         (after == State::Other) == (pass == Pass::Other) && !self.has_one_alike(number)
     }
 
-    /// Whether one that does and needs the same, and returns before this one, may come now.
+    /// Whether an equivalent operation that returns earlier could be ordered now.
     fn has_one_alike(&self, number: u32) -> bool {
         let alike = |number: &u32| self.problem.answered[*number as usize].alike;
         let latest = self.latest();
@@ -374,11 +390,12 @@ impl<'a> Search<'a> {
             .any(|other| !self.is_done(other) && self.problem.answered[other as usize].call < latest)
     }
 
-    /// The first loose end of a chain, before some answered operation.
+    /// Returns the next unanswered operation that can start a chain before an answered one.
     fn next_chain(&mut self, cursor: &mut Cursor) -> Option<Move> {
         if self.problem.loose.is_empty() {
             return None;
         }
+
         while let Some(Entry::Call(number)) = self.list.entry(cursor.at) {
             let operation = &self.problem.answered[number as usize];
             let appends = matches!(operation.effect, Effect::Append(_));
@@ -395,26 +412,29 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// The next class of loose ends from which one may come now, before that operation.
+    /// Returns the next unanswered operation that may help to make `target` valid.
     fn next_loose(&mut self, target: u32, nth: &mut u32) -> Option<Move> {
         let kinds = self.problem.kinds;
         let need = self.problem.answered[target as usize].need;
         let more = kinds.loose_appends || kinds.loose_swaps || kinds.loose_increments;
+
         if let Need::Exactly(wanted) = need
             && !more
         {
-            // Only what leads there at once will do; it is looked up.
+            // Only a direct write of the wanted value can help, so look it up.
             let made = self.problem.makes.get(&wanted).map_or(&[][..], Vec::as_slice);
             let class = made.iter().skip(*nth as usize).position(|class| self.is_at_hand(*class))?;
             let class = made[*nth as usize + class];
             *nth = made.len() as u32;
             return (self.target.is_none()).then_some(Move::Loose { class, target });
         }
-        // Where nothing but appending goes on from here, it has to go on as the wanted text does.
+
+        // If only appends can follow, the value must stay a prefix of the wanted one.
         let appended = match need {
             Need::Exactly(wanted) if !kinds.loose_swaps && !kinds.loose_increments => Some(wanted),
             _ => None,
         };
+
         while (*nth as usize) < self.problem.loose.len() {
             let class = *nth;
             *nth += 1;
@@ -428,6 +448,7 @@ impl<'a> Search<'a> {
             {
                 continue;
             }
+
             let after = self.problem.after(effect, self.state);
             if after != self.state && self.may_lead_to(after, target) {
                 return Some(Move::Loose { class, target });
@@ -436,14 +457,14 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Whether a loose end of this class is left that was called early enough.
+    /// Whether `class` has an unused operation that was called early enough.
     fn is_at_hand(&self, class: u32) -> bool {
         let used = self.used[class as usize] as usize;
         let calls = &self.problem.loose[class as usize].calls;
         calls.get(used).is_some_and(|(call, _)| *call < self.latest())
     }
 
-    /// Whether from this state, by more loose ends if need be, an operation may come to fit.
+    /// Whether `target` could become valid from `state`, possibly after more unanswered operations.
     fn may_lead_to(&mut self, state: State, target: u32) -> bool {
         let kinds = self.problem.kinds;
         let (effect, need) = {
@@ -451,6 +472,7 @@ impl<'a> Search<'a> {
             (operation.effect, operation.need)
         };
         let swaps = kinds.loose_swaps && state != State::Other;
+
         match need {
             Need::Impossible => false,
             Need::Not(_) => true,
@@ -471,12 +493,13 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether the state is one that nothing looks for, and an operation that needs another one returns
-    /// before anything is called that overwrites.
+    /// Whether the current value is never observed, and an operation that needs another value returns before
+    /// any overwrite is called.
     fn is_lost(&self) -> bool {
         if self.state != State::Other || self.target.is_some() {
             return false;
         }
+
         let mut at = self.list.first();
         while let Some(entry) = self.list.entry(at) {
             match entry {
@@ -510,14 +533,15 @@ impl<'a> Search<'a> {
         })
     }
 
-    // What came of it.
+    // Results.
 
     fn note_longest(&mut self) {
         let answered = self.first as usize + self.early.len();
         if answered <= self.longest.answered && !self.longest.order.is_empty() {
             return;
         }
-        // Loose ends at the end have led to nothing.
+
+        // Drop trailing unanswered operations, which explain no response.
         let is_answered = |step: &Step| matches!(step.put, Move::Answered(_));
         let length = self.order.iter().rposition(is_answered).map_or(0, |last| last + 1);
         let common = self.longest.common.min(length);
@@ -527,7 +551,7 @@ impl<'a> Search<'a> {
         self.longest.answered = answered;
     }
 
-    /// The order that was found, by the operations' numbers.
+    /// Returns the current order, as indexes among the key's operations.
     pub(super) fn found(&self) -> Vec<u32> {
         let mut used = vec![0; self.problem.loose.len()];
         let number = |step: &Step| match step.put {
@@ -541,8 +565,8 @@ impl<'a> Search<'a> {
         self.order.iter().map(number).collect()
     }
 
-    /// The longest order so far; and the operations of which each may come next in time, and fits nowhere
-    /// after it: first the one that has to come at the latest.
+    /// Returns the longest order found, and the operations that could follow it in time but are invalid
+    /// there, earliest return first.
     pub(super) fn longest(mut self) -> (Vec<u32>, Vec<u32>) {
         self.note_longest();
         while !self.order.is_empty() {
@@ -551,7 +575,8 @@ impl<'a> Search<'a> {
         for put in std::mem::take(&mut self.longest.order) {
             self.put(put);
         }
-        // The search may have ended there because it saw what would come of it. It is gone to the end.
+
+        // Pruning may have cut this order short, so extend it as far as possible.
         loop {
             self.put_what_reads();
             if self.is_over() {
@@ -561,6 +586,7 @@ impl<'a> Search<'a> {
             let Some(next) = self.next_answered(&mut cursor) else { break };
             self.put(next);
         }
+
         let left = (self.first..).zip(&self.problem.answered[self.first as usize..]);
         let latest = left.clone().next().map_or(0, |(_, first)| first.ret);
         let left = left.filter(|(number, operation)| !self.is_done(*number) && operation.call < latest);
@@ -569,8 +595,8 @@ impl<'a> Search<'a> {
     }
 }
 
-/// The calls and returns that are not yet ordered, by time. Place 0 is the list's head, 2n + 1 the
-/// call and 2n + 2 the return of operation n.
+/// A doubly linked list of the calls and returns not yet ordered, by time. Node 0 is the head; nodes 2n + 1
+/// and 2n + 2 are the call and return of operation n.
 #[derive(Debug)]
 struct List {
     next: Vec<u32>,
@@ -614,7 +640,8 @@ impl List {
         }
     }
 
-    /// What was lifted last goes back first, so its neighbours are what they were.
+    /// Reinserts an operation. Operations must be reinserted in reverse order of removal, so that their links
+    /// are still valid.
     fn put_back(&mut self, number: u32) {
         for place in [place(Entry::Return(number)), place(Entry::Call(number))] {
             let (before, next) = (self.before[place], self.next[place]);

@@ -1,76 +1,80 @@
-//! Where a search has been: rows of bytes, in little memory and no more than allowed.
+//! The linearizability search's visited set, stored compactly within a memory limit.
 //!
-//! A row is a place and what was used up on the way there. Who comes to a place again with the same used up,
-//! or more, can do nothing that was not tried from there before; so it is *known*.
+//! Each row holds an encoded search position, and the unanswered operations used to reach it. Reaching that
+//! position again with the same operations used, or more, offers nothing new.
 
 use hashbrown::HashTable;
 use std::hash::Hasher;
 
-/// Rows stand in blocks, so that no memory moves when there are more.
+/// The size of a block of rows, in bytes. Full blocks are never reallocated.
 const BLOCK: usize = 1 << 20;
-/// A row begins where this divides the number of the byte.
+/// The alignment of rows, in bytes.
 const ALIGN: usize = 4;
-/// At how many rows of one place is looked, for one that has used less. More would cost more than it saves.
+/// The maximum number of a position's rows to test for a subset. Testing more would cost more than it saves.
 const BESIDE_MAX: usize = 32;
-/// No row: none is so far on.
+/// The offset that means "no row".
 const NONE: u32 = u32::MAX;
-/// How much a table takes for one entry, with the empty ones beside it, while it is copied into one twice
-/// as large: 9 bytes, of which between 7/16 and 7/8 are used, and half as many in the old one.
+/// The peak bytes per hash table entry, during a resize: 9 bytes a slot at a load of 7/16, plus half as much
+/// for the old table.
 const ENTRY_BYTES: u64 = 31;
-/// What stands before a row: the row before it at the same place, and two lengths.
+/// The size of a row's header: the offset of the position's previous row, and two lengths.
 const HEAD: usize = 12;
 
-/// What a visit came to.
+/// The result of looking up a search position in the visited set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Visit {
-    /// Nobody was here with as little used up.
+    /// No earlier visit covers this one, which is now recorded.
     New,
-    /// Somebody was.
+    /// An earlier visit covers this one.
     Known,
-    /// That can't be remembered: there is no room.
+    /// The visit is new, but recording it would exceed the memory limit.
     Full,
 }
 
-/// The rows, found by their hash. Equal hashes are looked into: two rows are the same only if their bytes are.
+/// The visited search positions. Rows are found by hash and then compared in full, so collisions are
+/// harmless.
 #[derive(Debug, Default)]
 pub(super) struct Seen {
     blocks: Vec<Vec<u8>>,
     block_bytes: u64,
-    /// Where a row stands, and some bits of its hash.
+    /// Each row's offset and 32-bit hash.
     rows: HashTable<(u32, u32)>,
-    /// The last row of each place, where anything can be used up.
+    /// The latest row of each position. Kept only if the key has unanswered operations.
     places: HashTable<(u32, u32)>,
     uses: bool,
 }
 
 impl Seen {
-    /// Nothing yet. Whether anything can be used up.
+    /// Creates an empty set. `uses` says whether the key has unanswered operations.
     pub(super) fn new(uses: bool) -> Seen {
         Seen { uses, ..Seen::default() }
     }
 
-    /// How much memory is taken, at most.
+    /// Returns an upper bound on the memory used, in bytes.
     pub(super) fn bytes(&self) -> u64 {
         self.block_bytes + ENTRY_BYTES * (self.rows.len() + self.places.len()) as u64
     }
 
-    /// Comes to a place with so much used up: numbers, in ascending order, some of them several times.
-    /// It is remembered, if that takes no more than this memory altogether.
+    /// Looks up the position `place`, reached with the sorted multiset `used`. Records it if it is new and
+    /// the set stays within `bytes_max`.
     pub(super) fn visit(&mut self, place: &[u8], used: &[u8], bytes_max: u64) -> Visit {
         let (at_place, at_row) = (hash(place, &[]), hash(place, used));
         let same = |&(at, other): &(u32, u32)| other == at_row && self.row(at) == (place, used);
         if self.rows.find(spread(at_row), same).is_some() {
             return Visit::Known;
         }
+
         let before = if self.uses { self.last_at(place, at_place) } else { None };
         let beside = std::iter::successors(before, |&at| self.before(at)).take(BESIDE_MAX);
         if beside.into_iter().any(|at| is_part_of(self.row(at).1, used)) {
             return Visit::Known;
         }
+
         let length = (HEAD + place.len() + used.len()).next_multiple_of(ALIGN);
         if length > BLOCK || self.bytes() + self.growth(length) as u64 + 2 * ENTRY_BYTES > bytes_max {
             return Visit::Full;
         }
+
         let Some(at) = self.write(before, place, used, length) else { return Visit::Full };
         self.rows.insert_unique(spread(at_row), (at, at_row), |&(_, tag)| spread(tag));
         match before {
@@ -97,12 +101,14 @@ impl Seen {
         if self.blocks.last().is_none_or(|block| block.len() + length > BLOCK) {
             self.blocks.push(Vec::new());
         }
+
         let growth = self.growth(length);
         let number = self.blocks.len() - 1;
         let block = &mut self.blocks[number];
         if growth > 0 {
             block.reserve_exact(block.capacity() + growth - block.len());
         }
+
         let at = u32::try_from((number * BLOCK + block.len()) / ALIGN).ok().filter(|at| *at != NONE)?;
         block.extend(before.unwrap_or(NONE).to_le_bytes());
         block.extend((place.len() as u32).to_le_bytes());
@@ -114,7 +120,7 @@ impl Seen {
         Some(at)
     }
 
-    /// By how many bytes a block grows for a row that is so long: by a quarter, if it has to.
+    /// Returns how many bytes the last block must grow for a row of this length. Blocks grow by a quarter.
     fn growth(&self, length: usize) -> usize {
         let last = self.blocks.last().filter(|block| block.len() + length <= BLOCK);
         let (size, capacity) = last.map_or((0, 0), |block| (block.len(), block.capacity()));
@@ -157,7 +163,7 @@ fn spread(tag: u32) -> u64 {
     u64::from(tag).wrapping_mul(0x9e37_79b9_7f4a_7c15)
 }
 
-/// A number in as few bytes as it needs, seven bits in each.
+/// Appends a variable-length integer, seven bits per byte.
 pub(super) fn push_number(bytes: &mut Vec<u8>, mut number: u32) {
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
@@ -166,7 +172,7 @@ pub(super) fn push_number(bytes: &mut Vec<u8>, mut number: u32) {
     bytes.push(number as u8);
 }
 
-/// The numbers that were pushed.
+/// Decodes a sequence of variable-length integers.
 fn numbers(bytes: &[u8]) -> impl Iterator<Item = u32> {
     let mut bytes = bytes.iter();
     std::iter::from_fn(move || {
@@ -182,7 +188,7 @@ fn numbers(bytes: &[u8]) -> impl Iterator<Item = u32> {
     })
 }
 
-/// Whether of each number there are as many in the whole.
+/// Whether the sorted multiset `part` is contained in `whole`.
 fn is_part_of(part: &[u8], whole: &[u8]) -> bool {
     let mut others = numbers(whole);
     part.len() <= whole.len()

@@ -1,35 +1,34 @@
-//! What one key can hold, in numbers.
+//! Represents a key's values as small numbers for the linearizability search.
 //!
-//! A state only matters in so far as operations tell it from others. So of a value that is no beginning of
-//! any text that was read, found or expected, nothing is kept: whatever is appended to it, no operation can
-//! ever tell it from another such value. An increment can, since it takes a text for a number; so where a
-//! key has increments, whatever may become a number by appending is kept as it is.
+//! Two values need to differ only if an operation can distinguish them. A string is *observed* if an
+//! operation read, found or expected it. All values that are not a prefix of an observed string are merged
+//! into one, since no append can make them observed. The exception is a key with increments, for which every
+//! string that may become a number is kept.
 //!
-//! Appending is then a step along texts that stand in the file anyway, and costs no memory: a thousand
-//! appended words make a state of two numbers, not a text of a thousand words.
+//! An append then only moves along a string that the history already holds, and allocates nothing.
 
 use std::collections::HashMap;
 use std::rc::Rc;
 
-/// What a key holds.
+/// A key's value, reduced to what the history's operations can distinguish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub(super) enum State {
-    /// Nothing.
+    /// The key has no value.
     Absent,
-    /// A prefix of a text that is looked for: the first `bytes` bytes of the first such text.
+    /// The first `bytes` bytes of observed string number `first`, the lowest with that prefix.
     Begun { first: u32, bytes: u32 },
-    /// Digits that begin no text that is looked for, where there are increments.
+    /// An interned numeric string that is no prefix of an observed one. Used only for keys with increments.
     Digits(u32),
-    /// Anything else.
+    /// Any other value. No operation distinguishes these.
     Other,
 }
 
-/// The texts that operations on a key look for, and the states that they tell apart.
+/// Maps the string values of one key to their compact form.
 #[derive(Debug)]
 pub(super) struct Texts<'a> {
-    /// In order, each once. Those with a common beginning stand together.
+    /// The observed strings, sorted and deduplicated, so that those with a common prefix are adjacent.
     looked_for: Vec<&'a [u8]>,
-    /// If there are increments: digits that were met.
+    /// The numeric strings seen so far, if the key has increments.
     digits: Option<Digits>,
 }
 
@@ -40,23 +39,23 @@ struct Digits {
     bytes: u64,
 }
 
-/// About how much the table takes for digits, besides themselves.
+/// The approximate overhead of interning one numeric string, in bytes.
 const DIGITS_BYTES: u64 = 96;
 
 impl<'a> Texts<'a> {
-    /// The texts of one key, in any order.
+    /// Creates the table from a key's observed strings, in any order.
     pub(super) fn new(mut looked_for: Vec<&'a [u8]>, increments: bool) -> Texts<'a> {
         crate::collections::sort(&mut looked_for);
         looked_for.dedup();
         Texts { looked_for, digits: increments.then(Digits::default) }
     }
 
-    /// How much memory was taken since the beginning.
+    /// Returns the memory allocated since creation, in bytes.
     pub(super) fn bytes(&self) -> u64 {
         self.digits.as_ref().map_or(0, |digits| digits.bytes)
     }
 
-    /// The state of a key that holds this text.
+    /// Returns the compact form of `text`.
     pub(super) fn of(&mut self, text: &[u8]) -> State {
         let first = self.looked_for.partition_point(|other| *other < text);
         match self.looked_for.get(first) {
@@ -67,7 +66,7 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// The state of a key that may hold nothing.
+    /// Returns the compact form of a value that may be absent.
     pub(super) fn of_maybe(&mut self, text: Option<&str>) -> State {
         text.map_or(State::Absent, |text| self.of(text.as_bytes()))
     }
@@ -79,6 +78,7 @@ impl<'a> Texts<'a> {
         if let Some(&number) = digits.numbers.get(text) {
             return State::Digits(number);
         }
+
         let number = digits.texts.len() as u32;
         let text: Rc<[u8]> = text.into();
         digits.bytes += DIGITS_BYTES + text.len() as u64;
@@ -87,7 +87,7 @@ impl<'a> Texts<'a> {
         State::Digits(number)
     }
 
-    /// What appending makes of a state.
+    /// Returns the value after appending `word` to `state`.
     pub(super) fn append(&mut self, state: State, word: &[u8]) -> State {
         match state {
             State::Absent => self.of(word),
@@ -104,10 +104,12 @@ impl<'a> Texts<'a> {
     fn append_to_begun(&mut self, first: usize, bytes: usize, word: &[u8]) -> State {
         let begun = &self.looked_for[first][..bytes];
         let state = |first: usize| State::Begun { first: first as u32, bytes: (bytes + word.len()) as u32 };
-        // Of those that begin alike the first one mostly goes on alike.
+
+        // Fast path: the same observed string usually continues with `word`.
         if self.looked_for[first][bytes..].starts_with(word) {
             return state(first);
         }
+
         let before = |other: &&[u8]| match other.strip_prefix(begun) {
             Some(rest) => rest < word,
             None => false,
@@ -117,6 +119,7 @@ impl<'a> Texts<'a> {
         if other.is_some_and(|rest| rest.starts_with(word)) {
             return state(next);
         }
+
         if self.digits.is_none() || !may_become_a_number(begun) {
             return State::Other;
         }
@@ -124,7 +127,7 @@ impl<'a> Texts<'a> {
         self.of_digits(&whole)
     }
 
-    /// Whether this can become that by appending.
+    /// Whether appends can turn `state` into `whole`.
     pub(super) fn begins(&self, state: State, whole: State) -> bool {
         match (state, whole) {
             (State::Begun { bytes, .. }, State::Begun { bytes: all, .. }) if bytes > all => false,
@@ -137,7 +140,7 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// Whether this, with that word behind it, still begins the whole.
+    /// Whether `state` followed by `word` is a prefix of `whole`.
     pub(super) fn goes_on(&self, state: State, whole: State, word: &[u8]) -> bool {
         let (bytes, Some(text)) = (self.text(state).map_or(0, <[u8]>::len), self.text(whole)) else {
             return false;
@@ -145,13 +148,13 @@ impl<'a> Texts<'a> {
         text.get(bytes..).is_some_and(|rest| rest.starts_with(word)) && self.begins(state, whole)
     }
 
-    /// The number that an increment takes a state for.
+    /// Returns the value as an increment reads it: 0 unless it is an integer.
     pub(super) fn number(&self, state: State) -> i64 {
         let text = self.text(state).and_then(|text| std::str::from_utf8(text).ok());
         text.and_then(|text| text.parse().ok()).unwrap_or(0)
     }
 
-    /// What an increment makes of a state.
+    /// Returns the value after incrementing `state`.
     pub(super) fn increment(&mut self, state: State) -> State {
         let next = self.number(state).wrapping_add(1).to_string();
         self.of(next.as_bytes())
@@ -166,7 +169,8 @@ impl<'a> Texts<'a> {
     }
 }
 
-/// A sign, if there is one, and then nothing but digits. What is appended to anything else makes no number.
+/// Whether `text` is an optional sign followed only by digits. No append can turn any other string into a
+/// number.
 fn may_become_a_number(text: &[u8]) -> bool {
     let digits = text.strip_prefix(b"+").or_else(|| text.strip_prefix(b"-")).unwrap_or(text);
     digits.iter().all(u8::is_ascii_digit)

@@ -1,4 +1,4 @@
-//! Why a history is not linearizable, in words.
+//! Builds the message that explains why a history is not linearizable.
 
 use super::model::{self, State, only_reads, overwrites, step};
 use crate::check::history::{Answer, Operation};
@@ -6,18 +6,19 @@ use crate::i18n::{Said, say};
 use crate::kv::{Op, Output};
 use crate::spelling::shortened_to;
 
-/// The longest that is told of a key and of what it holds, in letters.
+/// The maximum length of a key or a value in a message, in characters.
 const TOLD_MAX: usize = 120;
 
-/// Why an operation fits nowhere: what there was before it, or what it saw that nothing makes.
+/// Why an operation can't be linearized. `value` is the key's value before it or, if `impossible`, a value
+/// that it read and no writes produce.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Reason {
     value: Said,
     impossible: bool,
 }
 
-/// Why the first of the operations that fit nowhere after an order does not; and the operations that this is about: the
-/// one that has left the state before it, if there is one, and itself.
+/// Explains why the first operation of `nowhere` can't follow `order`. Also returns the operations to cite:
+/// the last write, if any, and that operation.
 pub(super) fn reason(
     order: &[&Operation],
     nowhere: &[&Operation],
@@ -35,11 +36,12 @@ pub(super) fn reason(
         let (wrote, state) = replayed(order);
         (wrote, state.map(|text| brief(text.to_string())))
     };
+
     let operations = wrote.into_iter().chain(stuck).cloned().collect();
     (Reason { value: model::told(&value), impossible }, operations)
 }
 
-/// The reason in a sentence, in which `told` says what each operation is called.
+/// Formats the reason as a sentence, using `told` to describe each operation.
 pub(super) fn sentence(
     key: &str,
     operations: &[Operation],
@@ -53,6 +55,7 @@ pub(super) fn sentence(
         [stuck] => (None, stuck),
         [wrote, stuck, ..] => (Some(told(wrote)), stuck),
     };
+
     let operation = told(stuck);
     let sentence = match before {
         _ if reason.impossible => say!("property-value-impossible", operation, key, value),
@@ -62,14 +65,14 @@ pub(super) fn sentence(
     sentence.into()
 }
 
-/// What an order leads to, and the last operation in it that changed something.
+/// Replays `order`. Returns its last write and the final value.
 fn replayed<'a>(order: &[&'a Operation]) -> (Option<&'a Operation>, State) {
     let mut wrote = None;
     let mut text: Option<String> = None;
     for operation in order {
         match &operation.op {
             op if only_reads(op) => {}
-            // Many words one behind the other are one text, and not as many.
+            // Append in place, to avoid copying the value for each append.
             Op::Append { value, .. } => {
                 text.get_or_insert_default().push_str(value);
                 wrote = Some(*operation);

@@ -1,4 +1,5 @@
-//! All keys of a history, by turns: none waits for another one, and what one of them shows ends it all.
+//! Runs the linearizability searches of all keys round-robin, so that a hard key does not delay a violation
+//! in another. The first violation ends the check.
 
 use super::impossible::impossible;
 use super::problem::Problem;
@@ -7,21 +8,21 @@ use super::{Bound, Bounds, Failure, Judgement, OfKey, Progress, Verdict, model, 
 use crate::check::history::{History, Operation};
 use std::collections::BTreeMap;
 
-/// How many steps a key takes in its first turn, and in any turn at most: then it is another one's.
+/// The number of search steps in a key's first turn. It doubles each round, up to `STEPS_MAX`.
 const STEPS_FIRST: u64 = 1000;
 const STEPS_MAX: u64 = 50_000;
-/// How many steps to spend on a key that cannot be linearizable, to say how much of it fits.
+/// The steps spent on a key that is known to fail, to find a valid prefix for the report.
 const STEPS_TO_TELL: u64 = 20_000;
 
 /// The operations on one key.
 struct Key<'a> {
     key: &'a str,
-    /// Their places in the history.
+    /// The operations' indexes in the history.
     places: Vec<usize>,
     operations: Vec<&'a Operation>,
 }
 
-/// A key that is not judged yet.
+/// A key whose search has not finished.
 struct Turn<'a> {
     key: Key<'a>,
     search: Search<'a>,
@@ -57,7 +58,7 @@ impl Turn<'_> {
     }
 }
 
-/// Judges the keys. Whoever watches is told how far it is, and may end it.
+/// Checks all keys. `watch` receives the progress after each turn, and cancels by returning false.
 pub(super) fn judge(
     history: &History,
     bounds: Bounds,
@@ -66,11 +67,13 @@ pub(super) fn judge(
     let keys = by_key(history);
     let mut progress = Progress { keys: keys.len(), ..Progress::default() };
     let no = |failure, progress| Judgement { verdict: Verdict::No(failure), keys: Vec::new(), progress };
+
     for key in &keys {
         if let Some(which) = impossible(&key.operations) {
             return no(impossible_failure(key, which, bounds), progress);
         }
     }
+
     let mut judged: Vec<OfKey> = Vec::new();
     let mut waiting = keys.into_iter();
     let mut turns: Vec<Turn> = Vec::new();
@@ -86,6 +89,7 @@ pub(super) fn judge(
                 steps: 0,
             })
         });
+
         let mut all = begun.chain(fresh);
         while let Some(mut turn) = all.next() {
             others = others.saturating_sub(turn.search.bytes());
@@ -95,6 +99,7 @@ pub(super) fn judge(
             turn.steps += allowed - left;
             progress.steps += allowed - left;
             progress.bytes = others + turn.search.bytes();
+
             match found {
                 Found::Order => {
                     let order = turn.key.places(&turn.search.found());
@@ -119,12 +124,14 @@ pub(super) fn judge(
                     judged.push(largest.undecided(Bound::Memory));
                 }
             }
+
             if !watch(&progress) {
                 judged.extend(next.into_iter().chain(all).map(|turn| turn.undecided(Bound::Stopped)));
                 return judgement(judged, progress);
             }
         }
         drop(all);
+
         if next.is_empty() {
             return judgement(judged, progress);
         }
@@ -146,7 +153,7 @@ fn judgement(mut judged: Vec<OfKey>, progress: Progress) -> Judgement {
 fn by_key(history: &History) -> Vec<Key<'_>> {
     let mut keys: BTreeMap<&str, Key> = BTreeMap::new();
     for (place, operation) in history.0.iter().enumerate() {
-        // What only reads and is not answered says nothing.
+        // An unanswered read constrains nothing.
         if let Some(key) = operation.op.key()
             && (operation.done.is_some() || !model::only_reads(&operation.op))
         {
@@ -159,7 +166,7 @@ fn by_key(history: &History) -> Vec<Key<'_>> {
     keys.into_values().collect()
 }
 
-/// An answer that can't be right: after the longest order that is soon found.
+/// Builds the failure for a read of an impossible value, with the longest order that a short search finds.
 fn impossible_failure(key: &Key, which: usize, bounds: Bounds) -> Failure {
     let mut search = Search::new(Problem::new(&key.operations));
     let mut steps = STEPS_TO_TELL.min(bounds.steps);

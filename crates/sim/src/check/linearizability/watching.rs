@@ -1,4 +1,4 @@
-//! All keys while a run goes on. What clients ask and are told comes in as it happens.
+//! Checks linearizability during a run, by passing each call and response to its key's checker.
 
 use super::frontier::{Asked, Frontier, Shows, Wrong};
 use crate::check::step_view::Look;
@@ -10,54 +10,57 @@ use crate::sim::{Client, EventId, Finished, Outcome, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What is judged while a run goes on.
+/// Checks the linearizability of all keys as clients receive their responses.
 ///
-/// Reads in mode [`ReadMode::Local`] are no part of it: that mode promises nothing. Without a session a
-/// command that is asked again may take effect twice (§8, D6.3): each time that nobody answered, it
-/// becomes one more operation without an answer. A proposal by hand is one from the start.
+/// [`ReadMode::Local`] reads are exempt, since they may be stale. Without a session, a retried command may
+/// take effect twice (§8, D6.3), so each attempt that timed out counts as another unanswered operation. So
+/// does each manual proposal.
 #[derive(Clone, Debug)]
 pub(in crate::check) struct Watching {
-    /// Whether keys hold nothing at the start.
+    /// Whether all keys are absent at the start of the run.
     empty: bool,
     keys: BTreeMap<String, Frontier>,
-    /// By client: the number of the last request that is known to be over, and what is under way.
+    /// For each client, the serial number of its last finished request, and its pending request.
     clients: Vec<(Option<u32>, Option<Open>)>,
     asked: u64,
     unjudged: u64,
 }
 
-/// What a client is waiting for.
+/// A client's pending request.
 #[derive(Clone, Debug)]
 struct Open {
-    /// The number of the operation, if it is one about a key with a promise.
+    /// The operation's ID, or `None` if it has no key or is a local read.
     id: Option<u64>,
-    /// How often nobody had answered.
+    /// The number of attempts that got no response.
     unanswered: u32,
 }
 
 impl Watching {
-    /// What a run begins with.
+    /// Creates the checker for a run that starts in `world`.
     pub(in crate::check) fn new(world: &World) -> Watching {
         let empty = world.servers().iter().all(|server| {
             let mut commands = server.node.log().iter().filter_map(|entry| command(&entry.payload));
             server.store.iter().next().is_none() && commands.all(|command| command.op.key().is_none())
         });
+
         let over = |client: &Client| client.finished.back().map(|finished| finished.serial);
         let clients = world.clients().iter().map(|client| (over(client), None)).collect();
         Watching { empty, keys: BTreeMap::new(), clients, asked: 0, unjudged: 0 }
     }
 
-    /// How many answers were not judged, for want of knowledge or of steps.
+    /// Returns the number of responses left unchecked, because a key's value was unknown or a limit was
+    /// reached.
     pub(in crate::check) fn unjudged(&self) -> u64 {
         self.unjudged
     }
 
-    /// Something has happened to this client. Says what is wrong with an answer that it got.
+    /// Records a client's new call, retry or response. Returns a finding if the response is not linearizable.
     pub(in crate::check) fn look(&mut self, client: &Client, event: EventId) -> Option<Finding> {
         let slot = usize::from(client.id.0.checked_sub(1)?);
         if self.clients.len() <= slot {
             self.clients.resize_with(slot + 1, || (None, None));
         }
+
         let (over, open) = self.clients.get_mut(slot)?;
         let mut wrong = None;
         if let Some(finished) = client.finished.back()
@@ -68,6 +71,7 @@ impl Watching {
                 wrong = self.finish(id, finished);
             }
         }
+
         let Some(call) = &client.call else { return wrong };
         let key = call.op.key().filter(|_| call.mode != ReadMode::Local);
         match &mut self.clients[slot].1 {
@@ -88,7 +92,7 @@ impl Watching {
         wrong
     }
 
-    /// What a leader has appended may have been proposed by hand.
+    /// Records the manual proposals among the entries that a leader has just appended.
     pub(in crate::check) fn look_at_log(&mut self, look: &Look) {
         let Some(from) = look.log_from.filter(|_| look.leads()) else { return };
         let log = look.node.log();
@@ -102,7 +106,7 @@ impl Watching {
     }
 
     fn look_at_entry(&mut self, payload: &Payload, when: (u64, EventId)) {
-        // Whose command it is stands in its second byte: most need not be read.
+        // The second byte is the client's number, so most commands need no decoding.
         let Payload::Command(bytes) = payload else { return };
         if bytes.get(1) == Some(&0)
             && let Some(Command { client: 0, op, .. }) = Command::decode(bytes)
@@ -136,6 +140,7 @@ impl Watching {
                 return None;
             }
         };
+
         match shows {
             Shows::Fits => None,
             Shows::Wrong(wrong) => Some(finding(wrong)),

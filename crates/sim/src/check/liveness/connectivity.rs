@@ -1,21 +1,21 @@
-//! Who hears whom, and how well: the network as it is now, for the servers that run.
+//! The current connectivity between the running servers, for the liveness check.
 
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
 use crate::sim::{Endpoint, World};
 
 const SLOTS: usize = MAX_SERVERS as usize;
 
-/// Who hears whom, and how well.
+/// Which servers can reach each other, with the links' reliability and latency.
 pub(super) struct Lines {
     /// The servers that are up and not paused.
     pub(super) active: ServerSet,
-    /// By sender: who hears it.
+    /// For each sender, the servers that it can reach.
     hear: [ServerSet; SLOTS],
-    /// By sender: who hears all of it, since nothing is lost or held on the way.
+    /// For each sender, the servers that it reaches without lost or held messages.
     hear_all: [ServerSet; SLOTS],
-    /// By sender and receiver: the longest that a message travels.
+    /// The maximum latency from each sender to each receiver.
     latency_us: [[u64; SLOTS]; SLOTS],
-    /// The least of these between two of which one hears the other; [`u64::MAX`] where no server hears another.
+    /// The lowest `latency_us` of any working link, or [`u64::MAX`] if there is none.
     pub(super) fastest_us: u64,
 }
 
@@ -31,6 +31,7 @@ impl Lines {
             latency_us: Default::default(),
             fastest_us: u64::MAX,
         };
+
         for from in active.iter() {
             let mut hear = active.minus(network.cuts()[from.slot()]);
             hear.remove(from);
@@ -44,6 +45,7 @@ impl Lines {
                 }
             }
         }
+
         for held in network.held() {
             if let (Some(from), Some(to)) = (held.name.from.server(), held.name.to.server()) {
                 lines.hear_all[from.slot()].remove(to);
@@ -52,23 +54,23 @@ impl Lines {
         lines
     }
 
-    /// Whether these two hear each other.
+    /// Whether `a` and `b` can reach each other.
     pub(super) fn talk(&self, a: ServerId, b: ServerId) -> bool {
         a == b || self.hear[a.slot()].contains(b) && self.hear[b.slot()].contains(a)
     }
 
-    /// Whether these two hear each other, and nothing is lost.
+    /// Whether `a` and `b` can reach each other without loss.
     pub(super) fn talk_well(&self, a: ServerId, b: ServerId) -> bool {
         a == b || self.hear_all[a.slot()].contains(b) && self.hear_all[b.slot()].contains(a)
     }
 
-    /// Looks into all sets of at least `least` servers that hear each other, all of each other, until it finds
-    /// something. The largest sets come first, and sets of one size in their own order. Mostly all servers are such a
-    /// set, and the others are not even put together.
+    /// Calls `find` on each clique of at least `least` reliably connected servers, largest first, until it
+    /// returns `Some`. Usually the whole cluster succeeds, and no smaller clique is built.
     pub(super) fn find_in_sets<T>(&self, least: u32, find: impl Fn(ServerSet) -> Option<T>) -> Option<T> {
         if self.active.len() < least {
             return None;
         }
+
         let all = Some(self.active).filter(|all| self.hear_each_other(*all));
         all.and_then(&find).or_else(|| {
             let sets = self.all_sets();
@@ -81,9 +83,10 @@ impl Lines {
         set.iter().all(|id| set.minus([id].into_iter().collect()).minus(self.hear_all[id.slot()]).is_empty())
     }
 
-    /// In their own order, each with its size.
+    /// Returns all cliques of reliably connected servers with their sizes, in ascending order of their bit
+    /// sets.
     fn all_sets(&self) -> Vec<(u32, ServerSet)> {
-        // Each server makes of every set so far one more, if it and the others hear all of each other.
+        // Each server extends every earlier clique to whose members it is reliably connected.
         let mut sets = Vec::with_capacity(1 << self.active.len());
         sets.push((0, ServerSet::EMPTY));
         for id in self.active.iter() {
@@ -99,7 +102,7 @@ impl Lines {
         sets
     }
 
-    /// The servers outside of this set that are heard in it, directly or because others are.
+    /// Returns the servers outside `set` that can reach it, directly or through others.
     pub(super) fn heard_in(&self, set: ServerSet) -> ServerSet {
         let mut all = set;
         loop {
@@ -112,18 +115,18 @@ impl Lines {
         }
     }
 
-    /// Whether everyone of this set who is heard by another one is heard with nothing lost.
+    /// Whether every working link within `set` is lossless.
     pub(super) fn is_whole(&self, set: ServerSet) -> bool {
         set.iter().all(|id| self.hear[id.slot()].and(set).minus(self.hear_all[id.slot()]).is_empty())
     }
 
-    /// The longest that a message travels between two of these.
+    /// Returns the maximum latency between two servers of `set`.
     pub(super) fn latency_us_max(&self, set: ServerSet) -> u64 {
         let of = |from: ServerId| set.iter().map(move |to| self.latency_us[from.slot()][to.slot()]);
         set.iter().flat_map(of).max().unwrap_or(0)
     }
 
-    /// The longest that a message travels from this server to one of these, or back.
+    /// Returns the maximum latency between `hub` and a server of `set`, in either direction.
     pub(super) fn latency_us_max_around(&self, hub: ServerId, set: ServerSet) -> u64 {
         let both =
             |to: ServerId| self.latency_us[hub.slot()][to.slot()].max(self.latency_us[to.slot()][hub.slot()]);

@@ -1,10 +1,9 @@
-//! Liveness (§5.2, §5.6, D9): when everything is well again, there is a leader that stays, logs converge,
-//! and requests are served, in time. A majority that is well is enough. To whom that is promised, and how
-//! soon, stands in `promise`; what a leader owes, in `serving`.
+//! Liveness (§5.2, §5.6, D9): once a majority is healthy, it elects a stable leader, its logs converge, and
+//! requests are answered, all within time bounds. [`preconditions`] defines a healthy majority and the
+//! bounds; [`serving`] checks the leader's progress.
 //!
-//! What is in the way of a cluster changes only by actions, and with its configuration. So from the last of
-//! these on, the world is looked at now and then: four times within the bound for a leader that stays. A step
-//! in between costs a comparison.
+//! Only actions and configuration changes alter which majority is healthy. After the last of these, the
+//! checker samples the world four times per election bound. Any other step costs one comparison.
 
 mod connectivity;
 mod preconditions;
@@ -18,9 +17,9 @@ use connectivity::Lines;
 use preconditions::{Promise, aftermath_us, patience_us};
 use serving::{Court, Due, behind, following, is_found, unserved};
 
-/// So often the world is looked at within the bound.
+/// How often the world is sampled within the time allowed for electing a stable leader.
 const LOOKS: u32 = 4;
-/// How many times in a row there has to be no leader, or a different one than the time before.
+/// How many consecutive samples must lack a stable leader for a violation.
 const UNLED: u32 = 3;
 
 /// A leader, and its term.
@@ -28,37 +27,37 @@ type Reign = (ServerId, Term);
 
 #[derive(Clone, Debug)]
 pub(super) struct Liveness {
-    /// To whom it is promised that there will be a leader. None: to nobody.
+    /// The servers that must elect a leader, if any.
     promise: Option<Promise>,
-    /// From when on nothing has been in the way.
+    /// The time since which the majority has been undisturbed.
     since_us: u64,
-    /// When the world is looked at next.
+    /// The time of the next sample.
     next_us: u64,
-    /// How often it was looked at since the last action.
+    /// The number of samples since the last action.
     looks: u32,
-    /// How often, since nothing has been in the way.
+    /// The number of samples since the majority was last disturbed.
     undisturbed: u32,
-    /// How many times in a row there was no leader, or another one.
+    /// The number of consecutive samples with no leader, or with a new one.
     unled: u32,
     last: Option<Seen>,
-    /// What the members should have committed by now, or soon.
+    /// The index that the members must commit, and their deadlines.
     due: Option<Due>,
-    /// How many times it was due that there was a leader.
+    /// The number of samples at which a leader was required.
     judged: u64,
 }
 
-/// What was seen the last time.
+/// The terms and the leader at one sample of the world.
 #[derive(Clone, Debug)]
 struct Seen {
     terms: [Term; MAX_SERVERS as usize],
     leader: Option<Reign>,
     /// The majority that the leader reaches.
     court: Option<Court>,
-    /// When it was first seen to lead.
+    /// The time of the first sample with this leader.
     led_since_us: u64,
-    /// Since when clients find it, and it reaches that majority; [`u64::MAX`] if that is not so.
+    /// The time since which clients can find the leader and it reaches its majority, or [`u64::MAX`].
     found_since_us: u64,
-    /// Since when an entry of its own term is committed; [`u64::MAX`] if none is.
+    /// The time since which the leader has committed an entry of its own term, or [`u64::MAX`].
     reads_since_us: u64,
     at_us: u64,
 }
@@ -69,15 +68,18 @@ impl Seen {
         let reign = leader.map(|server| (server.node.id(), server.node.term()));
         let court = leader.and_then(|leader| Court::of(world, lines, leader));
         let before = before.filter(|before| before.leader == reign);
+
         let since = |holds: bool, known: Option<u64>| match known {
             _ if !holds => u64::MAX,
             Some(since_us) if since_us < u64::MAX => since_us,
             _ => now_us,
         };
+
         let found = court.is_some() && leader.is_some_and(|leader| is_found(world, lines, leader));
         let found_before = before.filter(|before| before.court == court).map(|before| before.found_since_us);
         let own = |node: &crate::raft::Node| node.log().term_at(node.commit()) == Some(node.term());
         let reads = leader.is_some_and(|leader| own(&leader.node));
+
         Seen {
             terms: std::array::from_fn(|slot| world.servers().get(slot).map_or(Term(0), |s| s.node.term())),
             leader: reign,
@@ -90,7 +92,7 @@ impl Seen {
     }
 }
 
-/// The server that leads and is followed by a majority; of the members of the promised majority first.
+/// Returns a leader that a majority follows, preferring a member of the healthy majority.
 fn leader<'a>(world: &'a World, lines: &Lines, promise: Option<Promise>) -> Option<&'a Server> {
     let leads = |server: &&Server| {
         server.is_active()
@@ -108,7 +110,7 @@ impl Liveness {
         liveness
     }
 
-    /// Nothing was looked at yet.
+    /// Returns the state before the first sample.
     fn waiting(promise: Option<Promise>, since_us: u64, judged: u64) -> Liveness {
         Liveness {
             promise,
@@ -123,9 +125,9 @@ impl Liveness {
         }
     }
 
-    /// The waiting begins anew.
+    /// Restarts the time allowed for electing a leader.
     fn begin(&mut self, world: &World, promise: Option<Promise>) {
-        // While time stands still nothing is due, and the action that ends this begins the waiting again.
+        // Manual mode has no deadlines, and the action that leaves it restarts the wait.
         let since_us = if world.is_manual() { world.now_us() } else { aftermath_us(world) };
         *self = Liveness::waiting(promise, since_us, self.judged);
         self.look_again(world, since_us);
@@ -137,18 +139,18 @@ impl Liveness {
             if world.is_manual() { u64::MAX } else { now_us + within_us.div_ceil(u64::from(LOOKS)) };
     }
 
-    /// To whom it is promised now that there will be a leader, as far as was looked.
+    /// Returns the servers that must elect a leader, as of the last sample.
     pub(super) fn majority(&self) -> Option<ServerSet> {
         let undisturbed = self.looks == 0 || self.undisturbed > 0;
         self.promise.filter(|_| undisturbed).map(|promise| promise.majority)
     }
 
-    /// How many times it was due that there was a leader.
+    /// Returns the number of samples at which a leader was required.
     pub(super) fn judged(&self) -> u64 {
         self.judged
     }
 
-    /// Something has happened, perhaps that somebody acted.
+    /// Handles a step, and samples the world if that is due. An action (`acted`) restarts the wait.
     #[inline]
     pub(super) fn look(&mut self, world: &World, acted: bool) -> Option<Finding> {
         if acted {
@@ -160,19 +162,23 @@ impl Liveness {
     fn look_closely(&mut self, world: &World) -> Option<Finding> {
         let promise = Promise::of(world, self.promise);
         if promise != self.promise {
-            // Another configuration is in force.
+            // The configuration has changed, so start over.
             self.begin(world, promise);
             return None;
         }
+
         self.look_again(world, world.now_us());
         self.looks += 1;
+
         let lines = &Lines::of(world);
         let leads = leader(world, lines, promise);
         let before = self.last.take();
         let seen = Seen::now(world, lines, leads, before.as_ref());
         self.last = Some(seen.clone());
+
         let stays = leads.filter(|_| before.as_ref().is_none_or(|before| before.leader == seen.leader));
         self.count(world, before.as_ref(), stays.is_some());
+
         let before = before.filter(|_| self.looks >= LOOKS)?;
         match stays.zip(seen.court) {
             Some((leader, court)) => {
@@ -183,10 +189,12 @@ impl Liveness {
         }
     }
 
-    /// Counts how many times in a row nobody led, though nobody outside was in the way.
+    /// Counts consecutive samples without a stable leader. A disturbance from outside the majority resets the
+    /// count.
     fn count(&mut self, world: &World, before: Option<&Seen>, led: bool) {
         self.undisturbed += 1;
         self.unled = if led { 0 } else { self.unled + 1 };
+
         let disturbed =
             |promise: Promise| before.is_some_and(|before| promise.is_disturbed(world, &before.terms));
         if self.promise.is_none_or(disturbed) {
@@ -195,11 +203,12 @@ impl Liveness {
         self.judged += u64::from(self.undisturbed >= LOOKS);
     }
 
-    /// Nobody leads, or always somebody else.
+    /// Reports that the majority has no stable leader, if it has been undisturbed for long enough.
     fn unled(&self, promise: Promise, before: &Seen, now: &Seen) -> Option<Finding> {
         if self.undisturbed < LOOKS {
             return None;
         }
+
         let able = promise.majority;
         let most = |seen: &Seen| able.iter().map(|id| seen.terms[id.slot()]).max().unwrap_or_default();
         let (was, is) = (most(before), most(now));
@@ -209,6 +218,7 @@ impl Liveness {
         } else {
             say!("property-no-leader", time = undisturbed.clone(), servers = able, term = is)
         };
+
         let finding = Finding::new(able.iter(), sentence);
         Some(
             finding
@@ -227,7 +237,7 @@ mod tests {
     use crate::raft::{Guard, Observer, TimerRange};
     use crate::sim::{Action, Event, EventId, Options, Setup, Stepped, Watch, notation};
 
-    /// One who is in more of a hurry than a cluster can be.
+    /// Runs the progress checks with time bounds of zero, which no cluster can meet.
     #[derive(Default)]
     struct Hurried {
         due: Option<Due>,
@@ -263,8 +273,8 @@ mod tests {
         }
     }
 
-    /// S1 leads servers whose messages take that long, and at 20 s a client asks for something: what is found in a
-    /// second.
+    /// Runs a cluster with this latency between servers, submits a write at 20 s, and returns the findings of
+    /// the next second.
     fn found(options: Options, between_servers_us: u64) -> Vec<String> {
         let election = TimerRange { min_us: 60_000_000, max_us: 90_000_000 };
         let setup = Setup { options: Options { election, ..options }, ..Setup::new(3, 1) };
@@ -280,7 +290,7 @@ mod tests {
             }
         }
         world.run_until(20_000_000, &mut hurried);
-        // It has settled by now.
+        // Ignore the findings from before the cluster settled.
         hurried.found.clear();
         let op = Op::Put { key: "x".into(), value: "1".into() };
         world

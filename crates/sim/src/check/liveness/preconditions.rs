@@ -1,45 +1,44 @@
-//! To whom Raft promises to go on, and how soon.
+//! The conditions under which Raft must make progress, and the time bounds that then apply.
 //!
-//! No protocol can do so always (Fischer, Lynch and Paterson 1985). Raft does where messages travel much
-//! faster than elections begin (§5.6), for a majority of voters that are up and hear each other. A server
-//! outside of that majority matters only if it is heard there. Then it can keep the majority from going on, if
-//! the options don't prevent it:
+//! No consensus protocol is always live (Fischer, Lynch and Paterson 1985). Raft is live for a majority of
+//! voters that are up and connected, if messages are much faster than election timeouts (§5.6). A server
+//! outside that majority matters only if its messages reach it. It can then block progress in three ways,
+//! each of which an option prevents:
 //!
-//! - a leader that nobody hears back from is followed as long as it is heard: the check of the quorum (D6.2)
-//!   is against that;
-//! - a voter that does not hear a leader starts one election after the other: PreVote (D9.6) is;
-//! - so does a server that was removed and does not know of it: stickiness (D4.2.3) is.
+//! - A leader that receives no replies keeps its followers. CheckQuorum (D6.2) prevents this.
+//! - A voter that can't hear the leader keeps starting elections. PreVote (D9.6) prevents this.
+//! - So does a server that is unaware of its removal. Stickiness (D4.2.3) prevents this.
 //!
-//! Where an option is off that a server outside makes needed, nothing is promised. Where all three are on, its
-//! links and its disk may be as bad as they like: once the majority hears a leader, no election can be won
-//! without one of those that hear it. Until then its clock counts: with timeouts that are too short for a reply
-//! it would start elections, and lose them, faster than the majority can hold one.
+//! If a needed option is off, progress is not required. With all three on, an outsider's links and disk may
+//! be arbitrarily bad: once the majority has a leader, no election can be won without one of its followers.
+//! Until then the outsider's clock matters. With timeouts too short for a reply, it could start and lose
+//! elections faster than the majority completes one.
 //!
-//! One server of the majority must also be able to win. While a learner is being promoted, there may be none: see
-//! `has_winner`.
+//! One server of the majority must also be able to win. While a learner is being promoted, there may be none:
+//! see `has_winner`.
 
 use super::connectivity::Lines;
 use crate::raft::{Configuration, MAX_SERVERS, ServerId, ServerSet, Term, Timer, TimerRange, quorum};
 use crate::sim::{Options, Server, World};
 
-/// How many elections in a row may go wrong, because several servers start one at once (§5.2). With nine
-/// servers, and timeouts that spread over several round trips, about one in three does.
+/// The number of consecutive split votes to allow for (§5.2). With nine servers, and timeouts that spread
+/// over several round trips, about one election in three fails.
 const ELECTIONS: u64 = 20;
 
-/// How long things take, at most.
+/// Upper bounds on durations within a healthy majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Bounds {
-    /// From a request that is sent to its answer, both written to a disk.
+    /// The time from a request to its reply, including a disk write on each side.
     pub(super) round_trip_us: u64,
-    /// From one heartbeat to the next.
+    /// The time between two heartbeats.
     pub(super) heartbeat_us: u64,
-    /// From the moment from which nothing is in the way to a leader that stays.
+    /// The time from the last disturbance until there is a stable leader.
     pub(super) leader_us: u64,
 }
 
 impl Bounds {
-    /// What holds among these servers, where no message between them travels longer. None: it is not enough
-    /// for a promise.
+    /// Returns the bounds for `servers`, given their maximum latency. `None` if their disks or links are too
+    /// slow to guarantee progress.
     pub(super) fn among(world: &World, servers: ServerSet, latency_us: u64) -> Option<Bounds> {
         let options = world.options();
         let fsync_us = fsync_us_max(world, servers)?;
@@ -47,6 +46,7 @@ impl Bounds {
         if fsync_us > options.heartbeat_us || !leaves_room(options.election, round_trip_us) {
             return None;
         }
+
         let slowest = some(world, servers).min_by_key(|server| server.clock_ppm)?;
         Some(Bounds {
             round_trip_us,
@@ -56,44 +56,48 @@ impl Bounds {
     }
 }
 
-/// Whether elections can succeed where a request and its answer take that long. Else they fail again and again, each
-/// for the same reason.
+/// Whether the election timeout's minimum and spread both cover a round trip. Otherwise elections may fail
+/// for ever.
 fn leaves_room(TimerRange { min_us, max_us }: TimerRange, round_trip_us: u64) -> bool {
     max_us - min_us >= round_trip_us && min_us >= round_trip_us
 }
 
-/// A majority that nothing keeps from electing a leader that stays, as far as that does not change by itself.
+/// A majority whose links, disks and clocks are good enough that it must elect a stable leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Promise {
-    /// Servers that hear each other, and are a majority in every configuration that counts among them.
+    /// Fully connected servers that are a majority in every relevant configuration.
     pub(super) majority: ServerSet,
-    /// The others that are heard there.
+    /// The outside servers whose messages reach the majority.
     heard: ServerSet,
-    /// Whom they count as voters, all together.
+    /// The voters of all configurations that the majority and those outsiders use.
     voters: ServerSet,
-    /// Whether one of the others is in a hurry: then only a leader that there is already is promised to stay.
+    /// Whether an outsider's election timeout is too short. Then an existing leader must stay, but no new one
+    /// need be elected.
     hasty: bool,
     pub(super) bounds: Bounds,
 }
 
 impl Promise {
-    /// What is promised as the world is now: to the largest such majority. `before` is what was promised until
-    /// now, if nobody has acted since.
+    /// Finds the largest healthy majority. `before` is the previous result, if there has been no action
+    /// since.
     pub(super) fn of(world: &World, before: Option<Promise>) -> Option<Promise> {
         if world.is_manual() {
             return None;
         }
+
         let lines = Lines::of(world);
         let known = Known::of(world);
         let least = known.least_majority()?;
+
         // Where even the fastest disk and the fastest link are too slow for an election, all others are, too.
         let disk_us = active(world).map(|server| fsync_us(world, server)).min()?;
         let round_trip_us = disk_us.saturating_add(lines.fastest_us).saturating_mul(2);
         if least > 1 && !leaves_room(world.options().election, round_trip_us) {
             return None;
         }
+
         let promise = lines.find_in_sets(least, |set| {
-            // Most sets are too small already in the eyes of their own servers.
+            // Cheap test first: most cliques are not a majority even of their own configurations.
             known.are_enough(set, set).then(|| Promise::to(set, &lines, &known, world)).flatten()
         })?;
         (!promise.hasty || before == Some(promise) || promise.is_led(world)).then_some(promise)
@@ -105,30 +109,34 @@ impl Promise {
         if some(world, majority).all(|server| server.node.needs_every_vote()) {
             return None;
         }
+
         let heard = lines.heard_in(majority);
         let all = majority.or(heard);
         known.among(all).next()?;
         if !known.are_enough(majority, all) || !stickiness && strangers(world, known, all) {
             return None;
         }
-        // Nobody outside is waited for, where nobody outside can disturb.
+
+        // Outsiders' links and disks matter only if outsiders can disrupt the majority.
         let alone = heard.is_empty() || pre_vote && check_quorum && stickiness;
         let among = if alone { majority } else { all };
         if !lines.is_whole(among) {
             return None;
         }
+
         let latency_us = lines.latency_us_max(among);
         let bounds = Bounds::among(world, among, latency_us)?;
         let at_most_us = between_heartbeats_us(world, majority, latency_us)?;
         let early = |server: &Server| by_clock(server, world.options().election.min_us) < at_most_us;
         let asks = |server: &&Server| may_stand(server) && (!pre_vote || may_win(server, lines));
         let hasty = some(world, heard).filter(asks).any(early);
+
         let voters = known.among(all).fold(ServerSet::EMPTY, |all, one| all.or(one.all_voters()));
         let promised = !some(world, majority).any(early) && has_winner(world, majority);
         promised.then_some(Promise { majority, heard, voters, hasty, bounds })
     }
 
-    /// Whether all of the majority follow one of them, and would vote for nobody else.
+    /// Whether the whole majority follows one of its members, and would vote for no other server.
     fn is_led(&self, world: &World) -> bool {
         let members = || some(world, self.majority);
         members().find(|server| server.node.is_leader()).is_some_and(|leader| {
@@ -139,6 +147,7 @@ impl Promise {
             let withholds = |server: &Server| server.node.is_leader() || server.node.hears_leader();
             let is_told = |server: &&Server| node.configuration().members().contains(server.node.id());
             let deposes = |server: &Server| server.node.term() > node.term();
+
             members().all(|server| follows(server) && withholds(server))
                 && !some(world, self.heard).filter(is_told).any(deposes)
                 && node.configuration().all_voters().contains(node.id())
@@ -146,8 +155,8 @@ impl Promise {
         })
     }
 
-    /// Whether a server outside may have been in the way. `before` are the terms of the servers some time ago:
-    /// whoever has not come beyond those of the majority has not been in the way since.
+    /// Whether an outsider may have disrupted the majority since the sample whose terms are `before`. An
+    /// outsider whose term is still below the majority's earlier terms can't have.
     pub(super) fn is_disturbed(&self, world: &World, before: &[Term; MAX_SERVERS as usize]) -> bool {
         let options = world.options();
         let then = self.majority.iter().map(|id| before[id.slot()]).min();
@@ -155,19 +164,21 @@ impl Promise {
             let leads = server.node.is_leader();
             let stands = leads || server.timer(Timer::Election).is_some();
             let id = server.node.id();
-            // The majority may disagree on whether it is a voter. Then both options are needed.
+            // The members may disagree on whether the outsider is a voter. Then both options are needed.
             let held_back = |member| match voters_of(world, member).contains(id) {
                 true => options.pre_vote,
                 false => options.stickiness,
             };
             (!leads || options.check_quorum) && (!stands || self.majority.iter().all(held_back))
         };
+
         let recent = |server: &&Server| Some(server.node.term()) >= then;
         !some(world, self.heard).filter(recent).all(harmless)
     }
 }
 
-/// Until when something goes on that may have begun under other options, clocks and links.
+/// Returns when all current timers, writes and messages will have ended. They may have started under other
+/// options, clocks and links.
 pub(super) fn aftermath_us(world: &World) -> u64 {
     let timers = active(world).flat_map(|server| Timer::ALL.iter().filter_map(move |one| server.timer(*one)));
     let timers = timers.map(|running| running.fires_us);
@@ -177,13 +188,13 @@ pub(super) fn aftermath_us(world: &World) -> u64 {
     timers.chain(writes).chain(messages).chain(waits).max().unwrap_or(0).max(world.now_us())
 }
 
-/// How soon to look again, where nothing is promised now, for something that may be promised by then.
+/// Returns the election bound that sets the sampling rate while no majority is healthy.
 pub(super) fn patience_us(world: &World) -> u64 {
     let Options { election, link, fsync, .. } = world.options();
     ELECTIONS * (election.max_us + 2 * (link.latency.max_us + fsync.max_us))
 }
 
-/// The longest that a write takes on the disks of these servers. None: one of the disks stalls.
+/// Returns the maximum write time of these servers' disks, or `None` if one is stalled.
 fn fsync_us_max(world: &World, servers: ServerSet) -> Option<u64> {
     let takes_us =
         |server: &Server| (server.disk.stalls_until_us <= world.now_us()).then(|| fsync_us(world, server));
@@ -195,7 +206,7 @@ fn fsync_us(world: &World, server: &Server) -> u64 {
     server.disk.fsync.unwrap_or(world.options().fsync).max_us
 }
 
-/// How long it takes by this server's clock.
+/// Converts a duration on this server's drifting clock to simulated time.
 fn by_clock(server: &Server, length_us: u64) -> u64 {
     let speed = (1_000_000 + i64::from(server.clock_ppm)).max(1) as u64;
     (u128::from(length_us) * 1_000_000 / u128::from(speed)) as u64
@@ -205,13 +216,12 @@ fn active(world: &World) -> impl Iterator<Item = &Server> {
     world.servers().iter().filter(|server| server.is_active())
 }
 
-/// Those of the servers that run.
+/// Returns the members of `servers` that are up and not paused.
 fn some(world: &World, servers: ServerSet) -> impl Iterator<Item = &Server> {
     active(world).filter(move |server| servers.contains(server.node.id()))
 }
 
-/// The configurations that servers go by, if they have heard of a cluster, each with those that do. Mostly there is
-/// one.
+/// The non-empty configurations that running servers use, each with its users. Usually there is just one.
 struct Known(Vec<(Configuration, ServerSet)>);
 
 impl Known {
@@ -228,25 +238,25 @@ impl Known {
         Known(known)
     }
 
-    /// How many servers are a majority in the smallest of them.
+    /// Returns the size of a majority of the smallest configuration.
     fn least_majority(&self) -> Option<u32> {
         self.0.iter().map(|(configuration, _)| quorum::majority_of(configuration.voters.len())).min()
     }
 
-    /// Those that these servers go by.
+    /// Returns the configurations that any of `servers` uses.
     fn among(&self, servers: ServerSet) -> impl Iterator<Item = &Configuration> {
         let known = self.0.iter().filter(move |(_, those)| !those.and(servers).is_empty());
         known.map(|(configuration, _)| configuration)
     }
 
-    /// Whether these are a majority in every configuration that those go by.
+    /// Whether `these` are a majority in every configuration that one of `those` uses.
     fn are_enough(&self, these: ServerSet, those: ServerSet) -> bool {
         self.among(those).all(|configuration| quorum::is_quorum(configuration, these))
     }
 }
 
-/// Whether one of these may start an election who is no voter for all of them: it was removed and does not know
-/// that this is committed, or the others don't know of it yet. A leader sends it nothing, so it hears nobody.
+/// Whether one of `servers` may start an election although another does not count it as a voter, because it
+/// was just removed or added. Such a server may get no heartbeats.
 fn strangers(world: &World, known: &Known, servers: ServerSet) -> bool {
     some(world, servers).filter(|server| may_stand(server)).any(|server| {
         let id = server.node.id();
@@ -254,8 +264,8 @@ fn strangers(world: &World, known: &Known, servers: ServerSet) -> bool {
     })
 }
 
-/// Whether this server would start an election: if it votes in the last configuration that may be committed
-/// (D4.2.2).
+/// Whether this server would start an election: it votes in a configuration that may be the last committed
+/// one (D4.2.2).
 fn may_stand(server: &Server) -> bool {
     let node = &server.node;
     let mut possible = node.log().configurations_from(node.commit()).chain([node.configuration()]);
@@ -278,15 +288,15 @@ fn voters_of(world: &World, id: ServerId) -> ServerSet {
     world.server(id).map_or(ServerSet::EMPTY, |server| server.node.configuration().all_voters())
 }
 
-/// Whether the votes of those that this server talks with would be enough for it.
+/// Whether this server is connected to a majority of its configuration.
 fn may_win(server: &Server, lines: &Lines) -> bool {
     let talks = |id: &ServerId| lines.talk(server.node.id(), *id);
     let answer: ServerSet = lines.active.iter().filter(talks).collect();
     quorum::is_quorum(server.node.configuration(), answer)
 }
 
-/// How long it takes at most from one heartbeat to the next, wherever in the majority the leader and its
-/// follower are: no election timeout may be shorter (§5.6).
+/// Returns the maximum gap between heartbeats at any follower in the majority. No election timeout may be
+/// shorter (§5.6).
 fn between_heartbeats_us(world: &World, majority: ServerSet, latency_us: u64) -> Option<u64> {
     let heartbeat_us = world.options().heartbeat_us;
     let slowest_us = some(world, majority).map(|server| by_clock(server, heartbeat_us)).max();

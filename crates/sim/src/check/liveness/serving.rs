@@ -1,5 +1,5 @@
-//! What a leader that stays owes to those who follow it, and to clients (§5.3, §8): logs come together, and
-//! requests are answered, in time.
+//! Checks that a stable leader makes progress in time: followers commit its entries (§5.3), and clients get
+//! responses (§8).
 
 use super::super::violation::Finding;
 use super::connectivity::Lines;
@@ -9,16 +9,16 @@ use crate::i18n::{Arg, say};
 use crate::raft::{Index, MAX_SERVERS, ReadMode, ServerId, ServerSet, quorum};
 use crate::sim::{Client, Endpoint, Server, World};
 
-/// A leader and those who follow it, as far as nothing is in the way between them: a majority.
+/// A majority made of a leader and the followers that are reliably connected to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Court {
-    /// With the leader itself.
+    /// The followers and the leader itself.
     pub(super) servers: ServerSet,
     pub(super) bounds: Bounds,
 }
 
 impl Court {
-    /// None where no majority can be reached so well that anything is promised.
+    /// Returns `None` if the leader's links to a majority are too lossy or slow to guarantee progress.
     pub(super) fn of(world: &World, lines: &Lines, leader: &Server) -> Option<Court> {
         let id = leader.node.id();
         let servers: ServerSet = following(world, lines, leader)
@@ -28,12 +28,13 @@ impl Court {
         if world.is_manual() || !quorum::is_quorum(leader.node.configuration(), servers) {
             return None;
         }
+
         let bounds = Bounds::among(world, servers, lines.latency_us_max_around(id, servers))?;
         Some(Court { servers, bounds })
     }
 }
 
-/// Those that follow this leader, and talk with it; with itself.
+/// Returns the leader and the followers that are connected to it.
 pub(super) fn following(world: &World, lines: &Lines, leader: &Server) -> ServerSet {
     let id = leader.node.id();
     let follows = |server: &&Server| {
@@ -44,9 +45,9 @@ pub(super) fn following(world: &World, lines: &Lines, leader: &Server) -> Server
     active.filter(follows).map(|server| server.node.id()).collect()
 }
 
-/// Whether a client that goes round finds this leader: nobody sends it to a server that neither leads nor
-/// knows who does, and the leader takes requests. Such hints end where a leader without a majority steps down,
-/// and followers forget it (D6.2).
+/// Whether a client that tries each server will reach this leader: no server redirects it to a stale leader,
+/// and no transfer is in progress. Stale redirects end when the old leader steps down and its followers
+/// forget it (D6.2).
 pub(super) fn is_found(world: &World, lines: &Lines, leader: &Server) -> bool {
     let following = following(world, lines, leader);
     let astray = |server: &Server| {
@@ -58,7 +59,7 @@ pub(super) fn is_found(world: &World, lines: &Lines, leader: &Server) -> bool {
         && active.filter(|server| !following.contains(server.node.id())).all(|server| !astray(server))
 }
 
-/// What a leader had in its log, and since when.
+/// An index of the leader's log, and the time within which each member must commit it.
 #[derive(Clone, Debug)]
 pub(super) struct Due {
     reign: Reign,
@@ -69,7 +70,8 @@ pub(super) struct Due {
     within_us: [u64; MAX_SERVERS as usize],
 }
 
-/// A member has not come to commit what the leader had long ago.
+/// Reports a member that has missed its deadline for committing the leader's entries. Sets a new deadline
+/// once all have met the last.
 pub(super) fn behind(due: &mut Option<Due>, world: &World, leader: &Server, court: Court) -> Option<Finding> {
     let node = &leader.node;
     let (id, term) = (node.id(), node.term());
@@ -77,11 +79,13 @@ pub(super) fn behind(due: &mut Option<Due>, world: &World, leader: &Server, cour
     let late = |server: &&Server| known.as_ref().is_some_and(|due| server.node.commit() < due.index);
     let members = court.servers.and(node.configuration().members());
     let waits = members.iter().filter_map(|id| world.server(id)).find(late);
+
     let (Some(known), Some(server)) = (&known, waits) else {
-        // Entries of earlier terms are committed with one of its own only (§5.4.2).
+        // Set a deadline only if the log ends in the leader's own term, since older entries need not commit
+        // (§5.4.2).
         let index = node.log().last_index();
         let own = node.log().term_at(index) == Some(term);
-        // Nobody commits before a majority has it.
+        // No member can commit an entry before a majority has caught up.
         let majority_us = all_caught_up_us(world, leader, court);
         *due = own.then(|| Due {
             reign: (id, term),
@@ -94,6 +98,7 @@ pub(super) fn behind(due: &mut Option<Due>, world: &World, leader: &Server, cour
         });
         return None;
     };
+
     let behind = server.node.id();
     let over = world.now_us() - known.since_us > known.within_us[behind.slot()];
     let finding = over.then(|| {
@@ -104,43 +109,47 @@ pub(super) fn behind(due: &mut Option<Due>, world: &World, leader: &Server, cour
             .at(commit.next())
             .value(say!("property-fact-commit", server = behind), commit)
     });
+
     *due = Some(known.clone());
     finding
 }
 
-/// How long it may take to bring a server's log up to the leader's: a round trip, or a lost one and a
-/// heartbeat, for each entry that is looked at or sent (§5.3), and for each piece of a snapshot (§7): one that
-/// is on its way already, and the one that is due after it.
+/// Returns the time allowed for a follower to catch up: a round trip and a heartbeat for each entry probed or
+/// sent (§5.3), and for each chunk of two snapshots, the one in flight and the next (§7).
 fn catching_up_us(world: &World, leader: &Server, slot: usize, bounds: Bounds) -> u64 {
     let node = &leader.node;
     let progress = world.servers().get(slot).and_then(|server| node.progress(server.node.id()));
     let matched = progress.map_or(node.log().last_index(), |progress| progress.matched);
     let bytes = node.snapshot().map_or(0, |snapshot| snapshot.data.len() as u64);
     let pieces = bytes.checked_div(u64::from(world.options().snapshot_chunk)).unwrap_or(0) + 1;
+
     let steps = 10 + 2 * (node.log().last_index().0 - matched.0.min(node.log().last_index().0)) + 2 * pieces;
     steps * (bounds.round_trip_us + bounds.heartbeat_us)
 }
 
-/// The same for all that follow the leader.
+/// Returns the time allowed for the slowest follower to catch up.
 fn all_caught_up_us(world: &World, leader: &Server, court: Court) -> u64 {
     let each = court.servers.iter().map(|id| catching_up_us(world, leader, id.slot(), court.bounds));
     each.max().unwrap_or(0)
 }
 
-/// A client waits for an answer that it should have by now: it may have to ask everyone who does not follow
-/// the leader in vain, and a majority may have to be brought up to date first.
+/// Reports a client whose response is overdue. The deadline allows for trying every server outside the
+/// majority, and for the majority to catch up.
 pub(super) fn unserved(world: &World, leader: &Server, court: Court, seen: &Seen) -> Option<Finding> {
     let options = world.options();
     let Court { servers, bounds } = court;
     let answer_us = 2 * options.link.latency.max_us + 3 * bounds.round_trip_us + bounds.heartbeat_us;
-    // The answer would always come too late.
+
+    // No response is required if clients time out too early to receive one, or their messages may be lost.
     if options.client_timeout_us < answer_us || !reaches_clients(world, servers) {
         return None;
     }
+
     let others = world.servers().len() as u64 - u64::from(servers.len());
     let catching_up_us = all_caught_up_us(world, leader, court);
     let within_us =
         (others + 2) * (options.client_timeout_us + options.heartbeat_us) + answer_us + catching_up_us;
+
     world.clients().iter().find_map(|client| {
         let since_us = due_since_us(client, seen)?;
         let call = client.call.as_ref()?;
@@ -160,8 +169,8 @@ pub(super) fn unserved(world: &World, leader: &Server, court: Court, seen: &Seen
     })
 }
 
-/// Since when a client can count on an answer, if it asks. A read that does not go through the log waits for a
-/// committed entry of the leader's own term (D6.4), and nobody owes it one.
+/// Returns the time from which a client's pending request must be served. A read that bypasses the log also
+/// needs a committed entry of the leader's term (D6.4), which may never come.
 fn due_since_us(client: &Client, seen: &Seen) -> Option<u64> {
     let call = client.call.as_ref()?;
     let served_us = match call.mode {
@@ -171,14 +180,15 @@ fn due_since_us(client: &Client, seen: &Seen) -> Option<u64> {
     Some(call.called_us.max(served_us))
 }
 
-/// Whether clients and these servers hear all of each other, and sessions last long enough for the turns of
-/// all clients.
+/// Whether no message between clients and `servers` is lost or held, and sessions last long enough for all
+/// clients to take turns.
 fn reaches_clients(world: &World, servers: ServerSet) -> bool {
     let options = world.options();
     let between = |a: Endpoint, b: Endpoint| {
         matches!(a, Endpoint::Client(_)) && b.server().is_some_and(|id: ServerId| servers.contains(id))
     };
     let mut held = world.network().held().map(|packet| packet.name);
+
     let turns = 4 * world.clients().len() as u64;
     let lasts = options.session_life == 0 || u64::from(options.session_life) >= turns;
     options.link.loss_ppm == 0
