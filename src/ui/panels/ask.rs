@@ -1,4 +1,4 @@
-//! The field for writes and reads.
+//! The input field for client requests and console commands.
 
 mod source;
 
@@ -12,7 +12,7 @@ use crate::ui::pieces::said::IntoHtml;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// What the person asks of the cluster.
+/// A text field that sends a write, a read or a console command to the cluster.
 #[component]
 pub fn Ask() -> Html {
     let tank = use_tank();
@@ -21,14 +21,16 @@ pub fn Ask() -> Html {
     // The number of the console's line at which the answer to a command begins.
     let answer = use_state_eq(|| None::<u64>);
     let set_answer = use_callback(answer.setter(), |line, answer| answer.set(line));
+
     let onsubmit = on_submit(clone!([field, set_answer], move || {
-        // What was not sent can be mended.
+        // Keep rejected input, so that the user can correct it.
         if let Some(input) = field.cast::<HtmlInputElement>()
             && console::submit(&tank, &input.value(), &set_answer)
         {
             input.set_value("");
         }
     }));
+
     let (next, target) = &*view;
     html! {
         <form class="group ask" {onsubmit}>

@@ -1,4 +1,4 @@
-//! The branches of the run: a small tree with names and pictures, to go from one to another.
+//! The panel that shows a run's branches as a tree, and switches, renames and deletes them.
 
 mod source;
 
@@ -16,12 +16,12 @@ use source::Row;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// How wide the picture of the longest branch is, in pixels.
+/// The width of the longest branch's thumbnail, in pixels.
 const THUMB_WIDTH: f64 = 300.0;
-/// How high a server's lane is in it.
+/// The height of one server's lane in a thumbnail, in pixels.
 const THUMB_LANE: f64 = 4.0;
 
-/// The branches.
+/// The tree of the run's branches.
 #[component]
 pub fn Branches() -> Html {
     let tank = use_tank();
@@ -29,6 +29,7 @@ pub fn Branches() -> Html {
     let undo = use_view(source::can_undo);
     let take_back = move |_: MouseEvent| tank.undo_branches();
     let span_us = rows.iter().map(|row| row.end_us).max().unwrap_or_default().max(1_000_000);
+
     html! {
         <div class="branches">
             <p class="faint">{ say!("panel-branches-note").into_html() }</p>
@@ -45,9 +46,9 @@ pub fn Branches() -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct RowProps {
     row: Row,
-    /// Whether it is the only branch.
+    /// Whether this is the only branch, which can't be deleted.
     only: bool,
-    /// How long the longest branch is, so that all pictures have one scale.
+    /// The duration of the longest branch, which sets the scale of all thumbnails.
     span_us: u64,
 }
 
@@ -56,6 +57,7 @@ fn BranchRow(props: &RowProps) -> Html {
     let tank = use_tank();
     let naming = use_state(|| false);
     let Row { id, name, depth, current, leaves, actions, grows, end_us, differs } = props.row.clone();
+
     let does = |what: fn(&Tank, BranchId)| clone!([tank], move |_: MouseEvent| what(&tank, id));
     let done = Callback::from(clone!([tank, naming], move |name: Option<String>| {
         if let Some(name) = name {
@@ -63,6 +65,7 @@ fn BranchRow(props: &RowProps) -> Html {
         }
         naming.set(false);
     }));
+
     let end = say!("panel-branch-end", grows, at = Arg::Moment(end_us));
     let length = say!("panel-branch-length", actions, end);
     let facts = match leaves {
@@ -71,6 +74,7 @@ fn BranchRow(props: &RowProps) -> Html {
         Some((from, at_us)) => say!("panel-branch-from", from, at = Arg::Moment(at_us), length),
     };
     let indent = format!("branch-row depth-{}", depth.min(4));
+
     html! {
         <li class={indent} aria-current={current.then_some("true")} data-branch={id.0.to_string()}>
             if *naming {
@@ -99,17 +103,18 @@ fn BranchRow(props: &RowProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct NamingProps {
     name: String,
-    /// The new name; nothing if it stays.
+    /// Receives the new name, or `None` if renaming was cancelled.
     done: Callback<Option<String>>,
 }
 
-/// A field for a new name: Enter takes it, Escape leaves it.
+/// A field for renaming a branch. Enter confirms, and Escape cancels.
 #[component]
 fn Naming(props: &NamingProps) -> Html {
     let place = use_element((), |input: HtmlInputElement| {
         input.select();
         dom::focus(Some(input.into()));
     });
+
     let done = props.done.clone();
     let onkeydown = move |event: KeyboardEvent| match event.key().as_str() {
         "Enter" => done.emit(Some(value_of(&event))),
@@ -120,6 +125,7 @@ fn Naming(props: &NamingProps) -> Html {
         _ => {}
     };
     let onblur = props.done.reform(|event: FocusEvent| Some(value_of(&event)));
+
     html! {
         <input ref={place} class="field" type="text" value={props.name.clone()} maxlength={NAME_MAX.to_string()} aria-label={say!("panel-branch-name").to_string()}
             autocomplete="off" {onkeydown} {onblur} />
@@ -134,7 +140,7 @@ struct ThumbProps {
     span_us: u64,
 }
 
-/// A small picture of a branch: who led when. It is painted anew when the branch has become longer.
+/// A thumbnail of a branch's leaders over time. It is redrawn when the branch grows.
 #[component]
 fn Thumb(props: &ThumbProps) -> Html {
     let tank = use_tank();

@@ -1,4 +1,4 @@
-//! A property is violated: what can be done about it; and the recording that is done again.
+//! The panels that report a violated property, shrink its run, and step through a recording.
 
 use crate::check::Violation;
 use crate::i18n::{Arg, all, say};
@@ -18,7 +18,7 @@ use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use yew::prelude::*;
 
-/// The property that was violated, as long as the person has not let it pass.
+/// Reports the violated properties until the user dismisses them.
 #[component]
 pub fn Broken() -> Html {
     let tank = use_tank();
@@ -41,31 +41,31 @@ pub fn Broken() -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OffersProps {
-    /// What is violated.
     pub violation: Violation,
-    /// Something of it was chosen.
+    /// Called when any of the buttons is pressed.
     pub on_done: Callback<()>,
-    /// More buttons.
+    /// Additional buttons to show at the end.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// What a button does.
 type Doing = Box<dyn Fn(&Tank) -> Result<(), RecordingError>>;
 
-/// What can be done about a violation.
+/// The buttons that replay a violation, shrink it, or repeat the run with rules switched back on.
 #[component]
 pub fn Offers(props: &OffersProps) -> Html {
     let tank = use_tank();
     let off = use_view(|tank| tank.rules().off().collect::<Vec<_>>());
-    // The other offers would run our code in a guest's name.
+    // Shrinking and repairing would replace the user's server code with ours.
     let is_own = !tank.has_guests();
+
     let doing = |does: Doing| {
         clone!([tank, on_done = props.on_done.clone()], move |_: MouseEvent| {
             on_done.emit(());
             report(&tank, does(&tank));
         })
     };
+
     let violation = props.violation.clone();
     let replay = doing(Box::new(move |tank| tank.replay_last_steps(&violation)));
     let property = props.violation.property;
@@ -73,12 +73,14 @@ pub fn Offers(props: &OffersProps) -> Html {
         desk::start(tank, Job::Shrink(tank.recording(), property));
         Ok(())
     }));
-    // One button for each rule that is off; where they are many, one for all.
+
+    // Offer one button for each disabled rule if there are few, and one for all rules.
     let single = off
         .iter()
         .filter(|_| off.len() <= 3)
         .map(|rule| (say!("panel-repair", only = off.len() == 1, rule = rule.name()), vec![*rule]));
     let all = (off.len() != 1 && is_own).then(|| (say!("panel-repair-all"), Rule::ALL.to_vec()));
+
     html! {
         <div class="actions" role="group" aria-label={say!("panel-offers").to_string()}>
             <button type="button" class="button" onclick={replay} title={say!("panel-replay-hint").to_string()}>{ say!("panel-replay").into_html() }</button>
@@ -94,7 +96,7 @@ pub fn Offers(props: &OffersProps) -> Html {
     }
 }
 
-/// Does the run again with rules on. Only those matter that were off at any time.
+/// Repeats the run with `rules` switched on. Ignores those that were never off.
 fn repair(tank: &Tank, rules: &[Rule]) -> Result<(), RecordingError> {
     let recording = tank.whole_recording();
     let switched = recording.actions.iter().filter_map(|stamped| match &stamped.action {
@@ -102,6 +104,7 @@ fn repair(tank: &Tank, rules: &[Rule]) -> Result<(), RecordingError> {
         _ => None,
     });
     let ever_off: Vec<Rules> = switched.chain([recording.setup.rules_off]).collect();
+
     let wanted = rules.iter().filter(|rule| ever_off.iter().any(|off| !off.is_on(**rule)));
     let wanted: Vec<Rule> = wanted.copied().collect();
     if wanted.is_empty() {
@@ -117,7 +120,7 @@ pub fn is_shrinking(tank: &Tank) -> bool {
     desk::task(tank).is_some_and(|task| matches!(*task.job, Job::Shrink(..)))
 }
 
-/// A recording that is being shrunk, or was: the small one is shown when the person wants it.
+/// Shows the progress of shrinking a recording, and offers to open the result.
 #[component]
 pub fn ShrinkPanel() -> Html {
     let tank = use_tank();
@@ -126,6 +129,7 @@ pub fn ShrinkPanel() -> Html {
     let Job::Shrink(whole, property) = &*task.job else { return html! {} };
     let actions = whole.actions.len();
     let leave = clone!([tank], move |_: MouseEvent| desk::cancel(&tank));
+
     let sentence = match (task.result.as_deref(), task.shrunk) {
         (None, None) => say!("panel-shrinking", actions).into(),
         (None, Some(so_far)) => {
@@ -138,6 +142,7 @@ pub fn ShrinkPanel() -> Html {
         (Some(News::Failed(sentence)), _) => sentence.clone(),
         (Some(_), _) => String::new(),
     };
+
     let found = match task.result.as_deref() {
         Some(News::Shrunk(recording, _)) => Some(Recording::clone(recording)),
         _ => None,
@@ -147,9 +152,10 @@ pub fn ShrinkPanel() -> Html {
         desk::cancel(&tank);
         report(&tank, tank.present_from(recording.clone(), title.clone(), 0));
     };
+
     html! {
         <section class="panel shrink" aria-label={say!("panel-shrink-panel").to_string()}>
-            // While it goes on it changes too often to be read out.
+            // The progress changes too often for a screen reader, so announce only the result.
             <p role={found.is_some().then_some("status")}>{ sentence }</p>
             <div class="actions">
                 if let Some(recording) = found { <button type="button" class="button primary" onclick={move |_: MouseEvent| show(&recording)}>{ say!("panel-shrunk-show").into_html() }</button> }
@@ -159,15 +165,16 @@ pub fn ShrinkPanel() -> Html {
     }
 }
 
-/// The recording that is done again: its steps, and the way through them.
+/// Lists the steps of the recording being played, with buttons to move between them.
 #[component]
 pub fn PlaybackPanel() -> Html {
     let tank = use_tank();
     let view = use_view(|tank| tank.playback());
-    // The step in sight stays in sight.
+    // Keep the current step scrolled into view.
     let done = view.as_ref().as_ref().map_or(0, |view| view.done);
     let place = use_element(done, |list| dom::find(&list, "[aria-current]").map(|step| into_sight(&step)));
     let Some(view) = &*view else { return html! {} };
+
     let does = |what: fn(&Tank)| clone!([tank], move |_: MouseEvent| what(&tank));
     // A shortcut for pointers. The buttons reach every step by keyboard.
     let go_to = |step: usize| {
@@ -178,6 +185,7 @@ pub fn PlaybackPanel() -> Html {
     };
     let at_start = (view.done == 0).to_string();
     let steps = view.marks.len();
+
     html! {
         <section class="panel playback" aria-label={say!("panel-recording").to_string()}>
             <header>
@@ -204,7 +212,7 @@ pub fn PlaybackPanel() -> Html {
     }
 }
 
-/// Back to the branch or run before, where there is one.
+/// A button that returns to the previous branch or run, if there is one.
 #[component]
 pub fn EarlierRun() -> Html {
     let tank = use_tank();

@@ -1,4 +1,5 @@
-//! The page's one large sentence: what matters now, a quieter second line, and the way to the reasons.
+//! The caption under the cluster view: a headline about the current state, a line of detail, and a *Why?*
+//! button.
 
 mod source;
 
@@ -14,30 +15,32 @@ use crate::ui::tank::Selected;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What a [`Caption`] holds.
 #[derive(Clone, PartialEq, Properties)]
 pub struct CaptionProps {
-    /// What follows *Why?* in the second line.
+    /// Extra content after the *Why?* button.
     #[prop_or_default]
     pub children: Html,
-    /// In a lesson: only what follows this many events is told, and no action, since it may be the lesson's own.
+    /// In a lesson, the first event to describe. Actions are then not described, since the lesson may have
+    /// made them.
     #[prop_or_default]
     pub since: Option<u64>,
-    /// Whether it offers *Why?*.
+    /// Whether to show the *Why?* button.
     #[prop_or(true)]
     pub explains: bool,
 }
 
-/// The sentence under the stage.
+/// The sentence under the cluster view.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
     let tank = use_tank();
     let latest = use_mut_ref(Latest::default);
+
     // A caption that is pointed at stays, so that the user can still ask why. A pointer that only rests there, because
     // the caption has appeared under it, does not count.
     let pointed = use_state_eq(|| false);
     let point = |on: bool| clone!([pointed], move |_: PointerEvent| pointed.set(on));
     let [moved, pressed, left] = [true, true, false].map(point);
+
     let since = props.since;
     let status = use_view(move |tank| {
         let mut latest = latest.borrow_mut();
@@ -45,7 +48,8 @@ pub fn Caption(props: &CaptionProps) -> Html {
         let status = if *pointed { latest.held(tank) } else { latest.look(tank) };
         status.ok_or_else(|| if since.is_some() { String::new() } else { source::opening(tank) })
     });
-    // A run that is told has words of its own.
+
+    // A recording that is being played has its own caption for each step.
     let step = use_view(move |tank| {
         let view = tank.playback().filter(|_| since.is_none())?;
         match view.done.checked_sub(1) {
@@ -54,6 +58,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
             None => view.example.is_some().then(|| say!("panel-caption-steps").into()),
         }
     });
+
     let stop = say!("full-stop").to_string();
     let ((headline, detail), explained) = match (&*step, &*status) {
         (Some(text), _) | (None, Err(text)) => (split_headline(text), None),
@@ -62,8 +67,9 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let why = explained.filter(|_| props.explains).map(|status| {
         move |_: MouseEvent| tank.select(Some(Selected::Question(source::why(&tank, &status))))
     });
+
     let line = |text: &str| {
-        // An author's caption may bring its own last mark.
+        // An author's caption may already end in punctuation.
         let text = if text.is_empty() || text.ends_with(['.', '。', '?', '？', '!', '！', '…', ':']) {
             text.into()
         } else {
@@ -71,6 +77,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         };
         unbroken(&text)
     };
+
     html! {
         <section class="caption" aria-label={say!("panel-caption").to_string()} onpointermove={moved} onpointerdown={pressed} onpointerleave={left}>
             <p class="caption-text">{ line(headline) }</p>

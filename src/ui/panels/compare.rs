@@ -1,4 +1,4 @@
-//! Two branches side by side: where they part, and what differs at the end.
+//! Compares two branches: where they diverge, and how their final states differ.
 
 mod source;
 
@@ -21,13 +21,13 @@ use yew::prelude::*;
 
 /// How many events are compared at a time, so that the page stays responsive.
 const SLICE: u64 = 2000;
-/// The width of a tape and the height of a lane, in the picture's own units.
+/// The width of a term history and the height of a server's lane, in SVG units.
 const WIDTH: f64 = 280.0;
 const LANE: f64 = 14.0;
-/// Where the lanes begin: their names stand before them.
+/// The left margin, which holds the servers' names.
 const LEFT: f64 = 24.0;
 
-/// A comparison under way, or done.
+/// A running or finished comparison, with the names and IDs of its branches.
 #[derive(Default)]
 struct Work {
     comparer: Comparer,
@@ -35,7 +35,7 @@ struct Work {
     ids: Option<Pair<BranchId>>,
 }
 
-/// Two branches side by side.
+/// Lets the user choose two branches and compare them.
 #[component]
 pub fn Compare() -> Html {
     let tank = use_tank();
@@ -43,6 +43,7 @@ pub fn Compare() -> Html {
     let chosen = use_state(|| [None::<BranchId>; 2]);
     let work = use_mut_ref(Work::default);
     let update = use_force_update();
+
     // Each rendering schedules the next slice, so the work ends with the panel.
     use_effect(clone!([work, update], move || {
         let is_busy = work.borrow().comparer.is_busy();
@@ -53,15 +54,18 @@ pub fn Compare() -> Html {
         let timer = is_busy.then(|| Timeout::new(0, go_on));
         move || drop(timer)
     }));
+
     let (all, current) = &*known;
     if all.len() < 2 {
         return html! {};
     }
+
     let is_there = |id: &BranchId| all.iter().any(|(other, _)| other == id);
     let first = chosen[0].filter(is_there).unwrap_or(*current);
     let another = || all.iter().map(|(id, _)| *id).find(|id| *id != first);
     let other = source::parent(&tank, first).or_else(another).unwrap_or(first);
     let ids = [first, chosen[1].filter(is_there).unwrap_or(other)];
+
     let choose = |at: usize| {
         clone!([chosen, all], move |event: Event| {
             let picked = value_of(&event).parse().ok().and_then(|at: usize| all.get(at)).map(|(id, _)| *id);
@@ -70,6 +74,7 @@ pub fn Compare() -> Html {
             chosen.set(new);
         })
     };
+
     let compare = clone!([tank, work, update, all], move |_: MouseEvent| {
         let names = ids.map(|id| {
             let name = all.iter().find(|(other, _)| *other == id).map(|(_, name)| name.clone());
@@ -79,6 +84,7 @@ pub fn Compare() -> Html {
         *work.borrow_mut() = Work { comparer, names, ids: Some(ids) };
         update.force_update();
     });
+
     let select = |at: usize, label: Said| {
         html! {
             <label>{ label }
@@ -88,6 +94,7 @@ pub fn Compare() -> Html {
             </label>
         }
     };
+
     let same = ids[0] == ids[1];
     let work = work.borrow();
     html! {
@@ -138,6 +145,7 @@ fn parting_html(tank: &Tank, parted: &Parted, ids: Pair<BranchId>, names: &Pair<
                 tank.seek(Target::Events(same + u64::from(there)));
             }
         };
+
         let branch = names[at].clone();
         let words = match &next[at] {
             Some((at_us, what)) => {
@@ -153,11 +161,12 @@ fn parting_html(tank: &Tank, parted: &Parted, ids: Pair<BranchId>, names: &Pair<
             </li>
         }
     };
+
     let until = say!("panel-compare-until", events = *same, at = Arg::Moment(*same_until_us));
     html! { <><p>{ until.into_html() }</p><ul>{ row(0) }{ row(1) }</ul></> }
 }
 
-/// Both tapes on one axis of time, with the place where they part.
+/// Draws both term histories on one time axis, and marks where they diverge.
 fn tapes(result: &Compared, names: &Pair<String>) -> Html {
     let Compared { pictures, window, end_us, .. } = result;
     let parted = result.parted.as_ref().map(|parted| window.x(parted.same_until_us as f64));
@@ -199,6 +208,7 @@ fn bar(n: usize, y: f64, stretch: &Stretch<Standing>) -> Html {
         (_, RoleName::Candidate | RoleName::PreCandidate) => LANE / 2.0,
         (_, RoleName::Follower) => 3.0,
     };
+
     let term = point.what.term;
     let place = |value: f64| format!("{value:.2}");
     html! {

@@ -1,5 +1,4 @@
-//! The console: commands typed by hand, with history, completion and answers. What is typed is text and
-//! stays text.
+//! The command console, with history and tab completion. Input is always displayed as plain text.
 
 mod source;
 
@@ -22,37 +21,37 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// How many lines are kept.
+/// The maximum number of lines of scrollback.
 const LINES_MAX: usize = 300;
-/// How many ways to go on are shown.
+/// The maximum number of completions shown.
 const OFFERED_MAX: usize = 12;
-/// The name of the input field in the page.
+/// The DOM ID of the input field.
 const INPUT_ID: &str = "console-input";
 
-/// Something that stands in the console.
+/// One item of the console's scrollback.
 #[derive(Clone, Debug, PartialEq)]
 enum Spoken {
-    /// What was typed.
+    /// A command that the user typed.
     Typed(String),
-    /// What was answered.
+    /// A line of output.
     Answer(Line),
 }
 
 /// The console's state. It outlives the panel, and the write field shares it.
 #[derive(Default)]
 struct ConsoleStore {
-    /// The last request for the focus that was followed.
+    /// The number of the last focus request that was handled.
     focused: u32,
-    /// Nothing of it is shown, so polling it is no update.
+    /// In a `RefCell`, so that polling the shell does not trigger a render.
     shell: RefCell<Shell>,
     lines: VecDeque<(u64, Rc<Spoken>)>,
     /// The number of the next line.
     next: u64,
     /// The run that the shell is attached to.
     generation: Option<u64>,
-    /// The ways in which the line could go on.
+    /// The completions of the current input.
     offers: Vec<String>,
-    /// Whether a hunt was begun here whose end was not told.
+    /// Whether a fuzzing job was started here and its result is not printed yet.
     hunts: bool,
 }
 
@@ -69,12 +68,13 @@ impl ConsoleStore {
         self.next += 1;
     }
 
-    /// Does what was typed.
+    /// Executes a command line, and prints its output.
     fn enter(&mut self, tank: &Tank, line: &str) {
         self.offers.clear();
         if !line.trim().is_empty() {
             self.add(Spoken::Typed(line.trim().to_string()));
         }
+
         for answer in acts::execute(tank, self.shell.get_mut(), line) {
             let answer = match answer {
                 Line::Begin(state) => shorthand::open(tank, &state).map_or_else(Line::Error, Line::Text),
@@ -89,7 +89,7 @@ impl ConsoleStore {
         }
     }
 
-    /// The line that Tab makes of this one, if it does anything.
+    /// Returns `line` after tab completion, or `None` if there are no completions.
     fn completed(&mut self, tank: &Tank, line: &str) -> Option<String> {
         let mut offers = source::completions(tank, line);
         let common = match offers.as_slice() {
@@ -97,6 +97,7 @@ impl ConsoleStore {
             [one] => format!("{one} "),
             several => common_start(several),
         };
+
         if offers.len() == 1 || common.len() > line.len() {
             offers.clear();
         }
@@ -105,7 +106,7 @@ impl ConsoleStore {
     }
 }
 
-/// The longest start that all of these share, whatever their case.
+/// Returns the longest common prefix of `lines`, ignoring case.
 fn common_start(lines: &[String]) -> String {
     let Some((first, rest)) = lines.split_first() else { return String::new() };
     let shared = |other: &String| {
@@ -116,7 +117,7 @@ fn common_start(lines: &[String]) -> String {
     first.chars().take(length).collect()
 }
 
-/// Adds what has happened since the last call: a new run, replies to C1, the end of a hunt.
+/// Prints anything new since the last call: a new run, replies to client C1, or the result of fuzzing.
 fn poll(tank: &Tank) {
     let store = tank.store::<ConsoleStore>();
     if store.read().generation != Some(tank.generation()) {
@@ -127,12 +128,14 @@ fn poll(tank: &Tank) {
             state.add(Spoken::Answer(Line::Text(text.into())));
         });
     }
+
     let mut news = source::news(tank, &mut store.read().shell.borrow_mut());
-    // Another job, or nobody, may have ended the hunt.
+    // Fuzzing may have finished, or have been cancelled or replaced by another job.
     if store.read().hunts && hunt_panel::task(tank).is_none_or(|task| task.result.is_some()) {
         store.update(|state| state.hunts = false);
         news.extend(hunt_panel::task(tank).as_ref().and_then(hunt_panel::outcome).map(Line::Text));
     }
+
     for line in news {
         store.update(|state| state.add(Spoken::Answer(line)));
     }
@@ -158,7 +161,8 @@ pub fn submit(tank: &Tank, line: &str, on_answer: &Callback<Option<u64>>) -> boo
         on_answer.emit(None);
         return acts::ask(tank, line, None, None);
     }
-    // What happened while nobody listened is no part of the answer.
+
+    // Flush earlier output first, so that it does not appear in this command's answer.
     poll(tank);
     let store = tank.store::<ConsoleStore>();
     let from = store.read().next;
@@ -170,7 +174,7 @@ pub fn submit(tank: &Tank, line: &str, on_answer: &Callback<Option<u64>>) -> boo
 
 #[derive(PartialEq, Properties)]
 pub struct CommandAnswerProps {
-    /// The number of its first line.
+    /// The number of the answer's first line in the scrollback.
     pub from: u64,
     pub on_close: Callback<()>,
 }
@@ -194,6 +198,7 @@ pub fn CommandAnswer(props: &CommandAnswerProps) -> Html {
     let onclick = props.on_close.reform(|event: MouseEvent| {
         dom::focus(dom::closest(&event, "form").and_then(|form| dom::find(&form, "input")));
     });
+
     html! {
         <>
             <button type="button" class="button" data-do="close-answer" {onclick}>{ say!("page-dismiss").into_html() }</button>
@@ -209,12 +214,13 @@ fn render_lines(state: &ConsoleStore, from: u64) -> Html {
     lines.map(|(key, spoken)| html! { <Said key={*key} spoken={Rc::clone(spoken)} /> }).collect()
 }
 
-/// The console.
+/// The console's scrollback and input field.
 #[component]
 pub fn Console() -> Html {
     let tank = use_tank();
     let wanted = use_page().console_wanted;
     let store = use_console(&tank);
+
     // Takes the focus once for each request, including the one that opened the console.
     let focus = clone!([store], move |input: Element| {
         if store.update(|state| std::mem::replace(&mut state.focused, wanted)) < wanted {
@@ -224,12 +230,14 @@ pub fn Console() -> Html {
     let input = use_element(wanted, focus);
     let output =
         use_element(store.read().next, |output: Element| output.set_scroll_top(output.scroll_height()));
+
     let onsubmit = on_submit(clone!([tank, store, input], move || {
         let Some(input) = input.cast::<HtmlInputElement>() else { return };
         store.update(|state| state.enter(&tank, &input.value()));
         input.set_value("");
     }));
     let onkeydown = clone!([store], move |event| store.update(|state| press_key(state, &tank, &event)));
+
     let state = store.read();
     html! {
         <div class="console">
@@ -278,6 +286,7 @@ fn press_key(state: &mut ConsoleStore, tank: &Tank, event: &KeyboardEvent) {
         }
         _ => None,
     };
+
     if let Some(line) = line {
         event.prevent_default();
         event.stop_propagation();
@@ -290,7 +299,7 @@ struct SaidProps {
     spoken: Rc<Spoken>,
 }
 
-/// One thing that was typed or answered.
+/// Draws one command or one line of output.
 #[component]
 fn Said(props: &SaidProps) -> Html {
     match &*props.spoken {

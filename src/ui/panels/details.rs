@@ -1,4 +1,4 @@
-//! What is selected, in full, and what can be done to it.
+//! The details panel, which shows the selected server, message, link, client, entry, event or question.
 
 mod client;
 mod entry;
@@ -31,15 +31,16 @@ use source::Way;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The panel of what is selected.
+/// Shows the state of the selected item, and the commands that apply to it.
 #[component]
 pub fn Details() -> Html {
     let tank = use_tank();
     let selected = use_view(|tank| tank.selected());
     let close = clone!([tank], move |_: MouseEvent| tank.select(None));
     let place = use_node_ref();
-    // Whatever was read before, this is read from its beginning. What was chosen by keys is read by keys: the focus comes along,
-    // and goes back when the panel is closed.
+
+    // Scroll to the top for each new selection. After a selection by keyboard, focus the panel, and restore
+    // the focus when it closes.
     let came_from = use_mut_ref(|| None::<Element>);
     use_effect_with((place.clone(), *selected), move |(place, selected)| {
         let Some(panel) = place.cast::<Element>() else {
@@ -55,6 +56,7 @@ pub fn Details() -> Html {
             dom::focus(Some(panel));
         }
     });
+
     let (title, inner) = match *selected {
         None => return html! {},
         Some(Selected::Server(id)) => {
@@ -79,6 +81,7 @@ pub fn Details() -> Html {
             (say!("panel-details-event", number = id.0), html! { <EventDetails {id} /> })
         }
     };
+
     html! {
         <section ref={place} class="panel details" tabindex="-1" aria-label={say!("panel-details").to_string()} id="details">
             <header class="panel-head">
@@ -90,7 +93,7 @@ pub fn Details() -> Html {
     }
 }
 
-/// The key to the pictures.
+/// The legend of the cluster view.
 #[component]
 pub fn Legend() -> Html {
     html! { <div class="legend-panel">{ crate::ui::picture::stage::legend::legend() }</div> }
@@ -101,7 +104,7 @@ struct EventProps {
     id: EventId,
 }
 
-/// An event in its sentence, and what was decided in it; also one that lies after the moment.
+/// Describes an event and the rules applied in it. The event may be later than the time shown.
 #[component]
 fn EventDetails(props: &EventProps) -> Html {
     let id = props.id;
@@ -112,6 +115,7 @@ fn EventDetails(props: &EventProps) -> Html {
     let Some((event, text)) = &*told else {
         return html! { <p class="faint">{ say!("panel-event-unknown").into_html() }</p> };
     };
+
     html! {
         <>
             <p class="event-sentence">{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()).into_html() }</p>
@@ -160,7 +164,7 @@ fn LinkDetails(props: &LinkProps) -> Html {
     }
 }
 
-/// The latency of one direction, to be read and changed.
+/// Draws the field that edits the latency of one direction of a link.
 fn latency_field(tank: &Tank, from: ServerId, to: ServerId, link: Link) -> Html {
     let tank = tank.clone();
     let onchange = move |event: Event| match range(value_of(&event).trim().trim_end_matches("ms")) {

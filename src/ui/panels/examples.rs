@@ -1,4 +1,4 @@
-//! The library of examples: figures of the paper, what surprises people, and what went wrong in the field. Each opens at its beginning.
+//! The panel of example runs: the paper's figures, surprising behaviour, and bugs of real systems.
 
 mod library;
 mod picture;
@@ -28,11 +28,12 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     library::all().map(|(name, _)| *name)
 }
 
-/// Opens what an address names (`?show=`): an example, or the recording without a rule, at one of its steps.
+/// Opens the example, or the recording of a disabled rule, that `?show=` names, at the given step.
 pub fn show(tank: &Tank, name: &str, steps: usize) {
     if let Some((name, opens)) = library::all().find(|(known, _)| *known == name) {
         return open(tank, name, opens, steps);
     }
+
     // Some rules have a second recording, such as `replyAfterFsync.heartbeat`.
     let (rule, other) = name.split_once('.').unwrap_or((name, ""));
     match rule.parse::<Rule>() {
@@ -86,17 +87,18 @@ fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
     });
 }
 
-/// Where a report is, such as `etcd-io/etcd#7331`.
+/// Returns the URL of a GitHub issue such as `etcd-io/etcd#7331`.
 fn address_of(report: &str) -> String {
-    // Of a pull request this address leads there as well.
+    // GitHub redirects this URL for pull requests.
     format!("https://github.com/{}", report.replace('#', "/issues/"))
 }
 
-/// The examples.
+/// Lists the examples by group, each with a thumbnail.
 #[component]
 pub fn Examples() -> Html {
     let (tank, page) = (use_tank(), use_page());
     let pictures = use_pictures(&tank);
+
     let card = |(name, opens): &'static Example| {
         let tank = tank.clone();
         let onclick = move |_: MouseEvent| open(&tank, name, opens, 0);
@@ -120,6 +122,7 @@ pub fn Examples() -> Html {
             </li>
         }
     };
+
     html! {
         <div class="examples">
             { for GROUPS.iter().map(|(group, examples)| html! {

@@ -1,5 +1,7 @@
-//! The feed: every event in one plain sentence, newest at the end; the story folds each election into one line. It stays at the end unless the
-//! reader has scrolled up; a click unfolds what was decided, and goes to what the sentence speaks of.
+//! The event feed: one sentence for each event, newest last.
+//!
+//! By default it shows only key events, and folds each election into one line. It follows new events unless
+//! the user has scrolled up. Clicking a line shows the rules that were applied in its event.
 
 mod source;
 mod warning;
@@ -26,27 +28,30 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// So near to the end, in pixels, counts as being there.
+/// A scroll position within this many pixels of the bottom still counts as the bottom.
 const NEAR_PX: i32 = 40;
+/// From this time on, times are always shown without fractions of a millisecond.
+const FRACTIONS_UNTIL_MS: u64 = 10_000;
 
 /// The filter that the user has chosen, if any. It outlives the panel.
 #[derive(Default)]
 struct ChosenFilter(Option<Filter>);
 
-/// The filter as it was set last.
+/// Returns the feed's current filter, which defaults to key events.
 #[must_use]
 pub fn filter(tank: &Tank) -> Filter {
     tank.store::<ChosenFilter>().read().0.unwrap_or(Filter::STORY)
 }
 
-/// The feed.
+/// The list of events, with its filter and paging buttons.
 #[component]
 pub fn Feed() -> Html {
     let tank = use_tank();
     let cache = use_mut_ref(Cache::default);
     let chosen = use_store(tank.store::<ChosenFilter>());
     let filter = filter(&tank);
-    // Where the window ends: nowhere is now; each page back adds one.
+
+    // A stack with the last event of each page that the user went back to. Empty while following new events.
     let pages = use_state(Vec::<EventId>::new);
     let open = use_state(|| None::<EventId>);
     let election = use_state(|| None::<Term>);
@@ -55,33 +60,40 @@ pub fn Feed() -> Html {
     let shown = use_view_of(tank.clone(), (filter, until), move |tank, (filter, until)| {
         cache.borrow_mut().look(tank, *filter, *until)
     });
-    // A new run: the window is at its end again, and nothing is unfolded.
-    let reset = clone!([pages, open, election], move |_: &u64| {
-        pages.set(Vec::new());
-        open.set(None);
-        election.set(None);
-    });
+
+    // A new run starts at its newest event, with nothing expanded.
     let generation = use_view(Tank::generation);
-    use_effect_with(*generation, reset);
-    // The list's end is where its scrolling begins (see the style sheet), so it stays there by itself:
-    // nothing has to be measured when events come.
+    use_effect_with(
+        *generation,
+        clone!([pages, open, election], move |_: &u64| {
+            pages.set(Vec::new());
+            open.set(None);
+            election.set(None);
+        }),
+    );
+
+    // The style sheet puts the scroll origin at the bottom, so the list stays there as events arrive.
     let list = use_element(until, move |list: Element| until.is_none().then(|| list.set_scroll_top(0)));
     let set_filter = Callback::from(clone!([pages], move |new| {
         chosen.update(|chosen| chosen.0 = Some(new));
         pages.set(Vec::new());
     }));
+
     let last = shown.rows.last().map(|row| row.event());
     let toggle = Callback::from(clone!([open, election, pages], move |Line { row, kind }: Line| {
         if let LineKind::Election { open, .. } = kind {
-            return election.set(row.election.filter(|_| !open));
+            election.set(if open { None } else { row.election });
+        } else if *open == Some(row.event()) {
+            open.set(None);
+        } else {
+            // Freeze the list, so that new events do not push the expanded row away.
+            if pages.is_empty() {
+                pages.set(last.into_iter().collect());
+            }
+            open.set(Some(row.event()));
         }
-        let folds = *open == Some(row.event());
-        if pages.is_empty() && !folds {
-            // What is being read does not run away.
-            pages.set(last.into_iter().collect());
-        }
-        open.set((!folds).then(|| row.event()));
     }));
+
     let reading = use_mut_ref(|| false);
     let note_reading =
         Callback::from(clone!([reading], move |is_reading: bool| *reading.borrow_mut() |= is_reading));
@@ -90,7 +102,8 @@ pub fn Feed() -> Html {
         dom::focus_adjacent_row(&event, ".feed-row");
         ["ArrowUp", "PageUp", "Home"].contains(&event.key().as_str())
     });
-    // Scrolling up stops the window where it is; scrolling back to its end lets it go on.
+
+    // Scrolling up freezes the list. Scrolling back to the bottom resumes it.
     let onscroll = clone!([list, pages, shown, reading], move |_| {
         let Some(list) = list.cast::<Element>() else { return };
         let away = -list.scroll_top();
@@ -103,13 +116,15 @@ pub fn Feed() -> Html {
             _ => {}
         }
     });
-    // One row can be reached by Tab; the arrows go on from there.
+
+    // Only one row is a tab stop. The arrow keys reach the others.
     let lines = shown.lines(*election);
     let is_open = |line: &Line| match line.kind {
         LineKind::Election { open, .. } => open,
         _ => *open == Some(line.row.event()),
     };
     let stop = lines.iter().rposition(is_open).or(lines.len().checked_sub(1));
+
     html! {
         <div class="feed">
             <FeedFilter {filter} servers={shown.servers} on_change={set_filter.clone()} />
@@ -137,20 +152,25 @@ pub fn Feed() -> Html {
     }
 }
 
-/// An election's line and the step for which it stands share an event, but need different keys.
+/// Returns a line's Yew key. An election's summary shares its event with one of its steps, but needs its own
+/// key.
 fn key(line: &Line) -> u64 {
     line.row.event().0 * 2 + u64::from(matches!(line.kind, LineKind::Election { .. }))
 }
 
-/// Whether the reader has touched the list since it was last at its end: else it was the page itself,
-/// or the browser, that scrolled.
+/// Whether the user has touched the list since it was last at the bottom. If not, a scroll event came from
+/// the page or the browser.
 type Touched = Rc<RefCell<bool>>;
 
 fn earlier(pages: &UseStateHandle<Vec<EventId>>, shown: &Rc<Shown>) -> Html {
-    let Some(middle) = shown.rows.get(shown.rows.len() / 2).filter(|_| shown.more_before) else {
+    if !shown.more_before {
         return Html::default();
-    };
-    let (pages, middle) = (pages.clone(), middle.event());
+    }
+    let Some(middle) = shown.rows.get(shown.rows.len() / 2) else { return Html::default() };
+
+    // The earlier page ends in the middle of this one, so the two overlap.
+    let pages = pages.clone();
+    let middle = middle.event();
     let last = shown.rows.last().map(|row| row.event());
     let onclick = Callback::from(move |_: MouseEvent| {
         let mut back = (*pages).clone();
@@ -160,6 +180,7 @@ fn earlier(pages: &UseStateHandle<Vec<EventId>>, shown: &Rc<Shown>) -> Html {
         back.push(middle);
         pages.set(back);
     });
+
     html! { <button type="button" class="feed-more" {onclick}>{ say!("panel-feed-earlier").into_html() }</button> }
 }
 
@@ -167,12 +188,14 @@ fn newest(pages: &UseStateHandle<Vec<EventId>>, reading: &Touched) -> Html {
     if pages.is_empty() {
         return Html::default();
     }
+
     let back =
         Callback::from(clone!([pages], move |_: MouseEvent| pages.set(pages[..pages.len() - 1].to_vec())));
     let now = Callback::from(clone!([pages, reading], move |_: MouseEvent| {
         *reading.borrow_mut() = false;
         pages.set(Vec::new());
     }));
+
     html! {
         <div class="feed-newest">
             if pages.len() > 1 {
@@ -183,15 +206,16 @@ fn newest(pages: &UseStateHandle<Vec<EventId>>, reading: &Touched) -> Html {
     }
 }
 
-/// The line that stands for all that the story has left out since its last row. While it does not hold, it is hidden and keeps its
-/// place, so that the rows stay where they are.
+/// Draws the note that only heartbeats have followed the last row. Unless that `holds`, the note is invisible
+/// but keeps its space, so that the rows do not jump.
 fn routine(holds: bool, list: &NodeRef, set_filter: Callback<Filter>) -> Html {
     let list = list.clone();
     let onclick = move |_: MouseEvent| {
         set_filter.emit(Filter::ALL);
-        // The button is about to go.
+        // Move the focus to the list, since this button is about to disappear.
         dom::focus(list.cast());
     };
+
     html! {
         <p class={classes!("feed-routine", holds.then_some("holds"))}>
             { say!("panel-feed-routine") }{ " " }
@@ -207,12 +231,14 @@ struct FilterProps {
     on_change: Callback<Filter>,
 }
 
-/// Which events are shown.
+/// The controls that choose which events the feed shows.
 #[component]
 fn FeedFilter(props: &FilterProps) -> Html {
     let FilterProps { filter, servers, on_change } = props.clone();
     let onchange = on_change.reform(move |event: web_sys::Event| filter.of(value_of(&event).parse().ok()));
     let story = on_change.reform(move |_| filter.retold());
+    let kinds: &[Kind] = if filter.story { &[] } else { &Kind::ALL };
+
     html! {
         <div class="feed-filter" role="group" aria-label={say!("panel-feed-filter").to_string()}>
             <button type="button" class="feed-kind" data-do="story" aria-pressed={filter.story.to_string()} onclick={story} title={say!("panel-feed-story-hint").to_string()}>{ say!("panel-feed-story").into_html() }</button>
@@ -225,7 +251,7 @@ fn FeedFilter(props: &FilterProps) -> Html {
                         </option>
                     }) }
             </select>
-            { for Kind::ALL.into_iter().filter(|_| !filter.story).map(|kind| {
+            { for kinds.iter().map(|&kind| {
                 let onclick = on_change.reform(move |_| filter.toggled(kind));
                 html! {
                     <button key={kind.name()} type="button" class={classes!("feed-kind", kind.name())}
@@ -242,24 +268,25 @@ fn FeedFilter(props: &FilterProps) -> Html {
 struct RowProps {
     line: Line,
     open: bool,
-    /// Whether its time has fractions of a millisecond, which tell neighbouring events apart.
+    /// Whether the time has fractions of a millisecond, to distinguish neighbouring events.
     exact: bool,
-    /// Whether Tab comes here.
+    /// Whether this row is the list's tab stop.
     stop: bool,
     on_toggle: Callback<Line>,
 }
 
-/// One event, or one election.
+/// Draws one event, or the summary of one election.
 #[component]
 fn FeedRow(props: &RowProps) -> Html {
     let RowProps { line: Line { row, kind }, open, exact, stop, on_toggle } = props;
     let tabindex = if *stop { "0" } else { "-1" };
     let tank = use_tank();
 
-    // Its reasons may be longer than the list is high: they are read from their beginning.
+    // An expanded row may be taller than the list, so scroll its first line into view.
     let is_open = *open;
     let line = use_element(is_open, move |line| is_open.then(|| into_sight(&line)));
     let onclick = on_toggle.reform(clone!([line = props.line.clone()], move |_| line.clone()));
+
     let (class, text, steps) = match kind {
         LineKind::Event => (None, &row.sentence.text, None),
         LineKind::Step => (Some("feed-step"), &row.sentence.text, None),
@@ -267,11 +294,14 @@ fn FeedRow(props: &RowProps) -> Html {
             (Some("feed-election"), summary.as_ref().unwrap_or(&row.sentence.text), Some(*steps))
         }
     };
-    // From ten seconds on, a moment has whole milliseconds anyway.
-    let time = match row.at_us / 1000 {
-        ms @ ..10_000 if !exact => say!("time-ms", number = ms.to_string()).into(),
-        _ => Arg::Moment(row.at_us),
+
+    let ms = row.at_us / 1000;
+    let time = if !exact && ms < FRACTIONS_UNTIL_MS {
+        say!("time-ms", number = ms.to_string()).into()
+    } else {
+        Arg::Moment(row.at_us)
     };
+
     html! {
         <li class={classes!("feed-row", row.sentence.kind.name(), class, open.then_some("open"))}
             data-server={row.sentence.about.server.map(|server| server.to_string())}>
@@ -291,11 +321,12 @@ fn FeedRow(props: &RowProps) -> Html {
     }
 }
 
-/// Leads to the answer why an event happened, and to the moment at which it did.
+/// Draws an event's *Why?* button, the button that seeks to it, and its sections of the paper.
 fn ways_on(tank: &Tank, id: EventId, sections: String) -> Html {
     let ask = clone!([tank], move || tank.select(Some(Selected::Question(tank.why(id)))));
     let tank = tank.clone();
     let show = move || tank.seek(Target::Events(id.0 + 1));
+
     html! {
         <p class="feed-why">
             { button("why", say!("panel-caption-why"), "small", ask) }
@@ -307,7 +338,7 @@ fn ways_on(tank: &Tank, id: EventId, sections: String) -> Html {
     }
 }
 
-/// What was decided in an event.
+/// Draws the rule decisions of event `id`, or a note if the trace no longer has it.
 fn guards(tank: &Tank, id: EventId) -> Html {
     let Some(event) = tank.event(id) else {
         return html! { <p class="feed-guards">{ say!("panel-feed-gone").into_html() }</p> };
@@ -315,11 +346,12 @@ fn guards(tank: &Tank, id: EventId) -> Html {
     decisions(&event)
 }
 
-/// What was decided in an event, decision by decision.
+/// Lists each decision that a rule made in `event`.
 pub fn decisions(event: &Event) -> Html {
     if event.guards.is_empty() {
         return html! { <p class="feed-guards">{ say!("panel-no-decision").into_html() }</p> };
     }
+
     html! {
         <ul class="feed-guards">
             { for event.guards.iter().enumerate().map(|(n, guard)| decision(event, n, guard)) }
@@ -330,6 +362,7 @@ pub fn decisions(event: &Event) -> Html {
 fn decision(event: &Event, n: usize, guard: &Guard) -> Html {
     let (class, sign) = verdict(guard);
     let decisive = decides(event, guard.rule).then_some("decisive");
+
     html! {
         <li key={n} class={classes!(class, decisive)}>
             <span class="feed-verdict" aria-hidden="true">{ sign }</span>
@@ -343,7 +376,7 @@ fn decision(event: &Event, n: usize, guard: &Guard) -> Html {
     }
 }
 
-/// How a decision looks: by sign and by class, not by colour alone.
+/// Returns a decision's CSS class and symbol. The symbol avoids relying on colour alone.
 fn verdict(guard: &Guard) -> (&'static str, &'static str) {
     if guard.broken() {
         ("broken", "⚠")

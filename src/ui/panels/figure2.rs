@@ -1,4 +1,5 @@
-//! The rules of the paper's Figure 2, live: a line lights up when it has decided something, and counts how often it did.
+//! An interactive Figure 2, which highlights each rule as it is applied, counts its decisions, and shows its
+//! source code.
 
 mod source;
 
@@ -22,7 +23,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Other rules from now on.
+/// Changes the rules in force in the current run.
 pub fn set(tank: &Tank, off: Rules) {
     acts::act(tank, Action::SetRules { off });
 }
@@ -47,15 +48,15 @@ pub struct Figure2Props {
     pub rule: Option<Rule>,
 }
 
-/// What somebody has clicked.
+/// The user's selection in the figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Clicked {
-    /// Whether the question is which line decided the last event.
+    /// Whether the quiz is active, which asks for the rule that decided the last event.
     asks: bool,
     rule: Option<Rule>,
 }
 
-/// Figure 2, live.
+/// Lists the rules of Figure 2, each with a switch and its count of decisions.
 #[component]
 pub fn Figure2(props: &Figure2Props) -> Html {
     let tank = use_tank();
@@ -64,11 +65,13 @@ pub fn Figure2(props: &Figure2Props) -> Html {
     let known = use_mut_ref(source::Decided::default);
     let view = use_view(move |tank| (source::decided(tank, &mut known.borrow_mut()), tank.rules()));
     let (decided, rules) = &*view;
+
     let about = decided.decisive.and_then(|id| tank.event(id));
     let ask = clone!([clicked, asks = !clicked.asks, tank], move |_: MouseEvent| {
         tank.pause();
         clicked.set(Clicked { asks, rule: None });
     });
+
     let row = |rule: Rule| {
         let (line, on) = (&decided.lines[rule as usize], rules.is_on(rule));
         let lit = !clicked.asks && line.last.back().is_some() && line.last.back() == decided.last.as_ref();
@@ -76,6 +79,7 @@ pub fn Figure2(props: &Figure2Props) -> Html {
         let click = clone!([clicked, now = *clicked], move |_: MouseEvent| clicked
             .set(Clicked { rule: (!open).then_some(rule), ..now }));
         let switch = clone!([tank], move |_: yew::Event| set(&tank, tank.rules().set(rule, !on)));
+
         html! {
             <li key={rule.name()} class={classes!(lit.then_some("lit"), (!on).then_some("is-off"))} data-line={rule.name()}>
                 <input type="checkbox" checked={on} onchange={switch} aria-label={say!("figure2-switch", rule = rule.title()).to_string()} />
@@ -85,6 +89,7 @@ pub fn Figure2(props: &Figure2Props) -> Html {
             </li>
         }
     };
+
     html! {
         <@{if in_dialog { "div" } else { "details" }} class="figure2">
             if !in_dialog { <summary>{ say!("figure2-title").into_html() }</summary> }
@@ -100,7 +105,7 @@ pub fn Figure2(props: &Figure2Props) -> Html {
     }
 }
 
-/// What happened last, and whether the line that was clicked is the one that decided it.
+/// Draws the quiz about `event`, and whether the clicked rule is the right answer.
 fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
     let what = tank.sentence(event).text;
     let right = clicked.map(|rule| decides(event, rule));
@@ -112,7 +117,8 @@ fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
     }
 }
 
-/// The last decisions of a line, each with what it compared. A dialog would cover their details.
+/// Lists a rule's latest decisions. In a dialog they are not clickable, since it would cover the details
+/// panel.
 fn firings(tank: &Tank, line: &Line, rule: Rule, in_dialog: bool) -> Html {
     let events = line.last.iter().rev().filter_map(|id| tank.event(*id));
     let shown = events.filter_map(|event| {
@@ -127,7 +133,7 @@ fn firings(tank: &Tank, line: &Line, rule: Rule, in_dialog: bool) -> Html {
     }
 }
 
-/// The functions that decide by a rule, each with its file; or a sentence if the sources can't be fetched.
+/// Fetches the source of the functions that apply `rule`, each with its file name.
 async fn functions(rule: Rule) -> Result<Vec<(&'static str, Excerpt)>, String> {
     let mut found = Vec::new();
     for file in SOURCES {
@@ -141,14 +147,15 @@ struct RustProps {
     rule: Rule,
 }
 
-/// The code behind a line, with the decision marked.
+/// Shows the Rust code that applies a rule, with the deciding line marked.
 #[component]
 fn Rust(props: &RustProps) -> Html {
     let found = use_state(|| Ok(Vec::new()));
     let setter = found.setter();
     use_effect_with(props.rule, move |&rule| spawn_local(async move { setter.set(functions(rule).await) }));
-    // The line has its full height only once the code has arrived.
+    // Scroll into view only once the code has loaded and the row has its full height.
     let place = use_element((*found).clone(), |code: Element| code.parent_element().inspect(into_sight));
+
     let line = |(text, decides): &(String, bool)| html! { <>if *decides { <mark>{ text }</mark> } else { { text } }{ "\n" }</> };
     let function = |(file, excerpt): &(&str, Excerpt)| {
         html! { <><code>{ format!("crates/raft/src/{file}:{}", excerpt.line) }</code><pre lang="en">{ for excerpt.lines.iter().map(line) }</pre></> }

@@ -1,4 +1,5 @@
-//! Random faults from here on, in many runs: a hunt for violations in the worker, while the page goes on.
+//! The fuzzing panel, which continues the current run many times with random faults, in a worker, to find
+//! violations.
 
 use crate::explore::Plan;
 use crate::i18n::say;
@@ -15,17 +16,17 @@ use crate::ui::work::jobs::Job;
 use crate::ui::work::news::{Caught, News};
 use yew::prelude::*;
 
-/// A number to fill in: its name, the least, the most, and what stands there at first.
+/// The numeric fields of the form: name, minimum, maximum and default.
 const NUMBERS: [(&str, u32, u32, u32); 2] = [("runs", 1, 1_000_000, 1000), ("seconds", 1, 600, 30)];
 
-/// How long faults last where nobody has said it, in seconds.
+/// The default duration of the faults in each run, in seconds.
 const SECONDS: u64 = NUMBERS[1].3 as u64;
 
-/// The form. It outlives the panel.
+/// The fuzzing form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
 struct Form {
     plan: Plan,
-    /// As they were typed, in the order of [`NUMBERS`].
+    /// The text of each numeric field, in the order of [`NUMBERS`].
     numbers: [String; NUMBERS.len()],
 }
 
@@ -36,7 +37,7 @@ impl Default for Form {
 }
 
 impl Form {
-    /// The field at that place of [`NUMBERS`].
+    /// Returns the field with index `at` in [`NUMBERS`].
     fn field(&self, at: usize) -> NumberField<'_> {
         let (name, least, most, _) = NUMBERS[at];
         let label = say!("panel-hunt-number", name);
@@ -44,7 +45,7 @@ impl Form {
     }
 }
 
-/// Begins a hunt from the current moment.
+/// Starts fuzzing from the current state of the run.
 pub fn start(tank: &Tank, plan: Plan, runs: u64) {
     begin(tank, plan, runs, SECONDS);
 }
@@ -53,12 +54,12 @@ fn begin(tank: &Tank, plan: Plan, runs: u64, seconds: u64) {
     desk::start(tank, Job::Hunt(Storms { from: tank.recording(), plan, runs, seconds }));
 }
 
-/// The last job, if it is a hunt.
+/// Returns the worker's latest job, if it is a fuzzing job.
 pub fn task(tank: &Tank) -> Option<Task> {
     desk::task(tank).filter(|task| matches!(*task.job, Job::Hunt(_)))
 }
 
-/// What came of a hunt, in words, once it is over.
+/// Describes the result of a fuzzing job. `None` while it is running.
 pub fn outcome(task: &Task) -> Option<String> {
     Some(match task.result.as_deref()? {
         News::Hunted(sums, Some(caught)) => {
@@ -73,7 +74,7 @@ pub fn outcome(task: &Task) -> Option<String> {
     })
 }
 
-/// The panel.
+/// The form that starts fuzzing, with its progress and result.
 #[component]
 pub fn HuntPanel() -> Html {
     let tank = use_tank();
@@ -82,6 +83,7 @@ pub fn HuntPanel() -> Html {
     let trouble = use_state_eq(String::new);
     use_effect_with(form.clone(), clone!([trouble], move |_| trouble.set(String::new())));
     let task = use_view(task);
+
     let onsubmit = on_submit(clone!([tank, form, trouble], move || match (
         form.field(0).parse(),
         form.field(1).parse()
@@ -93,6 +95,7 @@ pub fn HuntPanel() -> Html {
         bind(&store, |form, plan| form.plan = if plan == "all" { Plan::All } else { Plan::Figure2 });
     let cancel = clone!([tank], move |_: MouseEvent| desk::cancel(&tank));
     let busy = task.as_ref().as_ref().is_some_and(|task| task.result.is_none());
+
     html! {
         <section class="options-panel search" aria-label={say!("panel-hunt").to_string()}>
             <h3>{ say!("panel-hunt").into_html() }</h3>
@@ -118,7 +121,7 @@ pub fn HuntPanel() -> Html {
     }
 }
 
-/// How far a hunt is, or what came of it.
+/// Draws the progress or the result of a fuzzing job.
 fn shown(tank: &Tank, task: &Task) -> Html {
     let Some(outcome) = outcome(task) else {
         let Job::Hunt(Storms { runs: all, .. }) = &*task.job else { return html! {} };
@@ -127,10 +130,11 @@ fn shown(tank: &Tank, task: &Task) -> Html {
             <p class="search-progress" data-hunted={runs.to_string()}>{ say!("panel-hunt-progress", runs, all = *all, minutes).into_html() }</p>
         };
     };
+
     let open = |caught: &Caught| {
         clone!([tank, caught], move |_: MouseEvent| {
             let title = say!("panel-hunt-title", property = caught.property.name()).to_string();
-            // A hundred faults are no steps to follow: the one that counts is the last.
+            // The run has too many faults to step through, so give only the violation a caption.
             let last = Caption { until: caught.until, text: caught.sentence.clone() };
             report(&tank, tank.present(caught.recording.clone(), title, vec![last], caught.from));
         })

@@ -1,5 +1,5 @@
-//! The lamps: which of Raft's properties hold. Always lit; a click explains the property and, where it is
-//! violated, shows how.
+//! The indicators that show which of Raft's properties hold. Clicking one explains the property and any
+//! violation of it.
 
 mod source;
 
@@ -14,11 +14,10 @@ use crate::ui::pieces::said::IntoHtml;
 use crate::ui::tank::Tank;
 use yew::prelude::*;
 
-/// How many lamps there are.
+/// The number of property indicators.
 pub const COUNT: usize = 8;
 
-/// What one lamp stands for: its name in the catalogue, and the properties behind it. Figure 3's have a lamp each; what holds
-/// on every single server shares one, which names what broke.
+/// Each indicator's name in the catalogue, and its properties. The auxiliary invariants share one indicator.
 const LAMPS: [(&str, &[Property]); COUNT] = [
     ("election", &[Property::ElectionSafety]),
     ("append-only", &[Property::LeaderAppendOnly]),
@@ -40,7 +39,7 @@ const LAMPS: [(&str, &[Property]); COUNT] = [
     ("liveness", &[Property::Liveness]),
 ];
 
-/// Where a property stands: Figure 3 and the sections of the paper (§), or of the dissertation (D).
+/// Returns a property's source: a figure or section of the paper (§), or a section of the dissertation (D).
 fn citation(property: Property) -> Arg {
     let figure = |figure: u32, sections: &str| say!("panel-source", figure, sections).into();
     match property {
@@ -58,18 +57,18 @@ fn citation(property: Property) -> Arg {
     }
 }
 
-/// What stands on a lamp.
+/// Returns an indicator's translated label.
 fn lamp_name(name: &str) -> String {
     say!("panel-lamp", name).to_string()
 }
 
-/// How many lamps tell of a violation.
+/// Returns the number of indicators that show a violation.
 pub fn violated(tank: &Tank) -> usize {
     let broken = source::broken(tank);
     LAMPS.iter().filter(|(_, properties)| properties.iter().any(|property| broken.contains(property))).count()
 }
 
-/// What a lamp says under the pointer.
+/// Returns an indicator's tooltip.
 fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Said {
     match (fallen, properties) {
         (Some(property), _) => say!("panel-lamp-violated", property = property.name()),
@@ -81,17 +80,19 @@ fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Sai
     }
 }
 
-/// The lamps.
+/// The row of property indicators.
 #[component]
 pub fn Lamps() -> Html {
     let page = use_page();
     let undecided = use_view(source::undecided);
     let (broken, unchecked) = (use_view(source::broken), use_view(source::unchecked));
+
     let lamp = |(number, (name, properties)): (usize, &(&'static str, &'static [Property]))| {
         let fallen = properties.iter().find(|property| broken.contains(property));
-        // A lamp for several properties names the one that was violated.
+        // An indicator for several properties names the violated one.
         let shown = fallen.filter(|_| properties.len() > 1);
         let shown = shown.map_or_else(|| lamp_name(name), |property| property.name().to_string());
+
         let unsure = *undecided > 0 && properties.contains(&Property::Linearizability);
         let is_unchecked = unchecked.contains(&properties[0]);
         let (mark, state) = match fallen {
@@ -105,6 +106,7 @@ pub fn Lamps() -> Html {
             hint(properties, fallen, unsure)
         };
         let title = title.to_string();
+
         let onclick =
             clone!([page], move |_: MouseEvent| page.dispatch(Change::Open(Open::Property(number))));
         html! {
@@ -116,10 +118,11 @@ pub fn Lamps() -> Html {
             </li>
         }
     };
+
     html! { <ul class="lamps" aria-label={say!("panel-lamps").to_string()}>{ for LAMPS.iter().enumerate().map(lamp) }</ul> }
 }
 
-/// What a lamp stands for, and how it was broken.
+/// Explains an indicator's properties and their violations.
 #[component]
 pub fn PromiseDialog() -> Html {
     let page = use_page();
@@ -128,6 +131,7 @@ pub fn PromiseDialog() -> Html {
     let tank = use_tank();
     let stops = use_view(Tank::stops);
     let onchange = move |_: Event| tank.set_stops(!tank.stops());
+
     let Some(Open::Property(number)) = page.open else { return html! {} };
     let Some((name, properties)) = LAMPS.get(number) else { return html! {} };
     let on_close = Callback::from(move |()| page.dispatch(Change::Close(Open::Property(number))));
@@ -144,7 +148,8 @@ pub fn PromiseDialog() -> Html {
     }
 }
 
-/// A property that is not checked has no number of `undecided` replies.
+/// Draws a property's definition and status. `undecided` counts the undecided replies, and is `None` if the
+/// property is not checked.
 fn promise(
     property: Property,
     violation: Option<&(Violation, Vec<String>)>,

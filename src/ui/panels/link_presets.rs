@@ -1,4 +1,4 @@
-//! The ways in which links fail that have a name, to be chosen from a list.
+//! A picker for named patterns of link failures, such as one-way links.
 
 use crate::i18n::say;
 use crate::sim::{Action, LinkPreset};
@@ -8,14 +8,13 @@ use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// What the list needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LinkPresetsProps {
-    /// The links were cut.
+    /// Called after the pattern has been applied.
     pub done: Callback<()>,
 }
 
-/// The list, what the chosen way does in a sentence, and the button that does it.
+/// Lists the patterns, describes the chosen one, and applies it.
 #[component]
 pub fn LinkPresets(props: &LinkPresetsProps) -> Html {
     let preset = use_state(|| LinkPreset::ALL[0]);
@@ -26,6 +25,7 @@ pub fn LinkPresets(props: &LinkPresetsProps) -> Html {
             preset.set(chosen);
         }
     });
+
     html! {
         <div class="group link-presets" role="group" aria-label={say!("panel-links").to_string()}>
             <span class="links-instead">{ say!("panel-links-instead").into_html() }</span>

@@ -1,5 +1,4 @@
-//! Who the cluster is made of, as the page shows it: which configuration is in sight, what each server
-//! is in it, and the panel in which it is changed.
+//! The membership panel, which shows each server's place in the configuration, and requests changes.
 
 mod source;
 
@@ -18,7 +17,7 @@ use crate::ui::words::{Line, line};
 use source::MembersView;
 use yew::prelude::*;
 
-/// The majorities that a configuration asks for: of which configuration, and of whom.
+/// Returns the sets of voters that each need a majority, labelled for the catalogue.
 fn majorities(configuration: &Configuration) -> Vec<(&'static str, ServerSet)> {
     if configuration.is_joint() {
         vec![("old", configuration.outgoing), ("new", configuration.voters)]
@@ -27,7 +26,7 @@ fn majorities(configuration: &Configuration) -> Vec<(&'static str, ServerSet)> {
     }
 }
 
-/// Who gets the log without counting, in sentences; a learner may still vote in the old configuration.
+/// Describes the learners, including those that still vote in the old configuration.
 fn learners_sentences(configuration: &Configuration) -> Vec<Said> {
     let only = configuration.learners.minus(configuration.outgoing);
     let both = configuration.learners.and(configuration.outgoing);
@@ -35,7 +34,8 @@ fn learners_sentences(configuration: &Configuration) -> Vec<Said> {
     own.into_iter().chain(both.iter().map(|server| say!("panel-learner-votes", server))).collect()
 }
 
-/// How many of each majority there are: a line for each. `what` is counted: votes, or copies of an entry.
+/// Returns a line for each required majority, with how many of its voters are in `have`. `what` names the
+/// things counted: votes, or copies of an entry.
 pub fn counts(configuration: &Configuration, what: &Said, have: ServerSet) -> Vec<Line> {
     let majority = |(of, voters): (&str, ServerSet)| {
         let (count, need) = (have.and(voters).len(), majority_of(voters.len()));
@@ -45,7 +45,7 @@ pub fn counts(configuration: &Configuration, what: &Said, have: ServerSet) -> Ve
     majorities(configuration).into_iter().map(majority).collect()
 }
 
-/// Buttons for the sea, one server more, and the members.
+/// The cluster view's toolbar: fault presets, adding a server, and membership.
 #[component]
 pub fn ClusterTools() -> Html {
     html! {
@@ -56,7 +56,7 @@ pub fn ClusterTools() -> Html {
     }
 }
 
-/// What a server can be, as the catalogue and the form name it.
+/// The kinds of membership, by their names in the catalogue and the form.
 const ROLES: [&str; 3] = ["voter", "learner", "outside"];
 
 fn role(configuration: &Configuration, id: ServerId) -> usize {
@@ -67,7 +67,7 @@ fn role(configuration: &Configuration, id: ServerId) -> usize {
     }
 }
 
-/// What a server is, in the table of members.
+/// Describes a server's membership, in both configurations during joint consensus.
 fn role_words(configuration: &Configuration, id: ServerId, retired: bool) -> Said {
     let new = ROLES[role(configuration, id)];
     let is = match (configuration.outgoing.contains(id), configuration.is_joint(), new) {
@@ -80,19 +80,22 @@ fn role_words(configuration: &Configuration, id: ServerId, retired: bool) -> Sai
     say!("panel-member", is, retired)
 }
 
-/// The members, and how they are changed.
+/// The table of members, with the form that changes the configuration.
 #[component]
 pub fn Members() -> Html {
     let view = use_view(source::members);
     let MembersView { configuration: now, ids, retired } = &*view;
-    // What was chosen; the rest stays as it is.
+
+    // The membership chosen for each server, or `None` to leave it unchanged.
     let wanted = use_state(|| [None::<usize>; MAX_SERVERS as usize]);
     let manual = use_state(|| false);
     use_effect_with(*now, clone!([wanted], move |_| wanted.set([None; MAX_SERVERS as usize])));
+
     let to_be = |id: ServerId| wanted[id.slot()].unwrap_or(role(now, id));
     let of = |which: usize| ids.iter().copied().filter(|id| to_be(*id) == which).collect::<ServerSet>();
     let joint = Change::Joint { voters: of(0), learners: of(1), manual: *manual };
     let differs = ids.iter().any(|id| to_be(*id) != role(now, *id));
+
     let choose = |id: ServerId| {
         clone!([wanted], move |event: Event| {
             let value = value_of(&event);
@@ -102,6 +105,7 @@ pub fn Members() -> Html {
         })
     };
     let stay = clone!([manual], move |event: Event| manual.set(value_of(&event) == "yes"));
+
     html! {
         <>
             <p>

@@ -1,4 +1,4 @@
-//! The panels and dialogs, each with a face of its own.
+//! The page's panels and dialogs. A panel's `source.rs` reads its data from the run; the other files draw it.
 
 pub mod ask;
 pub mod branches;

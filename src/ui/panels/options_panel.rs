@@ -1,5 +1,4 @@
-//! The options, as fields with a sentence each: in the setup for the next run, and in a panel for the
-//! one that runs.
+//! The form fields for the simulator's options, used both to set up a new run and to change the current one.
 
 use crate::i18n::say;
 use crate::sim::{Action, Options};
@@ -27,12 +26,13 @@ pub fn presets(now: &Options, choose: &Callback<Options>) -> Html {
     }
 }
 
-/// What these options will do that one may not want.
+/// Draws the warnings about problematic combinations of options.
 pub fn warnings(options: &Options) -> Html {
     html! { { for options.warnings().into_iter().map(|text| html! { <p key={text.clone()} class="warning">{ text }</p> }) } }
 }
 
-/// All options by group. `get` tells what stands in a field; `change` hears a field's name and text.
+/// Draws all options by group. `get` returns a field's text, and `change` receives an edited field's name and
+/// text.
 pub fn option_rows(get: &dyn Fn(&Row) -> String, change: &Callback<(&'static str, String)>) -> Html {
     html! {
         <>
@@ -54,6 +54,7 @@ fn option_row(row: &'static Row, value: String, change: &Callback<(&'static str,
     let (choices, sentence) = (row.choices(), row.about().to_string());
     let flag = matches!(row.field, Field::Flag(_));
     let wide = matches!(row.field, Field::Range(_));
+
     let field = if flag {
         html! { <input type="checkbox" name={row.name} checked={value == "yes"} {onchange} aria-description={sentence.clone()} /> }
     } else if choices.is_empty() {
@@ -65,6 +66,7 @@ fn option_row(row: &'static Row, value: String, change: &Callback<(&'static str,
             </select>
         }
     };
+
     html! {
         <div key={row.name} class={classes!("option", flag.then_some("flag"))}>
             <label>
@@ -77,11 +79,12 @@ fn option_row(row: &'static Row, value: String, change: &Callback<(&'static str,
     }
 }
 
-/// The options of the run, to be changed while it goes on.
+/// Edits the options of the current run.
 #[component]
 pub fn OptionsPanel() -> Html {
     let tank = use_tank();
     let options = use_view(Tank::options);
+
     let put = Callback::from(clone!([tank], move |options: Options| {
         acts::act(&tank, Action::SetOptions { options: options.into() })
     }));
@@ -93,6 +96,7 @@ pub fn OptionsPanel() -> Html {
             Err(why) => tank.notify(Tone::Trouble, say!("panel-unchanged", field = row.label(), why)),
         }
     }));
+
     html! {
         <div class="options-panel">
             <p class="faint">{ say!("panel-options-note").into_html() }</p>

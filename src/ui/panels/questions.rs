@@ -1,4 +1,5 @@
-//! Questions about what is selected, and the answer to one: beside the stage, with what shows it and what to ask next.
+//! Lists questions about the selected item, and shows an answer with its supporting events and follow-up
+//! questions.
 
 mod source;
 
@@ -21,10 +22,9 @@ use crate::ui::tank::{Selected, Tank};
 use source::Given;
 use yew::prelude::*;
 
-/// What a list of questions needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct QuestionsProps {
-    /// The questions, the most asked first.
+    /// The questions, most common first.
     pub asked: Vec<Asked>,
 }
 
@@ -46,20 +46,18 @@ pub fn Questions(props: &QuestionsProps) -> Html {
     }
 }
 
-/// Some questions about something, as of now.
+/// Draws a list of questions about the run's current state.
 pub fn list(questions: impl IntoIterator<Item = Question>) -> Html {
     let asked: Vec<Asked> = questions.into_iter().map(Asked::from).collect();
     html! { <Questions {asked} /> }
 }
 
-/// What the questions about a server need.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ServerProps {
-    /// Which server.
     pub id: ServerId,
 }
 
-/// Questions about a server. They are looked for anew when its role changes, and not in each frame.
+/// Lists the questions about a server. Recomputed when its role, term or leader changes, not in every frame.
 #[component]
 pub fn ServerQuestions(props: &ServerProps) -> Html {
     let tank = use_tank();
@@ -68,14 +66,12 @@ pub fn ServerQuestions(props: &ServerProps) -> Html {
     html! { <Questions asked={(*asked).clone()} /> }
 }
 
-/// What the answer to a question needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct AnswerProps {
-    /// The question.
     pub asked: Asked,
 }
 
-/// An answer in words, with the line of Figure 2 or the rule that decides.
+/// Draws an answer's text, and cites the deciding rule or line of Figure 2.
 pub fn answered(answer: &Answer) -> Html {
     html! {
         <div class="answer">
@@ -98,12 +94,14 @@ pub fn AnswerDetails(props: &AnswerProps) -> Html {
     let again = use_state(|| 0_u32);
     let given = use_memo((asked, *again), |(asked, _)| source::given(&tank, *asked));
     let passed = use_view_of(tank.clone(), given.events, |tank, events| source::events(tank) != *events);
+
     let trail = use_mut_ref(Vec::<Asked>::new);
     let back = follow(&mut trail.borrow_mut(), asked);
     let answer = &given.answer;
     let off = answer.rule.is_some_and(|rule| !tank.rules().is_on(rule));
     let select = |asked: Asked| clone!([tank], move || tank.select(Some(Selected::Question(asked))));
     let renew = clone!([again], move || again.set(*again + 1));
+
     html! {
         <>
             <div role="status">{ answered(answer) }</div>
@@ -126,7 +124,7 @@ pub fn AnswerDetails(props: &AnswerProps) -> Html {
     }
 }
 
-/// Notes which question is shown. The one before, if there was one.
+/// Records `asked` in the navigation history, and returns the previous question, if any.
 fn follow(trail: &mut Vec<Asked>, asked: Asked) -> Option<Asked> {
     match trail.iter().position(|before| *before == asked) {
         Some(at) => trail.truncate(at + 1),
@@ -135,7 +133,7 @@ fn follow(trail: &mut Vec<Asked>, asked: Asked) -> Option<Asked> {
     trail.len().checked_sub(2).map(|at| trail[at])
 }
 
-/// Events in words. A click goes to the moment right after one.
+/// Draws a list of events. Clicking one seeks to just after it.
 pub fn events(tank: &Tank, shown: &[Told]) -> Html {
     html! {
         <ol class="plain answer-events">
@@ -152,14 +150,14 @@ pub fn events(tank: &Tank, shown: &[Told]) -> Html {
     }
 }
 
-/// What was decided in the event that shows the answer best.
+/// Draws the rule decisions of the answer's main supporting event.
 fn decided(tank: &Tank, given: &Given) -> Option<Html> {
     let id = *given.answer.events.first()?;
     let event = tank.event(id).filter(|event| !event.guards.is_empty())?;
     Some(html! { <><h3>{ say!("ask-decisions").into_html() }</h3>{ decisions(&event) }</> })
 }
 
-/// Shows a run that has not happened, as a branch of its own.
+/// Draws a button that opens an answer's hypothetical run as a new branch.
 fn run_button(tank: &Tank, asked: Asked, shown: &crate::questions::Shown) -> Html {
     let onclick = clone!([tank, shown], move |_: MouseEvent| {
         let title = tank.wording(asked).to_string();
@@ -169,7 +167,7 @@ fn run_button(tank: &Tank, asked: Asked, shown: &crate::questions::Shown) -> Htm
     html! { <p><button type="button" class="button primary" data-do="show-run" {onclick} title={say!("ask-run-hint").to_string()}>{ say!("ask-run").into_html() }</button></p> }
 }
 
-/// Opens an example.
+/// Draws a button that opens an example.
 fn example_button(tank: &Tank, name: &'static str) -> Html {
     let tank = tank.clone();
     let onclick = move |_: MouseEvent| examples::show(&tank, name, 0);

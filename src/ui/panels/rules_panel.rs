@@ -1,4 +1,5 @@
-//! The rules of Raft, each of which can be turned off: which property is violated then, and a recording that shows it.
+//! The panel that switches Raft's rules on and off. For each rule, it names the property at risk and links to
+//! a recording of the failure.
 
 use crate::check::Property;
 use crate::i18n::{Said, all, say};
@@ -23,14 +24,13 @@ use yew::prelude::*;
 /// The folder of the recordings, beside the page.
 const FOLDER: &str = "broken";
 
-/// What is known of a rule: a row of the index.
+/// A row of the index of recordings that show what breaks without each rule.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Row {
     /// The file of the recording; a harmless rule has none.
     pub recording: Option<String>,
-    /// The rule.
     pub rule: Rule,
-    /// The property that it protects.
+    /// The property that the rule protects.
     pub property: Option<Property>,
 }
 
@@ -49,7 +49,7 @@ impl RuleRisk {
         Property::ALL.into_iter().map(RuleRisk::Violation).chain([RuleRisk::Availability])
     }
 
-    /// Its name in headings and titles.
+    /// Returns the risk's name for headings and titles.
     pub fn name(self) -> Said {
         match self {
             RuleRisk::Violation(property) => property.name(),
@@ -68,14 +68,14 @@ impl Row {
         }
     }
 
-    /// What happens in the recording; of a harmless rule, why it is harmless.
+    /// Describes the recording or, for a harmless rule, why nothing breaks.
     pub fn story(&self) -> Said {
         let file = self.recording.as_deref().and_then(|file| file.strip_suffix(".json"));
         say!("recording-without-rule", recording = file.unwrap_or(self.rule.name()).replace('.', "-"))
     }
 }
 
-/// What outlives the panel.
+/// The panel's index and search text, kept while it is closed.
 #[derive(Clone, Default)]
 struct RulesStore {
     /// `None` until it is fetched.
@@ -83,7 +83,7 @@ struct RulesStore {
     search: String,
 }
 
-/// Fetches the index, unless it is there.
+/// Fetches the index of recordings, unless it is already loaded.
 fn load_index(store: &StoreRef<RulesStore>) {
     if !matches!(store.read().index, Some(Ok(_))) {
         spawn_local(clone!([store], async move {
@@ -93,20 +93,20 @@ fn load_index(store: &StoreRef<RulesStore>) {
     }
 }
 
-/// What is known of each rule.
+/// Fetches the index of recordings for disabled rules.
 ///
 /// # Errors
-/// A sentence, when it can't be fetched or read.
+/// A message, if the index can't be fetched or parsed.
 pub async fn rows() -> Result<Rc<Vec<Row>>, String> {
     let text = fetch::text(&format!("{FOLDER}/index.json")).await?;
     let rows = serde_json::from_str::<Vec<Row>>(&text);
     rows.map(Rc::new).map_err(|why| say!("panel-rules-unreadable", why = why.to_string()).into())
 }
 
-/// The recording of that file.
+/// Fetches a disabled rule's recording by its file name.
 ///
 /// # Errors
-/// A sentence, when it can't be fetched or read.
+/// A message, if the file can't be fetched or parsed.
 pub async fn recording(file: &str) -> Result<Recording, String> {
     let text = fetch::text(&format!("{FOLDER}/{file}")).await?;
     Recording::from_json(&text).map_err(|error| error.to_string())
@@ -123,12 +123,12 @@ pub fn show(tank: &Tank, name: &str, title: String, steps: usize) {
     });
 }
 
-/// What a recording without a rule is called.
+/// Returns the title of the recording in which `rule` is off.
 pub fn without(rule: Rule) -> String {
     say!("panel-without-rule", rule = rule.title()).into()
 }
 
-/// The rules that are off, in the header, and one click to put them back.
+/// A button in the header that counts the disabled rules, and switches them all back on.
 #[component]
 pub fn RulesOff() -> Html {
     let tank = use_tank();
@@ -144,7 +144,7 @@ pub fn RulesOff() -> Html {
     }
 }
 
-/// The rules, by what is violated without them.
+/// Lists the rules, grouped by the property that each protects.
 #[component]
 pub fn RulesPanel() -> Html {
     let tank = use_tank();
@@ -153,6 +153,7 @@ pub fn RulesPanel() -> Html {
     let RulesStore { index, search: wanted } = store.read().clone();
     let off = use_view(Tank::rules);
     let onsearch = bind(&store, |state, text| state.search = text);
+
     let rows = index.clone().and_then(Result::ok).unwrap_or_default();
     let words: Vec<String> = wanted.to_lowercase().split_whitespace().map(str::to_owned).collect();
     let mut shown = groups(&rows);
@@ -162,6 +163,7 @@ pub fn RulesPanel() -> Html {
     });
     let count: usize = shown.iter().map(|(_, rules)| rules.len()).sum();
     let reload = move |_: MouseEvent| load_index(&store);
+
     html! {
         <div class="options-panel rules">
             <p class="warning">{ say!("panel-rules-note").into_html() }</p>
@@ -185,7 +187,7 @@ pub fn RulesPanel() -> Html {
     }
 }
 
-/// The rules by what breaks without them; those of which that is not known, or that look as if they were needed, last.
+/// Groups the rules by what breaks without them. Rules without a known risk come last.
 fn groups(rows: &[Row]) -> Vec<(String, Vec<Rule>)> {
     let risk_of = |rule: Rule| rows.iter().find(|row| row.rule == rule).and_then(Row::risk);
     let of =
@@ -195,7 +197,7 @@ fn groups(rows: &[Row]) -> Vec<(String, Vec<Rule>)> {
     known.chain([(rest.into(), of(None))]).collect()
 }
 
-/// Whether all the words are somewhere in what is said of a rule.
+/// Whether every search word occurs in the rule's name, texts or group.
 fn fits(rule: Rule, group: &str, words: &[String]) -> bool {
     let (name, title, section, off) = (rule.name(), rule.title(), rule.section(), rule.off());
     let said = format!("{name} {title} {section} {off} {group}").to_lowercase();
@@ -204,7 +206,7 @@ fn fits(rule: Rule, group: &str, words: &[String]) -> bool {
 
 fn rule_row(tank: &Tank, rule: Rule, rules: Rules, rows: &Rc<Vec<Row>>) -> Html {
     let on = rules.is_on(rule);
-    // As the rules are at the click: another one may have been switched since this row was drawn.
+    // Read the rules at the time of the click, since another may have been switched after this row was drawn.
     let onchange = clone!([tank], move |_: Event| set(&tank, tank.rules().set(rule, !on)));
     html! {
         <div key={rule.name()} class={classes!("option", "flag", (!on).then_some("is-off"))} data-rule={rule.name()}>

@@ -1,4 +1,4 @@
-//! The list of kept runs, in a dialog.
+//! The dialog that lists the runs saved in the browser, and opens, renames, exports and deletes them.
 
 use crate::i18n::{self, Arg, say};
 use crate::timeline::shelf::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
@@ -20,7 +20,6 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The list of kept runs, in a dialog.
 #[component]
 pub fn RunsDialog() -> Html {
     let page = use_page();
@@ -36,13 +35,13 @@ struct RunListStore {
     revision: u32,
 }
 
-/// Shows messages above the open list, and reads it again.
+/// Shows messages above the list of saved runs, and reloads the list.
 pub fn report(tank: &Tank, messages: Vec<(Tone, String)>) {
     tank.store::<RunListStore>()
         .update(|store| *store = RunListStore { messages, revision: store.revision + 1 });
 }
 
-/// What the rows of the list need.
+/// The state that the rows of the run list share.
 #[derive(Clone, PartialEq, Properties)]
 struct List {
     tank: Tank,
@@ -74,6 +73,7 @@ fn Runs() -> Html {
     let entries = use_entries(outcome.revision);
     use_effect_with((), |()| move || report(&tank, Vec::new()));
     let pick = |_: MouseEvent| files::pick("add-runs");
+
     html! {
         <div class="runs">
             <p class="faint">{ say!("panel-runs-note", unnamed = UNNAMED_MAX, untouched = UNTOUCHED_MAX, megabytes = BYTES_MAX >> 20).into_html() }</p>
@@ -115,7 +115,8 @@ fn rows(all: &Rc<Vec<Entry>>, list: &List) -> Html {
     let bytes: u64 = all.iter().map(|entry| entry.record.bytes).sum();
     let titles: Rc<Vec<String>> = Rc::new(all.iter().map(|entry| entry.record.title()).collect());
     let save_all = list.handle(async |_| shelf::export_all().await);
-    // Those that a tab shows stay.
+
+    // *Delete all* spares the runs that are open in a tab.
     let unshown: Vec<(String, String)> = all
         .iter()
         .filter(|entry| entry.place == Place::Nowhere)
@@ -123,6 +124,7 @@ fn rows(all: &Rc<Vec<Entry>>, list: &List) -> Html {
         .collect();
     let none = unshown.is_empty().then(|| say!("panel-runs-none-to-delete"));
     let delete_all = list.handle(async move |_| shelf::delete(unshown.clone()).await);
+
     html! {
         <>
         <ul class="plain run-list">
@@ -150,19 +152,20 @@ fn size(bytes: u64) -> i18n::Said {
     }
 }
 
-/// A moment in the person's own way of writing it.
+/// Formats a Unix time in milliseconds for the browser's locale.
 fn when(ms: u64) -> String {
     let options = Object::new();
     for (name, value) in [("dateStyle", "medium"), ("timeStyle", "short")] {
-        // Without it, the date is longer.
+        // If this fails, the date merely has a longer format.
         let _ = Reflect::set(&options, &name.into(), &value.into());
     }
+
     let language = web_sys::window().and_then(|window| window.navigator().language());
     let date = Date::new(&(ms as f64).into());
     date.to_locale_string(language.as_deref().unwrap_or("en"), &options).into()
 }
 
-/// What is said of a run.
+/// Summarises a saved run: its date, duration, servers, actions and branches.
 fn facts(record: &Record) -> String {
     let mut facts = vec![when(record.stored_ms)];
     facts.push(say!("panel-run-length", length = Arg::Time(record.end_us)).into());
@@ -180,7 +183,7 @@ fn facts(record: &Record) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct RowProps {
     entry: Entry,
-    /// What all runs are called.
+    /// The titles of all saved runs, so that a duplicate gets an unused one.
     titles: Rc<Vec<String>>,
     list: List,
 }
@@ -194,9 +197,11 @@ fn Row(props: &RowProps) -> Html {
         Some(_) if record.name.is_empty() && record.seed.is_empty() => say!("panel-run-unreadable").into(),
         _ => record.title(),
     };
+
     let elsewhere = (place == Place::Elsewhere).then(|| say!("panel-run-elsewhere"));
     let here = (place == Place::Here).then(|| say!("panel-run-here"));
     let unreadable = broken.is_some().then(|| say!("panel-run-broken"));
+
     let rename =
         list.handle(clone!([tank, id], async move |name: String| shelf::rename(&tank, &id, &name).await));
     let open = list.handle(clone!([id], async move |_| {
@@ -206,6 +211,7 @@ fn Row(props: &RowProps) -> Html {
     let export = list.handle(clone!([id, title], async move |_| shelf::export(&id, &title).await));
     let deleted = vec![(id, title.clone())];
     let delete = list.handle(async move |_| shelf::delete(deleted.clone()).await);
+
     let (is_here, is_elsewhere) = (here.is_some(), elsewhere.is_some());
     html! {
         <li class={classes!("run-row", is_here.then_some("is-here"))}>
@@ -229,7 +235,7 @@ fn Row(props: &RowProps) -> Html {
     }
 }
 
-/// A button that says why it would do nothing, if so.
+/// Draws a button. If `why` is given, the button is disabled and shows that reason.
 fn does(label: i18n::Said, hint: i18n::Said, why: Option<i18n::Said>, onclick: Callback<MouseEvent>) -> Html {
     let idle = why.is_some();
     let sentence = why.map_or_else(|| hint.into(), sentence);
@@ -240,13 +246,14 @@ fn does(label: i18n::Said, hint: i18n::Said, why: Option<i18n::Said>, onclick: C
     }
 }
 
-/// Brings back what was deleted last.
+/// A button that restores the most recently deleted runs.
 #[component]
 fn Undo(list: &List) -> Html {
     let (last, count) = shelf::deleted();
     let before = use_mut_ref(|| count).replace(count);
-    // The button that was pressed is gone: the focus goes to the one that undoes it.
+    // The delete button has disappeared with its row, so focus the undo button.
     let place = use_element(count, move |button| dom::focus((count > before).then_some(button)));
+
     let [first, ..] = &last[..] else { return Html::default() };
     let text = say!("panel-run-deleted", title = first.title.clone(), count = last.len());
     let onclick = list.handle(async move |_| shelf::bring_back(&last).await);

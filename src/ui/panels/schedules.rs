@@ -1,4 +1,4 @@
-//! Faults on a schedule: to be set, seen and ended.
+//! The form that starts, lists and stops recurring faults.
 
 use crate::i18n::say;
 use crate::sim::options::numbers::ms;
@@ -25,6 +25,7 @@ pub fn Schedules() -> Html {
     let fault = use_state(|| Fault::Crash);
     let every = use_state(|| "5000".to_owned());
     let length = use_state(|| "1000".to_owned());
+
     let typed =
         |field: &UseStateHandle<String>| clone!([field], move |event: Event| field.set(value_of(&event)));
     let choose = clone!([fault], move |event: Event| {
@@ -33,6 +34,7 @@ pub fn Schedules() -> Html {
             fault.set(chosen);
         }
     });
+
     let onsubmit = on_submit(clone!([tank, fault = *fault, every, length], move || {
         let for_good = length.trim().is_empty() || !fault.ends();
         let length = if for_good { Ok(None) } else { ms(&length).map(Some) };
@@ -42,6 +44,7 @@ pub fn Schedules() -> Html {
             Err(why) => tank.notify(Tone::Trouble, say!("panel-schedule-bad", why)),
         }
     }));
+
     let sentence = fault_text(*fault).1.to_string();
     html! {
         <fieldset class="options">

@@ -1,4 +1,5 @@
-//! Can that ever happen? A goal is typed or picked, and looked for in the worker, while the page goes on.
+//! The search panel. The user types or picks a goal, and a worker searches the state space for a run that
+//! reaches it.
 
 use crate::check::goal::{Goal, GoalError};
 use crate::i18n::{self, say};
@@ -16,7 +17,7 @@ use crate::ui::work::jobs::{Job, Wanted};
 use crate::ui::work::news::{Found, News};
 use yew::prelude::*;
 
-/// Goals to pick: the name by which the catalogue has them, and how they are written.
+/// The predefined goals: each one's name in the catalogue, and its text in the goal language.
 const GOALS: [(&str, &str); 10] = [
     ("two-leaders", "leaders >= 2"),
     ("one-term", "violated(ElectionSafety)"),
@@ -39,67 +40,79 @@ const GOALS: [(&str, &str); 10] = [
     ("any", "violated"),
 ];
 
-/// A number to fill in: its name, the least and the most.
-const NUMBERS: [(&str, u32, u32); 7] = [
-    ("servers", 1, 5),
-    ("terms", 0, 9),
-    ("entries", 0, 9),
-    ("restarts", 0, 9),
-    ("held", 0, 8),
-    ("steps", 1, 60),
-    ("memory", 16, 2000),
+/// The numeric fields of the form: name, minimum, maximum and default.
+const NUMBERS: [(&str, u32, u32, u32); 7] = [
+    ("servers", 1, 5, 3),
+    ("terms", 0, 9, 4),
+    ("entries", 0, 9, 3),
+    ("restarts", 0, 9, 2),
+    ("held", 0, 8, HELD_BY_RPC),
+    ("steps", 1, 60, 40),
+    ("memory", 16, 2000, 500),
 ];
 
-/// The shortest time from which a rate is told, in real milliseconds.
+// Indexes into `NUMBERS`.
+const SERVERS: usize = 0;
+const TERMS: usize = 1;
+const ENTRIES: usize = 2;
+const RESTARTS: usize = 3;
+const HELD: usize = 4;
+const STEPS: usize = 5;
+const MEMORY: usize = 6;
+
+/// The default limit of messages in flight if a step is a whole RPC, where only delayed messages count.
+const HELD_BY_RPC: u32 = 1;
+/// The default limit of messages in flight if a step is one message, where all messages count.
+const HELD_BY_MESSAGE: u32 = 4;
+
+/// A search's rate is shown only after this many milliseconds. Before that, starting the worker dominates.
 const RATE_MS_MIN: f64 = 1000.0;
 
-/// Where the messages on their way stand among them.
-const HELD: usize = 4;
-
-/// The form. It outlives the panel.
+/// The search form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
 struct Form {
     goal: String,
     here: bool,
-    /// Whether every message is a step of its own.
+    /// Whether a search step is a single message rather than a whole RPC.
     messages: bool,
-    /// As they were typed, in the order of [`NUMBERS`].
+    /// The text of each numeric field, in the order of [`NUMBERS`].
     numbers: [String; NUMBERS.len()],
 }
 
 impl Default for Form {
     fn default() -> Form {
-        let numbers = [3, 4, 3, 2, 1, 40, 500].map(|number: u32| number.to_string());
+        let numbers = NUMBERS.map(|(.., default)| default.to_string());
         Form { goal: GOALS[0].1.into(), here: false, messages: false, numbers }
     }
 }
 
 impl Form {
-    /// The field at that place of [`NUMBERS`].
+    /// Returns the field with index `at` in [`NUMBERS`].
     fn field(&self, at: usize) -> NumberField<'_> {
-        let (name, least, most) = NUMBERS[at];
+        let (name, min, max, _) = NUMBERS[at];
         let label = say!("panel-search-number", name);
-        NumberField { name, label, bounds: (least, most), text: &self.numbers[at] }
+        NumberField { name, label, bounds: (min, max), text: &self.numbers[at] }
     }
 
-    /// Starts the search, or says what is wrong with the form.
+    /// Starts the search, or returns a message if the form is invalid.
     fn start(&self, tank: &Tank) -> Result<(), String> {
         let goal: Goal = self.goal.parse().map_err(|error: GoalError| error.to_string())?;
-        let servers = if self.here { tank.server_count() } else { self.field(0).parse()? as u8 };
+        let servers = if self.here { tank.server_count() } else { self.field(SERVERS).parse()? as u8 };
         goal.fits(servers)?;
         goal.fits_search()?;
+
         let wanted = Wanted {
             goal: self.goal.clone(),
             from: self.here.then(|| tank.recording()),
             servers,
             rules_off: tank.rules(),
             messages: self.messages,
-            terms: self.field(1).parse()?.into(),
-            entries: self.field(2).parse()?.into(),
-            restarts: self.field(3).parse()? as u8,
-            held: self.field(4).parse()? as u8,
-            steps: self.field(5).parse()?,
-            memory_mb: self.field(6).parse()?,
+            terms: self.field(TERMS).parse()?.into(),
+            entries: self.field(ENTRIES).parse()?.into(),
+            restarts: self.field(RESTARTS).parse()? as u8,
+            held: self.field(HELD).parse()? as u8,
+            steps: self.field(STEPS).parse()?,
+            memory_mb: self.field(MEMORY).parse()?,
             state: None,
         };
         desk::start(tank, Job::Search(wanted));
@@ -107,55 +120,62 @@ impl Form {
     }
 }
 
-/// The questions that can be picked, in words.
+/// Returns the translated titles of the predefined goals.
 pub fn goals() -> impl Iterator<Item = String> {
     GOALS.iter().map(|(name, _)| say!("panel-search-goal", name = *name).to_string())
 }
 
-/// Looks for the goal at that place, with what else stands in the form.
+/// Searches for the predefined goal with index `at`, using the form's current limits.
 pub fn look_for(tank: &Tank, at: usize) {
     let Some((_, goal)) = GOALS.get(at) else { return };
     let store = tank.store::<Form>();
     store.update(|form| form.goal = (*goal).to_owned());
+
     let form = store.read().clone();
     report(tank, form.start(tank));
 }
 
-/// The panel.
+/// The search form with its progress and result, followed by the fuzzing panel.
 #[component]
 pub fn SearchPanel() -> Html {
     let tank = use_tank();
     let store = use_store(tank.store::<Form>());
     let form = store.read().clone();
+
     let trouble = use_state_eq(String::new);
     use_effect_with(form.clone(), clone!([trouble], move |_| trouble.set(String::new())));
+
     let task = use_view(desk::task);
     let off = use_view(|tank| tank.rules().off().map(Rule::name).collect::<Vec<_>>());
-    // What was found with other rules says nothing about these.
     let rules = use_view(Tank::rules);
-    let holds = |task: &&Task| match &*task.job {
+
+    // Hide a result that was found under other rules.
+    let search = task.as_ref().as_ref().filter(|task| match &*task.job {
         Job::Search(wanted) => task.result.is_none() || wanted.rules_off == *rules,
         _ => false,
-    };
+    });
+    let busy = search.is_some_and(|task| task.result.is_none());
+
     let field = |set: fn(&mut Form, String)| bind::<_, InputEvent>(&store, set);
     let pick = bind(&store, |form, at| {
         if let Some((_, goal)) = at.parse().ok().and_then(|at: usize| GOALS.get(at)) {
             form.goal = (*goal).to_owned();
         }
     });
-    let searches = |task: &Task| task.result.is_none() && matches!(*task.job, Job::Search(_));
-    let busy = task.as_ref().as_ref().is_some_and(searches);
     let onsubmit = on_submit(
         clone!([tank, form, trouble], move || trouble.set(form.start(&tank).err().unwrap_or_default()))
     );
     let cancel = clone!([tank], move |_: MouseEvent| desk::cancel(&tank));
-    let grain = bind(&store, |form, grain| {
-        form.messages = grain == "message";
-        // Of gestures few have to be kept on their way; messages all are.
-        form.numbers[HELD] = if form.messages { "4" } else { "1" }.into();
+    let set_granularity = bind(&store, |form, granularity| {
+        form.messages = granularity == "message";
+        form.numbers[HELD] = if form.messages { HELD_BY_MESSAGE } else { HELD_BY_RPC }.to_string();
     });
+
     let picked = GOALS.iter().position(|(_, goal)| *goal == form.goal);
     let error = form.goal.parse::<Goal>().err();
+    // The current state already fixes the number of servers.
+    let first_number = if form.here { TERMS } else { SERVERS };
+
     html! {
         <>
         <div class="options-panel search">
@@ -172,19 +192,19 @@ pub fn SearchPanel() -> Html {
                 </label>
                 <div id="goal-error" role="status">{ for error.map(|error| place(&form.goal, &error)) }</div>
                 <div class="group" role="radiogroup" aria-label={say!("panel-search-from").to_string()}>
-                    <label class="check"><input type="radio" name="from" value="empty" checked={!form.here} oninput={field(|form, _| form.here = false)} />{ say!("panel-search-fresh", servers = form.numbers[0].trim()) }</label>
+                    <label class="check"><input type="radio" name="from" value="empty" checked={!form.here} oninput={field(|form, _| form.here = false)} />{ say!("panel-search-fresh", servers = form.numbers[SERVERS].trim()) }</label>
                     <label class="check"><input type="radio" name="from" value="here" checked={form.here} oninput={field(|form, _| form.here = true)} />{ say!("panel-search-here") }</label>
                 </div>
                 <details>
                     <summary>{ say!("panel-search-limits").into_html() }</summary>
                     <label>{ say!("panel-search-grain") }
-                        <select class="field" name="grain" onchange={grain}>
+                        <select class="field" name="grain" onchange={set_granularity}>
                             <option value="" selected={!form.messages}>{ say!("panel-search-grain-call").into_html() }</option>
                             <option value="message" selected={form.messages}>{ say!("panel-search-grain-message").into_html() }</option>
                         </select>
                     </label>
                     <div class="setup-grid">
-                        { for (usize::from(form.here)..NUMBERS.len()).map(|at| form.field(at).render(bind(&store, move |form, text| form.numbers[at] = text))) }
+                        { for (first_number..NUMBERS.len()).map(|at| form.field(at).render(bind(&store, move |form, text| form.numbers[at] = text))) }
                     </div>
                 </details>
                 <p class="faint">{ (if off.is_empty() { say!("panel-search-rules-on") } else { say!("panel-search-rules-off", rules = i18n::all(off.iter().copied())) }).into_html() }</p>
@@ -194,33 +214,36 @@ pub fn SearchPanel() -> Html {
                 </div>
             </form>
             <p class="trouble" role="alert">{ (*trouble).clone() }</p>
-            <div>{ for task.as_ref().as_ref().filter(holds).map(|task| shown(&tank, task)) }</div>
+            <div>{ for search.map(|task| shown(&tank, task)) }</div>
         </div>
         <HuntPanel />
         </>
     }
 }
 
-/// Where a goal is wrong, and what is.
+/// Draws a parse error, and the goal with the offending character marked.
 fn place(goal: &str, error: &GoalError) -> Html {
-    let letters: Vec<char> = goal.chars().collect();
-    let at = error.column.saturating_sub(1).min(letters.len());
-    let text = |part: &[char]| part.iter().collect::<String>();
+    let mut chars = goal.chars();
+    let before: String = chars.by_ref().take(error.column.saturating_sub(1)).collect();
+    let marked = chars.next().unwrap_or(' ').to_string();
+    let after: String = chars.collect();
+
     html! {
         <>
             <p class="trouble">{ error.to_string() }</p>
-            <p class="goal-place" aria-hidden="true">{ text(&letters[..at]) }<mark>{ letters.get(at).map_or(" ".into(), |letter| letter.to_string()) }</mark>{ text(letters.get(at + 1..).unwrap_or_default()) }</p>
+            <p class="goal-place" aria-hidden="true">{ before }<mark>{ marked }</mark>{ after }</p>
         </>
     }
 }
 
-/// What became of a search so far.
+/// Draws the progress or the result of a search.
 pub(super) fn shown(tank: &Tank, task: &Task) -> Html {
     let Job::Search(wanted) = &*task.job else { return html! {} };
-    let (states, depth) = (task.progress.states, task.progress.depth);
-    // So short a time says little about the rate: most of it is the worker's start.
-    let known = task.since_ms > RATE_MS_MIN;
-    let rate = if known { (states as f64 / (task.since_ms / 1000.0)) as u64 } else { 0 };
+    let states = task.progress.states;
+    let depth = task.progress.depth;
+    let seconds = task.since_ms / 1000.0;
+    let rate = if task.since_ms > RATE_MS_MIN { (states as f64 / seconds) as u64 } else { 0 };
+
     match task.result.as_deref() {
         None => html! {
             <p class="search-progress" data-progress={states.to_string()}>{ say!("panel-search-progress", states, depth, rate).into_html() }</p>
@@ -239,6 +262,7 @@ fn found_html(tank: &Tank, wanted: &Wanted, found: &Found, rate: u64) -> Html {
     let onclick = clone!([tank, found], move |_: MouseEvent| {
         report(&tank, tank.present(found.recording.clone(), title.clone(), found.marks.clone(), found.from));
     });
+
     html! {
         <div class="search-result">
             <p role="status">{ (match found.states {

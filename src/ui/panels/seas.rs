@@ -1,4 +1,4 @@
-//! The button on the stage that names the sea in force, and its menu of all four.
+//! The button in the cluster view that names the active fault preset, and its menu of presets.
 
 mod source;
 
@@ -9,10 +9,10 @@ use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// The name of the menu, by which the browser opens it.
+/// The DOM ID of the menu's popover.
 const MENU: &str = "sea-menu";
 
-/// The button and its menu; neither while a lesson offers no sea.
+/// The fault preset button and its menu. Hidden if the current lesson allows no preset.
 #[component]
 pub fn SeaMenu() -> Html {
     let (tank, page) = (use_tank(), use_page());

@@ -1,4 +1,4 @@
-//! The setup form: what can stand in the address, as fields.
+//! The form that sets up a new run. Its fields correspond to the parameters of the page's URL.
 
 use crate::i18n::say;
 use crate::sim::{Options, Setup};
@@ -44,14 +44,15 @@ impl Fields {
         fields
     }
 
-    /// The setup that the fields make, or what is wrong with them.
+    /// Parses the fields into a setup, with any validation errors.
     fn read(&self) -> url::Wanted {
         let pairs = self.0.iter().filter(|(name, value)| match *name {
             "state" | "off" => !value.trim().is_empty(),
-            // A state brings its number of servers with it.
+            // An initial state determines the number of servers.
             "servers" => self.get("state").trim().is_empty(),
             _ => true,
         });
+
         let query: Vec<String> =
             pairs.map(|(name, value)| format!("{name}={}", url::encode(value))).collect();
         url::parse(&query.join("&"))
@@ -71,10 +72,11 @@ fn SetupForm() -> Html {
     let tank = use_tank();
     let fields = use_state(|| {
         let recording = tank.recording();
-        // What was switched while the run went on is what one has in mind.
+        // Start from the current options, which the user may have changed during the run.
         Fields::of(&Setup { options: tank.options(), ..recording.setup }, &recording.start)
     });
     let wanted = Rc::new(fields.read());
+
     let change =
         Callback::from(clone!([fields], move |(name, value): (&'static str, String)| fields
             .set(fields.with(name, value))));
@@ -84,11 +86,13 @@ fn SetupForm() -> Html {
     }));
     let dice = clone!([fields], move |_: MouseEvent| fields
         .set(fields.with("seed", begin::fresh_seed().to_string())));
+
     let onsubmit = on_submit(clone!([wanted], move || {
         if wanted.troubles.is_empty() && begin::begin(&tank, &wanted.setup, wanted.start.clone()) {
             page.dispatch(Change::Close(Open::Setup));
         }
     }));
+
     let bad = !wanted.troubles.is_empty();
     html! {
         <form class="setup" {onsubmit}>

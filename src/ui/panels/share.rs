@@ -1,4 +1,4 @@
-//! The run as a link or a file, for somebody else.
+//! The dialog that shares a run as a link or a file.
 
 mod source;
 
@@ -25,17 +25,18 @@ pub fn ShareDialog() -> Html {
     page_dialog(&page, Open::Share, say!("panel-share"), html! { <ShareForm /> })
 }
 
-/// On paper: the address of the example's step, or else of the page. The link to a run of one's own is too long to type.
+/// A link for printouts: to the example's current step, or else to the page. A link to a user's own run is
+/// too long to type.
 #[component]
 pub fn PrintedLink() -> Html {
     let link = use_page_view(|_, page| short_link(page));
     html! { <p class="printed-link">{ (*link).clone().unwrap_or_else(|| address::with_query("")) }</p> }
 }
 
-/// At which moment the link opens.
+/// The point of the run at which a shared link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum At {
-    /// The page's own recording at the current step: its name says it all.
+    /// The current step of a lesson or built-in recording, which a short link can name.
     Step,
     Here,
     End,
@@ -45,10 +46,11 @@ enum At {
 #[component]
 fn ShareForm() -> Html {
     let tank = use_tank();
-    // Before time is stopped: a run that played goes on playing where it is opened.
+    // Capture the run before pausing it, so that a playing run also plays for the recipient.
     let page = use_page();
     let shared = use_memo((), |()| source::shared(&page));
     use_still(&tank);
+
     let at = use_state(|| match (&shared.step, shared.document.open.events) {
         (Some(_), _) => At::Step,
         (None, Some(_)) => At::Here,
@@ -56,6 +58,7 @@ fn ShareForm() -> Html {
     });
     let playing = use_state(|| shared.document.open.playing);
     let made = use_async((*at, *playing), make_link(Rc::clone(&shared), *at, *playing));
+
     let note = use_state(String::new);
     let link = match &*made {
         Made::Link(link) if *at != At::Step => Made::Link(address::with_note(link, &note).into()),
@@ -63,6 +66,7 @@ fn ShareForm() -> Html {
     };
     let oninput = clone!([note = note.setter()], move |event: InputEvent| note.set(value_of(&event)));
     let save = clone!([tank], move |_: MouseEvent| begin::save(&tank));
+
     let now = || say!("panel-share-here", now = Arg::Time(shared.now_us));
     let at_the_end = shared.document.open.events.is_none();
     let ats = [
@@ -72,6 +76,7 @@ fn ShareForm() -> Html {
         Some((At::Start, say!("panel-share-start"))),
     ];
     let branches = shared.document.branches.len();
+
     html! {
         <div class="share">
             <div class="share-choices">
@@ -79,7 +84,7 @@ fn ShareForm() -> Html {
                     <legend>{ say!("panel-share-at").into_html() }</legend>
                     { for ats.into_iter().flatten().map(|(one, text)| choice("share-at", text, one == *at, clone!([at], move || at.set(one)))) }
                 </fieldset>
-                // The address of a step says nothing about playing.
+                // A short link to a step can't specify whether the run plays.
                 <fieldset disabled={*at == At::Step}>
                     <legend>{ say!("panel-share-run").into_html() }</legend>
                     { for [false, true].map(|one| choice("share-playing", say!("panel-share-playing", playing = one), one == *playing, clone!([playing], move || playing.set(one)))) }
@@ -101,7 +106,6 @@ fn ShareForm() -> Html {
     }
 }
 
-/// One of several, of which one is chosen.
 fn choice(name: &'static str, text: Said, checked: bool, choose: impl Fn() + 'static) -> Html {
     html! {
         <label key={text.to_string()} class="check">
@@ -111,7 +115,7 @@ fn choice(name: &'static str, text: Said, checked: bool, choose: impl Fn() + 'st
     }
 }
 
-/// The link of what is chosen; packing takes a moment.
+/// Builds the link for the chosen options. Asynchronous, because the run is compressed.
 async fn make_link(shared: Rc<Shared>, at: At, playing: bool) -> Made {
     let events = match (at, &shared.step) {
         (At::Step, Some(address)) => return Made::Link(address.clone().into()),

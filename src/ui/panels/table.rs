@@ -1,4 +1,4 @@
-//! The state as a table: everything that the picture shows, for those who do not look at pictures.
+//! The cluster's state as a table: a text alternative to the cluster view.
 
 mod source;
 
@@ -13,7 +13,7 @@ use crate::ui::words::kind_words;
 use source::{ServerRow, View};
 use yew::prelude::*;
 
-/// The lines of the table, in the parts of the paper's Figure 2.
+/// Returns the table's row headings, grouped as in Figure 2.
 fn parts(leader: Option<ServerId>) -> [(Option<Said>, Vec<Said>); 4] {
     let about = leader.map_or_else(|| "none".into(), Arg::from);
     [
@@ -45,10 +45,10 @@ fn parts(leader: Option<ServerId>) -> [(Option<Said>, Vec<Said>); 4] {
     ]
 }
 
-/// A text that is longer than this stands once if it is the same for all servers.
+/// Cells longer than this are merged if all servers have the same text.
 const SHORT: usize = 12;
 
-/// What a line of the table says of each server.
+/// Draws each server's cell in one row of the table.
 fn cells(rows: &[ServerRow], line: usize) -> Html {
     let texts: Vec<String> = rows.iter().map(|row| row.cells[line].to_string()).collect();
     if let [first, others @ ..] = &texts[..]
@@ -60,7 +60,7 @@ fn cells(rows: &[ServerRow], line: usize) -> Html {
     rows.iter().zip(texts).map(|(row, text)| html! { <td key={row.id.number()}>{ text }</td> }).collect()
 }
 
-/// The state as a table.
+/// Shows the servers, cut links, messages and logs as text.
 #[component]
 pub fn StateTable() -> Html {
     let tank = use_tank();
@@ -69,6 +69,7 @@ pub fn StateTable() -> Html {
     let choose = |selected: Selected| clone!([tank], move |_: MouseEvent| tank.select(Some(selected)));
     let mut lines = 0..;
     let columns = rows.len() + 1;
+
     html! {
         <div class="table-wrap">
             <h3>{ say!("panel-table-servers").into_html() }</h3>

@@ -1,4 +1,4 @@
-//! One thing to try after another, for a first visit. A tip that was followed never comes back.
+//! Tips that suggest one thing to try at a time on a first visit. A completed tip is not shown again.
 
 mod source;
 
@@ -11,15 +11,15 @@ use crate::ui::tank::{Selected, Tank};
 use source::did;
 use yew::prelude::*;
 
-/// Something to try.
+/// A suggestion for a new visitor.
 struct Offer {
-    /// Its name in the catalogue.
+    /// Selects the tip's text in the catalogue.
     name: &'static str,
-    /// Whether it was tried.
+    /// Whether the visitor has followed the tip.
     tried: fn(&Tank) -> bool,
 }
 
-/// All of them, in order. Each builds on what the one before has left.
+/// The tips in order. Each builds on the state that the previous one leaves.
 const OFFERS: [Offer; 6] = [
     Offer { name: "write", tried: source::has_committed },
     Offer { name: "crash", tried: |tank| did(tank, |action| matches!(action, Action::Crash { .. })) },
@@ -32,14 +32,14 @@ const OFFERS: [Offer; 6] = [
     Offer { name: "why", tried: |tank| matches!(tank.selected(), Some(Selected::Question(_))) },
 ];
 
-/// Where the number of things that were tried is kept.
+/// The storage key for the number of completed tips.
 const KEY: &str = "invitation";
 
 fn tried() -> usize {
     prefs::read(KEY).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
-/// Goes on to the first that was not tried yet.
+/// Skips the completed tips, saves their number, and returns the index of the next.
 fn go_on(tank: &Tank, tried: &mut usize) -> usize {
     let more = OFFERS.iter().skip(*tried).take_while(|offer| (offer.tried)(tank)).count();
     if more > 0 {
@@ -49,13 +49,13 @@ fn go_on(tank: &Tank, tried: &mut usize) -> usize {
     *tried
 }
 
-/// The tip.
+/// Shows the first tip that the visitor has not followed yet.
 #[component]
 pub fn Tip() -> Html {
     let count = use_mut_ref(tried);
     let name = use_view(move |tank| {
         let at = go_on(tank, &mut count.borrow_mut());
-        // A recording has its own next step, and while time stands still the stage says what to do.
+        // Playback and manual mode show their own instructions.
         let busy = tank.playback().is_some() || tank.is_manual();
         OFFERS.get(at).filter(|_| !busy).map(|offer| offer.name)
     });

@@ -1,4 +1,4 @@
-//! Load: background clients, to be set to work, seen and stopped.
+//! The form that starts and stops a workload of background clients.
 
 use crate::explain;
 use crate::i18n::say;
@@ -16,7 +16,7 @@ use crate::ui::setup::options::choice_label;
 use crate::ui::tank::{Tank, Tone};
 use yew::prelude::*;
 
-/// The fields, by name.
+/// The names of the form's text fields.
 const FIELDS: [&str; 6] = ["clients", "every", "reads", "increments", "keys", "hot"];
 
 fn written(workload: &Workload, name: &str) -> String {
@@ -30,7 +30,7 @@ fn written(workload: &Workload, name: &str) -> String {
     }
 }
 
-/// The workload with what was typed in a field.
+/// Parses `text` into the workload's field `name`.
 fn set(workload: &mut Workload, name: &str, text: &str) -> Result<(), String> {
     let text = text.trim();
     match name {
@@ -44,12 +44,13 @@ fn set(workload: &mut Workload, name: &str, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The form, and what is asked now with a button that stops it.
+/// The workload form, and the active workload with a button that stops it.
 #[component]
 pub fn Load() -> Html {
     let tank = use_tank();
     let now = use_view(Tank::workload);
     let wanted = use_state(|| Workload { clients: 3, reads_ppm: 500_000, ..Workload::default() });
+
     let change = Callback::from(clone!([tank, wanted], move |(name, value): (&'static str, String)| {
         let mut next = *wanted;
         match set(&mut next, name, &value) {
@@ -65,10 +66,12 @@ pub fn Load() -> Html {
         let mode = ReadMode::ALL.iter().find(|(name, _)| *name == value).map(|(_, mode)| *mode);
         wanted.set(Workload { mode, ..*wanted });
     });
+
     let onsubmit = on_submit(clone!([tank, wanted = *wanted], move || {
         acts::act(&tank, Action::Workload(wanted));
     }));
     let stop = move || acts::act(&tank, Action::Workload(Workload::none()));
+
     html! {
         <fieldset class="options">
             <legend>{ say!("panel-load").into_html() }</legend>

@@ -1,4 +1,4 @@
-//! Reads from the run what the field for writes needs.
+//! Reads from the run which server the request field will contact.
 
 use crate::ui::tank::Tank;
 

@@ -5,43 +5,42 @@ use crate::layout::tape::{Picture, Window};
 use crate::timeline::{BranchId, Recording, Timeline};
 use crate::ui::tank::Tank;
 
-/// What stands in a row of the tree.
+/// One branch in the tree.
 #[derive(Clone, PartialEq)]
 pub struct Row {
-    /// Which branch it is.
     pub id: BranchId,
-    /// Its name.
     pub name: String,
     /// How many branches lie above it in the tree.
     pub depth: usize,
-    /// Whether it is the one that is shown.
+    /// Whether this branch is being shown.
     pub current: bool,
-    /// Where it leaves which branch, in microseconds.
+    /// The parent branch's name, and the time of the fork in microseconds.
     pub leaves: Option<(String, u64)>,
-    /// How many actions it has.
+    /// The number of recorded actions.
     pub actions: usize,
-    /// Whether time passes at its end.
+    /// Whether the simulation is currently extending this branch.
     pub grows: bool,
-    /// When it ends.
+    /// The simulated time at which the branch ends.
     pub end_us: u64,
-    /// How it runs here, if not as where it was made.
+    /// A warning if the branch replays differently from how it was recorded.
     pub differs: Option<String>,
 }
 
-/// The time of the first action that a branch does not share with the one that it left, in microseconds.
+/// Returns the time of the first action that a branch does not share with its parent.
 fn leaves_at(own: &Recording, parent: &Recording) -> u64 {
     let shared = own.actions.iter().zip(&parent.actions).take_while(|(a, b)| a == b).count();
     own.actions.get(shared).map_or(own.end.at_us, |stamped| stamped.when.at_us)
 }
 
-/// The tree, row by row: each branch after the one that it left.
+/// Returns the branches in depth-first order.
 pub fn rows(tank: &Tank) -> Vec<Row> {
     let mut rows = Vec::new();
     tank.look(|timeline| add_below(timeline, None, 0, &mut rows));
+
     let grows = tank.is_playing() && tank.look(Timeline::is_at_end);
     if let Some(row) = rows.iter_mut().find(|row| row.current && grows) {
         row.grows = true;
-        // Its picture grows by tenths of a second, not in every frame.
+        // Round to tenths of a second, so that the thumbnail is not redrawn in every frame.
         row.end_us -= row.end_us % 100_000;
     }
     rows
@@ -71,7 +70,7 @@ pub fn can_undo(tank: &Tank) -> bool {
     tank.look(Timeline::can_undo)
 }
 
-/// The picture of a branch's tape in a window of time, and whether any of the branch has been replayed yet.
+/// Returns the layout of a branch's term history, and whether any of the branch has been replayed yet.
 pub fn picture(tank: &Tank, id: BranchId, window: &Window) -> Option<(Picture, bool)> {
     tank.look(|timeline| {
         let branch = timeline.find_branch(id)?;

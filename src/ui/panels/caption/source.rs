@@ -1,4 +1,4 @@
-//! Reads from the run what the caption says.
+//! Chooses the caption's text from the state and the recent events of the run.
 
 use crate::explain::{Claim, Fate, Headline, Scene, headline, sentence, situation};
 use crate::i18n::say;
@@ -10,39 +10,40 @@ use crate::ui::tank::Tank;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// The most events of a move that are compared.
+/// The maximum number of events to rank by importance after a learner's move.
 const RANKED_MAX: usize = 200;
 
-/// What was said last, so that each event is put into words once.
+/// Caches the caption, so that each event is described only once.
 #[derive(Default)]
 pub struct Latest {
     generation: u64,
     /// In a lesson, the first event after its set-up.
     since: Option<u64>,
-    /// The first event that was not looked at yet.
+    /// The first event that has not been examined yet.
     next: u64,
-    /// The last event that mattered.
+    /// The caption for the latest significant event.
     news: Option<Rc<Status>>,
-    /// What `look` returned last.
+    /// The caption that was returned last.
     shown: Option<Rc<Status>>,
 }
 
 impl Latest {
-    /// Says nothing of the events before this one, nor of any action.
+    /// If `since` is given, ignores all earlier events and all actions.
     pub fn begin_at(&mut self, since: Option<u64>) {
         if self.since != since {
             *self = Latest { since, generation: u64::MAX, ..Latest::default() };
         }
     }
 
-    /// What matters most now: a violation, a situation, or else the last event that mattered.
-    /// Once a move in a lesson is over, that is its most important event.
+    /// Returns the current caption: a violation, else a notable state of the cluster, else the latest
+    /// significant event. After a learner's move in a lesson, that is the move's most important event.
     pub fn look(&mut self, tank: &Tank) -> Option<Rc<Status>> {
         let news = self.news(tank);
         let violated = tank.unheeded().into_iter().next();
         let is_at_rest = !tank.is_playing() && !tank.is_animating();
         let move_start = if tank.playback().is_some() { self.since } else { tank.move_start() };
         let start = self.since.zip(move_start).map(|(since, moved)| since.max(moved)).filter(|_| is_at_rest);
+
         self.shown = tank.with_shown(|run| {
             let violated =
                 violated.filter(|it| it.event.0 < run.world().events()).map(|it| Status::of_violation(&it));
@@ -50,6 +51,7 @@ impl Latest {
             if self.since.is_some_and(|since| run.world().events() <= since) {
                 return None;
             }
+
             let standing = violated.or_else(|| Some(Status::of_situation(run, situation(run.world())?)));
             let mut status = standing.map(Rc::new).or(news)?;
             if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
@@ -60,16 +62,17 @@ impl Latest {
         self.shown.clone()
     }
 
-    /// The last event that mattered.
+    /// Returns the caption for the latest significant event.
     fn news(&mut self, tank: &Tank) -> Option<Rc<Status>> {
         tank.with_shown(|run| {
             let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
             if self.generation != tank.generation() || happened < self.next {
                 *self = Latest { generation: tank.generation(), since: self.since, ..Latest::default() };
             }
+
             let from = self.next.max(self.since.unwrap_or(0));
             match headline(run, EventId(from)) {
-                // While time stands still, each delivery is the learner's, and deserves its sentence.
+                // In manual mode the learner delivers each message, so describe even routine ones.
                 Headline::NoNews if self.since.is_some() && run.world().is_manual() && happened > from => {
                     self.news = last_decision(run, from).or(self.news.take());
                 }
@@ -85,18 +88,19 @@ impl Latest {
                 // The old sentence may no longer be true.
                 Headline::Unknown => self.news = None,
             }
+
             self.next = happened;
             self.news.clone()
         })
     }
 
-    /// What was said last, whatever has happened since, unless another run is shown.
+    /// Returns the previous caption without updating it, unless the run has been replaced.
     pub fn held(&mut self, tank: &Tank) -> Option<Rc<Status>> {
         if self.generation == tank.generation() { self.shown.clone() } else { self.look(tank) }
     }
 }
 
-/// The last decision of a server, from the event of that number on.
+/// Describes the last event, from number `from` on, in which a server applied a rule.
 fn last_decision(run: &Run, from: u64) -> Option<Rc<Status>> {
     let event = run
         .events()
@@ -107,7 +111,7 @@ fn last_decision(run: &Run, from: u64) -> Option<Rc<Status>> {
     Some(Rc::new(Status::of_event(run, &sentence(event, Scene::of(run)))))
 }
 
-/// The most important event from the one of that number on; of equals, the last.
+/// Describes the most important event from number `from` on. The later event wins a tie.
 fn find_most_important(run: &Run, from: u64) -> Option<Rc<Status>> {
     let rank_claim = |claim: &Claim| match *claim {
         Claim::Entries { fate: Fate::Deleted, .. } => Some(4),
@@ -116,21 +120,23 @@ fn find_most_important(run: &Run, from: u64) -> Option<Rc<Status>> {
         Claim::Vote { granted: false, .. } | Claim::Append { accepted: false, .. } => Some(1),
         _ => None,
     };
+
     let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
     let sentences =
         events.filter(|event| !event.guards.is_empty()).map(|event| sentence(event, Scene::of(run)));
     let ranked = sentences.map(|said| (said.claims.iter().filter_map(rank_claim).max(), said));
-    // A refusal is the news only if nothing but its reply has followed.
+
+    // A refusal counts only if at most its reply has followed.
     let is_recent = |n: usize, rank: Option<u8>| rank > Some(1) || rank.is_some() && n <= 1;
     let news = ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
     let (_, said) = news.min_by_key(|(rank, _)| Reverse(*rank))?;
     Some(Rc::new(Status::of_event(run, &said)))
 }
 
-/// What the caption says before anything has happened.
+/// Returns the caption for a run without significant events.
 pub fn opening(tank: &Tank) -> String {
     tank.look(|timeline| {
-        // A given state is no longer worth a mention once the trace has lost the first events.
+        // Stop mentioning a custom initial state once the trace has dropped its first events.
         let lost = timeline.run().events().front().is_some_and(|event| event.id.0 > 0);
         let has_guests = !timeline.run().world().guest_seats().is_empty();
         say!("panel-caption-begin", first = lost || has_guests || timeline.recording().start == Start::Empty)
@@ -149,6 +155,7 @@ fn slow_disk(world: &World) -> Option<ServerId> {
     if world.is_manual() || running.clone().any(|server| server.node.is_leader()) {
         return None;
     }
+
     let write_us = |server: &Server| {
         server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
     };

@@ -14,7 +14,7 @@ pub fn branches(tank: &Tank) -> (Vec<(BranchId, String)>, BranchId) {
     })
 }
 
-/// The branch that this one has left, if any.
+/// Returns the branch from which branch `id` was forked, if any.
 pub fn parent(tank: &Tank, id: BranchId) -> Option<BranchId> {
     tank.look(|timeline| timeline.parent(timeline.find_branch(id)?))
 }
@@ -26,31 +26,31 @@ pub fn is_shown(tank: &Tank, id: BranchId) -> bool {
 
 /// The result of a comparison.
 pub struct Compared {
-    /// Where the branches part; nothing if they are the same.
+    /// Where the branches diverge, or `None` if they are identical.
     pub parted: Option<Parted>,
-    /// What differs at their ends.
+    /// The differences between the final states.
     pub differences: Vec<Difference>,
-    /// Whether one of them goes on after the last event that was compared.
+    /// Whether the comparison reached its event limit before both branches ended.
     pub cut_short: bool,
-    /// When the longer one ends.
+    /// The end time of the longer branch.
     pub end_us: u64,
     /// The axis of time that both pictures share.
     pub window: Window,
-    /// The picture of each branch's tape.
+    /// The layout of each branch's term history.
     pub pictures: Pair<Picture>,
 }
 
-/// Where two branches part.
+/// The point at which two branches diverge.
 pub struct Parted {
-    /// How many events are the same in both.
+    /// The number of events that both branches share.
     pub same: u64,
-    /// When the last of them was.
+    /// The time of the last shared event.
     pub same_until_us: u64,
-    /// The time and the sentence of each branch's next event; nothing if the branch has ended.
+    /// The time and description of each branch's next event, or `None` if the branch ends there.
     pub next: Pair<Option<(u64, String)>>,
 }
 
-/// Compares two branches, a slice at a time. It keeps the replayed runs to itself.
+/// Compares two branches incrementally, on its own replays of them.
 #[derive(Default)]
 pub struct Comparer {
     comparing: Option<Comparing>,
@@ -76,7 +76,7 @@ impl Comparer {
         }
     }
 
-    /// The result once there is one: in the page's present language, with pictures that are `width` wide.
+    /// Returns the finished comparison in the page's current language, laid out for `width`.
     pub fn result(&self, width: f64) -> Option<Compared> {
         let result = self.result.as_ref()?;
         let end_us = result.end_us[0].max(result.end_us[1]).max(1);

@@ -1,19 +1,19 @@
-//! Reads from the run what the console tells and offers.
+//! Reads the console's replies and completions from the run.
 
 use crate::console::{Line, Shell, complete};
 use crate::ui::tank::Tank;
 
-/// Attaches a shell to the run: the replies that C1 has received so far are no news to it.
+/// Attaches a shell to the run, skipping the replies that client C1 has already received.
 pub fn attach(tank: &Tank, shell: &mut Shell) {
     tank.with(|run| shell.attach(run));
 }
 
-/// What C1 has learnt since the shell last asked.
+/// Returns the replies that client C1 has received since the last poll.
 pub fn news(tank: &Tank, shell: &mut Shell) -> Vec<Line> {
     tank.with(|run| shell.poll(run))
 }
 
-/// The ways in which a line could go on.
+/// Returns the completions of a partly typed line.
 pub fn completions(tank: &Tank, line: &str) -> Vec<String> {
     tank.with(|run| complete(line, run))
 }

@@ -1,4 +1,4 @@
-//! A client: what it knows about its last request, and the life of that request from its call to its outcome.
+//! The details of a client: its state, and the events of its last request.
 
 use super::{lines_html, source};
 use crate::i18n::say;
@@ -9,14 +9,12 @@ use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// What the details of a client need.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClientProps {
-    /// Which client.
     pub id: ClientId,
 }
 
-/// A client in full.
+/// Shows a client's state and requests.
 #[component]
 pub fn ClientDetails(props: &ClientProps) -> Html {
     let tank = use_tank();
@@ -25,12 +23,12 @@ pub fn ClientDetails(props: &ClientProps) -> Html {
     html! { <><Life id={props.id} />{ lines_html(lines) }{ list(about_client(props.id)) }</> }
 }
 
-/// The last request: what the client knows of it, and what has happened to it.
+/// Shows the status of a client's last request, and the events that concern it.
 #[component]
 fn Life(props: &ClientProps) -> Html {
     let tank = use_tank();
     let id = props.id;
-    // Told anew when something has happened to the request, and not in each frame.
+    // Recompute only when the request makes progress, not in every frame.
     let stage = use_view_of(tank.clone(), id, |tank, id| source::stage(tank, *id));
     let told = use_memo((id, stage, tank.generation()), |(_, stage, _)| {
         Some(source::request(&tank, id, (**stage)?.serial()?))

@@ -1,4 +1,4 @@
-//! A log entry, from its origin to the state machines: whether it is committed, and by which rule or why not.
+//! The details of a log entry: where it is stored, and why it is or is not committed.
 
 use super::{lines_html, source};
 use crate::i18n::say;
@@ -10,25 +10,24 @@ use crate::ui::pieces::said::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the details of an entry need.
 #[derive(Clone, PartialEq, Properties)]
 pub struct EntryProps {
-    /// In whose log.
+    /// The server whose log holds the entry.
     pub id: ServerId,
-    /// Where.
     pub index: Index,
 }
 
-/// An entry in full.
+/// Shows an entry's content, origin and replication status.
 #[component]
 pub fn EntryDetails(props: &EntryProps) -> Html {
     let tank = use_tank();
     let &EntryProps { id, index } = props;
     let spread = use_view_of(tank.clone(), (id, index), |tank, &(id, index)| source::spread(tank, id, index));
-    // Its story is looked for anew when the entry has got further, and not in each frame.
+    // Search the trace again only when the entry's status changes, not in every frame.
     let told = use_memo((id, index, Rc::clone(&spread), tank.generation()), |(_, _, spread, _)| {
         Some(source::entry(&tank, id, index, (**spread)?))
     });
+
     match &*told {
         Some(_) if tank.is_black_box() => {
             html! { <p>{ say!("panel-entry-applied", server = id, index).into_html() }</p> }

@@ -1,4 +1,4 @@
-//! A message: why it was sent, what its receiver will make of it, and what came of it.
+//! The details of a message: why it was sent, its fields, and the effect of its delivery.
 
 use super::lines_html;
 use super::source::{self, Flight};
@@ -16,30 +16,31 @@ use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::{self, Line, content_lines, content_name, kind_words, line};
 use yew::prelude::*;
 
-/// What the details of a message need.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MessageProps {
-    /// Which message.
     pub name: PacketName,
 }
 
-/// A message in full.
+/// Shows a message's fields, cause and status.
 #[component]
 pub fn MessageDetails(props: &MessageProps) -> Html {
     let name = props.name;
     let tank = use_tank();
     let facts = use_view_of(tank.clone(), name, |tank, name| source::flight(tank, *name));
-    // A message that has arrived is remembered as it was.
+
+    // Keep showing the message's fields after it has left the network.
     let last = use_mut_ref(|| None::<(PacketName, Flight)>);
     if let Some(facts) = &*facts {
         *last.borrow_mut() = Some((name, facts.clone()));
     }
     let known = last.borrow().as_ref().filter(|(of, _)| *of == name).map(|(_, facts)| facts.clone());
+
     let cause = known.as_ref().map(|known| known.cause);
     let cause = use_memo((cause, tank.generation()), |_| told(&tank, cause?));
     let Some(known) = known else {
         return html! { <><p>{ say!("panel-message-gone").into_html() }</p><Arrived {name} follows=false /></> };
     };
+
     let status = match &*facts {
         None => say!("panel-message-over"),
         Some(facts) if facts.held => say!("panel-message-held"),
@@ -54,6 +55,7 @@ pub fn MessageDetails(props: &MessageProps) -> Html {
     if name.copy > 0 {
         lines.push(line(say!("panel-line-copy"), u32::from(name.copy)));
     }
+
     html! {
         <>
             <p class="message-name">{ kind_words(content_name(&known.content)).into_html() }</p>
@@ -71,12 +73,12 @@ pub fn MessageDetails(props: &MessageProps) -> Html {
     }
 }
 
-/// The sentence of an event that is still known.
+/// Describes an event, or returns `None` if the trace no longer has it.
 fn told(tank: &Tank, event: EventId) -> Option<String> {
     tank.event(event).map(|event| tank.sentence(&event).to_string())
 }
 
-/// What would happen if the message arrived now. It is tried anew when its receiver has changed, and not in each frame.
+/// Shows what would happen if the message arrived now. Recomputed only when the receiver's state changes.
 #[component]
 fn Arrival(props: &MessageProps) -> Html {
     let tank = use_tank();
@@ -101,11 +103,11 @@ fn Arrival(props: &MessageProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct ArrivedProps {
     name: PacketName,
-    /// Whether somebody watched it arrive: then the reply is selected in its place.
+    /// Whether to select the reply automatically, because the message arrived while it was selected.
     follows: bool,
 }
 
-/// What came of a message that has arrived, and the way to its reply while that is under way.
+/// Shows the effect of a delivered message, with a button for its reply while that is in flight.
 #[component]
 fn Arrived(props: &ArrivedProps) -> Html {
     let tank = use_tank();
@@ -117,6 +119,7 @@ fn Arrived(props: &ArrivedProps) -> Html {
             tank.select(Some(Selected::Message(reply)));
         }
     });
+
     let Some((event, _)) = *found else { return Html::default() };
     let select = |selected| clone!([tank], move || tank.select(Some(selected)));
     html! {

@@ -20,9 +20,9 @@ pub fn branch(tank: &Tank) -> (u64, BranchId) {
     (tank.generation(), tank.look(|timeline| timeline.branch().id()))
 }
 
-/// An event of the branch with its sentence; also one that lies after the moment.
+/// Returns an event of the current branch with its description, even if it is later than the time shown.
 pub fn event(tank: &Tank, id: EventId) -> Option<(Arc<Event>, String)> {
-    // The events before it, for its sentence's sake.
+    // The description needs the preceding events as context.
     let from = id.0.saturating_sub(SCENE_EVENTS);
     let trace: VecDeque<_> =
         tank.look(|timeline| timeline.trace(from, id.0 + 1, SCENE_EVENTS as usize + 1)).into();
@@ -39,7 +39,7 @@ pub struct Way {
     pub to: ServerId,
     pub cut: bool,
     pub link: Link,
-    /// How many messages are on it.
+    /// The number of messages in flight in this direction.
     pub in_flight: usize,
 }
 
@@ -56,7 +56,7 @@ pub fn ways(tank: &Tank, a: ServerId, b: ServerId) -> [Way; 2] {
     })
 }
 
-/// A message as it is on its way.
+/// The content and delivery status of a message in flight.
 #[derive(Clone, PartialEq)]
 pub struct Flight {
     pub content: Content,
@@ -66,7 +66,7 @@ pub struct Flight {
     pub lost: bool,
 }
 
-/// A message, while it is in flight.
+/// Returns the message with this name, or `None` if it is no longer in flight.
 pub fn flight(tank: &Tank, name: PacketName) -> Option<Flight> {
     tank.with(|run| {
         let packet = run.world().network().packet(name)?;
@@ -96,7 +96,7 @@ pub fn delivery(tank: &Tank, name: PacketName) -> Option<(EventId, Option<Packet
     tank.with(|run| reply_to(run, name))
 }
 
-/// What a client knows, and its requests.
+/// Lists a client's presumed leader, session and requests.
 pub fn client_lines(tank: &Tank, id: ClientId) -> Option<Vec<Line>> {
     tank.with(|run| client_lines_in(run, id))
 }
@@ -107,6 +107,7 @@ pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<Line>> {
         line(say!("panel-line-believed"), client.target),
         line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),
     ];
+
     if let Some(call) = &client.call {
         lines.push(line(say!("panel-line-operation"), clip(&call.op.as_typed(), 60)));
         lines.push(line(say!("panel-line-since"), Arg::Moment(call.called_us)));
@@ -120,7 +121,8 @@ pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<Line>> {
     Some(lines)
 }
 
-/// How far a client's last request has got. It is cheap to read; the life of the request is not.
+/// The progress of a client's last request. It is cheap to read, and is the cache key for the request's
+/// history.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Stage {
     /// The request under way: its number, its attempts, and whether the client waits for an answer.
@@ -138,7 +140,7 @@ impl Stage {
     }
 }
 
-/// How far a client's last request has got now.
+/// Returns the current progress of a client's last request.
 pub fn stage(tank: &Tank, id: ClientId) -> Option<Stage> {
     tank.with(|run| {
         let client = run.world().clients().iter().find(|client| client.id == id)?;
@@ -151,26 +153,27 @@ pub fn stage(tank: &Tank, id: ClientId) -> Option<Stage> {
     })
 }
 
-/// What a client knows of its last request, and the events in the life of that request.
+/// Explains the status of a client's last request, and describes the events that concern it.
 pub fn request(tank: &Tank, id: ClientId, serial: u32) -> (Answer, Vec<Told>) {
     let (answer, events) =
         tank.with(|run| (Asked::from(Question::Client(id)).answer(run), life(run, id, serial)));
     (answer, tell(tank, &events))
 }
 
-/// Where an entry is, as one can see it in any frame.
+/// The servers that have stored, persisted, committed and applied an entry. Cheap enough to read in every
+/// frame.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Spread {
     term: Term,
     on: ServerSet,
     durable: ServerSet,
-    /// The servers of which a leader knows that they have it.
+    /// The servers whose matchIndex on some leader covers the entry.
     acknowledged: ServerSet,
     known: ServerSet,
     applied: ServerSet,
 }
 
-/// Where an entry of this server's log is now, if the log still has it.
+/// Returns the replication status of server `id`'s entry at `index`, or `None` if it has none there.
 pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
     tank.with(|run| {
         let servers = run.world().servers();
@@ -181,6 +184,7 @@ pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
         };
         let leaders = || servers.iter().filter(|it| it.up && it.node.is_leader());
         let matches = |leader: &Server, id| leader.node.progress(id).is_some_and(|it| it.matched >= index);
+
         Some(Spread {
             term: entry.term,
             on: those(&|_| true),
@@ -192,13 +196,13 @@ pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
     })
 }
 
-/// Whether an entry is committed and why, and its story.
+/// Explains whether an entry is committed, and lists its details.
 pub fn entry(tank: &Tank, id: ServerId, index: Index, spread: Spread) -> (Answer, Vec<Line>) {
     let committed = Asked::from(Question::Committed(Slot { index, log: Some(id) }));
     tank.with(|run| (committed.answer(run), entry_lines(run, id, index, spread)))
 }
 
-/// Who appended it, and how far it has got.
+/// Lists an entry's content, replication status and origin.
 fn entry_lines(run: &Run, id: ServerId, index: Index, spread: Spread) -> Vec<Line> {
     let Spread { term, on, durable, acknowledged, known, applied } = spread;
     let payload = run.world().server(id).and_then(|it| it.node.log().get(index)).map(|entry| &entry.payload);
@@ -208,7 +212,6 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: Spread) -> Vec<Lin
     let some = |servers: ServerSet| {
         if servers.is_empty() { say!("panel-nowhere").into() } else { Arg::from(servers) }
     };
-    // How far it has got comes first.
     let mut lines = vec![
         line(say!("panel-line-payload", configuration), text),
         line(say!("panel-line-copies"), some(on)),
@@ -218,6 +221,7 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: Spread) -> Vec<Lin
         line(say!("panel-line-applied"), some(applied)),
         line(say!("panel-line-term"), term),
     ];
+
     if let Some((server, at_us, _)) = story.created {
         lines.push(line(say!("panel-line-created"), say!("panel-created", server, at = Arg::Moment(at_us))));
     }

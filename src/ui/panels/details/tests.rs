@@ -1,4 +1,4 @@
-//! The wording of the details in states that a run seldom stops in.
+//! Tests the details panel's text in short-lived states, such as a pending read or a leadership transfer.
 
 use super::server::source::facts_in;
 use super::source::client_lines_in;
@@ -14,7 +14,7 @@ const READ_AT_S2: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"follower
 const WRITE: &str = r#"{"submit":{"op":{"put":{"key":"x","value":"1"}}}}"#;
 const WRITE_AT_S2: &str = r#"{"submit":{"op":{"put":{"key":"x","value":"2"}},"to":"S2"}}"#;
 
-/// Three servers at their start, with options as the page's address has them.
+/// Creates a run of three servers, with options written as a URL query.
 fn cluster(options: &str) -> Run {
     Run::new(&url::parse(&format!("?seed=7&servers=3&noop=yes&{options}")).setup).unwrap()
 }

@@ -1,4 +1,4 @@
-//! Which examples there are, and what each is made from.
+//! The list of examples, and the source of each one's run.
 
 use crate::i18n::say;
 use crate::raft::Rule;
@@ -7,33 +7,33 @@ use crate::timeline::Document;
 use crate::ui::acts::{SEAS, Sea};
 use crate::ui::browser::fetch;
 
-/// The seed of the run in which links fail.
+/// The seed for the examples of link failures, and for thumbnails.
 pub const SEED: u64 = 7;
-/// How long the first election of that run takes.
+/// The time by which an example's cluster has elected its first leader.
 pub const ELECTED_US: u64 = 400_000;
 
-/// How an example opens.
+/// Where an example's run comes from.
 pub enum Opens {
-    /// Something that is told part by part, such as a figure of the paper: a document whose captions are the names of the parts.
+    /// A stored run with a caption for each step, such as a figure of the paper.
     Figure,
-    /// The recording of what happens while that rule is off.
+    /// The recording that shows what breaks without this rule.
     Without(Rule),
     /// A reported bug: its source, the rule that it violated, and the recording of a run without that rule.
     Reported(&'static str, Rule, &'static str),
-    /// The source of a report. A figure shows its situation with all rules on.
+    /// A bug report whose scenario a stored run shows with all rules on.
     Retold(&'static str),
-    /// A state in shorthand.
+    /// An initial state in the log shorthand, such as `S1:L3 113`.
     State(&'static str),
-    /// Links that fail in a way that has a name, once five servers have a leader.
+    /// A pattern of link failures, applied once five servers have a leader.
     Links(LinkPreset),
-    /// A sea, and how often a client writes in it, in milliseconds.
+    /// A fault preset, and the interval between a client's writes in milliseconds.
     Sea(&'static Sea, u64),
 }
 
-/// An example: its name, by which the catalogue has its title and its sentence, and how it opens.
+/// An example's name, which selects its title and description in the catalogue, and its source.
 pub type Example = (&'static str, Opens);
 
-/// The groups, each with its name.
+/// The examples, in named groups.
 pub const GROUPS: [(&str, &[Example]); 6] = [
     (
         "paper",
@@ -173,10 +173,11 @@ pub fn all() -> impl Iterator<Item = &'static Example> {
     GROUPS.iter().flat_map(|(_, examples)| examples.iter())
 }
 
-/// The document of a figure, told in the page's language.
+/// Fetches a figure's stored run, and translates its title and captions.
 pub async fn figure(name: &'static str) -> Result<Document, String> {
     let text = fetch::text(&format!("figures/{name}.json")).await?;
     let mut document = Document::from_text(&text).map_err(|error| error.to_string())?;
+
     document.name = say!("panel-example", name).into();
     for branch in &mut document.branches {
         branch.name.clone_from(&document.name);
@@ -187,7 +188,8 @@ pub async fn figure(name: &'static str) -> Result<Document, String> {
     Ok(document)
 }
 
-/// Five servers with the network and disks of a sea, and a client that writes every `every_ms` milliseconds.
+/// Returns five servers with a fault preset's network and disks, and a client that writes every `every_ms`
+/// milliseconds.
 pub fn at_sea(sea: &Sea, every_ms: u64) -> Setup {
     let options = sea.options(&Options { workload_every_us: every_ms * 1000, ..Options::default() });
     Setup { options, ..Setup::new(5, 1) }

@@ -1,4 +1,4 @@
-//! A small picture of each example: who led when, drawn from such a run.
+//! Draws each example's thumbnail, which shows its leaders over time.
 
 use super::{library, source};
 use crate::ui::picture::tape::thumbnail;
@@ -35,13 +35,13 @@ pub fn use_pictures(tank: &Tank) -> StoreRef<ExamplePictures> {
                 if drawn.read().0.contains_key(name) {
                     continue;
                 }
-                // Without its recording an example has no picture; opening it says why.
+                // Skip an example whose recording can't be loaded. Opening it reports the error.
                 if let Some(picture) = source::picture(name, opens, WIDTH).await {
-                    // The example's name and sentence stand above it.
+                    // The thumbnail needs no label, since the example's title is above it.
                     let html = thumbnail(&picture, WIDTH, LANE, String::new());
                     drawn.update(|drawn| drawn.0.insert(name, html));
                 }
-                // Lets the page draw in between.
+                // Yield, so that the browser can paint between thumbnails.
                 TimeoutFuture::new(0).await;
             }
         });

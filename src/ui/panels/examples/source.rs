@@ -1,4 +1,4 @@
-//! Runs an example off the stage, and reads its picture from that run.
+//! Runs an example in the background to lay out its thumbnail.
 
 use super::library::{ELECTED_US, Opens, SEED, at_sea, figure};
 use crate::layout::tape::{Measure, Picture, Window};
@@ -7,19 +7,20 @@ use crate::sim::{Action, Seed, Setup, notation};
 use crate::timeline::{Actor, Document, EVENTS_MAX, Start, Target, Timeline};
 use crate::ui::panels::rules_panel;
 
-/// How long an example without an end is drawn, in microseconds of its time.
+/// The simulated time that the thumbnail of an open-ended example covers.
 const SHOWN_US: u64 = 3_000_000;
 
-/// The picture of an example's tape, `width` pixels wide; nothing if its recording can't be fetched or replayed.
+/// Lays out an example's term history, `width` pixels wide. `None` if its recording can't be fetched or
+/// replayed.
 pub async fn picture(name: &'static str, opens: &Opens, width: f64) -> Option<Picture> {
     let timeline = run(name, opens).await?;
     let end = timeline.events_known() as f64;
-    // By events, since time stands still in some of them.
+    // The axis counts events, since no time passes in manual examples.
     let window = Window::whole(Measure::Events, end, width);
     Some(Picture::of(timeline.tape(), &window, end))
 }
 
-/// The whole run of an example.
+/// Runs an example to its end.
 async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
     let without = async |recording: &str| rules_panel::recording(&format!("{recording}.json")).await.ok();
     let document = match opens {
@@ -41,11 +42,12 @@ async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
             return live(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter());
         }
     };
+
     let mut timeline = Timeline::open(&document).ok()?;
     timeline.seek(Target::End, EVENTS_MAX).then_some(timeline)
 }
 
-/// A cluster to which something happens once it has a leader.
+/// Runs a cluster until it has a leader, applies `actions`, and continues for the thumbnail's duration.
 fn live(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
     let mut timeline = Timeline::new(setup, Start::Empty).ok()?;
     timeline.run_until(ELECTED_US);

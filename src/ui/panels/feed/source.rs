@@ -1,5 +1,5 @@
-//! What the feed shows: a window of the trace, in words. Sentences are made once, for the events that
-//! are shown, and never for a whole trace.
+//! Builds the event feed's rows from a window of the trace. Each event is described once, and only when the
+//! window reaches it.
 
 use crate::explain::{
     Filter, Scene, Sentence, election_of, fold_elections, is_repeated_refusal, is_routine, sentence,
@@ -12,28 +12,26 @@ use crate::ui::tank::Tank;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// How many rows there are at most.
+/// The maximum number of rows in the feed.
 pub const ROWS_MAX: usize = 200;
-/// The most events that are put into words in one go, in the search for rows that pass the filter.
+/// The maximum number of events to describe in one update, while looking for rows that pass the filter.
 const LOOKED_AT_MAX: usize = 4000;
 
-/// One row. Rows of one run with the same event are equal.
+/// One described event. Two are equal if they have the same run and event ID.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// Which run it belongs to.
+    /// Identifies the run.
     pub generation: u64,
-    /// When it happened, in microseconds.
+    /// The time of the event, in microseconds.
     pub at_us: u64,
-    /// The event in words.
     pub sentence: Sentence,
-    /// The election into which the story folds it.
+    /// The term of the election under which this event is folded, if any.
     pub election: Option<Term>,
-    /// What a guest printed in it.
+    /// The output that the user's server code printed in this event.
     pub printed: Option<String>,
 }
 
 impl Row {
-    /// The event.
     #[must_use]
     pub fn event(&self) -> EventId {
         self.sentence.about.event
@@ -46,7 +44,7 @@ impl PartialEq for Row {
     }
 }
 
-/// What is shown at a moment.
+/// The data from which the event feed is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shown {
     /// The rows, newest at the end.
@@ -61,57 +59,61 @@ pub struct Shown {
     pub servers: u8,
 }
 
-/// A line of the list.
+/// A line of the event feed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// Its event; of an election, the win or else the first step.
+    /// The line's event. For an election, the win, or else its first event.
     pub row: Rc<Row>,
-    /// What the line stands for.
     pub kind: LineKind,
 }
 
-/// What a line stands for.
+/// Whether a line of the feed shows a single event, an election, or part of an election.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LineKind {
-    /// One event.
+    /// An event outside any folded election.
     Event,
-    /// A whole election, with what is said instead of the row's sentence, if anything.
+    /// A whole election. `summary`, if present, replaces the event's sentence.
     Election { steps: usize, summary: Option<Said>, open: bool },
-    /// One event of the election that is open.
+    /// One event of the expanded election.
     Step,
 }
 
 impl Shown {
     /// The lines to draw: one for each election, followed by its steps if it is the `open` one.
     pub fn lines(&self, open: Option<Term>) -> Vec<Line> {
-        let told: Vec<_> = self.rows.iter().map(|row| (&row.sentence, row.election)).collect();
-        let line = |at: usize, kind| Line { row: Rc::clone(&self.rows[at]), kind };
+        let sentences: Vec<_> = self.rows.iter().map(|row| (&row.sentence, row.election)).collect();
+
         let mut lines = Vec::new();
-        for item in fold_elections(&told) {
+        for item in fold_elections(&sentences) {
             if item.lines.len() == 1 {
-                lines.push(line(item.main, LineKind::Event));
+                lines.push(self.line(item.main, LineKind::Event));
                 continue;
             }
+
             let open = self.rows[item.main].election == open;
-            lines.push(line(
-                item.main,
-                LineKind::Election { steps: item.lines.len(), summary: item.summary, open },
-            ));
-            lines.extend(item.lines.iter().filter(|_| open).map(|at| line(*at, LineKind::Step)));
+            let kind = LineKind::Election { steps: item.lines.len(), summary: item.summary, open };
+            lines.push(self.line(item.main, kind));
+            if open {
+                lines.extend(item.lines.iter().map(|&index| self.line(index, LineKind::Step)));
+            }
         }
         lines
     }
+
+    fn line(&self, index: usize, kind: LineKind) -> Line {
+        Line { row: Rc::clone(&self.rows[index]), kind }
+    }
 }
 
-/// What was shown last, so that only what is new has to be put into words.
+/// The feed's previous rows, kept so that only new events need describing.
 #[derive(Debug, Default)]
 pub struct Cache {
     key: Option<(u64, Filter, Option<EventId>, usize)>,
-    /// The first event that was not looked at yet.
+    /// The first event that has not been examined yet.
     next: u64,
     rows: VecDeque<Rc<Row>>,
-    /// Whether a heartbeat has arrived since the last row. Unknown without a row, or if the run has forgotten events since then
-    /// before they were looked at.
+    /// Whether a heartbeat has arrived since the last row. `None` without a row, or if the trace dropped
+    /// later events before they were examined.
     heartbeats_after: Option<bool>,
 }
 
@@ -121,45 +123,58 @@ fn is_heartbeat(event: &Event) -> bool {
     matches!(&message.body, Body::AppendEntries { entries, .. } if entries.is_empty())
 }
 
+/// Whether an event contributed to a violation or printed output. The key events always show such an event, on
+/// a line of its own.
+fn is_always_shown(run: &Run, tank: &Tank, id: EventId) -> bool {
+    run.violations().iter().any(|violation| violation.events.contains(&id)) || tank.printed(id).is_some()
+}
+
 impl Cache {
-    /// The last rows up to and with the event `until`, or up to now.
+    /// Returns the latest rows up to and including event `until`, or up to now.
     pub fn look(&mut self, tank: &Tank, filter: Filter, until: Option<EventId>) -> Shown {
         tank.with(|run| self.follow(run, tank, filter, until))
     }
 
     fn follow(&mut self, run: &Run, tank: &Tank, filter: Filter, until: Option<EventId>) -> Shown {
-        // A violation makes events part of the story that were routine before.
+        let oldest = run.events().front().map_or(0, |event| event.id.0);
+        let event_count = run.events().back().map_or(0, |event| event.id.0 + 1);
+        let end = until.map_or(event_count, |until| (until.0 + 1).clamp(oldest, event_count));
+
+        // A new violation invalidates the cache too, since it turns routine events into key events.
         let key = (tank.generation(), filter, until, run.violations().len());
-        let known = run.events().front().map_or(0, |event| event.id.0);
-        let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
-        let end = until.map_or(happened, |until| (until.0 + 1).clamp(known, happened));
         if self.key != Some(key) || end < self.next {
-            *self = Cache { key: Some(key), next: known, ..Cache::default() };
+            *self = Cache { key: Some(key), next: oldest, ..Cache::default() };
         }
-        let new = self.new_rows(run, tank, filter, self.next.max(known)..end);
-        if let Some(last) = new.first() {
-            (self.next, self.heartbeats_after) = (last.event().0 + 1, Some(false));
-        } else if self.next < known || self.rows.is_empty() {
+        let new = self.new_rows(run, tank, filter, self.next.max(oldest)..end);
+
+        // Look for heartbeats after the newest row.
+        if let Some(newest) = new.first() {
+            self.next = newest.event().0 + 1;
+            self.heartbeats_after = Some(false);
+        } else if self.next < oldest || self.rows.is_empty() {
             self.heartbeats_after = None;
         }
-        let mut after = (self.next..end).filter_map(|id| run.event(EventId(id)));
-        self.heartbeats_after =
-            self.heartbeats_after.map(|before| before || after.any(|event| is_heartbeat(event)));
+        if self.heartbeats_after == Some(false) {
+            let mut later = (self.next..end).filter_map(|id| run.event(EventId(id)));
+            self.heartbeats_after = Some(later.any(|event| is_heartbeat(event)));
+        }
+
         self.rows.extend(new.into_iter().rev());
         let surplus = self.rows.len().saturating_sub(ROWS_MAX);
         self.rows.drain(..surplus);
         self.next = end;
+
         Shown {
-            more_before: self.rows.front().is_some_and(|row| row.event().0 > known),
+            more_before: self.rows.front().is_some_and(|row| row.event().0 > oldest),
             heartbeats_after: until.is_none() && self.heartbeats_after == Some(true),
-            any: happened > 0,
+            any: event_count > 0,
             servers: run.world().servers().len() as u8,
             rows: self.rows.iter().cloned().collect(),
         }
     }
 
-    /// Rows for these events, newest first. Where not all of them can be looked at, older rows go too:
-    /// a window has no holes.
+    /// Returns the rows for these events, newest first. If it stops at a limit, it also drops the cached
+    /// rows, so that the feed has no gap.
     fn new_rows(
         &mut self,
         run: &Run,
@@ -168,28 +183,30 @@ impl Cache {
         events: std::ops::Range<u64>,
     ) -> Vec<Rc<Row>> {
         let scene = Scene::of(run);
-        // What has violated a property, or printed something, is never left out or folded away.
-        let caused = |id| {
-            run.violations().iter().any(|violation| violation.events.contains(&id))
-                || tank.printed(id).is_some()
-        };
+        let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter(|event| {
+            let is_hidden = filter.story && (is_routine(event) || is_repeated_refusal(event, scene));
+            !is_hidden || is_always_shown(run, tank, event.id)
+        });
+
         let mut rows = Vec::new();
-        let events = events.rev().filter_map(|id| run.event(EventId(id)));
-        let no_news = |event: &Event| is_routine(event) || is_repeated_refusal(event, scene);
-        let told = events.filter(|event| !(filter.story && no_news(event)) || caused(event.id));
-        for (looked_at, event) in told.enumerate() {
-            if looked_at == LOOKED_AT_MAX || rows.len() == ROWS_MAX {
+        for (scanned, event) in candidates.enumerate() {
+            if scanned == LOOKED_AT_MAX || rows.len() == ROWS_MAX {
                 self.rows.clear();
                 break;
             }
+
             let sentence = sentence(event, scene);
-            let election =
-                election_of(event, &sentence).filter(|_| filter == Filter::STORY && !caused(event.id));
-            let filter = if filter.story && caused(event.id) { filter.retold() } else { filter };
-            if filter.passes(&sentence) {
-                let (generation, printed) = (tank.generation(), tank.printed(event.id));
-                rows.push(Rc::new(Row { generation, at_us: event.at_us, sentence, election, printed }));
+            let is_exempt = filter.story && is_always_shown(run, tank, event.id);
+            let event_filter = if is_exempt { filter.retold() } else { filter };
+            if !event_filter.passes(&sentence) {
+                continue;
             }
+
+            let may_fold = filter == Filter::STORY && !is_exempt;
+            let election = if may_fold { election_of(event, &sentence) } else { None };
+            let generation = tank.generation();
+            let printed = tank.printed(event.id);
+            rows.push(Rc::new(Row { generation, at_us: event.at_us, sentence, election, printed }));
         }
         rows
     }

@@ -1,4 +1,4 @@
-//! A remark above the story, on options that can stall a cluster without any event to show for it.
+//! A warning above the event feed, about options that can stall a cluster without any visible event.
 
 use super::source::can_stall;
 use crate::i18n::say;

@@ -8,35 +8,35 @@ use crate::timeline::Run;
 use crate::ui::tank::Tank;
 use std::collections::VecDeque;
 
-/// The number of a line's last decisions that are shown.
+/// The number of recent decisions shown for each rule.
 const SHOWN: usize = 3;
 
-/// What a rule has decided so far.
+/// The statistics of one rule's decisions.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Line {
     pub decided: u32,
-    /// How often the other way would have made a difference.
+    /// The number of decisions whose outcome depended on the rule being on.
     pub mattered: u32,
-    /// The last events in which it decided something.
+    /// The latest events in which the rule was applied.
     pub last: VecDeque<EventId>,
 }
 
-/// What all of them have decided, up to a moment of a branch.
+/// The statistics of all rules, up to some event of a branch.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Decided {
     /// Which run, and which branch of it.
     of: (u64, String),
     /// The number of events counted so far.
     events: u64,
-    /// By the number of the rule.
+    /// Indexed by rule number.
     pub lines: Vec<Line>,
-    /// The last event in which anything was decided.
+    /// The last event in which any rule was applied.
     pub last: Option<EventId>,
-    /// The last one that would have gone another way without one of the rules.
+    /// The last event whose outcome depended on a rule of Figure 2.
     pub decisive: Option<EventId>,
 }
 
-/// What the rules have decided up to the moment. Only events that are new to `known` are looked at.
+/// Adds the events that `known` has not counted yet, and returns the updated statistics.
 pub fn decided(tank: &Tank, known: &mut Decided) -> Decided {
     let of = (tank.generation(), tank.look(|timeline| format!("{:?}", timeline.branch().id())));
 
@@ -50,6 +50,7 @@ impl Decided {
         if self.of != of || events < self.events {
             *self = Decided { of, lines: vec![Line::default(); Rule::ALL.len()], ..Decided::default() };
         }
+
         let from = run.events().partition_point(|event| event.id.0 < self.events);
         run.events().range(from..).for_each(|event| self.add(event));
         self.events = events;

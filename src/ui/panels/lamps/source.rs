@@ -11,7 +11,7 @@ pub fn broken(tank: &Tank) -> Vec<Property> {
     tank.with(|run| run.violations().iter().map(|violation| violation.property).collect())
 }
 
-/// The properties for which too little is known of the servers.
+/// Returns the properties that can't be checked, because the servers expose too little state.
 pub fn unchecked(tank: &Tank) -> Vec<Property> {
     tank.with(|run| Property::ALL.iter().copied().filter(|it| !it.is_checked_in(run.world())).collect())
 }

@@ -11,11 +11,11 @@ pub struct MembersView {
     pub configuration: Configuration,
     /// All servers, members or not.
     pub ids: Vec<ServerId>,
-    /// The servers that have retired.
+    /// The servers that have lost their disks and never return.
     pub retired: ServerSet,
 }
 
-/// The members at the moment.
+/// Returns the cluster's current servers and configuration.
 pub fn members(tank: &Tank) -> MembersView {
     tank.with(|run| {
         let world = run.world();

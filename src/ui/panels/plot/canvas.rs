@@ -1,4 +1,4 @@
-//! The curves themselves, with the selected point.
+//! Draws a plot's curves and selected point, and handles pointer and keyboard input.
 
 use super::cursor::move_by_key;
 use crate::explore::measure::{Plot, PlotPoint};
@@ -34,6 +34,7 @@ pub fn PlotCanvas(
             })
         }),
     );
+
     let find_nearest = clone!([node, plot], move |event: &MouseEvent| {
         let frame = node.cast::<Element>()?.get_bounding_client_rect();
         plot.find_nearest(
@@ -47,6 +48,7 @@ pub fn PlotCanvas(
     let onclick = clone!([on_open], move |event: MouseEvent| {
         find_nearest(&event).into_iter().for_each(|point| on_open.emit(point));
     });
+
     let onkeydown = clone!([plot, selected, on_select, on_open], move |event: KeyboardEvent| {
         let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key());
         let Some(from) = selected.filter(|_| is_plain) else { return };
@@ -59,6 +61,7 @@ pub fn PlotCanvas(
         event.prevent_default();
         event.stop_propagation();
     });
+
     let drawing = use_memo(Rc::clone(plot), |plot| Html::from_html_unchecked(plot.to_svg().into()));
     let cursor = selected.and_then(|point| Some((plot.colour_index(point.curve), plot.locate(point)?)));
     html! {

@@ -11,7 +11,8 @@ pub fn select_worst(plot: &Plot, curve: Option<usize>) -> Option<PlotPoint> {
     plot.find(curve.or_else(worst_curve)?, Statistic::Worst)
 }
 
-/// Where a key leads. Left and right move by a hundredth of the trials, or with Shift by one.
+/// Returns the point that a key selects. Left and right move by a hundredth of the trials, or by one with
+/// Shift.
 pub fn move_by_key(plot: &Plot, from: PlotPoint, key: &str, is_fine: bool) -> Option<PlotPoint> {
     let counts: Vec<usize> = plot.distributions().iter().map(|it| it.count()).collect();
     let (PlotPoint { curve, rank, .. }, curves) = (from, counts.len());

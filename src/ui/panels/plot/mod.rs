@@ -1,4 +1,5 @@
-//! The plot of an experiment, with its sentence, slider and table. Its own screen and lessons both show it.
+//! The plot of an experiment, with its summary, slider and table. The experiments screen and lessons both use
+//! it.
 
 mod canvas;
 mod cursor;
@@ -20,15 +21,15 @@ use std::rc::Rc;
 use store::MeasureStore;
 use yew::prelude::*;
 
-/// A longer slider moves in tens, if its numbers allow that.
+/// A slider with a wider range moves in steps of ten, if its bounds and value allow that.
 const SLIDER_STEPS_MAX: u32 = 300;
 
 #[derive(PartialEq, Properties)]
 pub struct PlotPanelProps {
     pub results: Rc<Results>,
-    /// Gets each number that the slider passes.
+    /// Called with each new value while the slider moves.
     pub on_slide: Callback<String>,
-    /// Gets the run of a point, and its description.
+    /// Called with the run and the description of a point that the user opens.
     pub on_open: Callback<(TrialRun, Said)>,
 }
 
@@ -40,11 +41,13 @@ pub fn PlotPanel(PlotPanelProps { results, on_slide, on_open }: &PlotPanelProps)
     let plot = use_memo((Rc::clone(results), *size), |(results, (width, height))| {
         Plot::new(results, *width, *height)
     });
+
     let picked = use_state_eq(|| None);
     use_effect_with(results.experiment().clone(), clone!([picked], move |_| picked.set(None)));
     let selected = picked
         .filter(|point| plot.locate(*point).is_some())
         .or_else(|| cursor::select_worst(&plot, results.experiment().slider_curve()));
+
     let describe = clone!([results, plot], move |point: PlotPoint| {
         results.describe(point.curve, plot.distributions().get(point.curve)?, point.rank)
     });
@@ -55,6 +58,7 @@ pub fn PlotPanel(PlotPanelProps { results, on_slide, on_open }: &PlotPanelProps)
     }));
     let on_resize = Callback::from(move |new| size.set(new));
     let on_select = Callback::from(move |point| picked.set(Some(point)));
+
     let is_complete = results.is_complete();
     // Screen readers wait for the end, or they would read every batch.
     let is_busy = (!is_complete && !store.read().is_stopped).to_string();
@@ -88,6 +92,7 @@ fn draw_slider(results: &Results, on_slide: &Callback<String>) -> Html {
     let has_tens =
         most - least > SLIDER_STEPS_MAX && [most, slider.at].iter().all(|it| (it - least).is_multiple_of(10));
     let oninput = on_slide.reform(|event: InputEvent| value_of(&event));
+
     html! {
         <label class="plot-slider">
             <span>{ name.into_html() }</span><output aria-hidden="true">{ value.to_string() }</output>

@@ -22,7 +22,7 @@ pub struct MeasureStore {
     worker: Option<Rc<WorkerHandle>>,
     /// The setting and the first seed of the batch under way.
     batch: Option<(TrialSetting, u64)>,
-    /// The curve whose turn it is.
+    /// The curve that gets the next batch of trials.
     turn: usize,
 }
 
@@ -42,7 +42,7 @@ impl MeasureStore {
         }
     }
 
-    /// The slider's curve comes first.
+    /// Switches to another experiment. The curve that the slider controls is measured first.
     fn switch_to(&mut self, experiment: &Experiment) {
         self.results = Some(self.results_of(experiment));
         (self.is_stopped, self.failure, self.turn) = (false, None, experiment.slider_curve().unwrap_or(0));
@@ -55,12 +55,13 @@ impl MeasureStore {
         let known = |curve: usize| results.curves()[curve].values().len() as u32;
         let mut curves = (self.turn..self.turn + count).map(|curve| curve % count);
         let curve = curves.find(|curve| known(*curve) < experiment.trials())?;
+
         self.turn = curve + 1;
         self.batch = Some((experiment.settings()[curve].clone(), experiment.seed(known(curve))));
         Some(Job::Measure(experiment.text(), curve, known(curve)))
     }
 
-    /// The values of a setting that the slider has left meanwhile are dropped.
+    /// Stores a batch's results, unless the slider has moved away from its setting meanwhile.
     fn end_batch(&mut self, news: News) {
         match (news, self.batch.take(), &mut self.results) {
             (News::Measured(values), Some((setting, seed)), Some(results)) => {
@@ -103,6 +104,7 @@ pub fn use_results(experiment: Option<Rc<Experiment>>) -> Option<Rc<Results>> {
     let page = use_page();
     let store = use_store(page.store::<MeasureStore>());
     let results = experiment.as_ref().map(|experiment| store.read().results_of(experiment));
+
     let measured = Rc::clone(&store);
     use_effect_with(experiment, move |experiment| match experiment {
         Some(experiment) => {

@@ -1,4 +1,4 @@
-//! The numbers of a plot as a table, in which each opens its run.
+//! A table of a plot's statistics. Clicking a value opens the run that produced it.
 
 use crate::explore::measure::{Curve, Plot, PlotPoint, Results, Statistic};
 use crate::i18n::{Arg, say};
@@ -13,6 +13,7 @@ pub fn draw_table(results: &Results, plot: &Plot, on_open: &Callback<PlotPoint>)
     let metric = results.experiment().metric();
     let has_unfinished = plot.distributions().iter().any(|it| it.unfinished() > 0);
     let head = |name: &str| html! { <th scope="col">{ say!("measure-column", name).into_html() }</th> };
+
     let row = |(index, curve): (usize, &Curve)| {
         let distribution = &plot.distributions()[index];
         let cell = |(name, statistic): (&'static str, Statistic)| {
@@ -36,6 +37,7 @@ pub fn draw_table(results: &Results, plot: &Plot, on_open: &Callback<PlotPoint>)
             </tr>
         }
     };
+
     html! {
         <table class="plot-table">
             <caption class="unseen">{ results.title().into_html() }</caption>

@@ -1,4 +1,4 @@
-//! Reads from the run what can be asked, and the answers.
+//! Reads the available questions and their answers from the run.
 
 use crate::questions::{Answer, Asked, about_server};
 use crate::raft::{RoleName, ServerId, Term};
@@ -8,43 +8,42 @@ use crate::ui::tank::Tank;
 /// The most events offered under "Show me".
 const EVENTS_MAX: usize = 6;
 
-/// What the questions about a server depend on. It is cheap to read; the questions are not.
+/// The state on which a server's questions depend. It is cheap to read, unlike the questions.
 #[derive(PartialEq)]
 pub struct Standing {
     generation: u64,
-    /// Whether it is up, its role, its term, and the leader that it follows.
+    /// Whether the server is up, and its role, term and known leader.
     server: Option<(bool, RoleName, Term, Option<ServerId>)>,
 }
 
-/// Where a server stands now.
 pub fn standing(tank: &Tank, id: ServerId) -> Standing {
     let brief = tank.with(|run| run.world().server(id).map(Server::brief));
     Standing { generation: tank.generation(), server: brief.map(|it| (it.up, it.role, it.term, it.leader)) }
 }
 
-/// What can be asked about a server now.
+/// Returns the questions that currently apply to a server.
 pub fn about(tank: &Tank, id: ServerId) -> Vec<Asked> {
     tank.with(|run| about_server(run, id)).into_iter().map(Asked::from).collect()
 }
 
-/// An event that is shown: when it happened, and its sentence.
+/// An event's ID, time in microseconds, and description.
 pub type Told = (EventId, u64, String);
 
-/// Events in words, those that are still known.
+/// Describes those of `events` that the trace still has.
 #[must_use]
 pub fn tell(tank: &Tank, events: &[EventId]) -> Vec<Told> {
     let known = events.iter().filter_map(|id| tank.event(*id));
     known.map(|event| (event.id, event.at_us, tank.sentence(&event).text.to_string())).collect()
 }
 
-/// An answer as it was given: time may go on while it is read.
+/// An answer with the time at which it was computed. The run may advance while the user reads it.
 #[derive(Debug, PartialEq)]
 pub struct Given {
     pub answer: Answer,
-    /// After how many events, and when.
+    /// The number of events in the run when the answer was computed.
     pub events: u64,
     pub at_us: u64,
-    /// The events that show it.
+    /// The events that support the answer.
     pub shown: Vec<Told>,
 }
 

@@ -1,9 +1,9 @@
-//! Reads from the run which sea is in force.
+//! Reads the active fault preset from the run.
 
 use crate::ui::acts::Sea;
 use crate::ui::tank::Tank;
 
-/// The name of the sea in force, or `custom` if the settings are those of no sea.
+/// Returns the name of the active fault preset, or `custom` if the settings match none.
 pub fn sea(tank: &Tank) -> &'static str {
     tank.with(|run| Sea::of(run.world()).map_or("custom", |sea| sea.name))
 }

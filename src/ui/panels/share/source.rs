@@ -1,4 +1,4 @@
-//! Reads from the run what there is to share.
+//! Captures the run for the share dialog.
 
 use crate::learn::own::OWN;
 use crate::timeline::Document;
@@ -6,19 +6,19 @@ use crate::ui::pieces::page::Page;
 use crate::ui::runs::address;
 use crate::ui::setup::screen::Screen;
 
-/// What there is to share: as it was when the dialog was opened.
+/// The run as it was when the share dialog opened.
 pub struct Shared {
     /// The run with all its branches.
     pub document: Document,
-    /// The address of what is shown, if it is a lesson or one of the page's own recordings.
+    /// A short link to the current step, for a lesson or a built-in recording.
     pub step: Option<String>,
-    /// After how many events the page stands.
+    /// The number of events up to the point being shown.
     pub events: u64,
-    /// The time of that moment.
+    /// The simulated time being shown.
     pub now_us: u64,
 }
 
-/// What there is to share at the moment.
+/// Captures the current run and position.
 pub fn shared(page: &Page) -> Shared {
     let tank = page.tank();
     let (events, now_us) = tank.with(|run| (run.world().events(), run.world().now_us()));

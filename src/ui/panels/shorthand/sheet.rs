@@ -14,12 +14,11 @@ use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use yew::prelude::*;
 
-/// What a sheet needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SheetProps {
     /// The state, as it was typed.
     pub state: String,
-    /// What follows the answer to whether the state can occur.
+    /// Content to insert after the first answer, which says whether the state is reachable.
     pub children: Html,
 }
 
@@ -33,6 +32,7 @@ pub fn AnswerSheet(props: &SheetProps) -> Html {
         News::Failed(why) => return join(vec![element("p", why), props.children.clone()]),
         _ => return element("p", &say!("sheet-working").to_string()),
     };
+
     let link = address::with_query(&format!("?state={}", url::encode(&props.state)));
     let print = is_printing.setter();
     html! {
@@ -54,7 +54,7 @@ fn use_printing() -> UseStateHandle<bool> {
     use_effect_with(*is_printing, move |is_printing| {
         let window = gloo_utils::window();
         let listener = listen(&window, "afterprint", move |_: &Event| setter.set(false));
-        // The browser says itself that it can't.
+        // The browser itself reports a failure to print.
         let _ = is_printing.then(|| window.print());
         move || drop(listener)
     });
@@ -76,6 +76,7 @@ fn pages(state: &str, rows: &[Vec<String>], remarks: &[String]) -> Html {
         element("p", &say!("sheet-definitions").to_string()),
         join(rows.iter().map(blank).collect()),
     ];
+
     let mut key = vec![element("h1", &say!("handout-key", title).to_string()), logs, answers(rows)];
     if remarks.len() > 1 {
         key.extend([element("h3", &say!("sheet-run").to_string()), list("ol", &remarks[1..])]);
@@ -83,10 +84,11 @@ fn pages(state: &str, rows: &[Vec<String>], remarks: &[String]) -> Html {
     join([exercise, key].map(|page| around("section", "paper-page", join(page))).into())
 }
 
-/// The logs as a table, with only what was typed.
+/// Returns the servers' logs as a table, with `?` for anything that the state leaves open.
 fn logs(state: &str) -> Vec<Vec<String>> {
     let servers = Pattern::parse(state).map(|pattern| pattern.servers).unwrap_or_default();
     let longest = servers.iter().flat_map(|server| &server.entries).map(Vec::len).max().unwrap_or(0);
+
     let row = |server: &ServerPattern| {
         let role = say!("stage-role", role = server.role.map_or("crashed", role_key));
         let term = server.term.map_or("?".into(), |term| term.to_string());
@@ -100,6 +102,7 @@ fn logs(state: &str) -> Vec<Vec<String>> {
             .chain((0..longest).map(cell))
             .collect()
     };
+
     let head = ["server", "role", "term", "commit"].map(|column| say!("handout-column", column).to_string());
     let head = head.into_iter().chain((1..=longest).map(|index| index.to_string())).collect();
     [head].into_iter().chain(servers.iter().map(row)).collect()

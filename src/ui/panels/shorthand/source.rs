@@ -5,18 +5,18 @@ use crate::ui::tank::Tank;
 
 /// The state in which the run began, unless its servers began empty.
 pub fn starting_state(tank: &Tank) -> Option<String> {
-    // The start of a run with guests holds their answers.
+    // With user-written servers, the start holds their recorded replies instead of a state.
     tank.with(|run| {
         run.start().shorthand().filter(|_| run.world().guest_seats().is_empty()).map(String::from)
     })
 }
 
-/// The state at the moment.
+/// Returns the cluster's current state in shorthand.
 pub fn current_state(tank: &Tank) -> String {
     tank.with(Run::shorthand)
 }
 
-/// Whether nobody has acted in the run, and it is no walkthrough.
+/// Whether the run has no actions, and no recording is being played.
 pub fn is_untouched(tank: &Tank) -> bool {
     tank.playback().is_none() && tank.with(|run| run.actions().is_empty())
 }

@@ -14,7 +14,7 @@ const LINES: usize = 13;
 /// The line of lastApplied.
 const APPLIED_LINE: usize = 7;
 
-/// Everything in the table.
+/// The data from which the state table is drawn.
 #[derive(PartialEq)]
 pub struct View {
     pub rows: Vec<ServerRow>,
@@ -22,25 +22,25 @@ pub struct View {
     pub leader: Option<ServerId>,
     /// A sentence for each server whose messages do not reach all others.
     pub cuts: Vec<Said>,
-    /// The messages in flight: each with its kind and what becomes of it.
+    /// The messages in flight, each with its type and delivery status.
     pub messages: Vec<(PacketName, &'static str, Said)>,
-    /// How many more messages there are.
+    /// The number of messages beyond those listed.
     pub more: usize,
 }
 
-/// What the table says of one server.
+/// One server's values in the state table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerRow {
     pub id: ServerId,
     /// One for each line of the table.
     pub cells: Vec<Arg>,
-    /// The last index of its log.
+    /// The index of the server's last log entry.
     pub entries: u64,
-    /// The last entries, in words.
+    /// Descriptions of the last log entries.
     pub log: Vec<Said>,
 }
 
-/// What the table shows now.
+/// Reads the state table's data from the run.
 pub fn view(tank: &Tank) -> View {
     tank.with(|run| {
         let world = run.world();
@@ -58,11 +58,13 @@ fn rows(world: &World) -> Vec<ServerRow> {
         let timer = [Timer::Election, Timer::Heartbeat].into_iter().find_map(|timer| server.timer(timer));
         let id = server.node.id();
         let state = Arg::from(state_words(world, server));
+
         if server.retired {
             let gone = std::iter::repeat_n(Arg::from("–"), LINES - 1);
             let cells = std::iter::once(state).chain(gone).collect();
             return ServerRow { id, cells, entries: 0, log: Vec::new() };
         }
+
         let progress = leader(servers).and_then(|leader| leader.node.progress(id));
         let known = |index: Option<Index>| index.map_or_else(|| Arg::from("–"), Arg::from);
         let log = server.node.log();
@@ -72,6 +74,7 @@ fn rows(world: &World) -> Vec<ServerRow> {
             let (what, committed) = (clip(&payload_text(&entry.payload), 40), index <= brief.commit.0);
             Some(say!("panel-table-entry", index, what, term = entry_term_text(entry.term), committed))
         });
+
         if world.is_black_box() {
             let mut cells = vec![Arg::from("?"); LINES];
             (cells[0], cells[APPLIED_LINE]) = (state, brief.applied.into());
@@ -80,6 +83,7 @@ fn rows(world: &World) -> Vec<ServerRow> {
             }
             return ServerRow { id, cells, entries: brief.last_index.0, log: entries.collect() };
         }
+
         ServerRow {
             id,
             cells: vec![
@@ -107,7 +111,7 @@ fn rows(world: &World) -> Vec<ServerRow> {
     servers.iter().map(row).collect()
 }
 
-/// The newest leader.
+/// Returns the running leader with the highest term.
 fn leader(servers: &[Server]) -> Option<&Server> {
     servers.iter().filter(|server| server.up && server.node.is_leader()).max_by_key(|it| it.node.term())
 }
@@ -126,6 +130,7 @@ fn messages(world: &World) -> (Vec<(PacketName, &'static str, Said)>, usize) {
     let packets = world.network().packets();
     let packets = crate::collections::by_key(packets, |packet| (packet.arrives_us, packet.name));
     let more = packets.len().saturating_sub(ROWS_MAX);
+
     let row = |packet: &&Packet| {
         let when = match (packet.held, packet.doomed) {
             (true, _) => say!("panel-message-held"),

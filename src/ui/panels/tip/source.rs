@@ -8,7 +8,7 @@ pub fn has_committed(tank: &Tank) -> bool {
     tank.with(|run| run.checker().committed().0 > 0)
 }
 
-/// Whether something of this kind was done in the branch that is shown.
+/// Whether the current branch has an action that satisfies `kind`.
 pub fn did(tank: &Tank, kind: fn(&Action) -> bool) -> bool {
     tank.look(|timeline| timeline.recording().actions.iter().any(|stamped| kind(&stamped.action)))
 }
@@ -18,7 +18,7 @@ pub fn has_several_leaders(tank: &Tank) -> bool {
     tank.with(|run| run.world().leaders().len() > 1)
 }
 
-/// Whether the moment lies in the past, or the run has a second branch.
+/// Whether the user has rewound the run, or created a second branch.
 pub fn went_back(tank: &Tank) -> bool {
     tank.look(|timeline| !timeline.is_at_end() || timeline.branches().count() > 1)
 }

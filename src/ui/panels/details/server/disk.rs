@@ -14,13 +14,12 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DiskProps {
-    /// Whose disk.
+    /// The server that owns the disk.
     pub id: ServerId,
-    /// What is known of it.
     pub disk: DiskFacts,
 }
 
-/// How long a write takes on this disk, as a field.
+/// A field that sets the duration of writes on one server's disk.
 #[component]
 pub fn DiskSpeed(props: &DiskProps) -> Html {
     let tank = use_tank();
@@ -35,6 +34,7 @@ pub fn DiskSpeed(props: &DiskProps) -> Html {
             }
         }
     };
+
     let DiskFacts { fsync, common, warnings, .. } = &props.disk;
     let sentence = say!("panel-disk-speed-note").to_string();
     html! {

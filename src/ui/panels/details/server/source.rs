@@ -10,14 +10,14 @@ use crate::ui::panels::members;
 use crate::ui::tank::Tank;
 use crate::ui::words::{Line, clip, line, state_words};
 
-/// What the details show of a server.
+/// The data that the details panel shows for a server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerFacts {
-    /// What matters most: its state, whom it follows, what it waits for.
+    /// The summary: role, known leader, timers and disk activity.
     pub lines: Vec<Line>,
-    /// What Figure 2 of the paper wants on disk.
+    /// The persistent state of Figure 2.
     pub kept: Vec<Line>,
-    /// What a crash takes.
+    /// The volatile state, which a crash loses.
     pub memory: Vec<Line>,
     pub peers: Vec<Peer>,
     pub store: Vec<(String, String)>,
@@ -25,17 +25,17 @@ pub struct ServerFacts {
     pub disk: DiskFacts,
 }
 
-/// Another server, as this one sees it.
+/// The selected server's links to one peer, and its replication progress there.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Peer {
     pub id: ServerId,
-    /// A leader's nextIndex and matchIndex for it, and what the leader does about its log.
+    /// On a leader: nextIndex, matchIndex and the replication mode for this peer.
     pub progress: Option<(Index, Index, Said)>,
     pub cut_to: bool,
     pub cut_from: bool,
 }
 
-/// A server as it is now, if there is one of this id.
+/// Returns the current details of server `id`, or `None` if it does not exist.
 pub fn facts(tank: &Tank, id: ServerId) -> Option<ServerFacts> {
     tank.with(|run| facts_in(run, id))
 }
@@ -46,6 +46,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
     let node = &server.node;
     let brief = server.brief();
     let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), Arg::from);
+
     let mut lines: Vec<Line> = vec![line(say!("panel-line-state"), state_words(world, server))];
     let (mut kept, mut memory): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
     if world.is_black_box() {
@@ -53,9 +54,10 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
         lines.push(line(say!("panel-table-applied"), brief.applied));
         lines.push(line("votedFor, log, commitIndex", say!("panel-black-box")));
     } else if !server.retired {
-        // What a retired server knew went with its disk.
+        // A retired server has lost its disk, and has no state to show.
         lines.push(line(say!("panel-line-believed"), some(brief.leader)));
         lines.extend(timer_lines(run, server));
+
         let disk = &server.disk.durable;
         let end = |index, term| Arg::from(say!("panel-log-end", index, term));
         let both = |disk: Arg, memory: Arg| {
@@ -67,6 +69,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
         let on_disk = end(disk.log.last_index(), disk.log.last_term());
         kept.push(line(say!("panel-line-last"), both(on_disk, end(brief.last_index, brief.last_term))));
         kept.extend(snapshot_line(server));
+
         if server.up {
             memory.push(line("commitIndex", brief.commit));
             memory.push(line("lastApplied", brief.applied));
@@ -75,6 +78,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
             memory.extend(machine_lines(server));
         }
     }
+
     if let Some((from, at_us)) = server.heard {
         lines.push(line(say!("panel-line-heard"), say!("panel-heard", from, at = Arg::Moment(at_us))));
     }
@@ -82,6 +86,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
     if !server.waiting.is_empty() {
         lines.push(line(say!("panel-line-waiting"), say!("panel-waiting", count = server.waiting.len())));
     }
+
     let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
     let peers = world.ids().filter(|peer| *peer != id).map(|peer| Peer {
         id: peer,
@@ -92,6 +97,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
         cut_to: cut(id, peer),
         cut_from: cut(peer, id),
     });
+
     Some(ServerFacts {
         lines,
         kept,
@@ -103,7 +109,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
     })
 }
 
-/// The timers that run; of the election timer also what reset it.
+/// Lists the running timers, and the reason for the election timer's last reset.
 fn timer_lines(run: &Run, server: &Server) -> Vec<Line> {
     let timers = [
         (Timer::Election, say!("panel-line-election-timer")),
@@ -118,6 +124,7 @@ fn timer_lines(run: &Run, server: &Server) -> Vec<Line> {
         if timer != Timer::Election {
             return Some(line(name, say!("panel-runs-out", at)));
         }
+
         let (why, from) = reset_by(run, server.node.id(), &running);
         let (from, reset) = (from.map_or_else(|| "".into(), Arg::from), Arg::Moment(running.from_us));
         Some(line(name, say!("panel-expires", at, reset, why, from)))
@@ -125,7 +132,7 @@ fn timer_lines(run: &Run, server: &Server) -> Vec<Line> {
     timers.into_iter().filter_map(running).collect()
 }
 
-/// What it goes by, and whom it would vote for.
+/// Lists the server's configuration, its count of votes or copies, and whether it withholds its vote.
 fn membership_lines(server: &Server) -> Vec<Line> {
     let node = &server.node;
     let configuration = node.configuration();
@@ -139,6 +146,7 @@ fn membership_lines(server: &Server) -> Vec<Line> {
     if !configuration.learners.is_empty() {
         lines.push(line(say!("panel-line-learners"), configuration.learners));
     }
+
     match node.role() {
         Role::Candidate { granted, .. } => {
             lines.extend(members::counts(configuration, &say!("panel-votes"), *granted));
@@ -157,6 +165,7 @@ fn membership_lines(server: &Server) -> Vec<Line> {
         }
         _ => {}
     }
+
     if let Some(timer) = server.timer(Timer::Stickiness).filter(|_| node.hears_leader()) {
         let until = Arg::Moment(timer.fires_us);
         lines.push(line(say!("panel-line-stickiness"), say!("panel-stickiness", until)));
@@ -164,7 +173,7 @@ fn membership_lines(server: &Server) -> Vec<Line> {
     lines
 }
 
-/// What only a leader has: a lease, reads, a transfer, a server that catches up.
+/// Lists a leader's lease, pending reads, leadership transfer and catch-up round.
 fn leader_lines(server: &Server) -> Vec<Line> {
     let Some(leading) = server.node.leadership() else { return Vec::new() };
     let mut lines: Vec<Line> = Vec::new();
@@ -174,14 +183,17 @@ fn leader_lines(server: &Server) -> Vec<Line> {
     if let Some(until_us) = Timer::LEASES.into_iter().zip(leading.leases).filter_map(held).max() {
         lines.push(line(say!("panel-line-lease"), Arg::Moment(until_us)));
     }
+
     if !leading.reads.is_empty() {
         let (count, confirmed, round) = (leading.reads.len(), leading.confirmed.0, leading.round.0);
         lines.push(line(say!("panel-line-reads"), say!("panel-reads", count, confirmed, round)));
     }
+
     if let Some(transfer) = leading.transfer {
         let state = say!("panel-transfer", to = transfer.to, sent = transfer.sent);
         lines.push(line(say!("panel-line-transfers-to"), state));
     }
+
     if let Some(up) = leading.catch_up {
         let state = match up.pace {
             Pace::CaughtUp => say!("panel-caught-up", servers = up.servers, change = up.change.to_string()),
@@ -192,7 +204,7 @@ fn leader_lines(server: &Server) -> Vec<Line> {
     lines
 }
 
-/// The snapshot on its disk.
+/// Describes the snapshot on the server's disk, if any.
 fn snapshot_line(server: &Server) -> Option<Line> {
     let snapshot = server.disk.durable.snapshot.as_ref()?;
     let (index, term) = (snapshot.index, snapshot.term);
@@ -200,13 +212,14 @@ fn snapshot_line(server: &Server) -> Option<Line> {
     Some(line(say!("panel-line-snapshot"), say!("panel-snapshot", index, term, size)))
 }
 
-/// A snapshot that it is still receiving, and the sessions of its state machine.
+/// Lists a partly received snapshot, and the client sessions of the state machine.
 fn machine_lines(server: &Server) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     if let Some((index, bytes)) = server.node.incoming() {
         let size = say!("panel-bytes", bytes);
         lines.push(line(say!("panel-line-incoming"), say!("panel-incoming", index, size)));
     }
+
     for (client, session) in server.store.sessions() {
         let (serial, ended, life) = (session.serial, session.ended, session.life);
         let state = match (ended, life) {
@@ -219,7 +232,7 @@ fn machine_lines(server: &Server) -> Vec<Line> {
     lines
 }
 
-/// What a leader does about a follower's log.
+/// Describes how a leader replicates to `peer`.
 fn mode_text(server: &Server, peer: ServerId, mode: Mode) -> Said {
     match mode {
         Mode::Probe { .. } => say!("panel-mode-probe"),
@@ -231,21 +244,20 @@ fn mode_text(server: &Server, peer: ServerId, mode: Mode) -> Said {
     }
 }
 
-/// What one may want to know of a disk.
+/// The settings of one server's disk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiskFacts {
-    /// Whether it acknowledges writes before they are done.
+    /// Whether the disk acknowledges writes before they are durable.
     pub lies: bool,
-    /// Its own range of how long a write takes.
+    /// This disk's write time, if it overrides the default.
     pub fsync: Option<TimerRange>,
-    /// How long a write takes on the others.
+    /// The cluster's default write time.
     pub common: TimerRange,
-    /// What its own range brings with it.
+    /// Warnings about the effects of this disk's write time.
     pub warnings: Vec<String>,
 }
 
 impl DiskFacts {
-    /// What there is to know of this server's.
     fn of(world: &World, server: &Server) -> DiskFacts {
         let options: &Options = world.options();
         let (lies, fsync) = (server.disk.lies, server.disk.fsync);
@@ -254,7 +266,7 @@ impl DiskFacts {
     }
 }
 
-/// What its disk is doing, where that is worth a line.
+/// Lists the disk's pending writes, custom write time and stall, where present.
 fn disk_lines(world: &World, server: &Server) -> Vec<Line> {
     let disk = &server.disk;
     let mut lines: Vec<Line> = Vec::new();
