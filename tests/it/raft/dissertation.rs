@@ -1,6 +1,5 @@
-//! The dissertation section by section: PreVote (D9.6), the check of the quorum (D6.2), votes that are
-//! withheld (D4.2.3), and what these do to each other where links are bad. Transfers of leadership,
-//! changes of the configuration, snapshots, sessions, reads, pipelines and disks have files of their own.
+//! Tests PreVote (D9.6), CheckQuorum (D6.2) and leader stickiness (D4.2.3), and how they interact when links
+//! fail.
 
 use crate::common;
 
@@ -37,7 +36,7 @@ fn d9_6_who_hears_nothing_asks_whether_it_would_be_elected_and_changes_nothing()
 
 #[test]
 fn d9_6_it_stands_when_a_majority_would_vote_for_it() {
-    // servers | answers: + yes, - no, by S2, S3, … ; . none | does it stand?
+    // servers | replies of S2, S3, … (+ yes, - no, . none) | becomes a candidate?
     for row in rows(
         "3|+.|yes\n3|-+|yes\n3|--|no\n3|..|no\n5|+...|no\n5|++..|yes\n5|--++|yes\n4|+..|no\n4|++-|yes\n2|+|yes",
     ) {
@@ -61,7 +60,7 @@ fn d9_6_the_election_that_follows_goes_like_any_other() {
     bench.sync_all();
     bench.receive(2, 3, vote(3, true));
     assert_eq!(bench.state(), "L3 v1 12 c0");
-    // If it fails, the next one begins with the question again: the term does not run away.
+    // After a failed election, the next attempt starts with PreVote again, so the term does not keep growing.
     let mut bench = asker();
     bench.fire(Timer::Election);
     bench.receive(3, 2, would_vote(3, true));
@@ -71,7 +70,7 @@ fn d9_6_the_election_that_follows_goes_like_any_other() {
 
 #[test]
 fn d9_6_a_voter_says_what_it_would_do_and_nothing_changes_in_it() {
-    // the voter's term, log, what it is | is asked about the term, by one whose last entry is | answer
+    // voter's term, log and role | proposed term, candidate's last entry | reply
     let table = "
         # The term has to be a later one.
         2 12 F   | 3 2.2 | yes
@@ -178,7 +177,7 @@ fn d9_6_a_no_bears_the_voters_term_which_is_adopted_if_higher() {
     let told = bench.receive(3, 5, would_vote(3, false));
     assert_eq!(bench.state(), "F5 v0 12 c0");
     assert!(has(&told, "no heartbeat timer") && !has(&told, "election timer"), "its timer runs on: {told:?}");
-    // With the term it asks for the one after.
+    // Having adopted the higher term, it proposes the next one.
     assert!(has(&bench.fire(Timer::Election), "to S2 t5: would you vote 6? 2.2 after write 1"));
 }
 
@@ -264,7 +263,7 @@ fn d9_6_a_yes_needs_the_majorities_of_the_configuration() {
         voters.iter().for_each(|&voter| drop(bench.receive(voter, 2, would_vote(3, true))));
         assert_eq!(bench.node.role().name() == RoleName::Candidate, enough, "{voters:?}");
     }
-    // Who is being removed needs two of the two others.
+    // A server that is being removed needs the votes of both others.
     let mut bench = Bench::with(pre_vote_on(), 3, 2, 0, "12");
     bench.receive(2, 2, append_configuration((2, 2), 2, Configuration::of(set("23"))));
     bench.fire(Timer::Election);
@@ -272,7 +271,7 @@ fn d9_6_a_yes_needs_the_majorities_of_the_configuration() {
     assert_eq!(bench.node.role().name(), RoleName::PreCandidate);
 }
 
-// D6.2: the check of the quorum.
+// D6.2: CheckQuorum.
 
 fn checked(servers: u8) -> Bench {
     Bench::leader_with(Options { check_quorum: true, ..options() }, servers, 2, "1")
@@ -311,7 +310,7 @@ fn d6_2_any_answer_of_its_term_counts_and_each_only_until_the_next_check() {
 
 #[test]
 fn d6_2_how_many_have_to_answer() {
-    // servers | who answers | does it lead on?
+    // servers | followers that reply | stays leader?
     for row in rows("1||yes\n2||no\n2|2|yes\n3|3|yes\n4|2|no\n4|24|yes\n5|2|no\n5|35|yes\n5|22|no\n3|8|no") {
         let mut bench = checked(number(row[0]) as u8);
         row[1].bytes().for_each(|n| drop(bench.receive(n - b'0', 2, success(2, 1, 0))));
@@ -354,7 +353,7 @@ fn d6_2_without_the_option_a_leader_leads_on() {
     assert!(bench.node.is_leader());
 }
 
-// D4.2.3: votes are withheld while a leader is there.
+// D4.2.3: leader stickiness.
 
 fn sticky() -> Bench {
     let mut bench = Bench::with(Options { stickiness: true, ..options() }, 3, 2, 0, "12");
@@ -419,9 +418,9 @@ fn d4_2_3_a_higher_term_in_an_answer_deposes_a_leader_all_the_same() {
     assert_eq!(bench.state(), "F9 v0 1 c0");
 }
 
-// What they do to each other.
+// Interactions of the three options.
 
-/// All eight combinations of PreVote, the check of the quorum, and stickiness.
+/// All eight combinations of PreVote, CheckQuorum and stickiness.
 fn combinations() -> impl Iterator<Item = (String, Setup)> {
     (0..8).map(|bits| {
         let on = |bit: u8| bits & 1 << bit != 0;
@@ -434,7 +433,7 @@ fn combinations() -> impl Iterator<Item = (String, Setup)> {
     })
 }
 
-/// Within that time one more write is done, and everyone up has it.
+/// Asserts that one more write completes in time, and reaches every running server.
 #[track_caller]
 fn serves(run: &mut Run, within_ms: u64, what: &str) {
     let from_us = run.world().now_us();
@@ -452,8 +451,8 @@ fn serves(run: &mut Run, within_ms: u64, what: &str) {
 
 #[test]
 fn a_server_that_comes_back_with_a_higher_term_and_a_short_log_is_taken_in_again() {
-    // It can't win, its voters hear a leader, and it refuses that leader's entries for their term: stuck,
-    // if nobody gives way.
+    // A server with a higher term can't win while the voters hear a leader, and it refuses that leader's
+    // entries. It would be stuck unless one side gave way.
     for (name, setup) in combinations() {
         let mut run = state_with(&setup, "S1:L2 112 c3 / S2:F2 112 / S3:F2 112 / S4:F2 112 / S5:F9 1");
         until(&mut run, 3000, &name, |run| {
@@ -515,7 +514,7 @@ fn a_leader_that_speaks_and_hears_nobody_is_replaced_if_it_checks_its_quorum() {
             assert_eq!(leader(&run), Some(s(1)), "{name}: the others hear it and wait, for ever");
             assert_eq!(run.world().servers().iter().filter(|server| server.node.is_leader()).count(), 1);
         } else if setup.options.pre_vote || setup.options.stickiness {
-            // It hears no leader, stands or asks, and is not heeded.
+            // The server that hears no leader asks for votes, and is ignored.
             let (first, before) = (leader(&run).unwrap(), term(&run, 2));
             assert_ne!(first, s(1), "{name}");
             wait(&mut run, 3000);
@@ -526,7 +525,7 @@ fn a_leader_that_speaks_and_hears_nobody_is_replaced_if_it_checks_its_quorum() {
     }
 }
 
-/// Who leads, S1 left aside.
+/// Returns a leader other than S1, if there is one.
 fn leader_of_the_others(run: &Run) -> Option<wavetank::raft::ServerId> {
     let leads = |server: &&wavetank::sim::Server| server.node.is_leader() && server.node.id() != s(1);
     run.world().servers().iter().find(leads).map(|server| server.node.id())
@@ -569,7 +568,7 @@ fn in_a_chain_the_two_ends_do_not_depose_each_other_for_ever() {
 
 #[test]
 fn where_all_hear_one_server_only_that_one_leads_in_the_end_if_the_old_leader_checks_its_quorum() {
-    // S1 leads, and has lost all but S3, like everyone else. S3 hears S1, and would vote for nobody.
+    // Every server, including the leader S1, reaches only S3. S3 still hears S1, so it refuses all votes.
     for check_quorum in [false, true] {
         let mut setup = Setup::new(5, 11);
         setup.options.noop = true;

@@ -1,4 +1,4 @@
-//! Figure 2, sentence by sentence, on one bare node: what goes in, and what it wants done.
+//! Tests each rule of Figure 2 on a single node, by its inputs and effects.
 
 use crate::common;
 
@@ -8,7 +8,7 @@ use wavetank::raft::{
     AppendOutcome, Backtracking, Body, ConflictHint, Index, Input, Options, Rule, Rules, Term, Timer,
 };
 
-/// Whether these effects start the election timer anew.
+/// Whether these effects reset the election timer.
 fn restarts(told: &[String]) -> bool {
     told.iter().any(|effect| effect == "election timer")
 }
@@ -90,13 +90,13 @@ fn a_term_that_is_not_higher_changes_nobodys_term_or_vote() {
 
 #[test]
 fn a_higher_term_is_adopted_before_the_message_is_handled() {
-    // Its vote of term 4 does not bind it in term 5.
+    // A vote in term 4 does not bind the server in term 5.
     let mut bench = Bench::new(3, 4, 3, "1");
     assert_eq!(
         bench.receive(2, 5, vote_request(1, 1)),
         ["election timer", "to S2 t5: yes 5 after write 1", "write 1: t5 v2",]
     );
-    // Nor does a candidacy of term 4 stand in the way of the leader of term 5.
+    // A candidate of term 4 accepts the leader of term 5.
     let mut bench = Bench::candidate(3, 4, "1");
     bench.receive(2, 5, append((1, 1), "5", 0));
     assert_eq!(bench.state(), "F5 v0 15 c0");
@@ -111,14 +111,14 @@ fn the_election_timer_restarts_exactly_where_figure_2_says() {
     let candidate = || Bench::candidate(5, 4, "12");
     let hears = |mut bench: Bench, term: u64, body: Body| bench.receive(2, term, body);
     let table = [
-        // A follower, and AppendEntries.
+        // A follower receives AppendEntries.
         ("entries of the current term", true, hears(follower(), 4, append((2, 2), "4", 0))),
         ("a heartbeat of the current term", true, hears(follower(), 4, append((2, 2), "", 0))),
         ("entries that do not fit", true, hears(follower(), 4, append((9, 4), "4", 0))),
         ("a heartbeat that does not fit", true, hears(follower(), 4, append((2, 1), "", 0))),
         ("entries of a higher term", true, hears(follower(), 5, append((2, 2), "5", 0))),
         ("entries of an older term", false, hears(follower(), 3, append((2, 2), "3", 0))),
-        // A follower, and votes.
+        // A follower receives RequestVote.
         ("a vote that it grants", true, hears(follower(), 4, vote_request(2, 2))),
         ("a vote that it grants in a higher term", true, hears(voted(), 5, vote_request(2, 2))),
         ("a vote that it grants once more", true, {
@@ -130,7 +130,7 @@ fn the_election_timer_restarts_exactly_where_figure_2_says() {
         ("a request by one with a worse log", false, hears(follower(), 4, vote_request(2, 1))),
         ("the same in a higher term", false, hears(follower(), 9, vote_request(2, 1))),
         ("a request of an older term", false, hears(follower(), 3, vote_request(9, 9))),
-        // A follower, and what else can happen.
+        // A follower gets other inputs.
         ("a reply to an old candidacy", false, hears(follower(), 4, vote(3, true))),
         ("a reply to an old leadership", false, hears(follower(), 4, success(3, 0, 2))),
         ("a reply of a higher term", false, hears(follower(), 6, appended(3, 2, 0, AppendOutcome::Stale))),
@@ -165,7 +165,7 @@ fn a_leader_has_no_election_timer_and_starts_one_when_it_ceases_to_lead() {
     let mut bench = Bench::candidate(3, 4, "12");
     let told = bench.receive(2, 4, vote(4, true));
     assert!(told.contains(&"no election timer".into()) && !restarts(&told), "{told:?}");
-    // One that had been set off just before does nothing.
+    // An election timer that fires late has no effect.
     assert_eq!(bench.clone().fire(Timer::Election), [] as [String; 0]);
     for ends in [
         bench.clone().receive(2, 5, vote_request(1, 1)),
@@ -212,7 +212,7 @@ fn a_candidate_begins_a_new_term_votes_for_itself_and_asks_everyone_once_both_ar
 
 #[test]
 fn an_election_takes_a_majority_of_all_voters_for_one_to_nine_servers() {
-    // servers | votes that elect, its own included
+    // servers | votes needed, including the candidate's own
     for row in rows("1|1\n2|2\n3|2\n4|3\n5|3\n6|4\n7|4\n8|5\n9|5") {
         let (servers, needed) = (number(row[0]) as u8, number(row[1]));
         for votes in 1..=u64::from(servers) {
@@ -240,7 +240,7 @@ fn a_candidate_counts_its_own_vote_only_once_it_is_on_disk() {
     bench.sync();
     assert_eq!(bench.state(), "L1 v1 - c0");
 
-    // The end of an earlier write says nothing about this vote.
+    // The completion of an earlier write does not make this vote durable.
     let mut bench = Bench::new(1, 0, 0, "");
     bench.fire(Timer::Election);
     bench.fire(Timer::Election);
@@ -353,9 +353,9 @@ fn a_grant_leaves_when_term_and_vote_are_on_disk_and_binds_from_the_start() {
         bench.receive(2, 4, vote_request(0, 0)),
         ["election timer", "to S2 t4: yes 4 after write 1", "write 1: t4 v2"]
     );
-    // It is not on disk yet, and binds already.
+    // The vote is binding even before it is on disk.
     assert_eq!(sent(&bench.receive(3, 4, vote_request(9, 9))), ["to S3 t4: no 4 after write 1"]);
-    // Asked again, the same promise has to wait for the same write.
+    // The reply to a repeated request waits for the same write.
     assert_eq!(sent(&bench.receive(2, 4, vote_request(0, 0))), ["to S2 t4: yes 4 after write 1"]);
     bench.sync();
     assert_eq!(bench.receive(2, 4, vote_request(0, 0)), ["election timer", "to S2 t4: yes 4"]);
@@ -407,7 +407,7 @@ fn append_entries_are_refused_where_term_or_log_do_not_fit_and_taken_over_where_
         let sent = sent(&told);
         assert_eq!(sent[0].split(" after").next(), Some(expected.as_str()), "{row:?}");
         assert_eq!(bench.log(), row[3], "{row:?}");
-        // What changed is written, and the answer waits for it; else it leaves at once.
+        // If the log changed, the reply waits for the write. Otherwise it is sent at once.
         let changed = row[0] != row[3];
         assert_eq!(told.iter().any(|effect| effect.starts_with("write")), changed, "{row:?}: {told:?}");
         assert_eq!(sent[0].contains("after write 1"), changed, "{row:?}: {told:?}");
@@ -455,7 +455,7 @@ fn a_success_promises_what_is_on_disk_a_heartbeats_too() {
     // These entries are in the log, but not on disk yet.
     assert_eq!(sent(&bench.receive(2, 4, append((4, 4), "", 0))), ["to S2 t4: stored 4+0 4 after write 1"]);
     assert_eq!(sent(&bench.receive(2, 4, append((2, 2), "4", 0))), ["to S2 t4: stored 2+1 4 after write 1"]);
-    // These are.
+    // These earlier entries are on disk, so the reply does not wait.
     assert_eq!(sent(&bench.receive(2, 4, append((2, 2), "", 0))), ["to S2 t4: stored 2+0 4"]);
     bench.sync();
     assert_eq!(sent(&bench.receive(2, 4, append((4, 4), "", 0))), ["to S2 t4: stored 4+0 4"]);
@@ -609,7 +609,7 @@ fn a_success_raises_next_and_match_to_what_that_request_carried_and_never_lowers
     // What is known to match says nothing about where the follower's log parts from the leader's.
     bench.receive(3, 4, success(4, 0, 1));
     assert_eq!(bench.progress(3), (4, 1));
-    // Nobody has more of this leader's log than there is.
+    // matchIndex never exceeds the leader's last index.
     bench.receive(3, 4, success(4, 90, 9));
     assert_eq!(bench.progress(3), (6, 5));
 }
@@ -670,7 +670,7 @@ fn with_a_hint_the_leader_jumps_to_the_end_of_that_term_or_over_it() {
 
 #[test]
 fn a_leader_commits_what_a_majority_has_stored_for_one_to_nine_servers() {
-    // servers | copies that commit, its own included
+    // servers | copies needed to commit, including the leader's own
     for row in rows("1|1\n2|2\n3|2\n4|3\n5|3\n6|4\n7|4\n8|5\n9|5") {
         let (servers, needed) = (number(row[0]) as u8, number(row[1]));
         for copies in 1..=u64::from(servers) {
@@ -743,7 +743,7 @@ fn a_reply_to_a_request_of_an_older_term_is_dropped() {
     bench.receive(2, 4, vote(3, true));
     bench.receive(3, 3, vote(3, true));
     assert_eq!(bench.state(), "C4 v1 - c0");
-    // Entries that were stored for the leader of term 3 prove nothing to the one of term 4.
+    // An acknowledgement from term 3 does not count for the leader of term 4.
     let mut bench = Bench::leader(3, 4, "12");
     for late in [success(3, 1, 1), mismatch(3, 2, 0)] {
         assert_eq!(bench.receive(2, 4, late), [] as [String; 0]);
@@ -758,7 +758,7 @@ fn a_reply_to_a_request_of_an_older_term_is_dropped() {
 
 #[test]
 fn whoever_asks_is_answered_and_only_voters_are_counted() {
-    // S7 is in no configuration of three.
+    // S7 is not a member of this three-server cluster.
     let mut bench = Bench::new(3, 4, 0, "12");
     let told = bench.receive(7, 4, vote_request(2, 2));
     assert_eq!(sent(&told), ["to S7 t4: yes 4 after write 1"]);

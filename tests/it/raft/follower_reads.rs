@@ -154,7 +154,7 @@ fn who_does_not_lead_that_term_says_so() {
     assert_eq!(bench.receive(3, 2, asks(7)), ["to S3 t2: no index for 7"]);
 }
 
-// In a world.
+// In a simulated cluster.
 
 fn get(run: &mut Run, to: Option<u8>) {
     let op = Op::Get { key: "x".into() };
@@ -175,7 +175,7 @@ fn value(run: &mut Run) -> Option<String> {
     }
 }
 
-/// Who has answered the person's client last.
+/// Returns the server that last replied to client C1.
 fn answered_by(run: &Run) -> Endpoint {
     let answer = run.events().iter().rev().find_map(|event| match &event.what {
         What::Delivered { message, .. } if matches!(message.to, Endpoint::Client(_)) => Some(message.from),

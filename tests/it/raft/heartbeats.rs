@@ -1,4 +1,4 @@
-//! A heartbeat that a leader sends by hand where entries wait: AppendEntries without any.
+//! Tests manually triggered heartbeats: empty AppendEntries to a follower that lacks entries.
 
 use crate::common;
 
@@ -9,7 +9,7 @@ use wavetank::raft::{Body, Index, Mode, Rule, Rules, TimerRange};
 use wavetank::sim::{Action, Options, PacketName, Refusal, Setup};
 use wavetank::timeline::Run;
 
-/// S2 and S3 differ from S1 in the second entry, which S1 has committed.
+/// S2 differs from S1 in the second entry, which S1 has committed.
 const PARTED: &str = "S1:L3 13 c2 / S2:F2 12 / S3:F3 13 c2";
 
 fn send(from: u8, to: u8, empty: bool) -> Action {
@@ -26,7 +26,7 @@ fn progress(run: &Run, follower: u8) -> (u64, u64) {
     (progress.matched.0, progress.next.0)
 }
 
-/// prevLogIndex, how many entries, and leaderCommit of what is on its way.
+/// Returns prevLogIndex, the number of entries and leaderCommit of each request in flight.
 fn requests(run: &Run, from: u8, to: u8) -> Vec<(u64, usize, u64)> {
     let said = |body: &Body| match body {
         Body::AppendEntries { prev_index, entries, leader_commit, .. } => {
@@ -49,7 +49,7 @@ fn it_raises_matchindex_to_the_entry_before_and_brings_none() {
     ask_by_hand(&mut run, 1, 2);
     assert_eq!(progress(&run, 2), (1, 2));
     assert_eq!((log(&run, 2).as_str(), commit(&run, 2), commit(&run, 1)), ("1", 1, 1));
-    // The request of the moment has the entry.
+    // A normal AppendEntries would carry the entry.
     drop_all(&mut run, |_| true);
     replicate(&mut run, 1, 2);
     assert_eq!((progress(&run, 2), commit(&run, 1)), ((2, 3), 2));
@@ -72,7 +72,7 @@ fn without_the_bound_of_the_last_new_entry_it_commits_what_is_not_the_leaders() 
     let mut run = still(&setup, PARTED);
     heartbeat(&mut run, 1, 2);
     drop_all(&mut run, |_| true);
-    // With the entries that wait S2's own go, and nothing falls.
+    // A request with entries replaces S2's conflicting one, and no property is violated.
     let mut other = run.clone();
     replicate(&mut other, 1, 2);
     assert_eq!((commit(&other, 2), broken(&other)), (2, vec![]));

@@ -1,5 +1,5 @@
-//! Changes of the configuration (§6, D4): one server at a time and through a joint configuration, new
-//! servers that catch up, leaders that remove themselves, and servers that were removed.
+//! Tests membership changes (§6, D4): single-server changes, joint consensus, catching up, and removed
+//! leaders and followers.
 
 use crate::common;
 
@@ -46,7 +46,7 @@ fn settled(voters: &str) -> Bench {
     settled_with(noop(), of(voters))
 }
 
-/// That follower has everything up to there. What comes of it, all writes done.
+/// Delivers a follower's acknowledgement up to index `upto`, completes all writes, and returns the effects.
 fn stored(bench: &mut Bench, from: u8, upto: u64) -> Vec<String> {
     let mut told = bench.sync_all();
     told.extend(bench.receive(from, 2, success(2, 0, upto)));
@@ -54,12 +54,12 @@ fn stored(bench: &mut Bench, from: u8, upto: u64) -> Vec<String> {
     told
 }
 
-/// Whom these messages go to.
+/// Lists the receivers of the messages among these effects.
 fn receivers(told: &[String]) -> String {
     sent(told).iter().filter_map(|message| message.chars().nth(4)).collect()
 }
 
-// In force when appended.
+// A configuration takes effect when it is appended.
 
 #[test]
 fn a_leader_goes_by_a_new_configuration_as_soon_as_it_has_appended_it() {
@@ -92,7 +92,7 @@ fn a_configuration_that_is_cut_off_gives_way_to_the_one_before() {
     bench.receive(2, 2, append_configuration((1, 2), 2, of("1234")));
     bench.receive(2, 2, append_configuration((2, 2), 2, of("12345")));
     assert_eq!(*bench.node.configuration(), of("12345"));
-    // The leader of term 3 has something else at 3, the one of term 4 at 2.
+    // The leader of term 3 overwrites index 3, and the leader of term 4 overwrites index 2.
     bench.receive(3, 3, append((2, 2), "3", 0));
     assert_eq!(*bench.node.configuration(), of("1234"));
     bench.receive(2, 4, append((1, 2), "4", 0));
@@ -185,7 +185,7 @@ fn only_a_leader_that_means_to_stay_takes_changes() {
     assert_eq!(bench.change(Change::Add(s(4))), ["refused: it is transferring leadership to S2"]);
 }
 
-// Who is counted.
+// Which servers count towards a majority.
 
 #[test]
 fn a_server_that_is_added_is_needed_for_the_majority_at_once() {
@@ -345,7 +345,7 @@ fn a_joint_configuration_that_is_left_by_hand_stays_until_then() {
         let told = bench.change(change);
         assert_eq!(told, ["refused: the cluster is in a joint configuration; leave it first"]);
     }
-    // It does its work like any other.
+    // Commands are still replicated as usual.
     bench.propose();
     stored(&mut bench, 2, 3);
     stored(&mut bench, 5, 3);
@@ -506,7 +506,7 @@ fn a_new_leader_leaves_the_newcomer_a_learner() {
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"));
 }
 
-// In a world.
+// In a simulated cluster.
 
 fn setup(servers: u8) -> Setup {
     let mut setup = Setup::new(servers, 5);
@@ -514,7 +514,7 @@ fn setup(servers: u8) -> Setup {
     setup
 }
 
-/// An administrator asks until the change is accepted.
+/// Retries a membership change until it is accepted.
 #[track_caller]
 fn change(run: &mut Run, change: Change) {
     for _ in 0..100 {
@@ -527,14 +527,14 @@ fn change(run: &mut Run, change: Change) {
     panic!("{change} was refused for five seconds\n{}", story(run));
 }
 
-/// New, empty servers start.
+/// Boots these servers with empty disks.
 fn boot(run: &mut Run, numbers: std::ops::RangeInclusive<u8>) {
     for n in numbers {
         act(run, Action::Boot { server: s(n) });
     }
 }
 
-/// All servers of the configuration go by it, and it is committed.
+/// Whether all members use the `expected` configuration, and it is committed.
 fn agreed(run: &Run, expected: Configuration) -> bool {
     let all = expected.members().iter().all(|id| {
         let node = &server(run, id.number()).node;
@@ -564,7 +564,7 @@ fn a_cluster_of_one_grows_to_nine_with_empty_servers_and_shrinks_to_one_again() 
             done(&mut run, &n.to_string());
         }
         until(&mut run, 1000, "all know", |run| (1..=9).all(|n| server(run, n).store.get("x") == Some("9")));
-        // The leader goes first, each time.
+        // Always remove the current leader.
         let mut left = ServerSet::first(9);
         while left.len() > 1 {
             until(&mut run, 5000, "one of them leads", |run| leader(run).is_some_and(|id| left.contains(id)));
@@ -677,7 +677,7 @@ fn a_server_that_was_removed_disturbs_the_others_unless_they_know_better() {
         done(&mut run, "1");
         let first = leader(&run).unwrap();
         let gone = if first == s(4) { 3 } else { 4 };
-        // It misses that it is removed.
+        // Partition the server, so that it does not learn of its removal.
         let others = ServerSet::first(4).minus([s(gone)].into_iter().collect());
         act(&mut run, Action::Partition { groups: vec![others] });
         change(&mut run, Change::Remove(s(gone)));

@@ -1,5 +1,5 @@
-//! The paper section by section, after the cases that the suite of etcd's Raft has for it. The facts are
-//! theirs; the words and the code are ours. Where the two differ, the test says how.
+//! Tests the paper section by section. The cases follow those of etcd's Raft test suite, in our own code and
+//! words. A test says so where the two implementations differ.
 
 use crate::common;
 
@@ -68,7 +68,7 @@ fn s5_2_who_hears_nothing_stands_for_election_in_the_next_term() {
 
 #[test]
 fn s5_2_one_round_of_answers_wins_an_election_or_does_not() {
-    // servers | answers: + yes, - no, by S2, S3, … ; . none | leads?
+    // servers | replies of S2, S3, … (+ yes, - no, . none) | becomes leader?
     let table = "
         1 |      | L
         3 | ++   | L
@@ -101,7 +101,7 @@ fn s5_2_one_round_of_answers_wins_an_election_or_does_not() {
 
 #[test]
 fn s5_2_a_server_votes_for_one_candidate_a_term_first_come_first_served() {
-    // has voted for | is asked by | answer
+    // votedFor | candidate | vote granted?
     for row in rows("0|2|yes\n0|3|yes\n2|2|yes\n3|3|yes\n2|3|no\n3|2|no") {
         let mut bench = Bench::new(3, 1, number(row[0]) as u8, "");
         let told = bench.receive(number(row[1]) as u8, 1, vote_request(0, 0));
@@ -130,9 +130,9 @@ fn s5_2_election_timeouts_spread_over_their_whole_range_and_seldom_coincide() {
         assert!(firsts.iter().all(|us| (150_000..=300_000).contains(us)), "{firsts:?}");
         lengths_ms.extend(firsts.iter().map(|us| us / 1000));
         firsts.sort_unstable();
-        // The paper's point: one times out, wins and says so before another does.
+        // With random timeouts, one server usually wins before another times out (§5.2).
         close += u32::from(firsts[1] - firsts[0] < 10_000);
-        // A candidate draws anew.
+        // A candidate samples a new timeout.
         wait(&mut run, 300);
         let candidate = run.world().servers().iter().find(|server| server.node.term().0 > 0);
         let timer = candidate.and_then(|server| server.timer(Timer::Election));
@@ -265,7 +265,7 @@ fn s5_3_each_follower_of_figure_7_ends_with_the_leaders_log() {
             let mut options = Setup::new(3, 1).options;
             options.backtracking = backtracking;
             let setup = Setup { options, ..Setup::new(3, 1) };
-            // What is committed is on a majority: S3 has it.
+            // S3 has the committed entries, so that they are on a majority.
             let text = format!("S1:L8 {LEADER} c9 / S2:F7 {} / S3:F7 111445566", row[1]);
             let mut run = state_with(&setup, &text);
             propose(&mut run, 1, "8");
@@ -278,7 +278,7 @@ fn s5_3_each_follower_of_figure_7_ends_with_the_leaders_log() {
 
 #[test]
 fn s5_3_where_each_follower_of_figure_7_begins_to_refuse_and_to_agree() {
-    // Which of the leader's positions each follower takes AppendEntries after: up to which index.
+    // follower of Figure 7 | highest prevLogIndex that it accepts
     for row in rows("a|9\nb|4\nc|10\nd|10\ne|5\nf|3") {
         let own = rows(FOLLOWERS).find(|follower| follower[0] == row[0]).unwrap()[1];
         for prev in 1..=10_u64 {
@@ -379,7 +379,7 @@ fn s5_4_1_a_voter_refuses_whose_log_is_less_up_to_date() {
 
 #[test]
 fn s5_4_1_who_of_figure_7_votes_for_whom() {
-    // follower | does it vote for the leader's log | does the leader's log vote for it
+    // follower of Figure 7 | would it vote for the leader? | would the leader vote for it?
     for row in rows("a|yes|no\nb|yes|no\nc|no|yes\nd|no|yes\ne|yes|no\nf|yes|no") {
         let own = rows(FOLLOWERS).find(|follower| follower[0] == row[0]).unwrap()[1];
         let end = |log: &str| (u64::from(log.as_bytes()[log.len() - 1] - b'0'), log.len() as u64);
@@ -393,7 +393,7 @@ fn s5_4_1_who_of_figure_7_votes_for_whom() {
 
 #[test]
 fn s5_4_2_counting_copies_commits_only_entries_of_the_leaders_own_term() {
-    // Both followers have up to here | commitIndex
+    // matchIndex of both followers | commitIndex
     for (stored, commit) in [(1, 0), (2, 0), (3, 3)] {
         let mut bench = Bench::leader(3, 3, "12");
         bench.propose();

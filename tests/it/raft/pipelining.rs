@@ -1,5 +1,5 @@
-//! Pipelines and disks (D10.2, D3.8): how much may be under way to a follower, what happens when some of it
-//! is lost, what a leader may send before its own disk has it, and what disks may lose.
+//! Tests pipelining and disks (D10.2, D3.8): the window, lost requests, sending before the leader's own
+//! write, and torn or lost writes.
 
 use crate::common;
 
@@ -17,8 +17,8 @@ fn piped(window: u32, max_entries: u32) -> Options {
     Options { window, max_entries, ..options() }
 }
 
-/// S1, the leader of term 2 of three, and S2's place is known: it has everything, entry 1 of term 1. Of S3
-/// nothing was heard.
+/// S1 leads three servers in term 2. S2 has acknowledged the whole log (entry 1 of term 1), and S3 has not
+/// replied.
 fn streaming(options: Options) -> Bench {
     let mut bench = Bench::leader_with(options, 3, 2, "1");
     bench.receive(2, 2, success(2, 1, 0));
@@ -35,7 +35,7 @@ fn to(told: &[String], peer: u8) -> Vec<String> {
     told.iter().filter_map(|effect| effect.strip_prefix(&start)).map(str::to_string).collect()
 }
 
-/// So many commands at once.
+/// Proposes `count` commands in one step.
 fn propose_many(bench: &mut Bench, count: usize) -> Vec<String> {
     bench.told(Input::Proposed(vec![entry(2).payload; count]))
 }
@@ -65,7 +65,7 @@ fn no_more_is_under_way_than_the_window_takes_and_room_comes_with_acknowledgemen
 
 #[test]
 fn whatever_happens_no_more_than_the_window_is_under_way() {
-    // A follower that takes everything, some of whose answers are lost; all messages are looked at.
+    // The follower accepts every request, but some of its replies are lost. Every message is checked.
     for window in [1, 2, 5] {
         let mut bench = streaming(piped(window, 3));
         let mut have = 1;
@@ -133,7 +133,7 @@ fn also_while_the_place_is_looked_for_no_more_than_the_window_is_under_way() {
     assert_eq!(bench.progress(2), (1, 0));
 }
 
-/// A refusal at `prev` by one whose log ends before index `next`.
+/// A refusal at prevLogIndex `prev`, from a follower whose log ends before index `next`.
 fn ends_before(prev: u64, next: u64) -> Body {
     let hint = wavetank::raft::ConflictHint { term: None, index: Index(next) };
     appended(2, prev, 0, wavetank::raft::AppendOutcome::Mismatch { hint: Some(hint) })
@@ -144,7 +144,7 @@ fn a_message_that_was_lost_is_found_out_by_the_next_one() {
     let mut bench = streaming(piped(8, 4));
     bench.propose();
     bench.propose();
-    // The first of the two is lost, so the second does not fit.
+    // The first request is lost, so the second fails the consistency check.
     assert_eq!(to(&bench.receive(2, 2, mismatch(2, 2, 1)), 2), ["append 1.1 22 c0"]);
     assert_eq!(mode(&bench, 2), Mode::Probe { sent: true });
     assert_eq!(to(&bench.receive(2, 2, mismatch(2, 2, 1)), 2), [""; 0], "the same answer again");
@@ -177,7 +177,7 @@ fn messages_that_overtake_each_other_are_taken_for_lost_and_nothing_goes_wrong()
     bench.receive(2, 2, success(2, 2, 1));
     bench.receive(2, 2, success(2, 3, 1));
     assert_eq!(bench.progress(2), (5, 4));
-    // Answers of long ago.
+    // Stale replies arrive.
     bench.receive(2, 2, mismatch(2, 2, 1));
     bench.receive(2, 2, mismatch(2, 3, 1));
     bench.receive(2, 2, success(2, 1, 1));
@@ -202,7 +202,7 @@ fn a_leader_sends_while_it_writes_and_counts_itself_only_when_it_has_written() {
     bench.receive(2, 2, success(2, 1, 1));
     assert_eq!(bench.node.commit(), Index(0), "only S2 has it on disk");
     assert!(has(&bench.sync(), "apply to 2"));
-    // Two others are a majority without it.
+    // Two followers are a majority without the leader's own copy.
     bench.propose();
     bench.receive(2, 2, success(2, 2, 1));
     assert!(has(&bench.receive(3, 2, success(2, 2, 1)), "apply to 3"), "not on its own disk yet");
@@ -254,7 +254,7 @@ fn of_a_torn_write_term_and_vote_come_first_so_no_entry_is_of_a_later_term() {
     assert_eq!(bench.state(), "F2 v0 12 c0");
 }
 
-/// A follower of term 2 with the log 12 whose write of four more is torn.
+/// A follower in term 2 with the log `12`, whose write of four more entries is torn by a crash.
 fn torn(rules: Rules) -> Bench {
     let mut bench = Bench::new(3, 2, 0, "12");
     bench.rules = rules;
@@ -271,7 +271,7 @@ fn a_torn_write_leaves_whole_entries_and_a_piece_that_the_checksum_finds() {
     let mut bench = torn(Rules::ALL_ON);
     assert_eq!((bench.log().as_str(), bench.disk_log().as_str()), ("1222", "1222"), "two of the four");
     assert!(bench.disk.torn.is_none());
-    // It was never said to be there, so the leader sends it again.
+    // The torn entries were never acknowledged, so the leader sends them again.
     let told = bench.receive(2, 2, append((2, 2), "2222", 2));
     assert_eq!(sent(&told), ["to S2 t2: stored 2+4 2 after write 1"]);
     assert_eq!(bench.log(), "122222");
@@ -319,7 +319,7 @@ fn nor_does_what_was_replaced_and_came_back_before_its_last_write_is_done() {
     }
 }
 
-// In a world.
+// In a simulated cluster.
 
 fn world(window: u32) -> Setup {
     let mut setup = Setup::new(3, 8);
@@ -438,7 +438,7 @@ fn a_server_that_has_lost_its_disk_comes_back_as_somebody_new() {
     assert!(refused.to_string().contains("cannot return under the same name"));
     let node = &server(&run, 4).node;
     assert_eq!((*node.configuration(), node.log().last_index()), (Configuration::NOBODY, Index(0)));
-    // It is nobody until it is added in the place of the other.
+    // The new server is not a member until it replaces the old one in the configuration.
     for change in [wavetank::raft::Change::Remove(s(2)), wavetank::raft::Change::Add(s(4))] {
         assert_eq!(ask(&mut run, put("x", "1")), Outcome::Done(Output::Done));
         act(&mut run, Action::Change { change, at: None });
@@ -480,7 +480,7 @@ fn a_disk_that_lies_loses_what_it_has_acknowledged() {
     let mut honest = run.clone();
     crash(&mut run, 2);
     assert!(log(&run, 2).len() < before.len(), "acknowledged, and gone");
-    // After a while it has written what it had said.
+    // Given time, the lying disk completes the writes that it acknowledged.
     act(&mut honest, Action::SetDisk { server: s(2), lies: false, fsync: None });
     wait(&mut honest, 2000);
     crash(&mut honest, 2);
@@ -489,7 +489,7 @@ fn a_disk_that_lies_loses_what_it_has_acknowledged() {
 
 #[test]
 fn entries_carry_what_was_proposed() {
-    // The shared run of entries that messages and the disk use is the log's, whatever is asked for.
+    // The slice of entries that messages and the disk write share must always equal the log's.
     let mut bench = streaming(piped(8, 2));
     let payloads: Vec<Payload> = (1..=5).map(|n| entry(n).payload).collect();
     let effects = bench.step(Input::Proposed(payloads.clone()));

@@ -1,5 +1,4 @@
-//! Reads that do not go through the log (D6.4): what a leader has to know before it answers, by a round
-//! of messages or by a lease; what clocks may do to leases; and what a read promises that asks nobody.
+//! Tests reads that bypass the log (D6.4): ReadIndex, leases with clock drift, and local reads.
 
 use crate::common;
 
@@ -39,7 +38,7 @@ fn ack(bench: &mut Bench, from: u8, round: u64) -> Vec<String> {
     bench.receive(from, 2, of_round(round, success(2, 1, 0)))
 }
 
-/// The reads that are answered.
+/// Returns the effects that answer a read.
 fn ready(told: &[String]) -> Vec<&str> {
     told.iter().filter_map(|told| told.strip_suffix(" is ready")).collect()
 }
@@ -62,7 +61,7 @@ fn an_answer_to_a_message_that_left_before_the_read_came_confirms_nothing() {
     let mut bench = settled(noop());
     bench.fire(Timer::Heartbeat);
     bench.read(7, ReadMode::ReadIndex);
-    // These are answers to the heartbeats before it: the one who gave them may have another leader by now.
+    // These replies are to heartbeats from before the read, so their senders may have a new leader by now.
     assert_eq!(ready(&ack(&mut bench, 2, 0)), [""; 0]);
     assert_eq!(ready(&ack(&mut bench, 3, 0)), [""; 0]);
     assert_eq!(ready(&ack(&mut bench, 3, 1)), ["read 7"]);
@@ -104,7 +103,7 @@ fn a_new_leader_answers_no_read_before_an_entry_of_its_own_term_is_committed() {
     for mode in [ReadMode::ReadIndex, ReadMode::Lease] {
         let mut bench = elected(leases(), Configuration::of_first(3));
         bench.read(1, mode);
-        // It is confirmed, but does not know yet what is committed.
+        // Leadership is confirmed, but the leader has not committed an entry of its own term yet.
         for voter in [2, 3] {
             let told = bench.receive(voter, 2, of_round(1, mismatch(2, 0, 1)));
             assert_eq!(ready(&told), [""; 0], "{mode:?}");
@@ -276,7 +275,7 @@ fn while_one_lease_lasts_the_next_is_earned() {
     let told = bench.fire(Timer::Heartbeat);
     assert!(has(&told, "lease timer B") && !has(&told, "lease timer A"), "{told:?}");
     assert_eq!(bench.read(1, ReadMode::Lease), ["read 1 is ready"], "the first one still lasts");
-    // The second one counts only when a majority has answered *its* round.
+    // The second lease counts only once a majority has answered its own round.
     assert!(!has(&ack(&mut bench, 2, 1), "no lease timer A"));
     assert!(has(&ack(&mut bench, 2, 2), "no lease timer A"), "it takes the first one's place");
     let told = bench.fire(Timer::Heartbeat);
@@ -288,7 +287,7 @@ fn while_one_lease_lasts_the_next_is_earned() {
 #[test]
 fn a_lease_is_earned_by_the_round_at_whose_beginning_its_time_began() {
     let mut bench = settled(leases());
-    // Round 1 is not confirmed yet when a read begins round 2, and with it the lease's time anew.
+    // A read starts round 2 before round 1 is confirmed, which restarts the lease timer.
     assert!(has(&bench.read(1, ReadMode::ReadIndex), "lease timer A"));
     ack(&mut bench, 2, 1);
     assert_eq!(ready(&bench.read(2, ReadMode::Lease)), [""; 0], "that was round 1");
@@ -335,13 +334,13 @@ fn a_restarted_voter_votes_for_nobody_before_a_shortest_election_timeout_has_pas
     }
 }
 
-// In a world.
+// In a simulated cluster.
 
 fn value(text: &str) -> Outcome {
     Outcome::Done(Output::Value(Some(text.into())))
 }
 
-/// Asks for `x` in that way, of that server first, and waits for the outcome.
+/// Reads `x` in the given mode, starting at the given server, and waits for the outcome.
 #[track_caller]
 fn get(run: &mut Run, mode: ReadMode, to: u8) -> Outcome {
     let op = Op::Get { key: "x".into() };
@@ -362,7 +361,7 @@ fn swift(servers: u8) -> Setup {
     setup
 }
 
-/// S1 leads, `x` is 1, and everybody knows.
+/// Returns a run in which S1 leads, and all servers have `x` = 1.
 fn with_x(setup: &Setup) -> Run {
     let mut run = state_with(setup, "S1:L1 / S2:F1 / S3:F1");
     assert_eq!(ask(&mut run, put("x", "1")), Outcome::Done(Output::Done));
@@ -376,7 +375,7 @@ fn every_promising_read_sees_the_last_write_and_only_those_by_the_log_make_it_lo
     let mut run = with_x(&swift(3));
     for mode in [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Log] {
         let before = log(&run, 1).len();
-        // Asked of a follower: it says who leads.
+        // A follower redirects the client to the leader.
         assert_eq!(get(&mut run, mode, 2), value("1"));
         assert_eq!(log(&run, 1).len() - before, usize::from(mode == ReadMode::Log), "{mode:?}");
     }
@@ -426,8 +425,8 @@ fn reads_the_old(run: &Run) -> bool {
     aside.world().clients()[0].call.is_none() && outcome(&aside) == Some(value("1"))
 }
 
-/// S1 is cut off from the others, who elect a leader and write, as soon as they can. Whether a lease read
-/// of S1 misses that, whenever it is asked.
+/// Partitions S1 from the others, which elect a leader and write. Returns whether a lease read at S1 ever
+/// misses that write.
 fn lease_misses_a_write(mut run: Run) -> bool {
     act(&mut run, groups("1 23"));
     let mut second: Option<ServerId> = None;
@@ -485,7 +484,7 @@ fn leases_hold_while_clocks_drift_no_more_than_allowed_and_not_beyond() {
                     act(&mut run, Action::SetClock { server: s(server), ppm: drift });
                 }
             }
-            // Timers that run go on as they were started: let all of them be started anew.
+            // Running timers keep their old durations, so wait until all have restarted.
             wait(&mut run, 200 + 7 * seed);
             lease_misses_a_write(run)
         });
@@ -520,7 +519,7 @@ fn a_leader_that_was_paused_has_no_lease_when_it_goes_on_later() {
     let second = new(&run).unwrap();
     act(&mut run, Action::Propose { server: second, op: put("x", "2") });
     until(&mut run, 500, "it is committed", |run| server(run, second.number()).store.get("x") == Some("2"));
-    // The read waits in front of S1, and is the first thing that it finds when it goes on.
+    // The read is queued at the paused S1, and is its first input when it resumes.
     let op = Op::Get { key: "x".into() };
     act(&mut run, Action::Submit { op, to: Some(s(1)), mode: Some(ReadMode::Lease), client: None });
     wait(&mut run, 100);
@@ -537,7 +536,7 @@ fn an_election_by_hand_breaks_no_lease_that_its_server_has_confirmed() {
     wait(&mut run, 402);
     act(&mut run, groups("1 23"));
     for ms in 0..60 {
-        // Again and again, since S3 has stood before and is terms ahead.
+        // Keep retrying, since S3's earlier elections have put it several terms ahead.
         if ms % 6 == 0 && !server(&run, 2).node.is_leader() {
             act(&mut run, Action::Fire { server: s(2), timer: Timer::Election });
         }
@@ -572,7 +571,8 @@ fn a_read_that_waits_for_a_leader_in_vain_is_asked_again_and_answered_once() {
 
 #[test]
 fn a_probing_follower_confirms_reads_like_any_other() {
-    // With a window the follower is looked for by one message at a time; rounds go on meanwhile.
+    // With pipelining, a follower is probed with one request at a time. Heartbeat rounds must continue
+    // meanwhile.
     let mut bench = settled(Options { window: 4, ..noop() });
     assert_eq!(bench.node.progress(s(3)).unwrap().mode, Mode::Probe { sent: true });
     let told = bench.step(Input::ReadAsked(ReadId(1), ReadMode::ReadIndex));

@@ -1,5 +1,5 @@
-//! What went wrong in other implementations, and does not here: elections, reads, leadership handed
-//! over. Each test names the thread that told of it.
+//! Regression tests for other implementations' bugs in elections, reads and leadership transfer. Each test
+//! cites its report.
 
 use crate::common;
 use crate::common::node;
@@ -13,23 +13,23 @@ use wavetank::raft::{
 
 // Elections.
 
-/// `etcd-io/etcd#8243`: messages of an older term were ignored, answers to a pre-vote too, and a server
-/// does not take a term from a pre-vote: one that had slept through some terms could neither be heard nor
-/// learn better, and with it a majority was never found.
+/// `etcd-io/etcd#8243`: PreVote replies with an older term were ignored, and a PreVote does not update its
+/// receiver's term. A server that had missed some terms could neither be counted nor catch up, so no majority
+/// formed.
 #[test]
 fn a_server_that_is_terms_behind_counts_in_a_pre_vote_and_learns_the_term_from_a_refusal() {
     let options = Options { pre_vote: true, ..options() };
-    // It is asked.
+    // The lagging server receives a PreVote.
     let mut behind = Bench::with(options, 3, 1, 0, "1");
     let effects = hear(&mut behind, 2, 5, pre_vote(6, 1, 1));
     assert_eq!(to(&effects, 2), [&pre_yes(6)]);
     assert_eq!(behind.state(), "F1 v0 1 c0", "what might be changes nothing");
-    // Its answer bears its old term, and counts.
+    // The reply carries the old term, and still counts.
     let mut ahead = Bench::with(options, 3, 5, 0, "1");
     ahead.fire(Timer::Election);
     ahead.receive(2, 1, pre_yes(6));
     assert_eq!(ahead.state(), "C6 v1 1 c0");
-    // It asks: the refusal tells it the term, and the next time it asks for one that is new.
+    // The lagging server learns the current term from a refusal, and then proposes a higher one.
     behind.fire(Timer::Election);
     behind.receive(2, 5, pre_no(2));
     assert_eq!(behind.state(), "F5 v0 1 c0");
@@ -38,8 +38,8 @@ fn a_server_that_is_terms_behind_counts_in_a_pre_vote_and_learns_the_term_from_a
     assert_eq!(to(&effects, 3), [&pre_vote(6, 1, 1)]);
 }
 
-/// `etcd-io/etcd#8346`: after a split vote a server went back to asking beforehand and still counted the
-/// refusals of the vote before, so that one refusal was for ever.
+/// `etcd-io/etcd#8346`: after a split vote, a server returned to PreVote but kept the earlier refusals, so
+/// one refusal counted for ever.
 #[test]
 fn a_refusal_ends_with_the_round_in_which_it_was_given() {
     let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
@@ -58,8 +58,8 @@ fn a_refusal_ends_with_the_round_in_which_it_was_given() {
     assert_eq!(bench.state(), "L4 v1 1 c0");
 }
 
-/// `tikv/raft-rs#84`, after `etcd-io/etcd#9586`: followers whose leader was gone refused each other's
-/// pre-votes, because both still took it for there while they were asking themselves.
+/// `tikv/raft-rs#84`, after `etcd-io/etcd#9586`: followers refused each other's PreVotes, because as
+/// pre-candidates they still considered their lost leader alive.
 #[test]
 fn who_asks_beforehand_has_given_up_its_leader_and_says_yes_to_another_who_asks() {
     let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
@@ -72,8 +72,8 @@ fn who_asks_beforehand_has_given_up_its_leader_and_says_yes_to_another_who_asks(
     assert_eq!(bench.state(), "P2 v0 1 c0", "and goes on asking");
 }
 
-/// `hashicorp/raft#606`: a follower said no to everyone as long as it knew a leader by name, to that very
-/// leader as well, when it had stepped down and asked to be elected again.
+/// `hashicorp/raft#606`: a follower that knew a leader refused all votes, even for that leader after it had
+/// stepped down.
 #[test]
 fn a_leader_known_by_name_is_no_reason_to_refuse_only_a_recent_word_from_it_is() {
     let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
@@ -85,8 +85,8 @@ fn a_leader_known_by_name_is_no_reason_to_refuse_only_a_recent_word_from_it_is()
     assert_eq!(to(&effects, 2), [&pre_yes(3)]);
 }
 
-/// `hashicorp/raft#609`: with each yes to a pre-vote the voter took the asker for a sign of life of its
-/// leader. One that asked often enough kept everybody from standing.
+/// `hashicorp/raft#609`: granting a PreVote counted as contact with the leader, so frequent PreVotes kept all
+/// servers from starting an election.
 #[test]
 fn a_yes_to_a_pre_vote_keeps_nobody_waiting() {
     let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
@@ -99,8 +99,7 @@ fn a_yes_to_a_pre_vote_keeps_nobody_waiting() {
     assert_eq!(bench.node, before);
 }
 
-/// `hashicorp/raft#308`: servers without a vote kept a leader in office that no voter could be reached
-/// by.
+/// `hashicorp/raft#308`: replies from non-voters kept a leader in office that could reach no voter.
 #[test]
 fn learners_keep_no_leader_in_office_and_confirm_no_read() {
     let options = Options { check_quorum: true, noop: true, ..options() };
@@ -120,8 +119,8 @@ fn learners_keep_no_leader_in_office_and_confirm_no_read() {
 
 // Reads.
 
-/// `etcd-io/etcd#7331`: a new leader answered reads as of its commitIndex, which may be behind what the
-/// leader before it had committed and told clients.
+/// `etcd-io/etcd#7331`: a new leader served reads at its commitIndex, which may be lower than what the
+/// previous leader had acknowledged to clients.
 #[test]
 fn a_new_leader_answers_no_read_before_it_has_committed_an_entry_of_its_own() {
     let mut bench = leader(options(), "123", 2, &of_terms("12"));
@@ -135,8 +134,7 @@ fn a_new_leader_answers_no_read_before_it_has_committed_an_entry_of_its_own() {
     assert_eq!(answered(&obey(&mut bench, 3, &effects)), [1]);
 }
 
-/// `etcd-io/etcd#11483`: a read that came too early was dropped without a word, and whoever had asked
-/// waited for ever.
+/// `etcd-io/etcd#11483`: a read that arrived too early was silently dropped, and its client waited for ever.
 #[test]
 fn a_read_that_can_not_be_answered_is_refused_and_never_forgotten() {
     let mut bench = leader(options(), "123", 2, &of_terms("12"));
@@ -147,8 +145,8 @@ fn a_read_that_can_not_be_answered_is_refused_and_never_forgotten() {
     assert_eq!(turned_away(&read(&mut bench, 3, ReadMode::ReadIndex)), [3], "a follower says so at once");
 }
 
-/// `etcd-io/raft#105`: the only voter of a cluster came up again, had forgotten how far it had committed,
-/// and answered reads as of there, since there was nobody to ask.
+/// `etcd-io/raft#105`: a cluster's only voter restarted, lost its commitIndex, and served stale reads, since
+/// it needed no confirmation.
 #[test]
 fn a_lone_voter_that_was_restarted_commits_before_it_answers_reads() {
     let mut bench = leader(options(), "1", 1, &of_terms("11"));
@@ -160,8 +158,8 @@ fn a_lone_voter_that_was_restarted_commits_before_it_answers_reads() {
     assert_eq!((commit(&bench), answered(&effects)), (3, vec![1]));
 }
 
-/// `etcd-io/raft#99`: a leader that had told another to stand went on to answer reads by its lease,
-/// though votes in that election don't wait for the lease to end.
+/// `etcd-io/raft#99`: a leader kept serving lease reads after sending TimeoutNow, although votes in that
+/// election do not wait for the lease to end.
 #[test]
 fn a_leader_that_has_told_another_to_stand_has_no_lease_any_more_whatever_comes_of_it() {
     let options = Options { lease: true, stickiness: true, noop: true, ..options() };
@@ -178,7 +176,7 @@ fn a_leader_that_has_told_another_to_stand_has_no_lease_any_more_whatever_comes_
     assert_eq!(answered(&beat(&mut bench, &[2])), [3]);
 }
 
-// Leadership handed over.
+// Leadership transfer.
 
 /// `hashicorp/raft#398`: leadership was handed to a server without a vote, which led for a moment.
 /// `etcd-io/etcd#11326`: the same, to one that had just become a learner.
@@ -193,15 +191,15 @@ fn leadership_goes_to_voters_only() {
     assert_eq!(refusal(&ask_transfer(&mut bench, 1)), Some(Refused::Leads));
     ask_change(&mut bench, Change::Learner(s(3)));
     assert_eq!(refusal(&ask_transfer(&mut bench, 3)), no_vote(3), "though that is not committed yet");
-    // A learner that is told to stand does not.
+    // A learner ignores TimeoutNow.
     let mut learner = node(options, "23+1", 2, &of_terms("1"));
     learner.receive(2, 2, append((1, 1), "", 1));
     learner.receive(2, 2, Body::TimeoutNow);
     assert_eq!(learner.state(), "F2 v0 1 c1");
 }
 
-/// `databendlabs/openraft#1805`: a learner was made a voter and at once told to lead, before it had the
-/// entry that made it one; it did not know itself as a voter.
+/// `databendlabs/openraft#1805`: leadership was transferred to a newly promoted learner before it had
+/// received the entry that made it a voter.
 #[test]
 fn who_is_to_lead_is_told_so_only_when_it_has_the_whole_log_its_own_promotion_included() {
     let mut bench = leader(Options { noop: true, ..options() }, "12+3", 1, &of_terms("1"));
@@ -214,8 +212,8 @@ fn who_is_to_lead_is_told_so_only_when_it_has_the_whole_log_its_own_promotion_in
     assert!(told_to_stand(&obey(&mut bench, 3, &effects), 3));
 }
 
-/// `hashicorp/raft#487`: a leader went on taking commands while it handed over, so that the other one's
-/// log was never as long as its own, and it refused the very vote that it had asked for.
+/// `hashicorp/raft#487`: a leader kept accepting commands during a transfer. The target's log never caught
+/// up, and the leader refused it its vote.
 #[test]
 fn a_leader_that_hands_over_takes_no_commands_until_it_is_over() {
     let mut bench = leader(Options { noop: true, ..options() }, "123", 1, &of_terms("1"));
@@ -249,9 +247,9 @@ fn a_transfer_ends_with_the_leadership_in_which_it_began() {
     assert!(accepts(&mut bench));
 }
 
-/// `tikv/raft-rs#221`, also `etcd-io/etcd#12133` and `#7280`: a server stood for election with a new
-/// configuration in its log that it had not applied yet, and counted by the old one. Then two leaders of
-/// one term are possible. (There, it must not stand; here, what is in the log is in force.)
+/// `tikv/raft-rs#221`, also `etcd-io/etcd#12133` and `#7280`: a candidate with an unapplied configuration in
+/// its log counted votes by the old one, which allows two leaders in a term. Those systems forbid such an
+/// election; here a configuration takes effect when it is appended.
 #[test]
 fn whoever_stands_counts_by_the_configuration_in_its_log_committed_or_not() {
     for (told, restarted) in [(false, false), (false, true), (true, false), (true, true)] {

@@ -1,5 +1,4 @@
-//! What went wrong in other implementations, and does not here: whole clusters. Each test names the
-//! thread that told of it.
+//! Regression tests for other implementations' bugs that need a whole cluster. Each test cites its report.
 
 use crate::common;
 use crate::common::lab;
@@ -10,7 +9,7 @@ use wavetank::raft::{Change, ServerSet, Term, Timer};
 use wavetank::sim::{Action, Options, Setup};
 use wavetank::timeline::Run;
 
-/// So many servers with these options, S1 leading and an entry of its term committed.
+/// Returns a cluster in which S1 leads and has committed an entry of its own term.
 fn settled(servers: u8, options: Options) -> Run {
     let mut run = run_of(&Setup { options: Options { noop: true, ..options }, ..Setup::new(servers, 1) });
     elect(&mut run, 1);
@@ -76,8 +75,8 @@ fn followers_that_time_out_together_elect_one_of_themselves() {
     }
 }
 
-/// `hashicorp/raft#411`: a server that is cut off stands for election in term after term, and with the
-/// last of them deposes the leader when it comes back.
+/// `hashicorp/raft#411`: a partitioned server keeps incrementing its term, and deposes the leader when it
+/// reconnects.
 #[test]
 fn with_pre_votes_a_server_that_was_cut_off_comes_back_without_a_stir() {
     for pre_vote in [false, true] {
@@ -92,8 +91,8 @@ fn with_pre_votes_a_server_that_was_cut_off_comes_back_without_a_stir() {
     }
 }
 
-/// `databendlabs/openraft#2088`: a transfer to a server that could not be reached left the cluster
-/// without anybody who took commands until an election came about.
+/// `databendlabs/openraft#2088`: after a transfer to an unreachable server, no server accepted commands until
+/// the next election.
 #[test]
 fn a_transfer_that_fails_costs_an_election_timeout_and_no_election() {
     let mut run = settled(3, Options::default());
@@ -110,9 +109,8 @@ fn a_transfer_that_fails_costs_an_election_timeout_and_no_election() {
 
 // Changes of the configuration.
 
-/// `etcd-io/etcd#10563`: of two servers the leader removed itself and was switched off as soon as that
-/// was committed. The other did not know yet that it was, and went by the old configuration, for which
-/// it takes both.
+/// `etcd-io/etcd#10563`: the leader of two servers removed itself, and was shut down once that was committed.
+/// The other had not learnt of the commit, and still needed both servers for a majority.
 #[test]
 fn of_two_servers_the_one_that_stays_can_go_on_as_soon_as_the_other_is_removed() {
     let mut run = settled(2, Options::default());
@@ -128,9 +126,8 @@ fn of_two_servers_the_one_that_stays_can_go_on_as_soon_as_the_other_is_removed()
     assert_eq!(broken(&run), []);
 }
 
-/// `databendlabs/openraft#2091`: a leader on its way out crashed with the last entry, its own removal, on
-/// its disk alone. It did not stand again, since it was not in its configuration, and did not vote for
-/// the others, since their logs were shorter.
+/// `databendlabs/openraft#2091`: a leader crashed while only it had the entry that removed it. It started no
+/// election, since it was not in its configuration, and refused to vote for the others' shorter logs.
 #[test]
 fn a_leader_that_is_to_be_removed_may_be_needed_once_more() {
     for joint in [false, true] {
@@ -203,8 +200,8 @@ fn a_cluster_goes_on_without_the_leader_that_has_removed_itself() {
     }
 }
 
-/// `hashicorp/raft#524`: a server was removed while it was cut off, and stood for election in ever higher
-/// terms. When it was taken in again as a learner, its term deposed one leader after the other.
+/// `hashicorp/raft#524`: a server was removed while partitioned, and kept incrementing its term. When it was
+/// added back as a learner, its term deposed one leader after another.
 #[test]
 fn a_server_that_was_removed_unawares_comes_back_as_a_learner_at_the_cost_of_one_election() {
     let mut run = settled(3, Options { stickiness: true, check_quorum: true, ..Options::default() });
@@ -228,8 +225,8 @@ fn a_server_that_was_removed_unawares_comes_back_as_a_learner_at_the_cost_of_one
     comes_together(&mut run);
 }
 
-/// `databendlabs/openraft#808`: a leader that tried to send a snapshot to a server that was gone could not
-/// be told to do without that server.
+/// `databendlabs/openraft#808`: a dead server could not be removed while the leader was trying to send it a
+/// snapshot.
 #[test]
 fn a_server_that_is_gone_can_be_done_without_whatever_the_leader_is_sending_it() {
     // A member that needs a snapshot.
@@ -255,7 +252,7 @@ fn a_server_that_is_gone_can_be_done_without_whatever_the_leader_is_sending_it()
     assert!(all_go_by(&run, set("123"), "123", "4"), "it is given up, and remains a learner");
     reconfigure(&mut run, Change::Remove(s(3)));
     until(&mut run, 500, "others can be removed", |run| all_go_by(run, set("12"), "12", "4"));
-    // It is there after all.
+    // The new server finally starts.
     restart(&mut run, 4);
     reconfigure(&mut run, Change::Add(s(4)));
     until(&mut run, 3000, "it is a voter", |run| all_go_by(run, set("124"), "124", ""));

@@ -1,5 +1,5 @@
-//! What went wrong in other implementations, and does not here: logs and snapshots. Each test names the
-//! thread that told of it.
+//! Regression tests for other implementations' bugs in log replication and snapshots. Each test cites its
+//! report.
 
 use crate::common;
 use crate::common::node;
@@ -12,7 +12,7 @@ use wavetank::raft::{
     Timer,
 };
 
-/// What is snapshot and what is log: `5|67` has a snapshot up to index 5, and two entries after it.
+/// Describes the snapshot and the log: `5|67` is a snapshot up to index 5, followed by two entries.
 fn shape(bench: &Bench) -> String {
     let base = bench.node.log().first_index().prev();
     format!("{base}|{}", bench.log())
@@ -39,8 +39,8 @@ fn compacted_leader(options: Options, entries: usize) -> Bench {
 
 // Replication.
 
-/// `tikv/raft-rs#555` and `etcd-io/raft#148`: a refusal that came late, in another phase of the search,
-/// sent the leader back behind what the follower was known to have.
+/// `tikv/raft-rs#555` and `etcd-io/raft#148`: a delayed refusal from an earlier probe moved nextIndex back
+/// into entries that the follower was known to have.
 #[test]
 fn a_late_refusal_sends_no_leader_back_behind_what_is_known_to_match() {
     let options =
@@ -57,8 +57,8 @@ fn a_late_refusal_sends_no_leader_back_behind_what_is_known_to_match() {
     assert_eq!(bench.progress(2), (3, 2), "the copy arrives: the search begins after what matches");
 }
 
-/// `databendlabs/openraft#1500`, and `#2000`: a heartbeat overtook the entry that it built on and was
-/// refused; when that was known the entry had been acknowledged, and the leader took it for lost.
+/// `databendlabs/openraft#1500` and `#2000`: a heartbeat overtook its preceding entry and was refused. The
+/// refusal arrived after the entry's acknowledgement, so the leader thought the entry was lost.
 #[test]
 fn a_refusal_that_an_acknowledgement_has_overtaken_changes_nothing() {
     for window in [0, 8] {
@@ -78,7 +78,7 @@ fn a_refusal_that_an_acknowledgement_has_overtaken_changes_nothing() {
         let then = hear(&mut bench, 2, 2, mismatch(2, prev, 0));
         assert_eq!((bench.progress(2), mode(&bench, 2), commit(&bench)), before);
         assert!(!speaks(&then), "window {window}: {then:?}");
-        // The other way round, a search begins, and the acknowledgement ends it.
+        // In the reverse order, the refusal starts probing, and the acknowledgement ends it.
         hear(&mut bench, 3, 2, mismatch(2, prev, 0));
         obey(&mut bench, 3, &effects);
         assert_eq!((bench.progress(3), mode(&bench, 3)), ((3, 2), Mode::Replicate));
@@ -102,7 +102,7 @@ fn a_full_window_lets_nothing_but_heartbeats_through_until_something_is_acknowle
         assert_eq!(carried(&effects, 2), 0);
     }
     assert_eq!(bench.progress(2), (5, 1));
-    // The first is acknowledged: there is room for one more.
+    // Acknowledging the first entry makes room in the window for one more.
     let then = hear(&mut bench, 2, 2, success(2, 1, 1));
     assert_eq!((carried(&then, 2), bench.progress(2)), (1, (6, 2)));
     bench.sync_all();
@@ -215,27 +215,27 @@ fn a_snapshot_is_on_the_disk_with_all_that_belongs_to_it_or_not_at_all() {
     assert_eq!((shape(&bench), covered(&bench), commit(&bench)), ("4|-".into(), 4, 4));
 }
 
-/// `hashicorp/raft#248`: a server was writing an own snapshot when a newer one from the leader was
-/// installed; when its own was done, it took that for the last one, and its log for longer than it was.
+/// `hashicorp/raft#248`: a server installed the leader's snapshot while writing an older one of its own. When
+/// that write ended, it treated the older snapshot as the latest, and misjudged its log's length.
 #[test]
 fn an_own_snapshot_that_is_done_late_does_not_take_the_place_of_a_newer_one() {
     let mut bench = Bench::new(3, 2, 0, "1122");
     bench.receive(2, 2, append((4, 2), "", 3));
     bench.sync_all();
-    // Before the installation, and written after it.
+    // The server's own snapshot is taken before the installation, and becomes durable after it.
     bench.step(Input::SnapshotTaken(Index(3), b"own".as_slice().into()));
     hear(&mut bench, 2, 3, install(8, 3, "123"));
     write_all(&mut bench);
     assert_eq!((shape(&bench), covered(&bench)), ("8|-".into(), 8));
-    // Handed over only after it.
+    // The server's own snapshot arrives from the state machine only after the installation.
     compact(&mut bench, 3);
     assert_eq!((shape(&bench), covered(&bench)), ("8|-".into(), 8));
     bench.crash();
     assert_eq!((shape(&bench), covered(&bench)), ("8|-".into(), 8));
 }
 
-/// `databendlabs/openraft#235` and `#1113`: a piece that was sent twice, or belonged to another snapshot,
-/// ended the transfer for good.
+/// `databendlabs/openraft#235` and `#1113`: a duplicate chunk, or a chunk of another snapshot, aborted the
+/// transfer permanently.
 #[test]
 fn a_piece_that_is_not_the_next_one_is_answered_with_where_to_go_on() {
     let mut bench = Bench::new(3, 2, 0, "1");
@@ -245,10 +245,10 @@ fn a_piece_that_is_not_the_next_one_is_answered_with_where_to_go_on() {
     assert_eq!(wants(&hear(&mut bench, 2, 2, first.clone())), more(3));
     assert_eq!(wants(&hear(&mut bench, 2, 2, first.clone())), more(3), "twice");
     assert_eq!(wants(&hear(&mut bench, 2, 2, piece(6, 2, "123", 9, b"!", true))), more(3), "a gap");
-    // The leader of term 3 has a longer one: what came of the other is worth nothing.
+    // The leader of term 3 sends a newer snapshot, so the earlier chunks are discarded.
     assert_eq!(wants(&hear(&mut bench, 3, 3, piece(7, 2, "123", 3, b"yz", true))), more(0));
     assert_eq!(wants(&hear(&mut bench, 3, 3, piece(7, 2, "123", 0, b"wx", false))), more(2));
-    // A crash loses what was not complete.
+    // A crash loses an incomplete snapshot.
     bench.sync_all();
     bench.crash();
     assert_eq!(wants(&hear(&mut bench, 3, 3, piece(7, 2, "123", 2, b"yz", true))), more(0));
@@ -256,7 +256,7 @@ fn a_piece_that_is_not_the_next_one_is_answered_with_where_to_go_on() {
     let effects = hear(&mut bench, 3, 3, piece(7, 2, "123", 2, b"yz", true));
     assert_eq!(wants(&effects), [SnapshotOutcome::Installed]);
     assert_eq!(&*bench.node.snapshot().expect("installed").data, b"wxyz");
-    // The answer was lost: the last piece comes once more, and so does the first.
+    // The reply was lost, so the last chunk arrives again, and then the first.
     for again in [piece(7, 2, "123", 2, b"yz", true), piece(7, 2, "123", 0, b"wx", false)] {
         assert_eq!(wants(&hear(&mut bench, 3, 3, again)), [SnapshotOutcome::Installed]);
     }
@@ -271,7 +271,7 @@ fn a_configuration_that_a_snapshot_covers_is_no_longer_in_force() {
     let log = [of_terms("111"), vec![change(2, "12")]].concat();
     let mut bench = node(options(), "1234", 2, &log);
     assert_eq!(*bench.node.configuration(), members("12"));
-    // Behind index 6 the cluster is 12345, since index 2; and S1's change at 4 was never committed.
+    // As of index 6 the voters are S1 to S5, set at index 2. S1's change at index 4 was never committed.
     hear(&mut bench, 3, 3, install(6, 3, "12345"));
     assert_eq!(*bench.node.configuration(), members("12345"));
     write_all(&mut bench);
@@ -287,8 +287,8 @@ fn a_configuration_that_a_snapshot_covers_is_no_longer_in_force() {
 
 // Snapshots that are sent.
 
-/// `etcd-io/raft#110`: a follower had installed a snapshot older than the one that the leader had in mind
-/// by now. That would have done, but the leader waited for the newer one to be acknowledged.
+/// `etcd-io/raft#110`: a follower installed an older snapshot than the leader expected. It was sufficient,
+/// but the leader kept waiting for the newer one to be acknowledged.
 #[test]
 fn any_snapshot_that_connects_a_follower_with_the_log_will_do() {
     let mut bench = compacted_leader(options(), 5);
@@ -308,8 +308,8 @@ fn any_snapshot_that_connects_a_follower_with_the_log_will_do() {
     assert_eq!(bench.progress(3), (9, 8));
 }
 
-/// `databendlabs/openraft#1706`: while a follower installed a long snapshot, the leader went on and put
-/// more of its log into the next one. What the follower needed then was gone.
+/// `databendlabs/openraft#1706`: while a follower installed a large snapshot, the leader compacted the
+/// entries that it needed next.
 #[test]
 fn a_follower_whose_snapshot_is_outdated_when_it_is_there_gets_the_next_one() {
     for snapshot_chunk in [0, 3] {

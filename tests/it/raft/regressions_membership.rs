@@ -1,5 +1,4 @@
-//! What went wrong in other implementations, and does not here: changes of the configuration. Each test
-//! names the thread that told of it.
+//! Regression tests for other implementations' bugs in membership changes. Each test cites its report.
 
 use crate::common;
 use crate::common::node;
@@ -20,7 +19,7 @@ fn settled(options: Options, configuration: &str, peers: &[u8]) -> Bench {
     bench
 }
 
-/// The configurations that go to that server among the entries.
+/// Returns the configuration entries that these effects send to `peer`.
 fn configurations(effects: &[Effect], peer: u8) -> Vec<Configuration> {
     let bodies = to(effects, peer).into_iter();
     let entries = bodies.filter_map(|body| match body {
@@ -34,8 +33,8 @@ fn configurations(effects: &[Effect], peer: u8) -> Vec<Configuration> {
     entries.flatten().filter_map(of_entry).collect()
 }
 
-/// `etcd-io/etcd#4246`: entries waited for a server that was then removed. They were stored by everyone
-/// who was left, and were not committed, since nobody looked.
+/// `etcd-io/etcd#4246`: after a server was removed, entries that all remaining servers had stored stayed
+/// uncommitted, because commitIndex was not recomputed.
 #[test]
 fn a_removal_commits_what_everyone_who_is_left_has_stored() {
     let mut bench = settled(options(), "12", &[2]);
@@ -47,8 +46,8 @@ fn a_removal_commits_what_everyone_who_is_left_has_stored() {
     assert_eq!(commit(&bench), 5);
 }
 
-/// `databendlabs/openraft#364`: the only voter of a cluster committed by itself the entry that gave it
-/// a second one, though from that entry on it takes both.
+/// `databendlabs/openraft#364`: a single voter committed the entry that added a second voter by itself,
+/// although that entry needs both.
 #[test]
 fn a_lone_voter_does_not_commit_alone_what_makes_them_two() {
     let mut bench = settled(options(), "1", &[]);
@@ -80,8 +79,8 @@ fn a_promotion_forgets_nothing_about_anybody() {
     }
 }
 
-/// `tikv/raft-rs#373`: a change that was asked for while another was under way was quietly turned into
-/// nothing, and whoever had asked waited for it.
+/// `tikv/raft-rs#373`: a change requested during another change was silently dropped, and its caller kept
+/// waiting.
 #[test]
 fn a_second_change_is_refused_with_a_reason_and_taken_when_the_first_is_committed() {
     let mut bench = settled(options(), "123", &[2, 3]);
@@ -112,7 +111,7 @@ fn the_way_out_of_a_joint_configuration_is_sent_as_soon_as_it_is_open() {
     for peer in [2, 4] {
         assert_eq!(configurations(&then, peer).last(), Some(&members("124")), "{then:?}");
     }
-    // Unless somebody wants to take the last step by hand.
+    // With a manual joint change, the leader does not append C_new by itself.
     let mut bench = settled(options(), "123", &[2, 3]);
     let effects = ask_change(&mut bench, Change::Joint { voters, learners: set(""), manual: true });
     write_all(&mut bench);
@@ -122,15 +121,15 @@ fn the_way_out_of_a_joint_configuration_is_sent_as_soon_as_it_is_open() {
     assert_eq!(*bench.node.configuration(), members("124"));
 }
 
-/// `etcd-io/etcd#12136`: a leader fell between the two steps of a joint change. The next one never took
-/// the second, and the cluster stayed in the joint configuration.
+/// `etcd-io/etcd#12136`: a leader failed between the two steps of a joint change. Its successor never
+/// appended C_new, and the cluster stayed in the joint configuration.
 #[test]
 fn a_new_leader_takes_the_second_step_of_a_joint_change() {
     let Payload::Configuration(mut joint) = change(1, "124&123").payload else { unreachable!() };
     joint.auto_leave = true;
     let entry = Entry { payload: Payload::Configuration(joint), ..change(1, "1") };
     let log = [of_terms("1"), vec![entry]].concat();
-    // It knows that the first step is committed, or it finds out.
+    // The new leader either knows that C_old,new is committed, or learns it later.
     for knows in [true, false] {
         let mut bench = node(Options { noop: true, ..options() }, "123", 1, &log);
         bench.receive(3, 1, append((2, 1), "", if knows { 2 } else { 0 }));
@@ -145,9 +144,9 @@ fn a_new_leader_takes_the_second_step_of_a_joint_change() {
     }
 }
 
-/// `etcd-io/etcd#12631`, `tikv/raft-rs#416`: a server that was on its way out took no snapshot, since it
-/// was not in the new half of the joint configuration; the old half was out of order without it.
-/// `etcd-io/etcd#13741`: a newcomer took none, since the snapshot was older than its coming.
+/// `etcd-io/etcd#12631`, `tikv/raft-rs#416`: an outgoing voter refused snapshots because it was not in C_new,
+/// which cost C_old its majority. `etcd-io/etcd#13741`: a new server refused a snapshot taken before it
+/// joined.
 #[test]
 fn a_server_takes_a_snapshot_whether_or_not_it_stands_in_its_configuration() {
     for configuration in ["24&123", "24&123+1", "23+1", "23", "2345"] {
@@ -161,8 +160,8 @@ fn a_server_takes_a_snapshot_whether_or_not_it_stands_in_its_configuration() {
     }
 }
 
-/// `hashicorp/raft#617`: why a snapshot must not swallow an uncommitted configuration: the one before
-/// it has to be there still, when a new leader's log does not have the change.
+/// `hashicorp/raft#617`: a snapshot must not include an uncommitted configuration, because the previous one
+/// is needed again if a new leader truncates the change.
 #[test]
 fn with_a_snapshot_the_configuration_of_its_own_point_is_kept_and_can_be_gone_back_to() {
     let log = [of_terms("11"), vec![change(1, "1234")]].concat();
@@ -181,7 +180,7 @@ fn with_a_snapshot_the_configuration_of_its_own_point_is_kept_and_can_be_gone_ba
         bench.receive(3, 2, append((2, 1), "2", 2));
         assert_eq!((bench.log().as_str(), *bench.node.configuration()), ("2", members("123")));
     }
-    // Once it is committed, the next snapshot carries it.
+    // Once the configuration is committed, the next snapshot includes it.
     bench.receive(2, 1, append((3, 1), "", 3));
     compact(&mut bench, 3);
     assert_eq!(bench.node.snapshot().expect("taken").configuration, members("1234"));
@@ -207,13 +206,13 @@ fn a_leader_that_has_removed_itself_leads_until_that_is_committed_and_then_falls
     }
 }
 
-/// `databendlabs/openraft#2091`: a server had the last entries of all, its own removal among them, and did
-/// not stand for election, since it was not in its configuration. (A whole cluster in that position is in
-/// tests/it/raft/regressions_cluster.rs.) Nor is it enough to look at what it knows to be committed: after a
-/// restart that may be long ago, when it was not a member yet.
+/// `databendlabs/openraft#2091`: the server with the most up-to-date log started no election, because that
+/// log contained its own removal. Checking only the committed configuration is not enough either: after a
+/// restart, that may be one from before the server joined. `regressions_cluster.rs` tests this with a whole
+/// cluster.
 #[test]
 fn whoever_votes_in_a_configuration_that_may_be_in_force_stands() {
-    // commitIndex | the configurations in the log, from the first entry on | does S1 stand?
+    // commitIndex | the configurations in the log, in order | does S1 start an election?
     let table = "
         0 | 23 123 12 2 | yes
         1 | 23 123 12 2 | yes

@@ -1,5 +1,5 @@
-//! Snapshots and compaction (§7, D5): when one is taken, what it takes the place of, how it travels piece
-//! by piece, and what a crash leaves at each moment.
+//! Tests snapshots (§7, D5): taking them, compacting the log, sending them in chunks, and crashing at each
+//! stage.
 
 use crate::common;
 
@@ -16,7 +16,7 @@ fn three() -> Configuration {
     Configuration::of_first(3)
 }
 
-/// S1 as the follower of S2 in term 2, with this log, of which so much is committed.
+/// S1 as a follower of S2 in term 2, with this log and commitIndex.
 fn follower(log: &str, commit: u64) -> Bench {
     let mut bench = Bench::new(3, 2, 0, log);
     bench.receive(2, 2, append((commit, 2), "", commit));
@@ -31,7 +31,7 @@ fn extent(bench: &Bench) -> (u64, u64, u64) {
     (log.first_index().0, log.last_index().0, snapshot)
 }
 
-// Taking one.
+// Taking a snapshot.
 
 #[test]
 fn a_snapshot_is_wanted_when_so_many_entries_were_applied_since_the_last() {
@@ -109,7 +109,7 @@ fn the_last_term_is_the_snapshots_where_the_log_is_empty() {
     bench.sync_all();
     let told = bench.fire(Timer::Election);
     assert!(sent(&told)[0].contains("vote? 2.2"), "{told:?}");
-    // Whoever has less is refused, whoever has as much is not.
+    // A candidate with an older log is refused, and one with an equal log gets the vote.
     let told = Bench::receive(&mut bench.clone(), 2, 9, vote_request(2, 1));
     assert!(sent(&told)[0].contains("no 9"), "{told:?}");
     let told = bench.receive(2, 9, vote_request(2, 2));
@@ -136,7 +136,7 @@ fn a_snapshot_knows_the_configuration_of_its_own_point_not_a_later_one() {
     }
 }
 
-// Receiving one.
+// Receiving a snapshot.
 
 #[test]
 fn a_snapshot_that_covers_nothing_new_is_acknowledged_and_ignored() {
@@ -230,7 +230,7 @@ fn pieces_come_in_any_order_twice_or_not_at_all_and_the_snapshot_is_the_leaders(
     let told = bench.receive(2, 2, piece((5, 2), three(), 9..10, true));
     assert!(has(&told, "restore 5"), "{told:?}");
     assert_eq!(bench.node.snapshot().unwrap().data[..], [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
-    // The last piece once more, since the answer was lost.
+    // The last chunk arrives again, since the reply was lost.
     let told = bench.receive(2, 2, piece((5, 2), three(), 9..10, true));
     assert!(sent(&told)[0].contains("snapshot 5 installed") && !has(&told, "restore 5"), "{told:?}");
 }
@@ -250,7 +250,7 @@ fn pieces_of_another_snapshot_or_of_another_leader_are_not_mixed_in() {
     let told = bench.receive(2, 2, piece((6, 2), three(), 4..8, true));
     assert_eq!(sent(&told), ["to S2 t2: snapshot 6 more from 0 2"]);
     bench.receive(2, 2, piece((6, 2), three(), 0..4, false));
-    // The leader of term 3 has the same snapshot, perhaps cut otherwise.
+    // The leader of term 3 sends the same snapshot, possibly in different chunks.
     let told = bench.receive(3, 3, piece((6, 2), three(), 4..8, true));
     assert_eq!(sent(&told)[0].split(" after").next(), Some("to S3 t3: snapshot 6 more from 0 3"));
     bench.receive(3, 3, piece((6, 2), three(), 0..4, false));
@@ -286,7 +286,7 @@ fn entries_go_on_behind_a_snapshot_and_begin_before_it() {
     let mut bench = follower("22", 1);
     bench.receive(2, 2, piece((5, 2), three(), 0..4, true));
     bench.sync_all();
-    // prev | entries | the log behind the snapshot
+    // previous entry | entries | the log after the snapshot
     for (prev, new, log) in [
         ((5, 2), "22", "22"),
         ((3, 1), "2222", "2222"),
@@ -309,7 +309,7 @@ fn entries_go_on_behind_a_snapshot_and_begin_before_it() {
     assert!(sent(&told)[0].contains("mismatch 6"), "one is missing: {told:?}");
 }
 
-// Sending one.
+// Sending a snapshot.
 
 /// S1, the leader of term 2 of three, has compacted its log of five entries up to the fourth; S2 has all of
 /// them, S3 has none. The snapshot has ten bytes, pieces have four.
@@ -329,14 +329,14 @@ fn compacted_with(options: Options) -> Bench {
     bench
 }
 
-/// It has given up its leadership.
+/// Makes the leader step down.
 fn stepped_back(mut bench: Bench) -> Bench {
     bench.told(Input::SteppedDown);
     bench.sync_all();
     bench
 }
 
-/// The leader learns that S3 has nothing, and sends the first piece.
+/// The leader learns that S3's log is empty, and sends the first chunk.
 fn sending() -> Bench {
     let mut bench = compacted();
     let told = bench.receive(3, 2, mismatch(2, 2, 3));
@@ -374,7 +374,8 @@ fn a_follower_that_is_just_at_the_snapshots_end_needs_no_snapshot() {
 
 #[test]
 fn a_hint_that_names_the_term_of_the_snapshots_end_leads_to_the_entry_behind_it() {
-    // S1 leads term 3, its log is 3 behind a snapshot that ends with 3.2. S3 has 1222.
+    // S1 leads term 3, with one entry of term 3 after a snapshot that ends at index 3, term 2. S3's log is
+    // `1222`.
     let options = Options { backtracking: Backtracking::ConflictHints, ..options() };
     let mut bench = Bench::of(options, three(), 2, "122").elected();
     bench.propose();
@@ -433,7 +434,7 @@ fn a_snapshot_that_is_being_sent_stays_the_same_though_a_newer_one_is_taken() {
     bench.sync_all();
     assert_eq!(extent(&bench), (9, 8, 8));
     assert_eq!(to_3(&more(&mut bench, 4, 8)), ["to S3 t2: snapshot 4.2 8+2 done"]);
-    // What follows the old one is gone: now the new one.
+    // The entries after the old snapshot are compacted by now, so the leader sends the new snapshot.
     let told = bench.receive(3, 2, piece_answer(2, 4, 8, SnapshotOutcome::Installed));
     let next = bench.fire(Timer::Heartbeat);
     let again = [to_3(&told), to_3(&next)].concat();
@@ -469,7 +470,7 @@ fn with_a_window_entries_are_streamed_again_once_the_snapshot_is_there() {
     assert_eq!(bench.node.progress(s(3)).unwrap().mode, Mode::Replicate);
 }
 
-// In a world.
+// In a simulated cluster.
 
 /// Snapshots of ten entries, in pieces of 16 bytes, and a client that writes all the time.
 fn busy(servers: u8) -> Setup {
@@ -480,7 +481,7 @@ fn busy(servers: u8) -> Setup {
     setup
 }
 
-/// Nobody is asked for more, and all have applied the same.
+/// Stops the workload, and asserts that all servers apply the same entries.
 #[track_caller]
 fn comes_to_rest(run: &mut Run) {
     let mut options = run.world().options().clone();
@@ -499,7 +500,7 @@ fn comes_to_rest(run: &mut Run) {
     assert_eq!(broken(run), []);
 }
 
-/// How many pieces of snapshots have arrived at that server.
+/// Returns the number of snapshot chunks delivered to server `to`.
 fn pieces(run: &Run, to: u8) -> usize {
     count(run, |what| match what {
         What::Delivered { message, content: Content::Raft(raft) } => {
@@ -551,7 +552,7 @@ fn left_behind(setup: &Setup) -> Run {
     run
 }
 
-/// Waits until S3 has some of a snapshot, and not all.
+/// Waits until S3 has received part of a snapshot.
 #[track_caller]
 fn midway(run: &mut Run) {
     until(run, 5000, "it has some pieces", |run| {
@@ -608,7 +609,7 @@ fn another_leader_takes_over_midway_and_sends_its_own_snapshot() {
     let mut run = left_behind(&busy(3));
     midway(&mut run);
     let sender = leader(&run).unwrap().number();
-    // The old one sends on for a while, to S3 alone.
+    // The old leader keeps sending for a while, to S3 alone.
     let other = 3 - sender;
     act(&mut run, Action::Cut { from: s(sender), to: s(other) });
     act(&mut run, Action::Cut { from: s(other), to: s(sender) });
@@ -631,7 +632,7 @@ fn a_server_that_was_never_there_gets_all_from_a_snapshot_the_configuration_too(
     let node = &server(&run, 5).node;
     assert_eq!(*node.configuration(), Configuration::of_first(5));
     assert_eq!(node.snapshot().unwrap().configuration, Configuration::of_first(5));
-    // It counts on that after a crash as well.
+    // The same must hold after a crash.
     crash(&mut run, 5);
     restart(&mut run, 5);
     assert_eq!(*server(&run, 5).node.configuration(), Configuration::of_first(5));

@@ -1,5 +1,5 @@
-//! Tables, one line a case: what a vote has come to, what a majority has reached, and what changes make
-//! of a configuration. Then the same against an oracle that knows nothing but how to count.
+//! Table-driven tests of vote results, majority indexes and configuration changes, followed by comparisons
+//! with a simple counting oracle.
 
 use crate::common;
 
@@ -12,7 +12,7 @@ use wavetank::raft::{
     Unobserved,
 };
 
-/// The lines of a table that say something, each with its place in the file.
+/// Returns a table's cases, each with its file name and line number.
 fn lines<'a>(file: &'a str, text: &'a str) -> impl Iterator<Item = (String, &'a str)> {
     let numbered = (1..).zip(text.lines().map(str::trim));
     numbered
@@ -20,7 +20,7 @@ fn lines<'a>(file: &'a str, text: &'a str) -> impl Iterator<Item = (String, &'a 
         .map(move |(number, line)| (format!("tests/tables/{file}:{number}: {line}"), line))
 }
 
-/// Goes through a table of columns; a case that fails is named by file and line, and all that fail are.
+/// Checks every case of a table, and reports all failures by file and line.
 fn check_columns(file: &str, text: &str, least: usize, answer: impl Fn(&[&str]) -> String) {
     let (mut cases, mut failed) = (0, Vec::new());
     for (place, line) in lines(file, text) {
@@ -46,7 +46,7 @@ fn what_votes_come_to() {
         let [voters, outgoing, granted, refused] = given else { panic!("{given:?} are not 4 columns") };
         let configuration = joint(set(voters), set(outgoing));
         let result = vote_result(&configuration, set(granted), set(refused));
-        // Won and lost are the two sides of one question.
+        // A vote is won exactly if the granting servers are a quorum.
         assert_eq!(result == VoteResult::Won, is_quorum(&configuration, set(granted)));
         format!("{result:?}").to_lowercase()
     });
@@ -151,7 +151,7 @@ fn read_change(text: &str) -> Change {
     }
 }
 
-/// A change, and what is to come of it: whether it is accepted, and the configuration or the reason.
+/// Parses a change and its expected result: whether it is accepted, and the new configuration or the error.
 fn read_case(line: &str) -> (&str, (bool, &str)) {
     let accepted = line.contains("->");
     let parts = line.split_once(if accepted { "->" } else { "!" });
@@ -199,14 +199,14 @@ fn changes_and_configurations_survive_their_json() {
     }
 }
 
-// The oracle: nothing but counting.
+// The oracle, which only counts bits.
 
-/// Whether these bits are more than half of those.
+/// Whether `bits` contains more than half of the set `of`.
 fn more_than_half(bits: u16, of: u16) -> bool {
     2 * (bits & of).count_ones() > of.count_ones()
 }
 
-/// Whether these servers can decide, old and new voters each for themselves.
+/// Whether `bits` contains a majority of both the new and the outgoing voters.
 fn decide((voters, outgoing): (u16, u16), bits: u16) -> bool {
     more_than_half(bits, voters) && (outgoing == 0 || more_than_half(bits, outgoing))
 }
@@ -277,8 +277,8 @@ fn every_majority_index_of_up_to_five_servers_is_as_counting_says() {
     }
 }
 
-/// Whether any two sets that can decide, one by each configuration, share a server: if not, a set can
-/// decide by one, and all others by the other.
+/// Whether every quorum of one configuration overlaps every quorum of the other. If not, some set is a quorum
+/// of one and its complement a quorum of the other.
 fn overlap(one: &Configuration, other: &Configuration) -> bool {
     (0..512).all(|some| !decide(bits(one), some) || !decide(bits(other), 511 & !some))
 }
@@ -293,7 +293,7 @@ fn the_oracle_sees_majorities_that_share_no_server() {
     assert!(!overlap(&of("12345"), &of("123")), "one added, one removed");
 }
 
-/// What must hold of every configuration that changes bring about.
+/// Checks the invariants of any configuration that changes can produce.
 fn check_configuration(configuration: &Configuration) -> Result<(), TestCaseError> {
     let Configuration { voters, outgoing, learners, auto_leave } = *configuration;
     prop_assert!(!voters.is_empty());

@@ -1,5 +1,5 @@
-//! Leadership handed over (D3.10): the other one catches up and is asked to stand, commands wait, and
-//! whatever goes wrong the old leader leads on.
+//! Tests leadership transfer (D3.10): the target catches up and gets TimeoutNow, commands wait, and the old
+//! leader continues if the transfer fails.
 
 use crate::common;
 
@@ -18,7 +18,7 @@ fn settled(options: Options) -> Bench {
     bench
 }
 
-// The one who hands over.
+// The old leader.
 
 #[test]
 fn who_has_the_whole_log_is_asked_to_stand_at_once() {
@@ -97,7 +97,7 @@ fn what_makes_no_sense_is_refused() {
         assert_eq!(bench.transfer(to), ["refused: it is transferring leadership to S2"], "one at a time");
     }
     assert_eq!(Bench::new(3, 2, 0, "").transfer(2), ["refused: it is not the leader"]);
-    // Of a joint configuration only the new voters will do.
+    // In a joint configuration, only a new voter may be the target.
     let joint = Configuration { outgoing: set("123"), ..Configuration::of(set("145")) };
     let mut bench = Bench::of(options(), joint, 1, "").elected();
     assert_eq!(
@@ -126,7 +126,7 @@ fn it_ends_with_the_leadership() {
     assert_eq!((bench.node.transferring(), bench.propose()), (None, vec!["ask someone else".to_string()]));
 }
 
-// The one who is to lead.
+// The target.
 
 #[test]
 fn who_is_asked_to_stand_does_so_though_it_hears_the_leader_and_says_why() {
@@ -181,7 +181,7 @@ fn a_leader_or_who_stands_already_is_not_confused_by_it() {
     assert_eq!(bench.state(), "C3 v1 1 c0");
 }
 
-// In a world.
+// In a simulated cluster.
 
 fn setup(servers: u8) -> Setup {
     let mut setup = Setup::new(servers, 4);
@@ -205,7 +205,7 @@ fn done() -> Outcome {
     Outcome::Done(Output::Done)
 }
 
-/// How many milliseconds that takes.
+/// Returns the simulated milliseconds that `what` takes.
 fn takes(run: &mut Run, what: impl FnOnce(&mut Run)) -> u64 {
     let before_us = run.world().now_us();
     what(run);
@@ -246,7 +246,7 @@ fn leadership_goes_round_while_clients_write_and_none_of_them_fails() {
 #[test]
 fn commands_that_come_meanwhile_wait_and_are_answered_by_the_new_leader() {
     let mut run = led_by_1(&setup(3));
-    // S2 is far away, so that it takes a while.
+    // S2 has a high latency, so that the transfer takes a while.
     let far = Link { latency: TimerRange { min_us: 80_000, max_us: 80_000 }, ..Link::default() };
     act(&mut run, Action::SetLink { from: Some(s(1)), to: Some(s(2)), link: far });
     transfer(&mut run, 2);
@@ -290,7 +290,7 @@ fn a_request_to_stand_that_comes_after_the_leader_has_given_up_still_counts_and_
         .find(|(_, message)| message.body == Body::TimeoutNow)
         .expect("it is on its way");
     act(&mut run, Action::Hold { message });
-    // Those that follow with the heartbeats are lost.
+    // Drop the retries of TimeoutNow that follow with each heartbeat.
     for _ in 0..400 {
         wait(&mut run, 1);
         let others = on_way(&run, 1, 2)
@@ -308,7 +308,7 @@ fn a_request_to_stand_that_comes_after_the_leader_has_given_up_still_counts_and_
     until(&mut run, 500, "S2 leads", |run| leader(run) == Some(s(2)));
     assert_eq!(ask(&mut run, put("x", "2")), done());
     assert_eq!(broken(&run), []);
-    // In a later term it is void.
+    // TimeoutNow has no effect in a later term.
     elect(&mut too_late, 3);
     wait(&mut too_late, 200);
     let before = term(&too_late, 2);
@@ -353,7 +353,7 @@ fn if_the_leader_crashes_meanwhile_an_election_settles_it() {
 
 #[test]
 fn without_the_flag_in_the_request_nobody_would_vote() {
-    // With stickiness, an election by hand of a server that hears its leader comes to nothing.
+    // With stickiness, a manually triggered election fails while the leader is heard.
     let mut setup = setup(3);
     setup.options.stickiness = true;
     let mut run = led_by_1(&setup);
