@@ -1,8 +1,8 @@
-//! Nonsense in what is read: goals, recordings, documents, links, histories, lessons and what learners hand in. None panics, and
-//! each is refused with a sentence that says where.
+//! Fuzzes the parsers of goals, recordings, documents, links, histories, lessons and learners' submissions.
+//! None may panic, and each error must say where the problem is.
 //!
-//! `WAVETANK_FUZZ=50000 cargo test --test fuzz` tries so many inputs of each kind. With `WAVETANK_LONG` there are a million lessons
-//! and a million files of learners.
+//! `WAVETANK_FUZZ=50000 cargo test --test fuzz` sets the number of inputs of each kind. `WAVETANK_LONG` tries
+//! a million lessons and a million submissions.
 
 mod runs;
 
@@ -23,7 +23,7 @@ use wavetank::raft::Rules;
 use wavetank::sim::{Setup, notation};
 use wavetank::timeline::{Recording, Run, Stamp, Stamped, Start};
 
-/// Tries some inputs, and counts those that say something and those that are refused.
+/// Runs a check on generated inputs, and counts how many are accepted and refused.
 fn try_all<T: std::fmt::Debug>(
     inputs: impl Strategy<Value = T>,
     accepts: impl Fn(&T) -> Result<bool, TestCaseError>,
@@ -31,7 +31,7 @@ fn try_all<T: std::fmt::Debug>(
     try_so_many(3000, inputs, accepts);
 }
 
-/// The same with a number of inputs, unless `WAVETANK_FUZZ` wants another.
+/// Like [`try_all`], with a given number of inputs unless `WAVETANK_FUZZ` overrides it.
 fn try_so_many<T: std::fmt::Debug>(
     usual: u32,
     inputs: impl Strategy<Value = T>,
@@ -53,7 +53,7 @@ fn try_so_many<T: std::fmt::Debug>(
     assert!(bad.get() * 10 > u64::from(cases), "hardly any makes no sense: {}", bad.get());
 }
 
-/// Letters, bytes and words that don't belong there.
+/// Generates unexpected characters and tokens to insert into a text.
 fn noise() -> impl Strategy<Value = String> {
     let odd = [
         "",
@@ -165,7 +165,7 @@ fn spoil(text: &str, changes: &[Spoiled]) -> String {
     letters.into_iter().collect()
 }
 
-/// A text of these, spoiled here and there, or not.
+/// Generates one of `texts` with zero or more random mutations.
 fn spoiled_of(texts: Vec<String>) -> impl Strategy<Value = String> {
     (proptest::sample::select(texts), proptest::collection::vec(spoiled(), 0..4))
         .prop_map(|(text, changes)| spoil(&text, &changes))
@@ -181,7 +181,8 @@ fn goals() -> Vec<String> {
     goals
 }
 
-/// Words of the language in any order, so that random texts get past the first.
+/// Generates random sequences of the goal language's tokens, which get further into the parser than random
+/// characters.
 fn word_salad() -> impl Strategy<Value = String> {
     let signs = [
         "(", ")", ",", ":", "=", "<", ">=", "+", "-", "..", "S1", "S3", "s", "i", "2", "1122", "9.10.12",
@@ -218,7 +219,7 @@ fn no_goal_panics_and_what_is_none_says_where() {
     });
 }
 
-/// Recordings with everything in them that random trouble does.
+/// Returns recordings that contain every kind of random fault.
 fn recordings() -> Vec<String> {
     let mut texts = vec![include_str!("../golden/run.json").to_string()];
     for (seed, plan) in [(1, Plan::Figure2), (2, Plan::All), (3, Plan::All), (4, Plan::All)] {
@@ -232,7 +233,7 @@ fn recordings() -> Vec<String> {
     }
     let mut small = Recording::new(Setup::new(3, 1), Start::State("S1:L2 12 c1 / S2:F1 1 / S3:x1".into()));
     small.end.at_us = 1000;
-    // Small ones are hit where it matters more often.
+    // In a small recording, a mutation is more likely to hit an important field.
     (0..8).for_each(|_| texts.push(serde_json::to_string(&small).unwrap()));
     texts
 }
@@ -244,7 +245,7 @@ fn no_recording_panics_and_what_is_none_says_where() {
             Ok(recording) => {
                 let again = Recording::from_json(&recording.to_json());
                 prop_assert!(again.as_ref() == Ok(&recording), "{}", text);
-                // Only short ones are played: they are many.
+                // Replay only short recordings, to keep the many cases fast.
                 if recording.end.at_us <= 1_000_000 && recording.setup.options.heartbeat_us >= 1000 {
                     let _ = Run::replay(&recording);
                 }
@@ -337,7 +338,7 @@ fn lessons() -> Vec<String> {
     texts
 }
 
-/// Lessons in which lines of other lessons stand, or some are gone.
+/// Generates lessons with some lines deleted, or taken from other lessons.
 fn mixed(lessons: Vec<String>) -> impl Strategy<Value = String> {
     let lines: Vec<String> = lessons.iter().flat_map(|text| text.lines().map(String::from)).collect();
     let place = any::<prop::sample::Index>;
@@ -381,7 +382,7 @@ fn no_lesson_panics_and_what_is_none_says_where() {
     });
 }
 
-/// What a learner hands in who has done a lesson as it shows itself.
+/// Returns the submission of a learner who follows the lesson's own solution.
 fn handed_in(name: &str, lesson: &Lesson) -> String {
     let mut progress = Progress { lesson: name.into(), ..Progress::default() };
     for (number, step) in lesson.steps.iter().enumerate() {

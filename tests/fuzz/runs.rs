@@ -1,6 +1,5 @@
-//! Documents and links from strangers: spoiled letter by letter, and by somebody who knows how they are made.
-//! None panics, none makes more happen or takes more memory than it may, and each that is refused is refused
-//! with a sentence.
+//! Fuzzes documents and links, with both textual and structure-aware mutations. None may cause a panic or
+//! exceed the limits on events and memory, and each refusal must have a helpful message.
 
 use super::{recordings, spoiled_of, try_all};
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -15,13 +14,13 @@ use wavetank::timeline::{
     BranchData, Caption, DigestMark, Document, Opening, Recording, RecordingError, Run, Target, Timeline,
 };
 
-/// How many events of a run that was opened are brought about here.
+/// The number of events to replay of each opened run.
 const EVENTS: u64 = 300;
-/// The most memory that reading and opening a text of this size may take, in bytes: what is read has a copy
-/// or two, and actions are larger than their text. Texts here have a few hundred kB, links unfold to 4 MiB.
+/// The memory allowed for parsing and opening one input, in bytes. It covers a few copies of a text of some
+/// hundred kB, or of a link that inflates to 4 MiB.
 const BYTES_MAX: i64 = 192 << 20;
 
-/// Counts what each thread has of the memory, and the most that it ever had.
+/// An allocator that tracks each thread's current and peak memory.
 struct Counting;
 
 thread_local! {
@@ -30,7 +29,7 @@ thread_local! {
 }
 
 fn count(bytes: i64) {
-    // While a thread ends there is nobody left to count.
+    // The thread-local counters may already be destroyed while a thread exits.
     let _ = NOW.try_with(|now| {
         now.set(now.get() + bytes);
         MOST.with(|most| most.set(most.get().max(now.get())));
@@ -55,7 +54,7 @@ unsafe impl GlobalAlloc for Counting {
 #[global_allocator]
 static MEMORY: Counting = Counting;
 
-/// The most memory that this takes at once, in bytes.
+/// Runs `what`, and returns its result and its peak memory in bytes.
 fn memory_of<T>(what: impl FnOnce() -> T) -> (T, i64) {
     let before = NOW.get();
     MOST.set(before);
@@ -63,10 +62,10 @@ fn memory_of<T>(what: impl FnOnce() -> T) -> (T, i64) {
     (value, MOST.get() - before)
 }
 
-/// The longest that one input has taken so far, in microseconds: told, and not judged.
+/// The longest time that one input has taken, in microseconds. It is printed, not asserted.
 static SLOWEST_US: AtomicU64 = AtomicU64::new(0);
 
-/// Reads it, opens it and lets some of it happen, as the page does. Whether it is a run.
+/// Parses, opens and partly replays a text, as the page does. Returns whether it was accepted.
 fn open(text: &str) -> Result<bool, TestCaseError> {
     let begun = Instant::now();
     let (opened, bytes) = memory_of(|| -> Result<(Document, Timeline), String> {
@@ -82,7 +81,7 @@ fn open(text: &str) -> Result<bool, TestCaseError> {
             let events = timeline.run().world().events();
             prop_assert!(events <= EVENTS + 100, "{} events", events);
             prop_assert_eq!(document.check(), Ok(()));
-            // What was read is written so that it is read the same.
+            // An accepted document must survive a round trip.
             let again = Document::from_text(&document.to_json());
             prop_assert!(again.as_ref() == Ok(&document), "{}", text);
             Ok(true)
@@ -96,18 +95,18 @@ fn open(text: &str) -> Result<bool, TestCaseError> {
     result
 }
 
-/// Whether a person can do something with it.
+/// Checks that an error message is useful to a user.
 fn is_helpful(why: &str) -> Result<(), TestCaseError> {
     prop_assert!((30..800).contains(&why.chars().count()), "{}", why);
     prop_assert!(why.ends_with(['.', '?', '!']), "{}", why);
     prop_assert!(why.starts_with(char::is_uppercase) && why.split_whitespace().count() > 5, "{}", why);
-    // What the person wrote may be repeated, in quotes.
+    // The message may quote the user's input.
     let own: String =
         why.split('‘').map(|part| part.split_once('’').map_or(part, |(_, rest)| rest)).collect();
     for raw in ["Err(", "Some(", "Error {", "Error(", "TINFL", "::", "kind:"] {
         prop_assert!(!own.contains(raw) || own.contains('`'), "{}", why);
     }
-    // The parser's own words never stand alone.
+    // The parser's raw message must come with an explanation.
     prop_assert!(
         !why.contains("line ")
             || why.contains("This Wavetank run is incomplete (")
@@ -119,7 +118,7 @@ fn is_helpful(why: &str) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Documents with everything in them.
+/// Returns documents that use every feature of the format.
 fn documents() -> Vec<Document> {
     let read = |text: String| Recording::from_json(&text).expect("it is a recording");
     let mut documents: Vec<Document> =
@@ -143,7 +142,7 @@ fn documents() -> Vec<Document> {
     documents
 }
 
-/// A number from a seed, another one each time.
+/// A small seeded random number generator.
 struct Dice(u64);
 
 impl Dice {
@@ -153,7 +152,7 @@ impl Dice {
     }
 }
 
-/// A place in a value, at random.
+/// Picks a random node of a JSON value.
 fn place<'a>(value: &'a mut Value, dice: &mut Dice) -> &'a mut Value {
     let size = match value {
         Value::Object(fields) => fields.len(),
@@ -171,7 +170,7 @@ fn place<'a>(value: &'a mut Value, dice: &mut Dice) -> &'a mut Value {
     }
 }
 
-/// Something that does not belong there, or not so much of it.
+/// Returns an unexpected or oversized JSON value.
 fn odd(dice: &mut Dice) -> Value {
     match dice.roll(24) {
         0 => json!(u64::MAX),
@@ -206,7 +205,7 @@ fn odd(dice: &mut Dice) -> Value {
     }
 }
 
-/// Changes a document as somebody would who knows how it is made.
+/// Applies a structure-aware mutation to a document.
 fn bend(value: &mut Value, dice: &mut Dice) {
     for _ in 0..=dice.roll(3) {
         let other = place(&mut value.clone(), dice).clone();
@@ -233,7 +232,7 @@ fn bend(value: &mut Value, dice: &mut Dice) {
     }
 }
 
-/// Documents as text: bent, or with letters changed, or both, or well.
+/// Generates documents with structural mutations, textual mutations, both or neither.
 fn texts() -> impl Strategy<Value = String> {
     let documents = documents();
     let values: Vec<Value> =
@@ -253,12 +252,12 @@ fn texts() -> impl Strategy<Value = String> {
     prop_oneof![4 => bent, 3 => spoiled_of(whole)]
 }
 
-/// Bytes packed into a link whatever they are; what is too long for one is written out all the same.
+/// Encodes arbitrary bytes as a link, ignoring the limit on its length.
 fn link(packed: &[u8]) -> String {
     link_of(packed).unwrap_or_else(|_| format!("w1.{}", "A".repeat(packed.len())))
 }
 
-/// Links: with letters changed, of documents that were bent, of streams that were damaged, of bombs.
+/// Generates links with changed characters, mutated documents, corrupt streams or decompression bombs.
 fn links() -> impl Strategy<Value = String> {
     let whole: Vec<String> = documents().iter().filter_map(|document| document.to_link().ok()).collect();
     assert!(whole.len() > 8, "most of them fit into a link");
@@ -280,7 +279,7 @@ fn links() -> impl Strategy<Value = String> {
     let bombs = (any::<u64>(), proptest::collection::vec(any::<u8>(), 0..40)).prop_map(|(seed, noise)| {
         let mut dice = Dice(seed);
         let letter = b" [{\"0a"[dice.roll(6)];
-        // What unfolds into more than a link may hold; some of it begins like a document.
+        // Streams that inflate beyond a link's limit. Some begin like a valid document.
         let mut bytes = br#"{"wavetank":1,"name":""#.repeat(dice.roll(2));
         bytes.extend(vec![letter; 1 << (10 + dice.roll(14))]);
         bytes.extend(noise);
@@ -322,16 +321,16 @@ fn ten_million_actions_are_refused_before_they_fill_the_memory() {
     };
     let action = r#"{"when":{"atUs":0},"action":"heal"}"#;
     assert_eq!(Recording::from_json(&around(action.into())).unwrap().actions.len(), 1);
-    // Ten million of them are too long a text.
+    // Ten million actions exceed the limit on the text's length.
     let many = around(format!("{}{action}", format!("{action},").repeat(9_999_999)));
     assert_eq!(refuse(&many, 1 << 20), RecordingError::TooLong(many.len()));
     drop(many);
-    // As many as the text may be long are still too many.
+    // A text within that limit can still have too many actions.
     let many = around(format!("{}{action}", format!("{action},").repeat(800_000)));
-    // The 100,000 that are allowed take 18 MiB.
+    // The 100,000 actions that are allowed take 18 MiB.
     let why = refuse(&many, 32 << 20).to_string();
     assert!(why.contains("more than 100,000 actions"), "{why}");
-    // Ten million of something else are none.
+    // Ten million values that are not actions are refused too.
     let zeros = around(format!("{}0", "0,".repeat(9_999_999)));
     assert!(matches!(refuse(&zeros, 1 << 20), RecordingError::Unreadable(_)));
 }

@@ -1,6 +1,7 @@
-//! Order among few things. The standard library sorts any number of them fast, with three kilobytes of code
-//! for each type of thing; here one sort puts places in order, and the things follow. Its maps and sets cost as
-//! much for each type of key; those here are for few keys, or for keys that come in order.
+//! Sorting, maps and sets that compile to little code. The sorts share one implementation for all element
+//! types. [`Map`] and [`Set`] suit few keys, or keys that arrive in order.
+//!
+//! Using them is optional: new code may use the standard library's collections and sorts.
 
 pub use map::{Map, Set};
 
@@ -8,7 +9,7 @@ use std::cmp::Ordering;
 
 mod map;
 
-/// Sorts things; those that compare equal stay as they were.
+/// Sorts stably with a comparison function.
 #[doc(hidden)]
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     let exchanges = exchanges(items.len(), &|one, other| compare(&items[one], &items[other]));
@@ -17,19 +18,20 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     }
 }
 
-/// Sorts things by their keys; those of equal keys stay as they were.
+/// Sorts stably by a key.
 #[doc(hidden)]
 pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
     sort_by(items, |one, other| key(one).cmp(&key(other)));
 }
 
-/// Sorts things.
+/// Sorts stably in ascending order.
 #[doc(hidden)]
 pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
-/// A map or set of the standard library with these items. Its `collect` sorts them first, with code of its own for each type.
+/// Collects items by inserting them one by one. `collect` into a B-tree would compile another sort for each
+/// item type.
 #[doc(hidden)]
 pub fn gathered<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -> C {
     let mut collection = C::default();
@@ -37,12 +39,13 @@ pub fn gathered<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -
     collection
 }
 
-/// With which other place each place changes its thing, one after the other, so that all are in order.
+/// Returns the swaps that sort `count` items: position `i` is swapped with the result's element `i`, in
+/// ascending order of `i`.
 fn exchanges(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut from: Vec<usize> = (0..count).collect();
     from.sort_by(|one, other| compare(*one, *other));
     for place in 0..count {
-        // What stood at an earlier place has been exchanged away from there.
+        // An item from an earlier position has been swapped away already, so follow it.
         let mut now = from[place];
         while now < place {
             now = from[now];
@@ -52,7 +55,7 @@ fn exchanges(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<us
     from
 }
 
-/// Things in the order of their keys; those of equal keys stay as they were.
+/// Collects items into a vector, sorted stably by a key.
 #[doc(hidden)]
 pub fn by_key<T, K: Ord>(items: impl IntoIterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {
     let mut sorted: Vec<T> = Vec::new();

@@ -1,33 +1,34 @@
-//! What a text is that was to be something else: whoever opens a file is told what it holds, and what to do with it.
+//! Detects a text file's type from its contents, to choose a reader or to tell the user what they opened by
+//! mistake.
 
 use crate::i18n::{Said, say};
 use std::fmt;
 
-/// So much of a text is looked at, in bytes.
+/// The number of leading bytes that detection examines.
 const HEAD: usize = 8192;
-/// How many of its lines are read.
+/// The number of leading lines that detection examines.
 const LINES: usize = 200;
 
-/// What a text is, as far as its beginning tells.
+/// The type of a file, as detected from its beginning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Nothing.
+    /// An empty file, or only white space.
     Empty,
     /// A run: a document or a recording, of any version.
     Run,
-    /// What happened in a run, event by event.
+    /// Wavetank's exported trace, with a line of JSON for each event.
     Trace,
-    /// The sentences of a run.
+    /// Wavetank's export of a run as plain text.
     Words,
-    /// What `wavetank fuzz --json` prints.
+    /// The output of `wavetank fuzz --json`.
     Hunt,
-    /// What `wavetank reach --json` prints.
+    /// The output of `wavetank reach --json`.
     Way,
-    /// What clients asked and were told, as `wavetank check-history` reads it.
+    /// A client history in Wavetank's own JSON format.
     History,
-    /// A history of Jepsen's, or of a program that writes one as it does.
+    /// A client history in Jepsen's format.
     Jepsen,
-    /// A history of Porcupine's: its page, or its operations as JSON.
+    /// A client history from Porcupine: its HTML page, or its operations as JSON.
     Porcupine,
     /// A log with vector clocks, as ShiViz reads it.
     Shiviz,
@@ -39,11 +40,11 @@ pub enum Kind {
     EtcdLog,
     /// The log of a NATS server.
     Nats,
-    /// What a NATS server says of its Raft groups.
+    /// The status of a NATS server's Raft groups, from `/raftz`.
     NatsStatus,
     /// A log as hashicorp's programs write it.
     Hashicorp,
-    /// What TLC prints when it has checked a TLA+ specification.
+    /// The output of TLC, the model checker for TLA+.
     Tlc,
     /// A counterexample of TLC's as JSON.
     TlcJson,
@@ -51,46 +52,48 @@ pub enum Kind {
     Itf,
     /// JSON of another kind.
     Json,
-    /// Bytes that are no text.
+    /// Binary data.
     Binary,
     /// Text of another kind.
     Text,
 }
 
 impl fmt::Display for Kind {
-    /// As it is called in a sentence.
+    /// Writes the type's name as used in error messages.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         say!("error-kind", kind = format!("{self:?}")).fmt(f)
     }
 }
 
 impl Kind {
-    /// What to do with it, for somebody who wanted a run of it.
+    /// Returns advice for a user who opened a file of this type as a run.
     #[must_use]
     pub fn instead_of_a_run(self) -> Said {
         say!("error-instead-of-run", kind = format!("{self:?}"))
     }
 
-    /// What to do with it, for somebody who wanted a history of it.
+    /// Returns advice for a user who opened a file of this type as a client history.
     #[must_use]
     pub fn instead_of_a_history(self) -> Said {
         say!("error-instead-of-history", kind = format!("{self:?}"))
     }
 }
 
-/// What a text is.
+/// Detects the type of a file from the beginning of its text.
 #[must_use]
 pub fn recognise(text: &str) -> Kind {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let head = &text[..text.floor_char_boundary(HEAD)];
     let lines = || head.lines().take(LINES);
+
     if text.is_empty() {
         return Kind::Empty;
     }
-    // What a browser can't read as text, it reads with these in the place of bytes.
+    // Browsers decode binary data to NULs and replacement characters.
     if head.contains(['\0', char::REPLACEMENT_CHARACTER]) {
         return Kind::Binary;
     }
+
     if [":invoke", ":process"].iter().any(|word| head.contains(word)) {
         return Kind::Jepsen;
     }
@@ -105,7 +108,8 @@ pub fn recognise(text: &str) -> Kind {
     if lines().any(|line| level(line).is_some_and(|level| NATS.contains(&level))) {
         return Kind::Nats;
     }
-    // Many logs begin with a bracket, too.
+
+    // A leading bracket alone does not mean JSON, since many logs begin with one.
     let is_array = |rest: &str| rest.trim_start().chars().next().is_none_or(|next| "{[]\"".contains(next));
     if head.starts_with('{') || head.strip_prefix('[').is_some_and(is_array) {
         return json(head);
@@ -113,6 +117,7 @@ pub fn recognise(text: &str) -> Kind {
     if head.starts_with('<') && head.contains("<title>Porcupine") {
         return Kind::Porcupine;
     }
+
     let words = lines().next().is_some_and(|line| line.starts_with("Wavetank: ") && line.contains(" seed "));
     match words {
         true => Kind::Words,
@@ -124,7 +129,7 @@ pub fn recognise(text: &str) -> Kind {
     }
 }
 
-/// What a text is that begins as JSON does. It may end anywhere, and be several lines of JSON.
+/// Classifies a text that begins like JSON. It may be truncated, or have one value per line.
 fn json(head: &str) -> Kind {
     let has = |names: &[&str]| names.iter().all(|name| head.contains(&format!("\"{name}\"")));
     match format(head) {
@@ -147,14 +152,15 @@ fn json(head: &str) -> Kind {
     }
 }
 
-/// How TLC's traces in JSON begin, in the order of the versions.
+/// The first bytes of TLC's JSON traces, in older and newer versions.
 const TLC: [&str; 2] = ["{\"action\":", "{\"counterexample\":"];
 
 /// The levels in the lines of a NATS server, and of a program that uses hashicorp/go-hclog.
 const NATS: [&str; 5] = ["INF", "DBG", "TRC", "WRN", "FTL"];
 const HASHICORP: [&str; 5] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 
-/// What stands in brackets behind the time of a line: `[1234] 2026/12/18 18:48:03.496114 [INF] Starting nats-server`.
+/// Returns the log level in brackets after a line's time, as in `[1234] 2026/12/18 18:48:03.496114 [INF]
+/// Starting nats-server`.
 fn level(line: &str) -> Option<&str> {
     let (time, level) = line.split_once(" [")?;
     let time = time.split_once("] ").map_or(time, |(_, time)| time);
@@ -165,14 +171,14 @@ fn level(line: &str) -> Option<&str> {
     level.split_once(']').filter(|_| is_time).map(|(level, _)| level)
 }
 
-/// The name that our formats have as their first field.
+/// Returns the value of the leading field `format`, which identifies Wavetank's own JSON files.
 fn format(head: &str) -> Option<&str> {
     let field = head.strip_prefix('{')?.trim_start().strip_prefix("\"format\"")?;
     let value = field.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?;
     value.split('"').next()
 }
 
-/// Whether a line begins with a host and its vector clock, in which the host itself is: `S1 {"S1":1}`.
+/// Whether a line begins with a host and a vector clock that includes that host: `S1 {"S1":1}`.
 fn has_a_clock(line: &str) -> bool {
     let host_and_clock = line.split_once(" {").and_then(|(host, rest)| Some((host, rest.split_once('}')?.0)));
     host_and_clock.is_some_and(|(host, clock)| {
@@ -235,7 +241,7 @@ mod tests {
     fn a_text_is_recognised_by_its_beginning_wherever_it_ends() {
         for (text, kind) in TABLE {
             assert_eq!(recognise(text), *kind, "{text}");
-            // However long it goes on; a boundary within a letter is none.
+            // A long tail must not matter, even if the head ends within a multi-byte character.
             assert_eq!(
                 recognise(&format!("{text}{}", "é".repeat(2 * HEAD * usize::from(*kind != Kind::Empty)))),
                 *kind
@@ -247,7 +253,7 @@ mod tests {
     fn what_was_cut_off_at_any_place_is_recognised_without_fail() {
         for (text, kind) in TABLE {
             for (place, _) in text.char_indices() {
-                // Nothing of ours is taken for something of somebody else's.
+                // A truncated file may fall back to a generic type, but is never taken for another system's.
                 let cut = recognise(&text[..place]);
                 assert!(
                     cut == *kind || matches!(cut, Kind::Empty | Kind::Json | Kind::Text | Kind::Run),

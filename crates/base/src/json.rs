@@ -1,30 +1,32 @@
-//! JSON by one writer and one reader, those of texts: each further one would bring its own code for every type
-//! of a recording.
+//! JSON helpers on top of `serde_json`.
+//!
+//! Conversions go through text instead of `to_value` and `from_value`, since each further serializer or
+//! deserializer is compiled again for every type in a recording.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Error, Value};
 
-/// The largest whole number up to which JavaScript's numbers leave none out.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`.
 pub const SAFE_MAX: u64 = (1 << 53) - 1;
 
-/// Something as a value to look into.
+/// Converts any serialisable type to a JSON value.
 ///
 /// # Errors
-/// When it is no JSON.
+/// When the type can't be represented as JSON.
 pub fn value_of(thing: &impl Serialize) -> Result<Value, Error> {
     serde_json::from_str(&serde_json::to_string(thing)?)
 }
 
-/// What a value stands for.
+/// Deserialises a JSON value.
 ///
 /// # Errors
-/// When it stands for none; the place is of no use to anybody, who has seen no text.
+/// When the value does not match `T`. The error's position refers to a temporary text, so don't show it.
 pub fn read<T: DeserializeOwned>(value: &Value) -> Result<T, Error> {
     serde_json::from_str(&serde_json::to_string(value)?)
 }
 
-/// JSON as people like to read it, a line for each value. `compact` has no white space between values.
+/// Indents JSON, with one value per line. `compact` must have no white space between values.
 pub fn laid_out(compact: &str) -> String {
     let mut text = String::with_capacity(compact.len() * 2);
     let mut depth = 0;

@@ -1,5 +1,5 @@
-//! What all of Wavetank's crates share, with no knowledge of Raft: small [`collections`], translated messages ([`i18n`]), and
-//! [`file_type`] detection.
+//! Utilities for all of Wavetank's crates that know nothing of Raft: small [`collections`], translated
+//! messages ([`i18n`]), and [`file_type`] detection.
 //!
 //! ```
 //! use wavetank_base::i18n::{self, Said};

@@ -1,16 +1,17 @@
-//! What a misspelled word was probably meant to be, and how much of a wrong text is repeated.
+//! Helpers for error messages: spelling suggestions, and safe quoting of the user's input.
 
 use crate::i18n::{Said, say};
 use std::borrow::Cow;
 
-/// Nobody means a word of their own by something longer.
+/// Words with more characters get no suggestion.
 const WORD_MAX: usize = 30;
 
-/// The name that differs least from a word, if any is near.
+/// Returns the name closest to a misspelled word, if one is close enough.
 pub fn nearest<'a>(word: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     if word.chars().count() > WORD_MAX {
         return None;
     }
+
     let word = word.to_ascii_lowercase();
     let distances = names.map(|name| (distance(&word, &name.to_ascii_lowercase()), name));
     let (least, name) = distances.min_by_key(|(distance, _)| *distance)?;
@@ -39,16 +40,15 @@ fn distance(one: &str, other: &str) -> usize {
     rows[one.len()][other.len()]
 }
 
-/// The longest sentence about something wrong, in letters.
+/// The maximum length of an error message, in characters.
 const SENTENCE_MAX: usize = 400;
 
-/// A sentence that repeats what somebody wrote, without its middle where that is long: what is wrong
-/// stands at the beginning, and the place at the end.
+/// Shortens a long error message in the middle, keeping the problem at its start and the position at its end.
 pub fn shortened(sentence: String) -> String {
     shortened_to(SENTENCE_MAX, sentence)
 }
 
-/// The same for a text that is part of a sentence, and no longer than that.
+/// Keeps at most `most` characters of a text, and replaces its middle with an ellipsis.
 pub fn shortened_to(most: usize, text: String) -> String {
     let count = text.chars().count();
     if count <= most {
@@ -59,7 +59,7 @@ pub fn shortened_to(most: usize, text: String) -> String {
     begin.chain(['…']).chain(end).collect()
 }
 
-/// A text from a file on one line, with escapes such as `\u001b` for the characters that steer a terminal or reorder what it shows.
+/// Makes untrusted text safe for a terminal, by escaping control and bidirectional characters as in `\u001b`.
 #[must_use]
 pub fn printable(text: &str) -> Cow<'_, str> {
     let steers = |letter: char| {
@@ -68,28 +68,29 @@ pub fn printable(text: &str) -> Cow<'_, str> {
     if !text.contains(steers) {
         return text.into();
     }
+
     let shown =
         |letter: char| if steers(letter) { format!("\\u{:04x}", u32::from(letter)) } else { letter.into() };
     text.chars().map(shown).collect::<String>().into()
 }
 
-/// Why a text could not be read as what it should be.
+/// Why a JSON text could not be parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unread {
-    /// In the parser's words.
+    /// The parser's message.
     why: String,
-    /// Whether the text ends too early. Else something in it is wrong.
+    /// Whether the text ends too early, rather than being malformed.
     damaged: bool,
 }
 
 impl Unread {
-    /// The text lacks something, though it is whole.
+    /// Creates the error for a complete text that lacks something required.
     #[must_use]
     pub fn lacks(what: Said) -> Unread {
         Unread { why: what.into(), damaged: false }
     }
 
-    /// The sentences to tell it with; `what` is what the text should have been: `run` or `recording`.
+    /// Returns the message for the user. `what` is the expected content: `run` or `recording`.
     #[must_use]
     pub fn told(&self, what: &str) -> Said {
         let why = self.why.as_str();
@@ -103,7 +104,7 @@ impl From<&serde_json::Error> for Unread {
     }
 }
 
-/// Why a parser could not read a text, without the names of our types, which tell nobody anything.
+/// Returns `serde_json`'s message without the names of Rust types, which mean nothing to users.
 #[must_use]
 pub fn parsers_words(why: &serde_json::Error) -> String {
     let why = why.to_string();

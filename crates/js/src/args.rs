@@ -1,5 +1,5 @@
-//! What programs ask for, as JSON: the setup of a run, and actions. Both are written as in a recording;
-//! what a person would leave out may be left out.
+//! Parses the JSON arguments of the JavaScript API: setups, actions and seek targets. Setups and actions have
+//! the syntax of a recording, plus shorthands and defaults.
 
 use crate::i18n::{all, say};
 use crate::json::{self, SAFE_MAX, read};
@@ -10,20 +10,19 @@ use crate::timeline::{EVENTS_MAX, RUN_US_MAX, Start, TRACE_MAX, Target, Timeline
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-/// How many servers there are where nobody says.
+/// The default number of servers.
 const SERVERS: u8 = 5;
-/// The seed where nobody says: the same program gives the same run.
+/// The default seed. It is fixed, so that the same program gives the same run.
 const SEED: &str = "1";
-/// The actions that are about one thing, which may stand alone in them: `{crash: "S1"}` is
-/// `{crash: {server: "S1"}}`.
+/// The actions whose target may be a bare string, by the target's field: `{crash: "S1"}` means `{crash:
+/// {server: "S1"}}`.
 const ABOUT: [(&str, &[&str]); 3] = [
     ("server", &["crash", "restart", "pause", "resume", "stepDown", "boot", "snapshot", "tear", "wipe"]),
     ("message", &["drop", "deliver", "hold", "release", "duplicate"]),
     ("to", &["transfer"]),
 ];
 
-/// The actions of which one field may be left out around its value: `{manual: true}` is
-/// `{manual: {on: true}}`.
+/// The actions whose main field may be given without its name: `{manual: true}` means `{manual: {on: true}}`.
 const FIELDS: [(&str, &str); 6] = [
     ("manual", "on"),
     ("partition", "groups"),
@@ -33,11 +32,11 @@ const FIELDS: [(&str, &str); 6] = [
     ("change", "change"),
 ];
 
-/// Reads an action from JSON. `{setOptions: {heartbeatUs: 20000}}`, without `options` around it, changes
-/// `options` in that alone.
+/// Parses an action from JSON. The shorthand `{setOptions: {heartbeatUs: 20000}}` takes all other values from
+/// `options`.
 ///
 /// # Errors
-/// A sentence that says why it is none.
+/// When the text is not a valid action.
 pub fn action(text: &str, options: &Options) -> Result<Action, String> {
     let none = |why: String| String::from(say!("error-not-an-action", why));
     let asked: Value = serde_json::from_str(text).map_err(|why| none(words(&why)))?;
@@ -48,22 +47,25 @@ pub fn action(text: &str, options: &Options) -> Result<Action, String> {
         let why = say!("error-one-action", count = names.len(), names = all(names));
         return Err(none(shortened(why.into())));
     }
+
     read(&in_full(asked, options)).map_err(|why| none(words(&why)))
 }
 
-/// What the parser says, without the place: nobody has seen the text that it read.
+/// Returns the parser's message without its position, since the caller never saw the JSON text.
 fn words(why: &serde_json::Error) -> String {
     let why = why.to_string();
     shortened(why.rsplit_once(" at line ").map_or(why.as_str(), |(words, _)| words).to_string())
 }
 
-/// An action as recordings have it. What is none stays as it is: whoever reads it says what is wrong.
+/// Expands an action's shorthand to its form in recordings. Invalid input is returned unchanged, for the
+/// deserialiser to report.
 fn in_full(asked: Value, options: &Options) -> Value {
     let Value::Object(fields) = &asked else { return asked };
     let mut fields_and_values = fields.iter();
     let (Some((name, value)), None) = (fields_and_values.next(), fields_and_values.next()) else {
         return asked;
     };
+
     let about = ABOUT.iter().find(|(_, names)| names.contains(&name.as_str()));
     let field = FIELDS.iter().find(|(of, field)| of == name && value.get(field).is_none());
     let full = match (name.as_str(), value) {
@@ -88,7 +90,8 @@ fn object(fields: &[(&str, &Value)]) -> Value {
     Value::Object(object)
 }
 
-/// The options with these changes: of what has parts (a range, a link) the parts that are named.
+/// Returns `options` with `changes` applied. Nested objects, such as a range or a link, are merged field by
+/// field.
 fn changed(options: &Options, changes: &Map<String, Value>) -> Value {
     let mut changed = json::value_of(options).unwrap_or_default();
     for (name, change) in changes {
@@ -100,11 +103,11 @@ fn changed(options: &Options, changes: &Map<String, Value>) -> Value {
     changed
 }
 
-/// Reads from JSON to which moment to go: `"start"`, `"end"`, `{event: 12}` (right after it), `{ms: 1500}`
-/// (everything until then has happened).
+/// Parses a seek target: `"start"`, `"end"`, `{event: 12}` (just after that event) or `{ms: 1500}` (after all
+/// events up to that time).
 ///
 /// # Errors
-/// A sentence that says what is wrong.
+/// When the text has none of these forms, or its number is out of range.
 pub fn target(text: &str) -> Result<Target, String> {
     let usual = || String::from(say!("error-seek"));
     let asked: Value = serde_json::from_str(text).map_err(|_| usual())?;
@@ -112,6 +115,7 @@ pub fn target(text: &str) -> Result<Target, String> {
         Some(number) if (0.0..=most).contains(&number) => Ok(number),
         _ => Err(say!("error-seek-number", name, most = most.to_string()).into()),
     };
+
     match &asked {
         Value::String(name) if name == "start" => Ok(Target::Start),
         Value::String(name) if name == "end" => Ok(Target::End),
@@ -125,10 +129,10 @@ pub fn target(text: &str) -> Result<Target, String> {
     }
 }
 
-/// The most events that one call gives, where `limit` events were asked for.
+/// Validates the `limit` on the number of events that one call returns.
 ///
 /// # Errors
-/// A sentence that names the bound, and says how to get more.
+/// When `limit` is out of range. The message says how to get more events.
 pub fn events_limit(limit: f64) -> Result<usize, String> {
     if (0.0..=TRACE_MAX as f64).contains(&limit) {
         return Ok(limit as usize);
@@ -136,10 +140,10 @@ pub fn events_limit(limit: f64) -> Result<usize, String> {
     Err(say!("error-limit", most = TRACE_MAX).into())
 }
 
-/// Whether the run has come so far.
+/// Checks that a seek target lies within the run so far.
 ///
 /// # Errors
-/// A sentence that says how far it has come.
+/// When the target is beyond the run's end, which the message states.
 pub fn has_come_to(to: Target, timeline: &Timeline) -> Result<(), String> {
     let (known, end_us) = (timeline.events_known(), timeline.end_us());
     match to {
@@ -153,21 +157,21 @@ pub fn has_come_to(to: Target, timeline: &Timeline) -> Result<(), String> {
     }
 }
 
-/// What a run is to begin with.
+/// The arguments for creating a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beginning {
-    /// With what it is set up.
+    /// The cluster's size, seed, options and disabled rules.
     pub setup: Setup,
-    /// From which state.
+    /// The servers' initial state.
     pub start: Start,
 }
 
-/// Reads from JSON what a run is to begin with: the fields of a recording's `setup`, and `start`; all of
-/// them may be missing. A seed may be a whole number too, a start a state in shorthand
-/// ([`crate::sim::notation`]), and of options those may be left out that are to be as usual.
+/// Parses the arguments for a new run: the fields of a recording's `setup`, and `start`. Every field and
+/// option may be omitted. The seed may also be a number, and `start` a state in shorthand
+/// ([`crate::sim::notation`]).
 ///
 /// # Errors
-/// A sentence that says what is wrong.
+/// When the text is not a valid setup.
 pub fn beginning(text: &str) -> Result<Beginning, String> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -194,25 +198,28 @@ pub fn beginning(text: &str) -> Result<Beginning, String> {
         }
         fields.entry("options").or_insert_with(|| object(&[]));
     }
+
     let asked: Asked = read(&asked).map_err(not_one)?;
     let options = match &asked.options {
         Value::Object(changes) => changed(&Options::default(), changes),
         other => other.clone(),
     };
     let options = read(&options).map_err(not_one)?;
+
     let servers = asked.servers.unwrap_or(SERVERS);
     let setup = Setup { servers, seed: asked.seed, options, rules_off: asked.rules_off };
     let start = match asked.start {
         Start::State(typed) => Start::State(crate::sim::notation::start_text(&typed)),
         empty => empty,
     };
+
     let beginning = Beginning { setup, start };
     beginning.check(asked.servers)?;
     Ok(beginning)
 }
 
 impl Beginning {
-    /// Whether it makes a run; `servers` is how many were asked for, if that was said.
+    /// Checks that a run can start with these arguments, and has `servers` servers if that was given.
     fn check(&self, servers: Option<u8>) -> Result<(), String> {
         self.setup.options.check_new()?;
         let world = self.start.world(&self.setup).map_err(|why| why.to_string())?;
@@ -226,7 +233,7 @@ impl Beginning {
     }
 }
 
-/// A seed as recordings have it, as text.
+/// Converts the seed argument to the string that recordings use.
 fn seed(asked: Option<&Value>) -> Result<Value, String> {
     match asked {
         None | Some(Value::Null) => Ok(SEED.into()),
@@ -252,7 +259,7 @@ mod tests {
         serde_json::to_value(action.unwrap_or_else(|why| panic!("{short}: {why}"))).unwrap()
     }
 
-    /// A short form, and the same as recordings have it.
+    /// Each shorthand, with its full form in recordings.
     const FORMS: &[(&str, &str)] = &[
         (r#"{"crash":"S1"}"#, r#"{"crash":{"server":"S1"}}"#),
         (r#"{"crash":{"server":"S1"}}"#, r#"{"crash":{"server":"S1"}}"#),
@@ -305,7 +312,7 @@ mod tests {
         assert_eq!(changed["noop"], true);
         assert_eq!(changed["link"]["lossPpm"], 5);
         assert_eq!(changed["link"]["latency"]["minUs"], 10_000);
-        // As in a recording, everything else is as usual then.
+        // The full form resets all other options to their defaults, as in a recording.
         let all = options(r#"{"setOptions":{"options":{"noop":true}}}"#);
         assert_eq!(all["heartbeatUs"], 50_000);
     }

@@ -1,5 +1,5 @@
-//! Between Rust and JavaScript: values, arguments and errors, for the page's `window.wavetank` and for the
-//! package alike.
+//! Converts values, arguments and errors between Rust and JavaScript, for both `window.wavetank` and the npm
+//! package.
 
 use super::args;
 use crate::i18n::say;
@@ -12,28 +12,32 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The codes of errors: the argument is of the wrong form; the action would do nothing, or the run can't go
-/// on, and why; the recording can't be used; the run is too long for a link; the result has no form in
-/// JavaScript.
+/// The error codes:
+///
+/// - `BAD_ARGUMENT`: an argument is malformed.
+/// - `REFUSED`: the action would have no effect, or the run can't continue.
+/// - `BAD_RECORDING`: the recording can't be replayed.
+/// - `TOO_LONG`: the run is too long for a link.
+/// - `NO_VALUE`: the result can't be represented in JavaScript.
 pub const CODES: [&str; 5] = ["BAD_ARGUMENT", "REFUSED", "BAD_RECORDING", "TOO_LONG", "NO_VALUE"];
 
 /// The most events that one call returns.
 pub const EVENTS_MAX: usize = 1000;
 
-/// What a call gives: a value, or an error with a `code`.
+/// The result of an API call: a value, or an error with a `code`.
 pub type Answer = Result<JsValue, JsValue>;
 
-/// A JavaScript error with a `message`, which says what was wrong and what to do, and a `code`.
+/// Creates a JavaScript `WavetankError` with a `code` and a `message`.
 #[must_use]
 pub fn error(code: &str, message: &str) -> JsValue {
     let error = Error::new(message);
     error.set_name("WavetankError");
-    // An error that takes no property is an error all the same.
+    // The error is still useful if setting its code fails.
     let _ = Reflect::set(&error, &"code".into(), &code.into());
     error.into()
 }
 
-/// A value as plain JavaScript data: objects, arrays, numbers, and `null` for what is not there.
+/// Converts a value to plain JavaScript data. `None` becomes `null`.
 ///
 /// # Errors
 /// `NO_VALUE`, when JavaScript has no such value.
@@ -43,10 +47,10 @@ pub fn plain(value: &impl Serialize) -> Answer {
     value.serialize(&Serializer::json_compatible()).map_err(|why| no_value(why.to_string()))
 }
 
-/// A number as an argument; `name` is what the error calls it.
+/// Validates a numeric argument. `name` is used in the error message.
 ///
 /// # Errors
-/// `BAD_ARGUMENT`, when it is no number from `least` to `most`.
+/// `BAD_ARGUMENT`, unless the value is a number from `least` to `most`.
 pub fn number(value: &JsValue, name: &str, least: f64, most: f64) -> Result<f64, JsValue> {
     value.as_f64().filter(|number| (least..=most).contains(number)).ok_or_else(|| {
         let (least, most) = (least.to_string(), most.to_string());
@@ -54,8 +58,8 @@ pub fn number(value: &JsValue, name: &str, least: f64, most: f64) -> Result<f64,
     })
 }
 
-/// A value as JSON text; a bigint becomes a text of its digits. All that comes in goes through one parser,
-/// whose errors say what was wrong: two would double what the page has to load.
+/// Serialises a JavaScript value to JSON text, with bigints as strings. All arguments take this path, so that
+/// the page needs only one deserialiser.
 #[must_use]
 pub fn json(value: &JsValue) -> String {
     let digits = |_: JsValue, value: JsValue| match value.dyn_ref::<BigInt>() {
@@ -67,7 +71,7 @@ pub fn json(value: &JsValue) -> String {
     text.ok().and_then(|text| JsValue::from(text).as_string()).unwrap_or_default()
 }
 
-/// An action, in any form that [`args::action`] reads.
+/// Parses an action, in any form that [`args::action`] accepts.
 ///
 /// # Errors
 /// `BAD_ARGUMENT`.
@@ -75,7 +79,7 @@ pub fn action(value: &JsValue, options: &Options) -> Result<Action, JsValue> {
     args::action(&json(value), options).map_err(|why| error("BAD_ARGUMENT", &why))
 }
 
-/// A recording, as an object or as its text.
+/// Parses a recording, given as an object or as JSON text.
 ///
 /// # Errors
 /// `BAD_RECORDING`.
@@ -84,25 +88,25 @@ pub fn recording(value: &JsValue) -> Result<Recording, JsValue> {
     Recording::from_json(&text).map_err(bad_recording)
 }
 
-/// To which moment of a run to go, in any form that [`args::target`] reads.
+/// Parses a seek target, in any form that [`args::target`] accepts.
 ///
 /// # Errors
-/// `BAD_ARGUMENT`; `REFUSED`, when the run has not come so far.
+/// `BAD_ARGUMENT`; `REFUSED`, when the target is beyond the run's end.
 pub fn target(value: &JsValue, timeline: &Timeline) -> Result<Target, JsValue> {
     let to = args::target(&json(value)).map_err(|why| error("BAD_ARGUMENT", &why))?;
     args::has_come_to(to, timeline).map(|()| to).map_err(|why| error("REFUSED", &why))
 }
 
-/// Why a recording can't be used, as an error.
+/// Converts a recording's error to a JavaScript error.
 #[must_use]
 pub fn bad_recording(why: RecordingError) -> JsValue {
     error("BAD_RECORDING", &why.to_string())
 }
 
-/// The events from that number on, as far as they are kept.
+/// Returns at most `most` of the events that the run still holds, starting at the ID `from`.
 ///
 /// # Errors
-/// `BAD_ARGUMENT`, when that is no number.
+/// `BAD_ARGUMENT`, when `from` is not a valid event ID.
 pub fn events(run: &Run, from: &JsValue, most: usize) -> Answer {
     let from = if from.is_undefined() { 0.0 } else { number(from, "from", 0.0, 9e15)? };
     let kept = run.events().iter().filter(|event| event.id.0 as f64 >= from).take(most);

@@ -1,5 +1,5 @@
-//! What the package's class `Simulation` (`crates/js/npm/simulation.js`) is made of. What each of its methods does for
-//! callers stands in `crates/js/npm/simulation.d.ts`.
+//! The WebAssembly class behind the npm package's `Simulation` (`crates/js/npm/simulation.js`).
+//! `crates/js/npm/simulation.d.ts` documents its methods for users.
 
 use super::args::{self, Beginning};
 use super::bridge::{self, Answer, bad_recording, error, json, number, plain};
@@ -16,28 +16,28 @@ use crate::timeline::{
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
-/// The longest time that anything can be asked to go on, in milliseconds: as long as a run can be.
+/// The maximum duration of a run, in milliseconds.
 const MS_MAX: f64 = (RUN_US_MAX / 1000) as f64;
-/// The largest number of an event that a JavaScript number can name.
+/// The largest event ID accepted, just below JavaScript's largest safe integer.
 const EVENT_MAX: f64 = 9e15;
 /// How many earlier events may contribute to an event's sentence.
 const CONTEXT: u64 = 2000;
 
-/// A run, for JavaScript. All times are in milliseconds, all that is returned is plain data.
+/// A simulation for JavaScript callers. Times are in milliseconds, and results are plain data.
 #[wasm_bindgen]
 pub struct Core {
     timeline: Timeline,
     noted: Noted,
-    /// How it runs here, if not as where it was made.
+    /// Set if an opened recording replays differently than it was recorded.
     differs: Option<Differently>,
 }
 
-/// How a run that was opened runs here, if not as where it was made.
+/// Tells JavaScript callers that a recording replays differently in this version, and where.
 #[derive(Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Differently {
     sentence: String,
-    /// By which meaning it was made.
+    /// The version of the simulator's behaviour that made the recording.
     semantics: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
     same_until: Option<Spot>,
@@ -45,7 +45,7 @@ struct Differently {
     by: Option<Spot>,
 }
 
-/// A place in it.
+/// A position in a run, as an event count and a time.
 #[derive(Clone, Serialize)]
 struct Spot {
     events: u64,
@@ -53,7 +53,7 @@ struct Spot {
 }
 
 impl Differently {
-    /// How the branch that is looked at runs.
+    /// Returns the report for the current branch, or `None` if there is nothing to report.
     fn of(timeline: &Timeline) -> Option<Differently> {
         let (standing, semantics) = (timeline.branch().standing(), timeline.branch().made_by());
         let places = match standing {
@@ -68,7 +68,7 @@ impl Differently {
 
 #[wasm_bindgen]
 impl Core {
-    /// A run that begins as [`args::beginning`] reads it.
+    /// Creates a run from the arguments that [`args::beginning`] accepts.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -79,7 +79,7 @@ impl Core {
         Timeline::new(&setup, start).map(Core::of).map_err(|why| bad(why.to_string()))
     }
 
-    /// The run of a recording, a document or a link, at the moment that it opens at.
+    /// Opens a recording, a document or a link at its saved position.
     ///
     /// # Errors
     /// `BAD_RECORDING`.
@@ -88,19 +88,21 @@ impl Core {
         let bad = |why: String| error("BAD_RECORDING", &why);
         let document = Document::from_text(&text).map_err(|why| bad(why.to_string()))?;
         let mut timeline = Timeline::open(&document).map_err(bad_recording)?;
+
         let to = document.open.events.map_or(Target::End, Target::Events);
-        // One of an earlier meaning is done to its end first: then it is known whether it runs as it did.
+        // Replay a recording from another version to its end first, to learn whether it diverges.
         let first = (timeline.branch().standing() == Standing::Open).then_some(Target::End);
         for to in first.into_iter().chain([to]) {
             if !timeline.seek(to, EVENTS_MAX) {
                 return Err(bad_recording(RecordingError::TooManyEvents(EVENTS_MAX)));
             }
         }
+
         let differs = Differently::of(&timeline);
         Ok(Core { differs, ..Core::of(timeline) })
     }
 
-    /// Whether a run leads to a state in shorthand, as [`reach::reach`] looks for it.
+    /// Searches for a run that leads to a state in shorthand: see [`reach::reach`].
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -110,7 +112,7 @@ impl Core {
         plain(&reach::reach(&text, &json(limits)).map_err(bad)?)
     }
 
-    /// What speaks against the state that the run starts in.
+    /// Returns the known reasons why Raft can't reach the run's initial state.
     ///
     /// # Errors
     /// `NO_VALUE`.
@@ -124,7 +126,7 @@ impl Core {
         Core { timeline, noted, differs: None }
     }
 
-    /// How the run runs here, if not as where it was made; else `null`.
+    /// Returns where the replay diverges from the opened recording, or `null`.
     ///
     /// # Errors
     /// `NO_VALUE`.
@@ -132,7 +134,7 @@ impl Core {
         plain(&self.differs)
     }
 
-    /// The time.
+    /// The current simulated time.
     #[wasm_bindgen(getter, js_name = nowMs)]
     #[must_use]
     pub fn now_ms(&self) -> f64 {
@@ -146,10 +148,10 @@ impl Core {
         self.timeline.run().world().events() as f64
     }
 
-    /// Does something; gives the number of its event.
+    /// Performs an action, and returns the ID of its event.
     ///
     /// # Errors
-    /// `BAD_ARGUMENT`; `REFUSED`, when nothing would come of it.
+    /// `BAD_ARGUMENT`; `REFUSED`, when the action would have no effect.
     pub fn act(&mut self, action: &JsValue) -> Result<f64, JsValue> {
         let action = bridge::action(action, self.timeline.run().world().options())?;
         self.note(&action);
@@ -159,11 +161,10 @@ impl Core {
         }
     }
 
-    /// Lets the next thing happen; gives the number of its event, or `undefined` where nothing ever
-    /// happens by itself.
+    /// Processes the next event, and returns its ID, or `undefined` if none is scheduled.
     ///
     /// # Errors
-    /// `REFUSED`, when the run is as long as runs can be.
+    /// `REFUSED`, when the run would exceed its maximum length.
     pub fn step(&mut self) -> Result<Option<f64>, JsValue> {
         let Some(next_us) = self.timeline.next_us() else { return Ok(None) };
         self.pass(next_us)?;
@@ -171,10 +172,10 @@ impl Core {
         Ok(self.timeline.step().then_some(event as f64))
     }
 
-    /// Lets so much time go by; gives the time then.
+    /// Advances the simulation by `ms`, and returns the new time.
     ///
     /// # Errors
-    /// `BAD_ARGUMENT`; `REFUSED`, when the run is as long as runs can be.
+    /// `BAD_ARGUMENT`; `REFUSED`, when the run would exceed its maximum length.
     #[wasm_bindgen(js_name = runFor)]
     pub fn run_for(&mut self, ms: &JsValue) -> Result<f64, JsValue> {
         let until_us = self.moment_in(ms, "ms")?;
@@ -190,23 +191,24 @@ impl Core {
         Ok(self.moment_in(ms, "withinMs")? as f64 / 1000.0)
     }
 
-    /// Lets the next thing happen if it does by that time, or else that time come. Whether something
-    /// happened.
+    /// Processes the next event if it is due by `until_ms`, and otherwise advances to that time. Returns
+    /// whether there was an event.
     ///
     /// # Errors
-    /// `BAD_ARGUMENT`; `REFUSED`, when the run is as long as runs can be.
+    /// `BAD_ARGUMENT`; `REFUSED`, when the run would exceed its maximum length.
     #[wasm_bindgen(js_name = stepBy)]
     pub fn step_by_ms(&mut self, until_ms: f64) -> Result<bool, JsValue> {
         self.step_by((until_ms * 1000.0).round() as u64)
     }
 
-    /// Goes on until a goal (docs/goals.md) holds, or so much time has gone by. Whether it holds.
+    /// Runs until a goal (docs/goals.md) holds, for at most `within_ms`. Returns whether it holds.
     ///
     /// # Errors
-    /// `BAD_ARGUMENT`; `REFUSED`, when the run is as long as runs can be.
+    /// `BAD_ARGUMENT`; `REFUSED`, when the run would exceed its maximum length.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&mut self, goal: &JsValue, within_ms: &JsValue) -> Result<bool, JsValue> {
         let until_us = self.moment_in(within_ms, "withinMs")?;
+
         let mut lookout = Lookout::new(self.goal(goal)?);
         loop {
             if lookout.look(&(self.timeline.run().world(), self.timeline.run().checker())) {
@@ -218,7 +220,7 @@ impl Core {
         }
     }
 
-    /// Everything that can be seen now.
+    /// Returns the current state of the whole cluster.
     ///
     /// # Errors
     /// `NO_VALUE`.
@@ -226,7 +228,7 @@ impl Core {
         plain(&State::of(self.timeline.run()))
     }
 
-    /// The events from a number on, at most `limit`.
+    /// Returns at most `limit` events, starting at the ID `from`.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -241,7 +243,7 @@ impl Core {
         plain(&events.iter().map(AsRef::as_ref).collect::<Vec<&Event>>())
     }
 
-    /// The promises that were broken.
+    /// Returns the property violations so far.
     ///
     /// # Errors
     /// `NO_VALUE`.
@@ -249,7 +251,7 @@ impl Core {
         plain(&self.timeline.run().violations())
     }
 
-    /// An event in a sentence.
+    /// Describes an event in a sentence.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`, when there is no such event.
@@ -257,7 +259,7 @@ impl Core {
         self.told(event).map(|sentence| sentence.to_string())
     }
 
-    /// What the sentence of an event claims.
+    /// Returns the facts that an event's description asserts, as data.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`, when there is no such event.
@@ -271,6 +273,7 @@ impl Core {
         let to = world.events().min(id + 1);
         let trace = self.timeline.trace(id.saturating_sub(CONTEXT), to, CONTEXT as usize + 1).into();
         let scene = Scene { servers: world.servers().len() as u8, trace: &trace };
+
         match trace.back() {
             Some(event) if event.id.0 == id => Ok(sentence(event, scene)),
             _ => {
@@ -286,7 +289,7 @@ impl Core {
         self.timeline.run().digest().to_string()
     }
 
-    /// What it takes to do it all again, up to now.
+    /// Returns the recording that replays the run up to now.
     ///
     /// # Errors
     /// `NO_VALUE`.
@@ -294,13 +297,14 @@ impl Core {
         plain(&self.timeline.run().recording())
     }
 
-    /// The run up to now as the part of a link behind the `#`, with digests.
+    /// Encodes the run so far as a URL fragment, with digests for detecting a divergent replay.
     ///
     /// # Errors
     /// `TOO_LONG`.
     pub fn link(&self) -> Result<String, JsValue> {
         let run = self.timeline.run();
         let mut document = Document::of(run.recording());
+
         let (events, all) = (run.world().events(), self.timeline.document());
         let earlier =
             all.branch().into_iter().flat_map(|branch| &branch.marks).filter(|mark| mark.events < events);
@@ -309,17 +313,17 @@ impl Core {
         document.to_link().map_err(|why| error("TOO_LONG", &why.to_string()))
     }
 
-    /// Goes to a moment, as [`args::target`] reads it; gives the time there.
+    /// Seeks to a target that [`args::target`] accepts, and returns the time there.
     ///
     /// # Errors
-    /// `BAD_ARGUMENT`; `REFUSED`, when the run has not come so far.
+    /// `BAD_ARGUMENT`; `REFUSED`, when the target is beyond the run's end.
     pub fn seek(&mut self, to: &JsValue) -> Result<f64, JsValue> {
         let to = bridge::target(to, &self.timeline)?;
         self.go_to(to);
         Ok(self.now_ms())
     }
 
-    /// Goes back by `ms` milliseconds, at most to the beginning; gives the time there.
+    /// Goes back by `ms`, at most to the beginning, and returns the time there.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
@@ -329,7 +333,7 @@ impl Core {
         Ok(self.now_ms())
     }
 
-    /// Another run that is as this one is now. What was recorded after this moment does not happen in it.
+    /// Returns an independent copy of the run, without the actions recorded after the current moment.
     #[must_use]
     pub fn branch(&self) -> Core {
         let mut timeline = self.timeline.clone();
@@ -337,7 +341,7 @@ impl Core {
         Core { differs: self.differs.clone(), ..Core::of(timeline) }
     }
 
-    /// Fails as if the library had a fault: for the test of what its callers see then.
+    /// Panics on purpose, so that tests can check how a panic reaches JavaScript.
     ///
     /// # Panics
     /// Always.
@@ -370,24 +374,24 @@ impl Core {
         Ok(())
     }
 
-    /// Time is about to go by until then, if it may.
+    /// Checks that the run may advance to `until_us`, and records that time for the panic report.
     fn pass(&self, until_us: u64) -> Result<(), JsValue> {
         self.may_pass(until_us)?;
         self.noted.pass(Stamp { at_us: until_us, k: u32::MAX });
         Ok(())
     }
 
-    /// An action is about to be done.
+    /// Records an action for the panic report, before it is performed.
     fn note(&mut self, action: &Action) {
         if !self.timeline.is_at_end() {
-            // It begins a branch, which leaves out what was done later.
+            // An action in the past starts a branch, which drops the later actions.
             self.noted = Noted::begin(self.timeline.run().recording());
         }
         self.noted.act(self.timeline.run().stamp(), action.clone());
     }
 
     fn go_to(&mut self, to: Target) {
-        // It was all done before, so there is nothing to wait for, and an end to it.
+        // The loop ends, because the target lies within what was already simulated.
         while !self.timeline.seek(to, EVENTS_MAX) {}
     }
 

@@ -1,8 +1,7 @@
-//! What happens when the library itself is at fault: no panic reaches the caller as anything but an error
-//! with a code, and with the recording that leads there.
+//! Turns a panic into a JavaScript error, with the recording that reproduces it.
 //!
-//! A panic leaves what it was working on half done, so nothing of that is touched any more: what was asked
-//! for is noted beside it, before it is done.
+//! A panic leaves the run in an inconsistent state. So each action is added to a separate recording before it
+//! is performed.
 
 use super::bridge::{error, plain};
 use crate::i18n::say;
@@ -13,11 +12,11 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 thread_local! {
-    /// The run to which something was done last.
+    /// The recording of the run that was changed last.
     static UNDER_WAY: RefCell<Option<Noted>> = const { RefCell::new(None) };
 }
 
-/// The recording of a run, kept beside the run itself.
+/// A copy of a run's recording that stays readable after a panic.
 #[derive(Clone)]
 pub(super) struct Noted(Rc<RefCell<Recording>>);
 
@@ -26,13 +25,13 @@ impl Noted {
         Noted(Rc::new(RefCell::new(recording)))
     }
 
-    /// Something is about to be done.
+    /// Records an action that is about to be performed.
     pub(super) fn act(&self, when: Stamp, action: Action) {
         self.0.borrow_mut().actions.push(Stamped { when, action });
         self.pass(when);
     }
 
-    /// Time is about to go by, until then. (Where it did before, more may be recorded.)
+    /// Extends the recording to at least `end`, and makes it the one that a panic reports.
     pub(super) fn pass(&self, end: Stamp) {
         let mut recording = self.0.borrow_mut();
         recording.end = recording.end.max(end);
@@ -40,7 +39,8 @@ impl Noted {
     }
 }
 
-/// The recording that leads to where something was done last, with what was done. Nothing before that.
+/// Returns the recording of the run that was changed last, including the call in progress; `undefined` if
+/// there is none.
 #[wasm_bindgen(js_name = underWay)]
 #[must_use]
 pub fn under_way() -> JsValue {
@@ -49,7 +49,7 @@ pub fn under_way() -> JsValue {
     recording.unwrap_or(JsValue::UNDEFINED)
 }
 
-/// From now on a panic is a JavaScript error with the code `PANIC`.
+/// Installs a panic hook that throws a JavaScript error with the code `PANIC`.
 #[wasm_bindgen(start)]
 pub fn watch_for_panics() {
     std::panic::set_hook(Box::new(|info| {

@@ -1,4 +1,4 @@
-//! What the package's program needs to make a course: it checks lessons, and makes the students' copies.
+//! Lets the npm package's command line check lessons, and make the students' copies for a course.
 
 use super::bridge::{Answer, plain};
 use serde::Serialize;
@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
 use wavetank_learn::learn::lesson::{Flaw, TEXT_MAX, judge_presented, parse_presented, without_solutions};
 
-/// A lesson that was checked. Unless it has flaws, `text` is what is published.
+/// The result of checking a lesson: its errors, or else its metadata and the text to publish.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Checked {
@@ -30,7 +30,7 @@ pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> Answer {
     plain(&checked(bytes, is_assignment).unwrap_or_else(refused))
 }
 
-/// The text in a file's bytes, however it was saved; nothing if it is no text of at most that length.
+/// Decodes a file in any supported encoding. Returns `None` if it is not text, or longer than `bytes_max`.
 #[wasm_bindgen(js_name = readText)]
 pub fn read_text(bytes: &[u8], bytes_max: usize) -> Option<String> {
     import::text(bytes, bytes_max).ok()
@@ -43,8 +43,9 @@ fn checked(bytes: &[u8], is_assignment: bool) -> Result<Checked, Vec<Flaw>> {
     if !flaws.is_empty() {
         return Err(flaws);
     }
+
     let text = if is_assignment { without_solutions(&text)? } else { text };
-    // A picture may be part of a reason.
+    // List the pictures of the published text, since a removed solution may have had some.
     let (_, published) = parse_presented(&text)?;
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);
     Ok(Checked {

@@ -1,8 +1,8 @@
-//! The library for JavaScript programs, without a page: the class `Core` (feature `npm`) that the npm package
-//! `wavetank` is made of, and below it what the page's own `window.wavetank` needs as well.
+//! Wavetank's JavaScript bindings: the class `Core` of the npm package (feature `npm`), and the conversions
+//! that it shares with the page's `window.wavetank`.
 //!
-//! **Whoever calls it gets plain data, or an error with a message and a code.** What is asked for comes as
-//! JSON ([`args`]), whose short forms are nothing but another way to write what recordings say.
+//! **A call returns plain data, or throws an error with a message and a code.** Arguments arrive as JSON
+//! ([`args`]), in the syntax of recordings or a shorthand for it.
 //!
 //! # Example
 //!

@@ -1,5 +1,5 @@
-//! Whether a run leads to a state, for programs: what speaks against it, or the run, looked for within
-//! bounds that end in seconds.
+//! Tells JavaScript programs whether Raft can reach a given cluster state: with a run that leads there, or
+//! the reasons why none can.
 
 use crate::explore::{self, Bound, Bounds, Ended, Found, Gesture, Grain, Search, advice};
 use crate::i18n::{Said, say};
@@ -9,18 +9,18 @@ use crate::spelling::shortened;
 use crate::timeline::{Recording, Run, Start};
 use serde::{Deserialize, Serialize};
 
-/// The most states that are looked at where nobody says: some seconds.
+/// The default limit on the states that a search explores.
 const STATES: u64 = 500_000;
-/// The most that can be asked for: a minute or several.
+/// The highest limit on states that a caller may set.
 const STATES_MAX: u64 = 5_000_000;
 /// The most memory that a search takes, in bytes.
 const BYTES_MAX: u64 = 1 << 30;
-/// The longest run that is looked for.
+/// The maximum number of steps in a run that is searched for.
 const STEPS_MAX: u32 = 60;
-/// The highest term, and the longest log, that a search takes.
+/// The highest bound that a caller may set on terms and on log lengths.
 const HIGHEST: u64 = 1000;
 
-/// How far a run is looked for. What is missing is as usual.
+/// The caller's bounds on the search. Missing ones have defaults.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Limits {
@@ -31,20 +31,20 @@ struct Limits {
     states: Option<u64>,
 }
 
-/// What came of it.
+/// The result of searching for a run that reaches a state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Reached {
-    /// The run that leads there.
+    /// The run that reaches the state, if one was found.
     pub recording: Option<Recording>,
-    /// Its steps, in words.
+    /// A description of each step of that run.
     pub steps: Vec<String>,
-    /// What speaks against the state, in sentences.
+    /// The reasons why the state is unreachable, if it is known to be.
     pub objections: Vec<String>,
-    /// What came of it, in a sentence or two.
+    /// A summary of the result.
     pub sentence: String,
 }
 
-/// What speaks against the state that a run starts in, in sentences; nothing where nothing is known to.
+/// Returns the known reasons why Raft can't reach the initial state `start`.
 #[must_use]
 pub fn objections(start: &Start) -> Vec<String> {
     let Some(text) = start.shorthand() else { return Vec::new() };
@@ -55,9 +55,13 @@ fn sentences(all: &[impl ToString]) -> Vec<String> {
     all.iter().map(ToString::to_string).collect()
 }
 
-/// Looks for a run that leads to a state in shorthand, as far as `limits` says: a JSON object with any of
-/// `terms`, `logs` (the highest term, the longest log), `restarts`, `messages` (the most in a run; held at
-/// once) and `states` (the most to look at).
+/// Searches for a run that leads to a state in shorthand. `limits` is a JSON object with any of these bounds:
+///
+/// - `terms`: the highest term;
+/// - `logs`: the longest log;
+/// - `restarts`: the restarts in a run;
+/// - `messages`: the messages in flight at once;
+/// - `states`: the states to explore.
 ///
 /// # Errors
 /// A sentence that says what is wrong with the state or the limits.
@@ -69,6 +73,7 @@ pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
         shortened(say!("error-limits-unreadable", why = words).into())
     })?;
     limits.check(&pattern.filled())?;
+
     let explore::Answer { state: states, steps, objections, choices, .. } = explore::answer(&pattern);
     let start = explore::fresh(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
     let told = |sentence: String| [vec![sentence], sentences(&choices)].concat().join(" ");
@@ -81,6 +86,7 @@ pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
     if !objections.is_empty() {
         return Ok(Reached { sentence: told(format!("{}.", notation::unreachable())), ..reached });
     }
+
     let (gestures, sentence) = match steps {
         Some(gestures) => (gestures, say!("goal-run-constructed")),
         None => {
@@ -93,11 +99,12 @@ pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
             }
         }
     };
+
     let (recording, steps) = replayed(start, &states, &gestures)?;
     Ok(Reached { recording: Some(recording), steps, sentence: told(sentence.into()), ..reached })
 }
 
-/// The run of the gestures that lead to a state, and its steps in words.
+/// Replays the steps that a search found. Returns the recording, and a description of each step.
 fn replayed(
     start: Run,
     states: &[notation::Shorthand],
@@ -111,7 +118,7 @@ fn replayed(
 }
 
 impl Limits {
-    /// Whether it can be looked so far. What is wrong is told even where nothing has to be searched.
+    /// Checks that the limits are in range and allow the target state, even if no search will be needed.
     fn check(self, states: &[notation::Shorthand]) -> Result<(), String> {
         let (term, log) = explore::extent(states);
         let asked = [
@@ -127,7 +134,7 @@ impl Limits {
     }
 }
 
-/// The search that was asked for.
+/// Configures a search for `states` within the caller's limits.
 fn within(states: &[notation::Shorthand], limits: Limits) -> Result<Search, String> {
     let search = explore::search_for(states, Grain::Gesture)
         .map_err(|why| String::from(say!("error-state-not-searchable", why)))?;
@@ -143,7 +150,7 @@ fn within(states: &[notation::Shorthand], limits: Limits) -> Result<Search, Stri
     Ok(Search { bounds, states_max, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, threads: 1, ..search })
 }
 
-/// How far it was looked for, and what to do.
+/// Describes how far an unsuccessful search got, and what to try next.
 fn not_found(within: &Search, found: &Found) -> Said {
     let (states, depth) = (found.progress.states, found.progress.depth);
     let fields = fields(within, found);
@@ -159,7 +166,7 @@ fn not_found(within: &Search, found: &Found) -> Said {
     }
 }
 
-/// Bounds to try instead, as they are written; nothing where there are none.
+/// Formats the suggested bounds as fields of `limits`. Returns `None` if there is no suggestion.
 fn fields(within: &Search, found: &Found) -> Option<String> {
     let field = |(bound, value): (Bound, u64)| format!("{}: {value}", bound.name());
     let fields: Vec<String> = advice(within, found).into_iter().map(field).collect();

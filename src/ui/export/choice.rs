@@ -1,4 +1,4 @@
-//! What is exported, and how: plain values. Nothing here knows a browser.
+//! The settings of the export dialog, as plain data that needs no browser.
 
 use crate::export::Form as Text;
 use crate::export::sequence::LINES_MAX;
@@ -9,26 +9,26 @@ use crate::sim::Seed;
 /// What can be exported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum What {
-    /// The picture of the stage.
+    /// A picture of the cluster.
     #[default]
     Stage,
-    /// The picture of the logs.
+    /// A picture of the servers' logs.
     Logs,
-    /// The stage with the logs below it.
+    /// A picture of the cluster with the logs below it.
     StageAndLogs,
-    /// The stretch of the space-time diagram that is in sight.
+    /// The visible part of the space-time diagram.
     Diagram,
-    /// What replays.
+    /// The recording, from which the run can be replayed.
     Recording,
-    /// The run, told in a format.
+    /// The run in one of the text formats.
     Told(Text),
 }
 
 impl What {
-    /// All pictures.
+    /// The subjects that are exported as images.
     pub const PICTURES: [What; 4] = [What::Stage, What::Logs, What::StageAndLogs, What::Diagram];
 
-    /// What is text for people and for programs of their own, and then what other tools read.
+    /// Returns the text formats in two groups: Wavetank's own, and those of other tools.
     #[must_use]
     pub fn texts() -> (Vec<What>, Vec<What>) {
         let (own, tools): (Vec<Text>, Vec<Text>) = Text::ALL
@@ -38,25 +38,25 @@ impl What {
         (own.collect(), tools.into_iter().map(What::Told).collect())
     }
 
-    /// Whether it is a picture.
+    /// Whether this is exported as an image.
     #[must_use]
     pub fn is_picture(self) -> bool {
         What::PICTURES.contains(&self)
     }
 
-    /// Whether it shows the stage.
+    /// Whether the image includes the cluster.
     #[must_use]
     pub fn has_stage(self) -> bool {
         matches!(self, What::Stage | What::StageAndLogs)
     }
 
-    /// Whether it shows the logs.
+    /// Whether the image includes the logs.
     #[must_use]
     pub fn has_logs(self) -> bool {
         matches!(self, What::Logs | What::StageAndLogs)
     }
 
-    /// Its name for programs: in the form, in files' names, in the catalogue.
+    /// Returns the identifier used in the form, in file names and in translated messages.
     #[must_use]
     pub fn key(self) -> &'static str {
         match self {
@@ -69,30 +69,29 @@ impl What {
         }
     }
 
-    /// Its name.
+    /// Returns the display name.
     #[must_use]
     pub fn name(self) -> Said {
         say!("export-name", what = self.key())
     }
 
-    /// What it is, in a sentence.
+    /// Returns a one-sentence description.
     #[must_use]
     pub fn about(self) -> Said {
         say!("export-about", what = self.key(), lines = LINES_MAX)
     }
 }
 
-/// As what a picture is saved.
+/// The file format of an exported picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// Lines and letters.
+    /// A vector image.
     Svg,
-    /// Pixels, scaled by this factor.
+    /// A bitmap, scaled by this factor.
     Png(u8),
 }
 
 impl Form {
-    /// Of what kind browsers say that it is.
     #[must_use]
     pub fn kind(self) -> &'static str {
         match self {
@@ -102,10 +101,10 @@ impl Form {
     }
 }
 
-/// In which colours.
+/// The colour scheme of an exported picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Colours {
-    /// As the page has them.
+    /// The page's current scheme.
     #[default]
     Screen,
     /// Dark on white.
@@ -117,23 +116,20 @@ pub enum Colours {
 /// What is exported, and how.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choice {
-    /// What.
     pub what: What,
-    /// A picture: as what.
     pub form: Form,
-    /// A picture: in which colours.
     pub colours: Colours,
-    /// A picture: whether it has no background.
+    /// Whether a picture has no background.
     pub transparent: bool,
-    /// A picture: whether time, seed and servers stand under it.
+    /// Whether a picture's caption states the time, the seed and the number of servers.
     pub facts: bool,
-    /// A picture: what stands under it, if anything.
+    /// The title below a picture; may be empty.
     pub title: String,
-    /// The logs: the first and the last column, as far as the person has said.
+    /// The first and the last log index to draw, if the user has set them.
     pub columns: (Option<u64>, Option<u64>),
-    /// The feed: whether only what its filter lets pass.
+    /// Whether the plain text has only the events that pass the event feed's filter.
     pub filtered: bool,
-    /// Text: whether with what follows the moment that is shown, as far as it is known.
+    /// Whether a text export continues past the current moment to the end of the run.
     pub whole: bool,
 }
 
@@ -158,14 +154,15 @@ pub const COLUMNS_MAX: u64 = 200;
 /// How many of the last columns are exported by default.
 const COLUMNS_USUAL: u64 = 20;
 
-/// The columns of a picture of logs whose last index is `last`, and a sentence when these are not the ones
-/// that were asked for.
+/// Clamps the requested range of log indexes to `last` and to [`COLUMNS_MAX`]. Also returns a warning if that
+/// changed it.
 #[must_use]
 pub fn columns((from, to): (Option<u64>, Option<u64>), last: u64) -> ((u64, u64), Option<Said>) {
     let last = last.max(1);
     let end = to.unwrap_or(last).clamp(1, last);
     let begin = from.unwrap_or_else(|| (end + 1).saturating_sub(COLUMNS_USUAL)).clamp(1, end);
     let kept = begin.max((end + 1).saturating_sub(COLUMNS_MAX));
+
     let why = if kept > begin {
         Some(say!("export-columns-most", most = COLUMNS_MAX, first = kept, last = end))
     } else if from.is_some_and(|from| from != begin) || to.is_some_and(|to| to != end) {
@@ -176,7 +173,7 @@ pub fn columns((from, to): (Option<u64>, Option<u64>), last: u64) -> ((u64, u64)
     ((kept, end), why)
 }
 
-/// A name for the file that says what is in it. A module of TLA+ has to have its own.
+/// Builds a file name from the seed, the time and the suffix `end`. A TLA+ file must keep its module's name.
 #[must_use]
 pub fn file_name(seed: Seed, at_us: u64, end: &str) -> String {
     if end == tla::FILE {
@@ -185,7 +182,7 @@ pub fn file_name(seed: Seed, at_us: u64, end: &str) -> String {
     format!("wavetank-seed{seed}-{}ms-{end}", at_us / 1000)
 }
 
-/// The end of the name of a picture's file.
+/// Returns the file name suffix for a picture.
 #[must_use]
 pub fn picture_end(what: What, form: Form) -> String {
     let name = what.key();

@@ -1,18 +1,18 @@
-//! Colours as browsers compute them, written so that every program reads them.
+//! Converts the browser's computed CSS colours to hexadecimal sRGB, which every SVG viewer supports.
 
 use crate::ui::browser::math;
 
-/// A colour.
+/// An sRGB colour with opacity.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Colour {
-    /// As `#rrggbb`.
+    /// The colour as `#rrggbb`.
     pub hex: String,
-    /// How opaque it is, from 0 to 1.
+    /// The opacity, from 0 to 1.
     pub alpha: f64,
 }
 
 impl Colour {
-    /// From red, green, blue, each from 0 to 1, and alpha.
+    /// Creates a colour from components between 0 and 1.
     fn of([red, green, blue]: [f64; 3], alpha: f64) -> Colour {
         let byte = |value: f64| (value * 255.0).round().clamp(0.0, 255.0) as u8;
         let hex = format!("#{:02x}{:02x}{:02x}", byte(red), byte(green), byte(blue));
@@ -20,8 +20,8 @@ impl Colour {
     }
 }
 
-/// The colour that a style tells: `rgb(1, 2, 3)`, `rgba(1, 2, 3, 0.5)`, and what a mixture becomes,
-/// `oklab(0.5 0.1 -0.1 / 0.5)` or `color(srgb 0.1 0.2 0.3)`. Nothing for `none`, and for other notations.
+/// Parses a computed CSS colour: `rgb(1, 2, 3)`, `rgba(1, 2, 3, 0.5)`, `oklab(0.5 0.1 -0.1 / 0.5)` or
+/// `color(srgb 0.1 0.2 0.3)`. Returns `None` for `none` and for other notations.
 #[must_use]
 pub fn parse(text: &str) -> Option<Colour> {
     let (notation, inside) = text.trim().strip_suffix(')')?.split_once('(')?;
@@ -31,6 +31,7 @@ pub fn parse(text: &str) -> Option<Colour> {
     let parts = parts?;
     let (&three, rest) = parts.split_first_chunk::<3>()?;
     let alpha = rest.first().copied().unwrap_or(1.0);
+
     match notation {
         "rgb" | "rgba" => Some(Colour::of(three.map(|part| part / 255.0), alpha)),
         "color" => Some(Colour::of(three, alpha)),
@@ -72,7 +73,7 @@ mod tests {
             ("rgba(7, 90, 156, 0.25)", Some(("#075a9c", 0.25))),
             ("rgba(0, 0, 0, 0)", Some(("#000000", 0.0))),
             ("color(srgb 0 0.5 1 / 0.5)", Some(("#0080ff", 0.5))),
-            // As CSS Color 4 gives them.
+            // The Oklab values come from the specification CSS Color 4.
             ("oklab(0.51975 -0.1403 0.10768)", Some(("#008000", 1.0))),
             ("oklab(1 0 0 / 50%)", Some(("#ffffff", 0.5))),
             ("lch(50 10 20)", None),

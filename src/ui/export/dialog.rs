@@ -1,4 +1,4 @@
-//! The dialog: what, how, a look at it, and then a file or the clipboard.
+//! The export dialog: settings, a preview, and buttons to save or copy the result.
 
 use super::choice::{self, Choice, What};
 use super::fields::Fields;
@@ -26,9 +26,9 @@ use wasm_bindgen_futures::{future_to_promise, spawn_local};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The most bytes that go to the clipboard: more make browsers stand still.
+/// The maximum size of a copy to the clipboard, in bytes. Larger ones freeze browsers.
 const CLIPBOARD_MAX: f64 = (16 << 20) as f64;
-/// So long after a change the picture is made anew, in real milliseconds: by then the page shows it.
+/// The delay before the preview is redrawn, so that the page has rendered the change by then.
 const SETTLED_MS: u32 = 60;
 
 /// The dialog for exports.
@@ -38,7 +38,7 @@ pub fn ExportDialog() -> Html {
     page_dialog(&page, Open::Export, say!("export-title"), html! { <Forms /> })
 }
 
-/// A file, or paper.
+/// Switches between exporting a file and printing a handout.
 #[component]
 fn Forms() -> Html {
     let on_paper = use_state(|| false);
@@ -59,17 +59,17 @@ fn Forms() -> Html {
     }
 }
 
-/// What there is to say about the last export.
+/// The status of the latest export.
 #[derive(Clone, Debug, PartialEq)]
 enum Said {
     Nothing,
-    /// It is being made, and is so far.
+    /// The export is running, and has reached this simulated time in microseconds.
     Busy(u64),
     Done(String),
     Trouble(String),
 }
 
-/// The size of an exported stage, whatever the window's.
+/// The size of the cluster in an exported picture, independent of the window's.
 const STAGE: Room = Room { width: 720.0, height: 560.0 };
 
 #[component]
@@ -81,14 +81,16 @@ fn ExportForm() -> Html {
     let desk = use_mut_ref(|| None);
     let room = use_node_ref();
     use_still(&tank);
-    // What is being written ends with the dialog.
+    // Cancel a running export when the dialog closes.
     use_effect_with((), clone!([desk], |()| move || writing::cancel(&desk)));
+
     let last = use_view(|tank| logs::source::extent(tank).last);
     let ((first, end), columns_note) = choice::columns(choice.columns, *last);
     let shown = use_picture(&tank, &choice, &room);
     let preview = shown.as_ref().and_then(|shown| shown.as_ref().ok());
     let src = use_svg_url(preview.map(|picture| picture.svg.clone()));
     use_effect_with(choice.clone(), clone!([said], move |_| said.set(Said::Nothing)));
+
     let export = |to_clipboard: bool| {
         clone!([tank, choice, desk, said, room], move |_: MouseEvent| {
             export(&tank, &choice, room.cast(), &desk, &said, to_clipboard);
@@ -98,6 +100,7 @@ fn ExportForm() -> Html {
     let busy = matches!(*said, Said::Busy(_));
     let end_us = recording(&tank, &choice).end.at_us;
     let follows = use_view(|tank| tank.look(|timeline| !timeline.is_at_end()));
+
     html! {
         <div class="export">
             <Fields tank={tank.clone()} choice={choice.clone()} last={*last} follows={*follows} size={preview.map(|it| (it.width, it.height))} />
@@ -134,7 +137,7 @@ fn ExportForm() -> Html {
     }
 }
 
-/// The picture that was chosen, made anew a little after the choice or the page has changed.
+/// Returns the preview picture, and redraws it shortly after the settings or the run change.
 #[hook]
 fn use_picture(
     tank: &Tank,
@@ -155,7 +158,7 @@ fn use_picture(
     shown
 }
 
-/// Makes what was chosen and hands it over.
+/// Creates the export, and saves it as a file or copies it to the clipboard.
 fn export(
     tank: &Tank,
     choice: &Choice,
@@ -171,6 +174,7 @@ fn export(
     let run = recording(tank, choice);
     let name = choice::file_name(run.setup.seed, run.end.at_us, &end);
     let made = made(tank.clone(), choice.clone(), room, kind, Rc::clone(desk), progress);
+
     let said = said.clone();
     if !to_clipboard {
         return spawn_local(async move {
@@ -182,7 +186,8 @@ fn export(
             );
         });
     }
-    // What went wrong on the way: the clipboard tells only that something did.
+
+    // Keep the export's own error message, since the clipboard reports only that it failed.
     let trouble = Rc::new(RefCell::new(None));
     let told = Rc::clone(&trouble);
     let promise = future_to_promise(async move {
@@ -196,6 +201,7 @@ fn export(
         });
         made.inspect_err(|why| *told.borrow_mut() = Some(why.clone())).map_err(JsValue::from)
     });
+
     spawn_local(async move {
         said.set(match file::copy(kind, &promise).await {
             Ok(()) => Said::Done(say!("export-copied").into()),
@@ -204,7 +210,7 @@ fn export(
     });
 }
 
-/// The end of the file's name, and of what kind it is.
+/// Returns the file name suffix and the media type of the export.
 fn file_of(choice: &Choice) -> (String, &'static str) {
     match (choice.what, choice.form) {
         (What::Told(text), _) => {

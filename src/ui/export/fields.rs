@@ -1,4 +1,4 @@
-//! The fields of the dialog.
+//! The form fields of the export dialog.
 
 use super::choice::{Choice, Colours, Form, What};
 use super::plain::pixels;
@@ -11,19 +11,19 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct FieldsProps {
-    /// What was chosen.
+    /// The current settings.
     pub choice: Choice,
     /// The last index of the logs.
     pub last: u64,
-    /// Whether something is known to follow the moment.
+    /// Whether the run continues after the current moment.
     pub follows: bool,
     /// The size of the picture, once it is known.
     pub size: Option<(f64, f64)>,
-    /// Its store takes the changes.
+    /// Gives access to the store that holds the settings.
     pub tank: Tank,
 }
 
-/// The fields: what, and how.
+/// The fields for choosing what to export, and its options.
 #[component]
 pub fn Fields(props: &FieldsProps) -> Html {
     let choice = &props.choice;
@@ -49,7 +49,7 @@ pub fn Fields(props: &FieldsProps) -> Html {
     }
 }
 
-/// What there is to choose from, under a heading.
+/// Draws a titled group of radio buttons, one for each kind of export.
 fn kinds(props: &FieldsProps, legend: Said, kinds: &[What]) -> Html {
     let kind = |what: &What| {
         let (what, choice) = (*what, &props.choice);
@@ -72,9 +72,10 @@ fn kinds(props: &FieldsProps, legend: Said, kinds: &[What]) -> Html {
 fn of_picture(props: &FieldsProps) -> Html {
     let choice = &props.choice;
     if choice.what == What::Diagram {
-        // It has its own colours and says itself which stretch it is.
+        // The diagram has its own colours and caption, so only its format can be chosen.
         return html! { <div class="setup-grid">{ forms(props) }</div> };
     }
+
     let title = change(props, |choice, text| choice.title = text);
     html! {
         <>
@@ -92,7 +93,7 @@ fn of_picture(props: &FieldsProps) -> Html {
     }
 }
 
-/// What hears of a field.
+/// Returns a change handler that applies a field's value to the settings.
 fn change(props: &FieldsProps, set: impl Fn(&mut Choice, String) + 'static) -> Callback<Event> {
     bind(&props.tank.store(), set)
 }
@@ -128,6 +129,7 @@ fn forms(props: &FieldsProps) -> Html {
         Form::Svg => None,
         Form::Png(scale) => pixels(width, height, scale).err(),
     });
+
     html! {
         <>
             <label>{ say!("export-format") }
@@ -159,7 +161,7 @@ fn colours(props: &FieldsProps) -> Html {
     }
 }
 
-/// From which index to which. An empty field leaves it to the page.
+/// Draws the fields for the first and last log index. An empty field means the default.
 fn columns(props: &FieldsProps) -> Html {
     let field = |label: Said, value: Option<u64>, onchange: Callback<Event>| {
         html! {

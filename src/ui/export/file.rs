@@ -1,4 +1,4 @@
-//! What was made, as a bitmap or on the clipboard.
+//! Renders exported pictures to PNG, and copies exports to the clipboard.
 
 use super::picture::Picture;
 use super::plain::pixels;
@@ -9,25 +9,26 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, ClipboardItem, HtmlImageElement, Url};
 
-/// What browsers say is of no use to anybody: so this is said.
+/// Returns the message for a picture that failed to render. It replaces the browser's unhelpful error.
 pub fn no_picture() -> String {
     say!("export-no-picture").into()
 }
 
-/// What to say when a blob can't be made.
+/// Returns the message for a blob that the browser could not allocate.
 pub fn no_room() -> String {
     say!("export-no-room").into()
 }
 
-/// Puts on the clipboard what the promise brings, a [`Blob`] of that kind. Called right when the person asks:
-/// browsers allow it only then.
+/// Copies the [`Blob`] that `promise` resolves to, with the media type `kind`. Browsers allow this only right
+/// after a user's click.
 ///
 /// # Errors
-/// When the browser has no clipboard or does not allow it, or the promise is broken: then its sentence.
+/// When the clipboard is missing or forbidden, or the promise is rejected.
 pub async fn copy(kind: &str, promise: &Promise) -> Result<(), JsValue> {
     let content = Object::new();
     Reflect::set(&content, &kind.into(), promise)?;
     let item = ClipboardItem::new_with_record_from_str_to_blob_promise(&content)?;
+
     let navigator = gloo_utils::window().navigator();
     if Reflect::get(&navigator, &"clipboard".into())?.is_undefined() {
         return Err(JsValue::NULL);
@@ -35,7 +36,7 @@ pub async fn copy(kind: &str, promise: &Promise) -> Result<(), JsValue> {
     JsFuture::from(navigator.clipboard().write(&Array::of1(&item))).await.map(drop)
 }
 
-/// A picture as a bitmap, `scale` times as large.
+/// Renders a picture to PNG, enlarged by `scale`.
 ///
 /// # Errors
 /// A sentence, when it is too large, or the browser does not draw it.
@@ -51,10 +52,12 @@ async fn drawn(svg: &str, (wide, high): (u32, u32)) -> Result<Blob, JsValue> {
     let loaded = JsFuture::from(image.decode()).await;
     Url::revoke_object_url(&address)?;
     loaded?;
+
     let canvas = canvas::create(wide.into(), high.into()).ok_or(JsValue::NULL)?;
     let context = canvas::context(&canvas).ok_or(JsValue::NULL)?;
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, wide.into(), high.into())?;
-    // It may not come: then it is null, which is no blob.
+
+    // On failure `toBlob` yields null, which the cast below turns into an error.
     let promise = Promise::new(&mut |resolve, reject| {
         if let Err(why) = canvas.to_blob(&resolve) {
             let _ = reject.call1(&JsValue::NULL, &why);

@@ -1,5 +1,5 @@
-//! A handout for a class, to be printed: what happened as the space-time diagram, the logs before it, blank logs to fill in, and the key
-//! on a page of its own.
+//! A printable exercise made from a run: the initial logs, the space-time diagram, blank logs to fill in, and
+//! an answer key on its own page.
 
 mod givens;
 
@@ -21,16 +21,16 @@ use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
 
-/// The number of last events in the diagram unless the user asks for another, and the most that can be read on paper.
+/// The default number of events in the diagram, and the most that are legible on paper.
 const EVENTS: u64 = 40;
 const EVENTS_MAX: usize = 400;
-/// The same in manual mode, in actions.
+/// The default and maximum numbers of actions, for a run in manual mode.
 const ACTIONS: usize = 16;
 const ACTIONS_MAX: usize = 60;
 /// The diagram on the page, in pixels: its width, and the height of a row.
 const WIDTH: f64 = 1080.0;
 const ROW: f64 = 42.0;
-/// The most columns of a log, the last ones; and the fewest, so that a blank log does not tell how long it is.
+/// The maximum and minimum numbers of log columns. The minimum keeps a blank log from giving away its length.
 const COLUMNS_MAX: u64 = 8;
 const COLUMNS_LEAST: u64 = 6;
 
@@ -41,20 +41,21 @@ struct Row {
     role: Said,
     term: u64,
     commit: u64,
-    /// The first index, and the entries from there on: term and command.
+    /// The index of the first of `entries`, which are pairs of term and command.
     first: u64,
     entries: Vec<(u64, String)>,
 }
 
-/// What is printed.
+/// The contents of a handout.
 #[derive(Clone, Debug, PartialEq)]
 struct Paper {
-    /// Where it begins and ends: in milliseconds, or in manual mode after so many actions.
+    /// The start of the excerpt: in milliseconds, or in manual mode as a number of actions. `to` has the same
+    /// unit.
     from: u64,
     to: u64,
-    /// The times of both ends, unless it is in manual mode.
+    /// The start and end times; `None` in manual mode.
     times_us: Option<(u64, u64)>,
-    /// What else is true at its beginning, and what happens, in words.
+    /// Sentences on the initial state that the table of logs does not show.
     givens: Vec<String>,
     steps: Vec<String>,
     diagram: String,
@@ -87,7 +88,7 @@ impl Row {
     }
 }
 
-/// A stretch of the run that ends at the moment.
+/// The part of the run that a handout covers. It ends at the current moment.
 struct Stretch {
     before: Option<Run>,
     events: Vec<Arc<Event>>,
@@ -97,7 +98,7 @@ struct Stretch {
 }
 
 impl Stretch {
-    /// From that millisecond, or else with the last events.
+    /// Starts the excerpt at `from_ms`. By default it covers the last [`EVENTS`] events.
     fn timed(tank: &Tank, from_ms: Option<u64>) -> Stretch {
         let (now, to_us) = tank.with(|run| (run.world().events(), run.world().now_us()));
         let known =
@@ -106,7 +107,8 @@ impl Stretch {
         let usual_us =
             known.get(known.len().saturating_sub(EVENTS as usize)).map_or(to_us, |event| event.at_us);
         let from_us = from_ms.map_or(usual_us, |ms| ms.saturating_mul(1000)).max(earliest_us).min(to_us);
-        // The state is that before everything at `from_us`, actions included.
+
+        // Take the state before anything happens at `from_us`, including actions.
         let before = tank.with(|run| {
             let actions = run.actions().partition_point(|done| done.when.at_us < from_us);
             after_actions(run, actions, Stamp { at_us: from_us, k: 0 })
@@ -115,7 +117,8 @@ impl Stretch {
         Stretch { before, events, from: from_us / 1000, to: to_us / 1000, times_us: Some((from_us, to_us)) }
     }
 
-    /// After that many actions, or else with the current step of a walkthrough, or with the last actions.
+    /// Starts the excerpt after `from` actions. By default it covers a walkthrough's current step, or else
+    /// the last [`ACTIONS`] actions.
     fn manual(tank: &Tank, from: Option<u64>) -> Stretch {
         let (now, all) = tank.with(|run| (run.world().events(), run.actions().len()));
         let since = |event: u64| tank.look(|timeline| timeline.trace(event, now, EVENTS_MAX));
@@ -124,6 +127,7 @@ impl Stretch {
             .map_or(ACTIONS, |event| since(event).iter().filter(|event| givens::is_action(event)).count());
         let from = from.map_or(all.saturating_sub(last), |from| from.min(all as u64) as usize);
         let from = from.max(all.saturating_sub(ACTIONS_MAX));
+
         let before = tank.with(|run| {
             after_actions(run, from, run.actions().get(from).map_or(run.stamp(), |next| next.when))
         });
@@ -132,7 +136,7 @@ impl Stretch {
     }
 }
 
-/// A run with only its first actions, up to a moment.
+/// Replays a run up to `end`, with only its first `count` actions.
 fn after_actions(run: &Run, count: usize, end: Stamp) -> Option<Run> {
     let mut recording = Recording { end, ..run.recording() };
     recording.actions.truncate(count);
@@ -146,22 +150,25 @@ impl Paper {
             if is_manual { Stretch::manual(tank, from) } else { Stretch::timed(tank, from) };
         let (servers, after) = tank.with(|run| (run.world().servers().len() as u8, Row::all(run)));
         let steps = givens::steps(&events, is_manual);
+
         let diagram =
             if is_manual { Diagram::by_steps(&events, servers) } else { Diagram::new(events, servers) };
         let height = ROW * (diagram.rows().len() as f64 + 1.0);
         let sheet = Sheet::new(Rc::new(diagram), WIDTH, height, !is_manual);
+
         let givens = before.as_ref().map(givens::state).unwrap_or_default();
         let before = before.as_ref().map(Row::all).unwrap_or_default();
         let last = before.iter().chain(&after).map(Row::last).max().unwrap_or_default();
         let last = (last + 2).max(COLUMNS_LEAST);
         // In manual mode logs are short, and any entry may matter.
         let first = if is_manual { 1 } else { (last + 1).saturating_sub(COLUMNS_MAX).max(1) };
+
         let (size, diagram) = (svg_size(&sheet), svg(&sheet, None, None));
         Paper { from, to, times_us, givens, steps, size, diagram, before, after, columns: (first, last) }
     }
 }
 
-/// The handout: how it will look, and where it begins.
+/// The handout's settings, its preview and the print button.
 #[component]
 pub fn Handout() -> Html {
     let tank = use_tank();
@@ -171,11 +178,13 @@ pub fn Handout() -> Html {
     let revision = use_view(Tank::revision);
     let paper = use_memo((*from, *revision), |(from, _)| Paper::of(&tank, *from));
     let picture = AttrValue::from(use_svg_url(Some(paper.diagram.clone())).unwrap_or_default());
+
     let on_from = clone!([from], move |event: web_sys::Event| from.set(value_of(&event).trim().parse().ok()));
     let on_title = clone!([title], move |event: web_sys::Event| title.set(value_of(&event)));
-    // The browser says itself if it can't print.
+    // Ignore errors, since the browser reports a failure to print itself.
     let print = || _ = gloo_utils::window().print();
     let pages = pages(&paper, &title, &picture);
+
     html! {
         <div class="handout">
             <p class="export-about">{ say!("handout-about").into_html() }</p>
@@ -194,7 +203,7 @@ pub fn Handout() -> Html {
     }
 }
 
-/// The sheet and its key.
+/// Draws the exercise page and the answer key.
 fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
     let title = if title.trim().is_empty() { say!("handout-title").into() } else { title.to_owned() };
     let at = |us: u64| say!("handout-at", time = Arg::Moment(us));
@@ -203,6 +212,7 @@ fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
         None => (say!("handout-at-start"), say!("handout-at-end")),
     };
     let (width, height) = paper.size;
+
     html! {
         <>
             <section class="paper-page">
@@ -241,6 +251,7 @@ fn table(rows: &[Row], (first, last): (u64, u64), filled: bool) -> Html {
         }
     };
     let fact = |text: String| if filled { text } else { String::new() };
+
     html! {
         <table data-filled={filled.to_string()}>
             <thead><tr>

@@ -1,5 +1,4 @@
-//! The logs as a picture by themselves: the rows of the page, with names beside them, and any columns of
-//! them, whatever is in sight on the page.
+//! Draws the servers' logs for export, with their names, for any range of indexes.
 
 use crate::i18n::{Said, say};
 use crate::raft::Mode;
@@ -14,18 +13,17 @@ use crate::ui::words::term_class;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The width of the names.
+/// The width of the column of server names, in pixels.
 const NAMES: f64 = 124.0;
-/// The room after the last column, for what the leader sends next or waits for.
+/// The width after the last column, for notes on what the leader sends next or waits for.
 const NOTES: f64 = 210.0;
 const SIZE: RowSize = RowSize { head: 22.0, pitch: 62.0, cell: 44.0 };
 
-/// What a picture of logs needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogsPictureProps {
-    /// The first column.
+    /// The first log index to draw.
     pub first: u64,
-    /// The last column.
+    /// The last log index to draw.
     pub last: u64,
 }
 
@@ -39,6 +37,7 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
     let notes = if rows.iter().any(|row| row.waiting.is_some()) { NOTES } else { 24.0 };
     let (width, height) = (columns.end_of(last) + notes, SIZE.top(rows.len()));
     let choose = use_callback((), |_, ()| {});
+
     html! {
         <svg class="log-grid" viewBox={format!("0 0 {width} {height}")} font-size={SIZE.letters().to_string()}>
             <text class="picture-note" x="0" y="14">{ say!("log-index").into_html() }</text>
@@ -58,21 +57,21 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
     }
 }
 
-/// What the leader does about a follower, in a word.
+/// Returns a short label for the leader's replication mode towards a follower.
 fn mode_word(row: &Row) -> Option<Said> {
     let progress = row.progress.filter(|_| row.up && !row.leads)?;
     let under_way = progress.next.0.saturating_sub(progress.matched.0 + 1);
     let mode = match progress.mode {
         Mode::Probe { .. } => "probe",
         Mode::Replicate if under_way > 0 => "busy",
-        // As it should be.
+        // A follower that is up to date needs no label.
         Mode::Replicate => return None,
         Mode::Snapshot { .. } => "snapshot",
     };
     Some(say!("log-mode", mode, entries = under_way))
 }
 
-/// What is to be said of a server beside its log.
+/// Returns the note beside a server's log: its term and its status.
 fn note(row: &Row) -> String {
     let term = row.term;
     match mode_word(row) {
@@ -107,7 +106,7 @@ mod tests {
 
     #[test]
     fn a_servers_note_says_its_term_and_what_it_is() {
-        // That the leader sends what it has is nothing to tell.
+        // Normal replication adds nothing to the note.
         let row = row(1, 2);
         assert_eq!(note(&row), "term 3");
         assert_eq!(note(&Row { leads: true, ..row.clone() }), "term 3, leader");

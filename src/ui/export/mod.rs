@@ -1,7 +1,7 @@
-//! Exports for people: pictures of the page for slides and print, and a run as text or for other programs.
+//! The page's export feature: pictures for slides and print, and a run as text or for other programs.
 //!
-//! **A picture is the page's own**: its SVG with the computed styles written into it ([`picture`]), so there is
-//! one drawing and one palette. **Text is a replay** in the worker (`write`), so a long run does not stop the
+//! **A picture is a copy of the page's SVG** with its computed styles inlined ([`picture`]), so there is one
+//! drawing and one palette. **Text comes from a replay** in the worker, so a long run does not block the
 //! page.
 
 mod choice;
@@ -30,7 +30,7 @@ use web_sys::{Blob, Element};
 use writing::Desk;
 use yew::Callback;
 
-/// What stands under a picture: when it was, and of which run.
+/// Returns a picture's caption: the time, the seed, the number of servers and any disabled rules.
 fn facts(tank: &Tank) -> String {
     tank.with(|run| {
         let world = run.world();
@@ -44,13 +44,14 @@ fn facts(tank: &Tank) -> String {
     })
 }
 
-/// The picture that was chosen, from the room where it is drawn for this.
+/// Builds the chosen picture from its rendering in the hidden element `room`.
 fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Picture, String> {
     if choice.what == What::Diagram {
-        // It is drawn anew, and not from the page: there it is a canvas.
+        // The page draws the diagram on a canvas, so there is no SVG to copy.
         let made = diagram::exported(tank).map(|(svg, width, height)| Picture { svg, width, height });
         return made.ok_or_else(|| say!("export-no-diagram").into());
     }
+
     let look = Look {
         scheme: match choice.colours {
             Colours::Screen => None,
@@ -61,6 +62,7 @@ fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Pictur
         title: choice.title.trim().to_owned(),
         facts: if choice.facts { facts(tank) } else { String::new() },
     };
+
     let find = |name| room.as_ref()?.query_selector(name).ok()?;
     let names =
         [choice.what.has_stage().then_some("svg.stage"), choice.what.has_logs().then_some(".log-grid")];
@@ -68,12 +70,12 @@ fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Pictur
     sources.and_then(|sources| picture::of(&sources, &look).ok()).ok_or_else(file::no_picture)
 }
 
-/// The run that is written: up to the moment, or as far as it is known.
+/// Returns the recording to export: up to the current moment, or the whole run.
 fn recording(tank: &Tank, choice: &Choice) -> Recording {
     if choice.whole && !choice.what.is_picture() { tank.whole_recording() } else { tank.recording() }
 }
 
-/// What was chosen, made: a blob of that kind.
+/// Creates the chosen export as a blob with the media type `kind`.
 async fn made(
     tank: Tank,
     choice: Choice,
@@ -97,6 +99,7 @@ async fn made(
         }
         What::Told(form) => form,
     };
+
     let order = Order { recording: recording(&tank, &choice), form };
     let blob = wasm_bindgen_futures::JsFuture::from(writing::write(order, kind, &desk, progress)).await;
     blob.map(Into::into).map_err(|why| why.as_string().unwrap_or_else(file::no_picture))

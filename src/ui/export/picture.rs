@@ -1,7 +1,8 @@
-//! A picture that stands by itself, for slides and print: an SVG of the page is put aside in the document,
-//! in the colours that are wished for, and written out with its computed styles as attributes. What the
-//! page alone needs (classes, names for screen readers, areas to click on) stays behind, so nothing in the
-//! file asks for a style sheet, a script or another file.
+//! Turns SVG elements of the page into a self-contained SVG file.
+//!
+//! The elements are cloned into a hidden container with the chosen colour scheme, and written with their
+//! computed styles as attributes. Classes, ARIA labels and click targets are dropped, so the file needs no
+//! style sheet or script.
 
 use super::colour::{self, Colour};
 use super::plain::{attribute, dashes, length, lines, number};
@@ -10,57 +11,58 @@ use crate::ui::browser::dom;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CssStyleDeclaration, Document, Element, HtmlElement, Node};
 
-/// How a picture is to look.
+/// The colours and caption of an exported picture.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Look {
-    /// `light` or `dark`; nothing as the page has it.
+    /// `light` or `dark`; `None` for the page's current scheme.
     pub scheme: Option<&'static str>,
-    /// Whether it has no background.
+    /// Whether to omit the background.
     pub transparent: bool,
-    /// What stands under it in bold, if anything.
+    /// The bold first line of the caption; may be empty.
     pub title: String,
-    /// What stands under that, if anything.
+    /// The second line of the caption; may be empty.
     pub facts: String,
 }
 
-/// A picture.
+/// A self-contained SVG image with its size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
-    /// As a whole SVG file.
+    /// The complete text of the SVG file.
     pub svg: String,
-    /// Its width, in px.
+    /// The width in pixels.
     pub width: f64,
-    /// Its height, in px.
+    /// The height in pixels.
     pub height: f64,
 }
 
 /// Space around the picture, for lines that end at its edge.
 const MARGIN: f64 = 12.0;
 
-/// The picture of some `<svg>` elements of the page, one below the other and centred.
+/// Combines `<svg>` elements of the page into one picture, stacked and centred.
 ///
 /// # Errors
-/// When the browser does not let a copy be made.
+/// When the browser fails to clone or measure an element.
 pub fn of(sources: &[Element], look: &Look) -> Result<Picture, JsValue> {
     let document = gloo_utils::document();
     let room = room(&document, look)?;
     let mut copies = Vec::new();
     for source in sources {
         let copy: Element = source.clone_node_with_deep(true)?.dyn_into()?;
-        // What is selected on the page means nothing elsewhere.
+        // Don't export the highlight of the current selection.
         for element in dom::find_all(&copy, ".selected") {
             element.class_list().remove_1("selected")?;
         }
         room.append_child(&copy)?;
         copies.push(copy);
     }
+
     document.body().ok_or(JsValue::NULL)?.append_child(&room)?;
     let picture = write_picture(&room, &copies, look);
     room.remove();
     picture
 }
 
-/// A place in the document that nobody sees, and that has the wished colours.
+/// Creates an invisible container with the chosen colour scheme.
 fn room(document: &Document, look: &Look) -> Result<HtmlElement, JsValue> {
     let room: HtmlElement = document.create_element("div")?.dyn_into()?;
     room.set_class_name("export-room");
@@ -83,20 +85,21 @@ impl Style {
         length(&self.get(name)).unwrap_or(1.0)
     }
 
-    /// What something is painted with, if with anything.
+    /// Returns the colour of `fill` or `stroke`, or `None` if it is invisible.
     fn paint(&self, name: &str) -> Option<Colour> {
         let colour = colour::parse(&self.get(name))?;
         let alpha = colour.alpha * self.number(&format!("{name}-opacity"));
         Some(Colour { alpha, ..colour }).filter(|colour| colour.alpha > 0.0)
     }
 
-    /// Writes what an element is painted with, as attributes. Whether anything of it is to be seen.
+    /// Writes an element's fill and stroke as attributes. Returns whether either is visible.
     fn write_paint(&self, name: &str, out: &mut String, dash_scale: f64) -> bool {
-        // A line has no inside.
+        // A `<line>` has no area to fill.
         let fill = if name == "line" { None } else { self.paint("fill") };
         let stroke = self.paint("stroke");
         let width = self.number("stroke-width");
         let stroke = stroke.filter(|_| width > 0.0);
+
         if name != "line" {
             write_colour(out, "fill", fill.as_ref());
         }
@@ -131,7 +134,7 @@ impl Style {
         self.write_unless(out, "opacity", &number(self.number("opacity")), "1");
     }
 
-    /// Whether the element and all in it can't be seen.
+    /// Whether the element and its children are hidden.
     fn hides(&self) -> bool {
         self.get("display") == "none" || self.number("opacity") == 0.0
     }
@@ -151,7 +154,7 @@ fn write_colour(out: &mut String, name: &str, colour: Option<&Colour>) {
     }
 }
 
-/// The attributes in which a shape says where and how large it is.
+/// Returns the attributes that position and size an SVG shape, or `None` for other elements.
 fn places(name: &str) -> Option<&'static [&'static str]> {
     Some(match name {
         "circle" => &["transform", "cx", "cy", "r"],
@@ -185,6 +188,7 @@ fn write_picture(room: &Element, copies: &[Element], look: &Look) -> Result<Pict
     let width = (wide + 2.0 * MARGIN).ceil();
     let (caption, caption_high) = caption(look, width, high + 2.0 * MARGIN, &style);
     let height = (high + 2.0 * MARGIN + caption_high).ceil();
+
     let mut svg = String::from("<svg xmlns=\"http://www.w3.org/2000/svg\"");
     attribute(&mut svg, "viewBox", &format!("0 0 {width} {height}"));
     attribute(&mut svg, "width", &number(width));
@@ -196,6 +200,7 @@ fn write_picture(room: &Element, copies: &[Element], look: &Look) -> Result<Pict
         write_colour(&mut svg, "fill", Some(&ground));
         svg += "/>\n";
     }
+
     let mut top = MARGIN;
     for (copy, [x, y, own_wide, own_high]) in copies.iter().zip(parts) {
         let left = MARGIN + (wide - own_wide) / 2.0;
@@ -204,6 +209,7 @@ fn write_picture(room: &Element, copies: &[Element], look: &Look) -> Result<Pict
         svg += "</g>\n";
         top += own_high;
     }
+
     svg += &caption;
     svg += "</svg>\n";
     Ok(Picture { svg, width, height })
@@ -245,6 +251,7 @@ fn write_shape(name: &str, element: &Element, style: &Style, out: &mut String) {
     if !style.write_paint(name, &mut paint, dash_scale(element)) || style.get("visibility") == "hidden" {
         return;
     }
+
     out.push('<');
     out.push_str(name);
     copy_attributes(element, places, out);
@@ -253,7 +260,7 @@ fn write_shape(name: &str, element: &Element, style: &Style, out: &mut String) {
     out.push_str("/>\n");
 }
 
-/// A text, or a part of one.
+/// Writes a `<text>` or `<tspan>` element.
 fn write_text(name: &str, element: &Element, style: &Style, out: &mut String) {
     out.push_str(&format!("<{name}"));
     copy_attributes(element, places(name).unwrap_or_default(), out);
@@ -261,6 +268,7 @@ fn write_text(name: &str, element: &Element, style: &Style, out: &mut String) {
     style.write_paint(name, out, 1.0);
     style.write_opacity(out);
     out.push('>');
+
     let parts = element.child_nodes();
     for part in (0..parts.length()).filter_map(|n| parts.item(n)) {
         match part.dyn_into::<Element>() {
@@ -276,13 +284,15 @@ fn write_text(name: &str, element: &Element, style: &Style, out: &mut String) {
             Err(_) => {}
         }
     }
+
     out.push_str(&format!("</{name}>"));
     if name == "text" {
         out.push('\n');
     }
 }
 
-/// Dashes of a circle that calls its round 100, say, in true lengths: not every program knows `pathLength`.
+/// Returns the factor from a circle's `pathLength` units to real lengths, since some viewers ignore
+/// `pathLength` for dashes.
 fn dash_scale(element: &Element) -> f64 {
     let value = |name| element.get_attribute(name).and_then(|text| length(&text));
     match (value("pathLength"), value("r")) {
@@ -291,7 +301,7 @@ fn dash_scale(element: &Element) -> f64 {
     }
 }
 
-/// From where an SVG shows, and how much: x, y, width, height.
+/// Returns an SVG's view box: x, y, width, height.
 fn measures(svg: &Element) -> Option<[f64; 4]> {
     let Some(view) = svg.get_attribute("viewBox") else {
         let side = |name| svg.get_attribute(name).and_then(|text| length(&text));
@@ -301,7 +311,7 @@ fn measures(svg: &Element) -> Option<[f64; 4]> {
     parts?.try_into().ok()
 }
 
-/// The lines under a picture, and how high they are together. They begin at `top`.
+/// Returns the SVG of the caption, starting at `top`, and its height.
 fn caption(look: &Look, width: f64, top: f64, style: &Style) -> (String, f64) {
     let size = (width / 62.0).clamp(13.0, 22.0);
     let parts = [(&look.title, size * 1.25, "700", "color"), (&look.facts, size, "400", "caret-color")];

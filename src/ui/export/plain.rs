@@ -1,4 +1,4 @@
-//! What a picture that stands by itself is written with: text, numbers and sizes that every program reads. Nothing here knows a browser.
+//! Helpers for writing SVG files: attributes, numbers, wrapped text and bitmap sizes. They need no browser.
 
 use crate::i18n::say;
 use crate::layout::escape_xml;
@@ -10,7 +10,7 @@ pub fn attribute(out: &mut String, name: &str, value: &str) {
     let _ = write!(out, " {name}=\"{}\"", escape_xml(value));
 }
 
-/// A number with at most two decimals, and none that say nothing.
+/// Formats a number with at most two decimals and no trailing zeros.
 #[must_use]
 pub fn number(value: f64) -> String {
     let text = format!("{value:.2}");
@@ -18,13 +18,13 @@ pub fn number(value: f64) -> String {
     if text == "-0" { "0".into() } else { text.to_owned() }
 }
 
-/// A length as styles tell it, "2px", as a number.
+/// Parses a CSS length such as `2px`.
 #[must_use]
 pub fn length(text: &str) -> Option<f64> {
     text.trim().trim_end_matches("px").parse().ok().filter(|length: &f64| length.is_finite())
 }
 
-/// The dashes of a line, "3px, 9px", each `scale` times as long. Nothing for a line without.
+/// Scales a dash array such as `3px, 9px`. Returns `None` for a solid line.
 #[must_use]
 pub fn dashes(text: &str, scale: f64) -> Option<String> {
     let parts: Option<Vec<String>> = text
@@ -35,7 +35,7 @@ pub fn dashes(text: &str, scale: f64) -> Option<String> {
     parts.map(|parts| parts.join(" "))
 }
 
-/// A text in lines of at most `letters_max` letters; a word that is longer is parted.
+/// Wraps text into lines of at most `letters_max` characters, splitting longer words.
 #[must_use]
 pub fn lines(text: &str, letters_max: usize) -> Vec<String> {
     let most = letters_max.max(1);
@@ -61,15 +61,15 @@ pub fn lines(text: &str, letters_max: usize) -> Vec<String> {
     lines
 }
 
-/// The longest side of a bitmap, in pixels: what browsers draw, all of them.
+/// The longest side of a bitmap that all browsers support, in pixels.
 const SIDE_MAX: u32 = 16_384;
 /// The most pixels of a bitmap: 256 MB while it is drawn.
 const PIXELS_MAX: u64 = 64 << 20;
 
-/// How large the bitmap of a picture is, in pixels.
+/// Returns the size in pixels of a picture's bitmap.
 ///
 /// # Errors
-/// A sentence, when it is larger than browsers draw.
+/// When the bitmap would be too large for browsers.
 pub fn pixels(width: f64, height: f64, scale: u8) -> Result<(u32, u32), String> {
     let side = |length: f64| (length * f64::from(scale)).round().max(1.0) as u32;
     let (wide, high) = (side(width), side(height));

@@ -1,5 +1,4 @@
-//! A run that is being written out in the worker, as the page sees it: what comes is put together, and it can
-//! be ended at any time.
+//! Runs a text export in the worker, collects its chunks into a blob, and lets the user cancel it.
 
 use super::file::no_room;
 use crate::i18n::say;
@@ -15,16 +14,16 @@ use wasm_bindgen::JsValue;
 use web_sys::Blob;
 use yew::Callback;
 
-/// The one run that is being written, if one is.
+/// Holds the running export, if any.
 pub type Desk = Rc<RefCell<Option<Writing>>>;
 
-/// A run that is being written. Dropped, its worker ends at once.
+/// An export in progress. Dropping it terminates its worker.
 pub struct Writing {
     _worker: Option<WorkerHandle>,
     reject: Function,
 }
 
-/// Ends what is being written, if anything is.
+/// Cancels the running export, if any.
 pub fn cancel(desk: &Desk) {
     if let Some(writing) = desk.take() {
         // A promise that is settled already ignores this.
@@ -32,8 +31,8 @@ pub fn cancel(desk: &Desk) {
     }
 }
 
-/// Writes a run. A promise of a blob of that kind, which is broken with a sentence; `progress` hears up to
-/// which virtual time it is written.
+/// Starts an export. The promise resolves to a blob with the media type `kind`, or is rejected with a
+/// message. `progress` receives the simulated time reached.
 pub fn write(order: Order, kind: &str, desk: &Desk, progress: Callback<u64>) -> Promise {
     cancel(desk);
     let job = Job::Export(order);
@@ -50,8 +49,9 @@ pub fn write(order: Order, kind: &str, desk: &Desk, progress: Callback<u64>) -> 
                 Err(why) => fail.call1(&JsValue::NULL, &why.into()),
             };
         };
+
         let report = move |news| match news {
-            // As a blob, a piece takes none of the page's memory.
+            // Store each chunk as a blob, outside the page's own memory.
             News::Piece(piece) => match blob(&Array::of1(&piece.into()), "") {
                 Ok(piece) => drop(parts.push(&piece)),
                 Err(_) => finish(Err(no_room())),
@@ -61,6 +61,7 @@ pub fn write(order: Order, kind: &str, desk: &Desk, progress: Callback<u64>) -> 
             News::Failed(why) => finish(Err(why)),
             _ => {}
         };
+
         desk.replace(Some(Writing { _worker: WorkerHandle::start(&job, &[], Box::new(report)), reject }));
     })
 }

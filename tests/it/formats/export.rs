@@ -1,7 +1,6 @@
-//! What a run is told in to other programs: each format is read back here by a reader of its own, that
-//! knows no more than `docs/formats.md` says.
+//! Tests of the export formats. Each is parsed by an independent reader that follows only `docs/formats.md`.
 
-// Of the storms' digests nothing is needed here.
+// These tests use only part of the helpers for fault runs.
 use crate::common::digests as storms;
 #[allow(dead_code)]
 use crate::common::{least, seeds};
@@ -24,13 +23,13 @@ use wavetank::raft::{Backtracking, ServerId};
 use wavetank::sim::{Action, Options, Setup, World};
 use wavetank::timeline::{Recording, Run, Start};
 
-/// The recordings that are exported: storms in Figure 2's world and over all of Raft.
+/// Returns the recordings to export: runs with random faults, for Figure 2 alone and for all of Raft.
 fn recordings() -> &'static [Recording] {
     static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| record_storms(seeds));
     &RECORDINGS
 }
 
-/// `share` says how many of so many storms to record.
+/// Records runs with random faults. `share` maps the full number of seeds to the number to use.
 fn record_storms(share: fn(u64) -> u64) -> Vec<Recording> {
     let plain = (0..share(6)).map(|seed| storms::storm(seed).recording());
     let whole = plain.chain((0..share(28)).map(|seed| storms::storm_of_all(seed).recording()));
@@ -38,8 +37,7 @@ fn record_storms(share: fn(u64) -> u64) -> Vec<Recording> {
     storms.chain([figure_7(Backtracking::StepByOne), figure_7(Backtracking::ConflictHints)]).collect()
 }
 
-/// Followers as in the paper's Figure 7, (a) to (f), which a leader brings in line: logs get shorter, and
-/// entries in the middle of them change their terms.
+/// A leader repairs the followers (a) to (f) of the paper's Figure 7, so logs are truncated and overwritten.
 fn figure_7(backtracking: Backtracking) -> Recording {
     let state = "S1:L8 1114455666 c3 / S2 111445566 / S3 1114 / S4 11144556666 / S5 111445566677 \
                  / S6 1114444 / S7 11122233333";
@@ -52,7 +50,7 @@ fn figure_7(backtracking: Backtracking) -> Recording {
     run.recording()
 }
 
-/// The beginning of a recording.
+/// Truncates a recording at `end_us`.
 fn cut(mut recording: Recording, end_us: u64) -> Recording {
     recording.end.at_us = end_us;
     recording.end.k = 0;
@@ -60,7 +58,8 @@ fn cut(mut recording: Recording, end_us: u64) -> Recording {
     recording
 }
 
-/// The trace of a recording, parsed line by line, with what the replay came to.
+/// Exports a trace while `beside` listens too. Returns the parsed lines, that listener and the replay's
+/// summary.
 fn trace_of<L: Listener>(recording: &Recording, beside: L) -> (Vec<Value>, L, Told) {
     let mut text = Vec::new();
     let mut listeners = (Trace::new(&mut text), beside);
@@ -72,7 +71,7 @@ fn trace_of<L: Listener>(recording: &Recording, beside: L) -> (Vec<Value>, L, To
     (lines, beside, told)
 }
 
-/// Nobody else listens.
+/// Returns an absent second listener.
 fn nobody() -> Option<Trace<io::Sink>> {
     None
 }
@@ -100,7 +99,7 @@ fn an_export_does_exactly_what_the_recording_says() {
     assert!(events > least(20_000), "the storms are not idle: {events} events");
 }
 
-/// A pipe that is closed after so many bytes.
+/// A writer that fails like a closed pipe after this many bytes.
 struct Closing(usize);
 
 impl Write for Closing {
@@ -114,7 +113,7 @@ impl Write for Closing {
     }
 }
 
-/// Counts what it hears.
+/// A listener that counts events.
 #[derive(Default)]
 struct Count(u64);
 

@@ -1,5 +1,5 @@
-//! Files that real systems wrote (`tests/foreign/README.md`) are read as what the systems themselves said of that moment; faults that are put
-//! into them are found and named, and nothing else is.
+//! Imports files of real systems (`tests/foreign/README.md`), and compares the result with those systems' own
+//! status. Faults planted in the files must be found, with no false alarms.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,7 +15,7 @@ fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/foreign").join(name)
 }
 
-/// The files of a folder whose names end so, in their order.
+/// Reads the files of a folder that have one of these suffixes, sorted by name.
 pub(super) fn files(name: &str, ends: &[&str]) -> Files {
     let entries = fs::read_dir(folder(name)).unwrap().map(|entry| entry.unwrap().path());
     let name = |path: &Path| path.file_name().unwrap().to_str().unwrap().to_owned();
@@ -28,7 +28,7 @@ pub(super) fn files(name: &str, ends: &[&str]) -> Files {
     files
 }
 
-/// The accounts of some files, each taken in pieces of that many bytes.
+/// Imports files in chunks of `piece` bytes.
 pub(super) fn opened(files: &Files, piece: usize) -> Result<Vec<Account>, String> {
     let read = |(name, bytes): &(String, Vec<u8>)| {
         let mut intake = Intake::new(name);
@@ -38,14 +38,14 @@ pub(super) fn opened(files: &Files, piece: usize) -> Result<Vec<Account>, String
     files.iter().map(read).collect::<Result<Vec<_>, _>>().map(together).map_err(|why| why.to_string())
 }
 
-/// The only cluster that some files tell of.
+/// Imports files that describe exactly one cluster.
 pub(super) fn account(files: &Files) -> Account {
     let mut accounts = opened(files, 1 << 16).unwrap();
     assert_eq!(accounts.len(), 1);
     accounts.remove(0)
 }
 
-/// What is violated, and the sentences that say so.
+/// Returns each violated property with its message.
 pub(super) fn violated(account: &Account) -> BTreeMap<String, String> {
     let violated = judge(account).into_iter().filter(|judgement| judgement.verdict == Verdict::Violated);
     violated
@@ -59,7 +59,7 @@ pub(super) fn damage(account: &Account) -> Vec<String> {
     all.map(|damage| format!("{}: {}", damage.at, damage.what)).collect()
 }
 
-/// Every moment of which there are files, with the ends of their names.
+/// The folders of captured files, each with the suffixes to import.
 const MOMENTS: &[(&str, &[&str])] = &[
     ("ovsdb/healthy", &[".db"]),
     ("ovsdb/rejoined", &[".db"]),
@@ -139,7 +139,7 @@ fn a_file_that_a_crash_cut_off_anywhere_is_no_alarm() {
     }
 }
 
-/// What OVSDB's `cluster/status` said.
+/// Parses the output of OVSDB's `cluster/status`.
 fn said_by_ovsdb(account: &Account, name: &str, text: &str) -> Standing {
     let field = |field: &str| text.lines().find_map(|line| line.strip_prefix(field)).unwrap().trim();
     let server = |text: &str| {
@@ -192,7 +192,7 @@ fn etcd_logs_say_what_endpoint_status_said() {
                 assert_eq!(account.name(own), file.trim_end_matches(".status"));
                 assert_eq!(read.term, number(&status["raftTerm"]), "{name}/{file}");
                 assert_eq!(read.leader, Some(server(&status["leader"])), "{name}/{file}");
-                // The last commitIndex waits in memory while nothing new is written.
+                // The file's commitIndex may lag, since it is persisted only with the next write.
                 let index = number(&status["raftIndex"]);
                 assert_eq!(read.last, Some(index), "{name}/{file}");
                 assert!(read.commit == Some(index) || read.commit == Some(index - 1), "{name}/{file}");
@@ -246,7 +246,7 @@ fn nats_logs_say_what_raftz_said() {
     }
 }
 
-/// What the logs don't say: how long logs are.
+/// `/raftz` supplies the log lengths that NATS's server logs lack.
 #[test]
 fn what_raftz_said_is_read_too() {
     let account = account(&files("nats-2.15.1/rejoined", &[".status"]));
@@ -312,7 +312,7 @@ fn faults_in_ovsdb_files_are_found_and_named() {
         let violated = violated(&account(&files));
         assert_eq!(violated.get(property).map(String::as_str), Some(sentence), "{violated:?}");
     }
-    // A letter changed without its checksum is damage, and what follows it is read.
+    // A changed character with a stale checksum is reported as damage, and the rest is still read.
     let mut files = files("ovsdb/replaced", &[".db"]);
     let at = files[0].1.windows(5).position(|word| word == b"\"one\"").unwrap();
     files[0].1[at + 1] = b'x';
@@ -321,7 +321,7 @@ fn faults_in_ovsdb_files_are_found_and_named() {
     assert_eq!(standings(&account)[0].last, Some(10));
 }
 
-/// etcd's records, by their kind and data, written again with the right checks after a change of them.
+/// Applies `change` to the records of an etcd write-ahead log, and encodes them again with valid CRCs.
 fn changed_wal(wal: &[u8], change: impl Fn(&mut Vec<(u8, Vec<u8>)>)) -> Vec<u8> {
     let mut records = Vec::new();
     let mut rest = wal;
@@ -330,7 +330,7 @@ fn changed_wal(wal: &[u8], change: impl Fn(&mut Vec<(u8, Vec<u8>)>)) -> Vec<u8> 
         let (length, padding) =
             ((frame & ((1 << 56) - 1)) as usize, if frame >> 63 == 1 { frame >> 56 & 7 } else { 0 });
         let record = &after[..length];
-        // 08 kind 10 check 1a length data: all lengths here are below 128 or have two bytes.
+        // A record is `08 type 10 crc 1a length data`. Every length here is a varint of one or two bytes.
         let check = 3 + record[3..].iter().position(|byte| *byte < 128).unwrap() + 1;
         let data = if check == length {
             0
@@ -371,7 +371,7 @@ fn varint(mut number: u64) -> Vec<u8> {
     bytes
 }
 
-/// Castagnoli's check, bit by bit.
+/// Computes CRC-32C bit by bit, independently of the importer.
 fn crc(before: u32, data: &[u8]) -> u32 {
     let bit = |crc: u32, _| if crc & 1 == 1 { crc >> 1 ^ 0x82f6_3b78 } else { crc >> 1 };
     !data.iter().fold(!before, |crc, byte| (0..8).fold(crc ^ u32::from(*byte), bit))
@@ -380,7 +380,7 @@ fn crc(before: u32, data: &[u8]) -> u32 {
 #[test]
 fn faults_in_etcds_write_ahead_log_are_found_and_named() {
     let files = files("etcd-3.5.1/replaced", &[".wal"]);
-    /// Records: their kinds and what is in them.
+    /// The records of a write-ahead log, as type and data.
     type Records = Vec<(u8, Vec<u8>)>;
     let with = |change: &dyn Fn(&mut Records)| {
         let mut files = files.clone();
@@ -389,7 +389,7 @@ fn faults_in_etcds_write_ahead_log_are_found_and_named() {
     };
     assert_eq!((violated(&with(&|_| {})), damage(&with(&|_| {}))), Default::default());
 
-    // The last byte of the last write is another one: `put d 4`.
+    // Change the last byte of the last command, `put d 4`.
     let entry = with(&|records| {
         let entry = records.iter_mut().rev().find(|(kind, data)| *kind == 2 && data.len() > 20).unwrap();
         *entry.1.last_mut().unwrap() ^= 1;
@@ -408,7 +408,7 @@ fn faults_in_etcds_write_ahead_log_are_found_and_named() {
     });
     assert!(violated(&vote).contains_key("One Vote"), "{:?}", violated(&vote));
 
-    // A record is gone.
+    // Delete one record.
     let gone = with(&|records| {
         let place = records.iter().rposition(|(kind, _)| *kind == 2).unwrap();
         records.remove(place - 2);
@@ -449,7 +449,7 @@ fn a_clock_that_is_an_hour_behind_is_corrected_and_named() {
     assert_eq!(violated(&skewed), BTreeMap::new());
 }
 
-/// A small stream of numbers.
+/// A small seeded random number generator.
 pub(super) struct Chance(pub(super) u64);
 
 impl Chance {
@@ -459,7 +459,7 @@ impl Chance {
     }
 }
 
-/// What may stand in the place of a number, as text and as bytes.
+/// Extreme values that replace a number in a file.
 const HOSTILE: [&[u8]; 6] = [
     b"99999999999999999999",
     b"18446744073709551615",
@@ -469,7 +469,8 @@ const HOSTILE: [&[u8]; 6] = [
     b"\xc3\xa9\"}\n",
 ];
 
-/// Changes a file once: a byte, a cut, a gap, a number, something twice, something elsewhere, or a piece of another file.
+/// Applies one random mutation: changes a byte or a number, or truncates, deletes, repeats, moves or splices
+/// in a part.
 fn change(bytes: &mut Vec<u8>, other: &[u8], chance: &mut Chance) {
     let at = chance.below(bytes.len());
     let end = (at + chance.below(400)).min(bytes.len());
@@ -496,7 +497,7 @@ fn change(bytes: &mut Vec<u8>, other: &[u8], chance: &mut Chance) {
     }
 }
 
-/// The files that are changed: those of every reader, and some that stay packed.
+/// Returns the files to mutate: some for every reader, and some that stay gzipped.
 fn corpus() -> Vec<Files> {
     let others = [
         ("tla", &[".tlc", ".json"][..]),
@@ -514,7 +515,7 @@ pub(super) fn unpacked(files: Files) -> Files {
     files.into_iter().map(|(name, bytes)| (name, plain(bytes))).collect()
 }
 
-/// `cargo xtask test --long` tries a million, and `WAVETANK_FILES=50000` as many as that.
+/// `cargo xtask test --long` tries a million cases. `WAVETANK_FILES` sets another number.
 #[test]
 fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
     let usual = if std::env::var_os("WAVETANK_LONG").is_some() { 1_000_000 } else { 10_000 };
@@ -533,7 +534,7 @@ fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
             files.push(other[chance.below(other.len())].clone());
         }
         for (_, bytes) in &mut files {
-            // A stretch is enough, and much faster.
+            // A part of the file is enough, and much faster.
             let from = if chance.below(3) > 0 { 0 } else { chance.below(bytes.len()) };
             bytes.drain(..from);
             bytes.truncate(4000);
@@ -561,7 +562,7 @@ fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
 }
 
 fn gunzipped(bytes: &[u8]) -> Vec<u8> {
-    // The header of `gzip -n` has 10 bytes, and the check and the length after the data 8.
+    // Skip the 10-byte header of `gzip -n`, and the 8-byte trailer.
     miniz_oxide::inflate::decompress_to_vec(&bytes[10..bytes.len() - 8]).unwrap()
 }
 

@@ -15,7 +15,7 @@ fn account(paths: &[&str]) -> Account {
     together(paths.iter().map(read).collect()).remove(0)
 }
 
-/// Each line has a goal, and its place, `never`, or `?` with the words that are unknown.
+/// Checks a table of goals. Each line expects a source location, `never`, or `?` with the unknown variables.
 fn check(paths: &[&str], table: &str) {
     let account = account(paths);
     for (goal, expected) in table.lines().filter_map(|line| line.split_once(" | ")) {

@@ -1,4 +1,4 @@
-//! What the page shows of other systems' files: the space-time diagram, and where each value of a server is known from.
+//! Tests the view of imported logs: its space-time diagram, and the source location of each server's values.
 
 use serde_json::json;
 use wavetank::import::diagram::{POINTS_MAX, point_of};
@@ -10,7 +10,7 @@ fn view(text: &str) -> View {
     View::of(&together(vec![intake.finish().unwrap()])[0])
 }
 
-/// The arrows by the lines of their ends: `1>2`, or `1?2` if it is uncertain.
+/// Formats each arrow by the line numbers of its ends: `1>2`, or `1?2` if it is uncertain.
 fn arrows(view: &View) -> String {
     let line = |point: usize| view.diagram[point].place.trim_start_matches("log, line ");
     let mut all = Vec::new();
@@ -142,7 +142,7 @@ fn messages_that_differ_only_in_commit_or_log_term_are_told_apart() {
 
 const PARTITIONS: &str = include_str!("../../foreign/mit-6.5840/partitions.html");
 
-/// How the lanes change, a letter for each server: its group, `x` if it is down, or `-`.
+/// Formats the changes of faults, with a character per server: its partition, `x` if it is down, or `-`.
 fn faults(view: &View) -> String {
     let (mut now, mut all) = (vec!['-'; view.servers.len()], Vec::new());
     for step in &view.steps {

@@ -1,7 +1,7 @@
-//! Histories of other tools: read as the tools write them, whole, and cut and changed in every way. `tools/real-systems/histories.sh`
-//! does the same with files that the tools themselves have written.
+//! Imports client histories in other tools' formats, intact, truncated and mutated.
+//! `tools/real-systems/histories.sh` does the same with files from the tools themselves.
 
-// Of the storms' digests nothing is needed here.
+// These tests use only part of the helpers for fault runs.
 #[allow(dead_code)]
 use crate::common::digests as storms;
 
@@ -29,7 +29,7 @@ const EDN: &str = r#"{:index 0, :time 1000000, :type :invoke, :process 0, :f :wr
 {:index 9, :time 9500000, :type :ok, :process 2, :f :read, :value 4}
 "#;
 
-/// The same in `jepsen.log`, between lines about other things.
+/// The history of [`EDN`] as a `jepsen.log`, among unrelated lines.
 const LOG: &str = "2021-03-04 10:00:00,000{GMT}\tINFO\t[main] jepsen.core: Running test {:name \"x\"}\n\
 2021-03-04 10:00:01,000{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:invoke\t:write\t3\n\
 2021-03-04 10:00:01,002{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:ok\t:write\t3\n\
@@ -38,7 +38,7 @@ const LOG: &str = "2021-03-04 10:00:00,000{GMT}\tINFO\t[main] jepsen.core: Runni
 2021-03-04 10:00:01,008{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:invoke\t:read\tnil\n\
 2021-03-04 10:00:01,009{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:ok\t:read\t4\n";
 
-/// What Porcupine's page holds, of a store with versions, with the notes of MIT's tester.
+/// Porcupine's HTML page for a versioned store, with annotations of MIT's tester.
 const PAGE: &str = r#"<!doctype html>
 <html lang="en"><head><title>Porcupine</title></head><body><script>
       const data = {"Partitions":[{"History":[
@@ -57,7 +57,7 @@ const OPERATIONS: &str = r#"[{"ClientId":0,"Input":{"Op":1,"Key":"x","Value":"a"
 {"ClientId":1,"Input":{"Op":2,"Key":"x","Value":"b"},"Call":5000,"Output":{"Value":""},"Return":30000,"Metadata":null},
 {"ClientId":0,"Input":{"Op":0,"Key":"x","Value":""},"Call":40000,"Output":{"Value":"ab"},"Return":50000,"Metadata":null}]"#;
 
-/// One operation a line, with names and numbers as they come, and a field of somebody's own.
+/// JSON with one operation per line, mixed strings and numbers, and an unknown field.
 const LINES: &str = r#"{"client":"alice","op":"write","key":7,"value":1,"call":0,"ret":5,"node":"n1"}
 {"client":"bob","op":"READ","key":7,"out":1,"call":6,"ret":9}
 {"client":"bob","op":"write","key":7,"value":2,"ok":false,"call":10,"ret":12}
@@ -66,7 +66,7 @@ const LINES: &str = r#"{"client":"alice","op":"write","key":7,"value":1,"call":0
 const ALL: [&str; 6] =
     [EDN, LOG, PAGE, OPERATIONS, LINES, r#"[{"process":0,"type":"invoke","f":"write","value":1,"time":5}]"#];
 
-/// Its operations, each in a line.
+/// Formats each operation of a history as a line.
 fn lines(account: &Account) -> Vec<String> {
     account.history.0.iter().map(|operation| account.told(operation)).collect()
 }
@@ -114,7 +114,7 @@ fn a_log_of_jepsens_holds_the_same_history() {
 fn porcupines_page_is_read_with_the_testers_notes() {
     let account = read(PAGE).unwrap();
     assert_eq!(account.clients, ["client 0", "client 1"]);
-    // A version that somebody has read stands for its value.
+    // A version that a client has read is shown with its value.
     let [put, _, maybe] = &account.history.0[..] else { panic!("{account:?}") };
     assert_eq!(put.op, Op::Cas { key: "x".into(), expect: None, value: "a (version 1)".into() });
     assert_eq!((&maybe.done, put.call_us, put.done.as_ref().unwrap().at_us), (&None, 0, 4));
@@ -122,7 +122,7 @@ fn porcupines_page_is_read_with_the_testers_notes() {
     assert_eq!(partition.text, "partition = [[0 1] [2]]");
     assert!(partition.from_us < 4 && partition.to_us > 9, "{partition:?}");
     assert_eq!(check(&account.history, STEPS), Verdict::Yes);
-    // A version is given once.
+    // Reading a value with the wrong version is not linearizable.
     assert!(matches!(verdict(&PAGE.replace("('a', '1', 'OK')", "('a', '2', 'OK')")), Verdict::No(_)));
 }
 
@@ -180,7 +180,7 @@ fn what_cannot_be_judged_is_refused_and_the_place_is_named() {
     }
 }
 
-/// Storms, whose histories are in order, and the runs of the page's broken rules, of which some are not.
+/// Returns runs with random faults, which are linearizable, and runs with a rule off, some of which are not.
 fn recordings() -> Vec<Recording> {
     let broken = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken")).unwrap();
     let broken = broken.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
@@ -205,11 +205,11 @@ fn our_own_runs_are_judged_alike_in_every_format() {
         for form in [Form::Jepsen, Form::Porcupine] {
             let text = written(&recording, form);
             if !text.contains(['"', ':']) || text.lines().all(|line| line.starts_with(';')) {
-                // Nothing is left of it, so it could be anything.
+                // An export without operations has no recognisable format.
                 continue;
             }
             let account = read(&text).unwrap();
-            // Without the keys of which the format can't say everything.
+            // Compare only the keys whose operations the format supports.
             let keys: Vec<&str> = account.history.0.iter().filter_map(|it| it.op.key()).collect();
             let same = ours.0.iter().filter(|it| it.op.key().is_some_and(|key| keys.contains(&key)));
             let same = History(same.cloned().collect());

@@ -1,4 +1,5 @@
-//! Pasted logs: who wrote a line, what stands before Raft's sentence, each attempt with its cause, and limits.
+//! Tests the import of pasted server logs: attributing lines, unknown prefixes, the reasons for elections,
+//! and limits.
 
 use super::foreign::{account, files, opened, violated};
 use wavetank::import::account::Account;
@@ -12,7 +13,7 @@ fn pasted(text: &str) -> Vec<(String, Vec<u8>)> {
     vec![("pasted.log".into(), text.into())]
 }
 
-/// Each line of the story after its line in the file and its time in seconds.
+/// Formats each key event after its line number and its time in seconds.
 fn told(account: &Account) -> Vec<String> {
     let start = account.facts[0].at_us.unwrap_or(0);
     let line = |line: wavetank::import::Line| {
@@ -79,7 +80,7 @@ fn hashicorps_causes_are_told_with_what_they_led_to() {
             "7 11s a:1 refuses c:1 its vote, since it still has a leader",
         ]
     );
-    // Without a term there is no verdict, but the cause is still told.
+    // Without a term there is no verdict, but the logged reason is still reported.
     let excerpt: String = log.lines().skip(5).take(2).map(|line| format!("{line}\n")).collect();
     let why = nothing_read(&opened(&pasted(&excerpt), 4096).unwrap()).unwrap().to_string();
     assert!(why.contains("line 2: a:1 steps down, because it cannot reach a majority."), "{why}");
@@ -126,7 +127,7 @@ fn rafts_sentences_are_recognised_after_anything() {
             "{log}"
         );
     }
-    // Two ranges of one database are no two leaders of one cluster.
+    // Leaders of two Raft groups in one database must not count as two leaders of one cluster.
     assert!(!wavetank::import::is_read(
         b"[n1,r7/1] 1 became leader at term 6\n[n2,r8/2] 2 became leader at term 6\n"
     ));

@@ -1,4 +1,4 @@
-//! Logs that were once misread, and real logs at their default levels, against their right values.
+//! Regression tests for misread logs, and tests of real logs at their default log levels.
 
 use super::foreign::{account, damage, files, opened, sentences, unpacked, violated};
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +12,7 @@ const N4: &str = "9a99e58fecb6d0ea";
 /// Terms, each with the ID of its leader.
 type Led<'a> = &'a [(u64, &'a str)];
 
-/// The account of the files in a folder of `made` whose names end so.
+/// Imports the files with the suffix `end` from a subfolder of `made`.
 fn made(name: &str, end: &str) -> Account {
     account(&files(&format!("made/{name}"), &[end]))
 }

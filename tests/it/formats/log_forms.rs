@@ -1,4 +1,5 @@
-//! Whatever collectors, terminals and editors do to a real log, no alarm is invented and no fault is hidden.
+//! Transforms real logs as collectors, terminals and editors do, and checks that no violation appears or
+//! disappears.
 
 use super::foreign::{Chance, Files, files, opened, unpacked, violated};
 use super::log_findings::status;
@@ -7,7 +8,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use wavetank::import::account::{Account, System};
 
-/// Its lines do not name their server.
+/// A log whose lines do not name their server.
 const VAULT_JSON: &str = "vault-2.0.1/json";
 const WITH_STATUS: [&str; 6] = [
     "vault-2.0.1/default",
@@ -54,7 +55,7 @@ enum Form {
     CutTail,
 }
 
-/// At most one form of each group is applied, with a chance of one in that many.
+/// Groups of alternative transformations. Each group applies with a chance of one in its number.
 const LOSSLESS: [(usize, &[Form]); 9] = {
     use Form::*;
     [
@@ -90,7 +91,7 @@ fn logs(name: &str) -> Files {
     unpacked(files(name, &[".log", ".log.gz"]))
 }
 
-/// A line as a collector hands it on.
+/// Adds a log collector's prefix or wrapper to a line.
 fn collected(line: &str, number: usize, host: &str, forms: &[Form]) -> String {
     let clock = format!("22:{:02}:{:02}", number / 600 % 60, number / 10 % 60);
     let time = format!("2026-12-26T{clock}.{}00000000Z", number % 10);
@@ -113,7 +114,7 @@ fn collected(line: &str, number: usize, host: &str, forms: &[Form]) -> String {
     forms.iter().rev().fold(line.to_owned(), step)
 }
 
-/// One server's log in the forms that concern its lines.
+/// Applies the line-level transformations to one server's log.
 fn text(host: &str, log: &[u8], forms: &[Form]) -> String {
     let has = |form: Form| forms.contains(&form);
     let log = String::from_utf8_lossy(log);
@@ -142,7 +143,7 @@ fn text(host: &str, log: &[u8], forms: &[Form]) -> String {
     lines.iter().map(|(number, line)| collected(line, *number, host, forms) + "\n").collect()
 }
 
-/// A text in the forms that concern a whole file.
+/// Applies the file-level transformations, such as encodings and gzip.
 fn encoded(mut text: String, forms: &[Form], chance: &mut Chance) -> Vec<u8> {
     let has = |form: Form| forms.contains(&form);
     if has(Form::Banner) {
@@ -175,7 +176,7 @@ fn encoded(mut text: String, forms: &[Form], chance: &mut Chance) -> Vec<u8> {
     if has(Form::Gzip) { gzipped(&bytes, chance) } else { bytes }
 }
 
-/// Several members, stored or deflated, that end anywhere.
+/// Compresses bytes into several gzip members, split at random positions.
 fn gzipped(bytes: &[u8], chance: &mut Chance) -> Vec<u8> {
     let bit = |crc: u32, _| if crc & 1 == 1 { (crc >> 1) ^ 0xedb8_8320 } else { crc >> 1 };
     let table: Vec<u32> = (0..256).map(|byte| (0..8).fold(byte, bit)).collect();
@@ -190,7 +191,7 @@ fn gzipped(bytes: &[u8], chance: &mut Chance) -> Vec<u8> {
     out
 }
 
-/// The accounts of some logs in these forms.
+/// Transforms logs, and imports them.
 fn read(logs: &Files, forms: &[Form], chance: &mut Chance) -> Result<Vec<Account>, String> {
     let mut texts: Vec<(String, String)> = logs
         .iter()
@@ -231,7 +232,7 @@ impl Cluster {
     fn leaders(&self, accounts: &[Account]) -> Vec<(Option<String>, u64, String)> {
         let mut all = Vec::new();
         for account in accounts {
-            // The others have one group, whose name a cut may remove.
+            // Only NATS has several Raft groups. Elsewhere, truncation may remove the cluster's name.
             let group = account.cluster.clone().filter(|_| account.system == System::Nats);
             for (term, leader) in account.leaders() {
                 let id = &account.servers[leader.server as usize].id;
@@ -296,7 +297,7 @@ fn two_leaders_of_a_term_are_found_in_every_lossless_form() {
         let (_, log) = logs.iter_mut().find(|(name, _)| name == file).unwrap();
         *log = String::from_utf8_lossy(log).replace(right, wrong).into_bytes();
         assert!(is_found(&opened(&logs, 1 << 16).unwrap()), "{name}");
-        // Each form alone, and then mixes.
+        // Try each transformation alone, then random combinations.
         let alone: Vec<Form> = LOSSLESS.iter().flat_map(|(_, group)| group.iter().copied()).collect();
         for seed in 0..alone.len() as u64 + seeds(100) {
             let mut chance = chance_of(seed);

@@ -1,6 +1,5 @@
-//! Our own runs, out in the formats of others and in again as if they had been a real cluster's. In the trace that etcd's raft writes,
-//! the account finds every leader, every vote, and where each server ends; in a log for ShiViz, each event after all that can have had
-//! an effect on it.
+//! Exports simulated runs, and imports them as if they came from a real cluster. etcd's trace must preserve
+//! every leader, vote and final state, and a ShiViz log the causal order.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -12,7 +11,7 @@ use wavetank::raft::RoleName;
 use wavetank::sim::{Seed, World, chaos};
 use wavetank::timeline::{Recording, Run};
 
-/// So long each of the runs is, in microseconds.
+/// The duration of each run, in microseconds.
 const LENGTH_US: u64 = 1_500_000;
 
 /// Who led and who voted in which term, by the numbers of servers.
@@ -20,7 +19,7 @@ const LENGTH_US: u64 = 1_500_000;
 struct Seen {
     /// Term and leader.
     leaders: BTreeSet<(u64, String)>,
-    /// Those of them who had everything on disk at some moment. Before that, etcd would not have said that they lead.
+    /// The leaders that had all writes on disk at some moment. Only those must appear in etcd's trace.
     settled: BTreeSet<(u64, String)>,
     /// Term, voter and candidate.
     votes: BTreeSet<(u64, String, String)>,
@@ -54,7 +53,7 @@ impl Listener for Seen {
     }
 }
 
-/// Holds an account against the run.
+/// Compares an imported log with the leaders and votes of the original run.
 fn compare(account: &Account, was: &Seen, seed: u64) {
     let id = |server: u32| account.servers[server as usize].id.clone();
     let leaders = account.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect();
@@ -79,7 +78,7 @@ fn a_run_that_is_read_again_is_the_same() {
         run.keep_events(0);
         for (at_us, action) in actions {
             run.run_until(at_us);
-            // What misses is an event too.
+            // A refused action is an event too.
             let _ = run.act(action);
         }
         let mut text = Vec::new();
@@ -102,7 +101,7 @@ fn a_run_that_is_read_again_is_the_same() {
                 panic!("seed {seed}: who is {named:?}?")
             };
             let brief = server.brief();
-            // One that is down, or whose disk still writes, has not said its last.
+            // A server that is down or has pending writes has a final state that was not exported.
             if !brief.up || !server.disk.queue.is_empty() {
                 continue;
             }
@@ -113,7 +112,8 @@ fn a_run_that_is_read_again_is_the_same() {
                 "seed {seed}, {}",
                 server.node.id()
             );
-            // etcd's followers keep commitIndex in a restart, and pass over the one in a request that begins before their own.
+            // etcd's followers keep commitIndex across a restart, and ignore leaderCommit in a request that
+            // begins before it.
             let commit = standing.commit.unwrap_or(0);
             assert!(commit <= run.checker().committed().0, "seed {seed}: {standing:?}");
             assert!(!leads || commit >= brief.commit.0, "seed {seed}: {standing:?}");
@@ -140,7 +140,7 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
         let mut intake = Intake::new("run.log");
         intake.take(&text).unwrap();
         let account = together(vec![intake.finish().unwrap()]).remove(0);
-        // An expression and an empty line, then two lines for each event.
+        // The log has two header lines, then two lines for each event.
         assert_eq!(
             account.facts.len(),
             (String::from_utf8(text).unwrap().lines().count() - 2) / 2,

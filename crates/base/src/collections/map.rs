@@ -1,4 +1,4 @@
-//! Maps and sets of few things: lists in the order of their keys.
+//! A small ordered map and set, backed by sorted vectors.
 
 use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
 use serde::ser::{Serialize, Serializer};
@@ -8,73 +8,73 @@ use std::ops::Index;
 use std::slice;
 use std::vec;
 
-/// A map of few keys, in their order. What the standard library's `BTreeMap` does for any number of them, this
-/// does with a list: a look-up halves it, and a key that is new moves those that come after it.
+/// An ordered map backed by a sorted vector. Look-ups are binary searches and insertions take linear time, so
+/// prefer `BTreeMap` for many keys.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Map<K, V>(Vec<(K, V)>);
 
 impl<K, V> Map<K, V> {
-    /// A map of nothing.
+    /// Creates an empty map.
     #[must_use]
     pub const fn new() -> Map<K, V> {
         Map(Vec::new())
     }
 
-    /// How many keys there are.
+    /// Returns the number of entries.
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
+    /// Whether the map has no entries.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The keys and their values.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> Iter<'_, K, V> {
         self.into_iter()
     }
 
-    /// The keys.
+    /// Iterates over the keys in ascending order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator {
         self.0.iter().map(|(key, _)| key)
     }
 
-    /// The values, in the order of their keys.
+    /// Iterates over the values in key order.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator {
         self.0.iter().map(|(_, value)| value)
     }
 
-    /// The values, to change them.
+    /// Iterates mutably over the values in key order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    /// The keys and their values, to change the values.
+    /// Iterates over the entries in key order, with mutable values.
     pub fn pairs_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
 
-    /// The values alone.
+    /// Consumes the map, and yields its values in key order.
     pub fn into_values(self) -> impl Iterator<Item = V> {
         self.0.into_iter().map(|(_, value)| value)
     }
 
-    /// Keeps only what passes.
+    /// Keeps only the entries for which `keep` returns `true`.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }
 
-    /// Takes everything away.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 }
 
 impl<K: Ord, V> Map<K, V> {
-    /// Where a key stands, or would stand.
+    /// Returns the index of `key`, or as `Err` the index at which to insert it.
     fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
@@ -82,7 +82,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.binary_search_by(|(known, _)| known.borrow().cmp(key))
     }
 
-    /// The value of a key.
+    /// Returns the value of `key`.
     #[must_use]
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
@@ -91,7 +91,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).ok().map(|place| &self.0[place].1)
     }
 
-    /// The value of a key, to change it.
+    /// Returns the value of `key` mutably.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -99,7 +99,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).ok().map(|place| &mut self.0[place].1)
     }
 
-    /// Whether the key is there.
+    /// Whether the map contains `key`.
     #[must_use]
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
@@ -108,7 +108,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).is_ok()
     }
 
-    /// Gives a key this value. The one that it had.
+    /// Sets the value of `key`, and returns its previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(place) => Some(std::mem::replace(&mut self.0[place].1, value)),
@@ -119,7 +119,7 @@ impl<K: Ord, V> Map<K, V> {
         }
     }
 
-    /// The value of a key; this one if it had none.
+    /// Returns the value of `key`, after inserting `value` if the key was missing.
     pub fn get_or_insert(&mut self, key: K, value: V) -> &mut V {
         let place = match self.place(&key) {
             Ok(place) => place,
@@ -131,7 +131,7 @@ impl<K: Ord, V> Map<K, V> {
         &mut self.0[place].1
     }
 
-    /// Takes a key away. The value that it had.
+    /// Removes `key`, and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -139,7 +139,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }
 
-    /// The keys from this one on, and their values.
+    /// Iterates over the entries whose keys are at least `key`.
     pub fn from<Q: Ord + ?Sized>(&self, key: &Q) -> Iter<'_, K, V>
     where
         K: Borrow<Q>,
@@ -148,7 +148,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0[place..].iter().map(pair)
     }
 
-    /// Takes away what comes before this key.
+    /// Removes the entries whose keys are less than `key`.
     pub fn begin_at<Q: Ord + ?Sized>(&mut self, key: &Q)
     where
         K: Borrow<Q>,
@@ -158,7 +158,7 @@ impl<K: Ord, V> Map<K, V> {
     }
 }
 
-/// The keys and values of a map.
+/// An iterator over the entries of a [`Map`].
 pub type Iter<'a, K, V> = std::iter::Map<slice::Iter<'a, (K, V)>, fn(&(K, V)) -> (&K, &V)>;
 
 fn pair<K, V>((key, value): &(K, V)) -> (&K, &V) {
@@ -246,42 +246,42 @@ impl<'de, K: Deserialize<'de> + Ord, V: Deserialize<'de>> Visitor<'de> for Reade
     }
 }
 
-/// A set of few things, in their order.
+/// An ordered set backed by a sorted vector. Prefer `BTreeSet` for many elements.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Set<T>(Map<T, ()>);
 
 impl<T> Set<T> {
-    /// A set of nothing.
+    /// Creates an empty set.
     #[must_use]
     pub const fn new() -> Set<T> {
         Set(Map::new())
     }
 
-    /// How many there are.
+    /// Returns the number of elements.
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
+    /// Whether the set has no elements.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// All of them.
+    /// Iterates over the elements in ascending order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
         self.0.keys()
     }
 
-    /// Takes all away.
+    /// Removes all elements.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 }
 
 impl<T: Ord> Set<T> {
-    /// Whether it is there.
+    /// Whether the set contains the element.
     #[must_use]
     pub fn contains<Q: Ord + ?Sized>(&self, thing: &Q) -> bool
     where
@@ -290,12 +290,12 @@ impl<T: Ord> Set<T> {
         self.0.contains_key(thing)
     }
 
-    /// Adds it. Whether it is new.
+    /// Adds an element. Returns whether it is new.
     pub fn insert(&mut self, thing: T) -> bool {
         self.0.insert(thing, ()).is_none()
     }
 
-    /// Takes it away. Whether it was there.
+    /// Removes an element. Returns whether it was present.
     pub fn remove<Q: Ord + ?Sized>(&mut self, thing: &Q) -> bool
     where
         T: Borrow<Q>,

@@ -1,9 +1,9 @@
-//! What servers do, in the order in which their disks have it.
+//! Reorders the servers' state transitions by when they become durable, for exports to formal specifications.
 //!
-//! Specifications of Raft have no disk that takes its time: what a server decides is there at once, and survives. So what a
-//! server does is told here when it is on its disk, together with what it does meanwhile; and what a crash undoes never
-//! happened. Nobody can see the difference, since replies wait for the disk as well (§5.1, D3.8). Only what leaves earlier
-//! is told earlier, such as the entries of a leader that writes them while it sends them (D10.2.1).
+//! Specifications of Raft persist every change at once. So a transition is emitted here only when its write
+//! has reached the disk, and one that a crash undoes is never emitted. Peers can't see the difference, since
+//! replies wait for the disk too (§5.1, D3.8). The exception is a transition whose messages leave earlier, as
+//! when a leader sends entries while it writes them (D10.2.1): that is emitted when they leave.
 
 use super::{Listener, Moment};
 use crate::raft::{Entry, Index, Message, RoleName, ServerId, Term, Token};
@@ -18,17 +18,16 @@ pub(super) struct Deed {
     pub(super) event: EventId,
     pub(super) at_us: u64,
     pub(super) server: ServerId,
-    /// As it is after it.
+    /// The server's state after the event.
     pub(super) after: Brief,
-    /// Whether it has come back from a crash.
+    /// Whether the server restarted after a crash.
     pub(super) restarted: bool,
-    /// What it received.
     pub(super) received: Option<Received>,
-    /// The messages that it created, whether or not they have left yet.
+    /// The messages that the server created, including those that still wait for the disk.
     pub(super) created: Vec<Message>,
-    /// What it appended as a leader.
+    /// The entries that the server appended as leader.
     pub(super) appended: Vec<Entry>,
-    /// The terms of its log, if that was changed.
+    /// The term of each log entry, if the log changed.
     pub(super) log: Option<Vec<Term>>,
 }
 
@@ -36,34 +35,34 @@ pub(super) struct Deed {
 #[derive(Clone, Debug)]
 pub(super) struct Received {
     pub(super) message: Message,
-    /// The event that created it.
+    /// The event that created the message.
     pub(super) cause: Option<EventId>,
-    /// Whether another copy is still on its way.
+    /// Whether a duplicate of the message is still in flight.
     pub(super) more: bool,
-    /// Whether a leader has learnt from it how far the sender's log is: nextIndex or matchIndex is another now.
+    /// Whether the message changed the leader's nextIndex or matchIndex for the sender.
     pub(super) learnt: bool,
 }
 
-/// Someone to whom deeds are told.
+/// Writes server transitions in the format of one specification.
 pub(super) trait Scribe {
-    /// Before anything happens.
+    /// Called before the first event.
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()>;
 
-    /// A server did something.
+    /// Writes one transition of a server.
     fn did(&mut self, deed: &Deed) -> io::Result<()>;
 
-    /// What a leader appended in that term, up to that index, is on its own disk.
+    /// Called when a leader's own entries up to this index and term have reached its disk.
     fn wrote(&mut self, _: ServerId, _: (Index, Term), _at_us: u64) -> io::Result<()> {
         Ok(())
     }
 
-    /// That was all.
+    /// Called after the last event.
     fn end(&mut self) -> io::Result<()> {
         Ok(())
     }
 }
 
-/// A deed that waits for a write. One that had to be told before is gone, though its own write still counts.
+/// A transition that waits for a disk write. If it was emitted early, only the notice of the write remains.
 #[derive(Debug)]
 struct Waiting {
     token: Token,
@@ -72,7 +71,7 @@ struct Waiting {
     appended: Option<(Index, Term)>,
 }
 
-/// A server as it was, and what of it waits.
+/// A server's last known state, and its transitions that wait for the disk.
 #[derive(Debug)]
 struct Known {
     brief: Brief,
@@ -92,11 +91,11 @@ fn progress(server: &Server) -> Vec<(Index, Index)> {
     all.map(|far| (far.next, far.matched)).collect()
 }
 
-/// Tells a scribe what servers do.
+/// Listens to a replay, and passes each transition to a [`Scribe`] once it is durable.
 #[derive(Debug)]
 pub(super) struct Durable<S> {
     scribe: S,
-    /// By server.
+    /// Indexed by server.
     servers: Vec<Known>,
 }
 
@@ -105,7 +104,7 @@ impl<S: Scribe> Durable<S> {
         Durable { scribe, servers: Vec::new() }
     }
 
-    /// A write is on the disk: so is what waited for it.
+    /// Emits the transitions that waited for the write `token`, which has now completed.
     fn release(&mut self, server: ServerId, token: Token, at_us: u64) -> io::Result<()> {
         while let Some(waiting) =
             self.servers[server.slot()].waiting.pop_front_if(|waiting| waiting.token <= token)
@@ -116,7 +115,7 @@ impl<S: Scribe> Durable<S> {
         Ok(())
     }
 
-    /// A message leaves that this event created, so it has to be told, and all before it.
+    /// Emits the waiting transitions up to `event`, because a message created by that event is being sent.
     fn hurry(&mut self, server: ServerId, event: EventId) -> io::Result<()> {
         for waiting in self.servers[server.slot()].waiting.iter_mut().filter(|waiting| waiting.event <= event)
         {
@@ -126,7 +125,7 @@ impl<S: Scribe> Durable<S> {
     }
 }
 
-/// What an event has brought to a server, if it is something from another one.
+/// Returns the Raft message that `event` delivered to `server`, if any.
 fn received(server: &Server, before: &[(Index, Index)], world: &World, event: &Event) -> Option<Received> {
     let What::Delivered { message: name, content: Content::Raft(message) } = &event.what else { return None };
     let original = |name: &PacketName| PacketName { copy: 0, ..*name };
@@ -149,9 +148,10 @@ impl<S: Scribe> Listener for Durable<S> {
     }
 
     fn hear(&mut self, Moment { world, event, .. }: Moment) -> io::Result<()> {
-        // Servers that were added since.
+        // Track servers that have joined since the last event.
         let known = self.servers.len();
         self.servers.extend(world.servers()[known..].iter().map(Known::of));
+
         let Some(server) = event.server.and_then(|id| world.server(id)) else { return Ok(()) };
         let (id, after) = (server.node.id(), server.brief());
         let known = &mut self.servers[id.slot()];
@@ -161,6 +161,7 @@ impl<S: Scribe> Listener for Durable<S> {
             known.waiting.clear();
             return Ok(());
         }
+
         if let What::Synced { token } = event.what {
             self.release(id, token, event.at_us)?;
         }
@@ -168,6 +169,7 @@ impl<S: Scribe> Listener for Durable<S> {
         for earlier in packets().map(|packet| packet.cause).filter(|cause| *cause < event.id) {
             self.hurry(id, earlier)?;
         }
+
         let left = packets().filter(|packet| packet.cause == event.id);
         let left = left.filter(|packet| packet.name.copy == 0).filter_map(|packet| match &packet.content {
             Content::Raft(message) => Some(message.clone()),
@@ -176,6 +178,7 @@ impl<S: Scribe> Listener for Durable<S> {
         let left: Vec<Message> = left.collect();
         let at_once = !left.is_empty();
         let held = server.waiting.iter().filter(|waiting| waiting.cause == event.id);
+
         let deed = Deed {
             event: event.id,
             at_us: event.at_us,
@@ -194,6 +197,7 @@ impl<S: Scribe> Listener for Durable<S> {
         if deed.is_nothing(&before) {
             return Ok(());
         }
+
         let own = (!deed.appended.is_empty()).then_some((after.last_index, after.term));
         match server.disk.queue.back().map(|pending| pending.write.token) {
             None => {
@@ -231,7 +235,8 @@ impl Deed {
     }
 }
 
-/// What a server has appended as a leader: it only ever adds to its log.
+/// Returns the entries that a leader appended in this event. Comparing lengths is enough, since a leader
+/// never truncates.
 fn appended(server: &Server, before: &Brief, after: &Brief) -> Vec<Entry> {
     if after.role != RoleName::Leader || !before.up {
         return Vec::new();

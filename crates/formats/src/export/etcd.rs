@@ -1,18 +1,19 @@
-//! The trace that etcd's raft writes of itself when it is built with `with_tla` (github.com/etcd-io/raft, `state_trace.go`), so that
-//! its published specification (`tla/Traceetcdraft.tla`) can check a run.
+//! Exports a run in the trace format of etcd's raft (`state_trace.go` in github.com/etcd-io/raft, build tag
+//! `with_tla`), so that etcd's specification `tla/Traceetcdraft.tla` can check it.
 //!
-//! Where the two differ, the trace says what etcd would have said:
+//! Where Wavetank and etcd differ, the trace follows etcd:
 //!
 //! - A vote for oneself, and a leader's entry on its own disk, are messages to oneself.
 //! - commitIndex is on the disk, so a restart keeps it.
 //! - A follower answers entries that it has committed with its commitIndex.
 //!
-//! PreVote, TimeoutNow and ReadIndex are not traced by etcd either. Some runs can be read, and not be checked:
+//! Like etcd, the trace omits PreVote, TimeoutNow and ReadIndex. Some runs can be exported but not checked,
+//! for these reasons:
 //!
-//! - A server of ours goes by a configuration as soon as it has it in its log (§6), one of etcd's when it has applied it.
-//! - Where a request begins before a follower's commitIndex, one of ours takes what is new in it, one of etcd's nothing. With one entry
-//!   a request, as in a run of Figure 2, nothing is new in it.
-//! - The specification has no message that comes twice.
+//! - Our servers use a configuration as soon as it is in their log (§6); etcd's wait until it is applied.
+//! - If AppendEntries begins before the follower's commitIndex, our follower takes the new entries, and
+//!   etcd's takes none. With one entry per request, as in a run of Figure 2, there are no new entries.
+//! - The specification has no duplicate messages.
 
 use super::Listener;
 use super::durable::{Deed, Durable, Received, Scribe};
@@ -27,8 +28,8 @@ use crate::timeline::Recording;
 use serde::Serialize;
 use std::io::{self, Write};
 
-/// The beginning of simulated time, in seconds of Unix time. With it all times are equally long texts, which etcd's own
-/// script sorts.
+/// The Unix time at which the trace begins, in seconds. It gives all timestamps the same length, since etcd's
+/// script sorts them as text.
 const BEGIN_S: u64 = 1_000_000_000;
 
 /// Writes a trace as etcd's raft does.
@@ -39,14 +40,14 @@ pub fn etcd<W: Write>(out: W) -> impl Listener {
 #[derive(Debug)]
 struct Lines<W> {
     out: W,
-    /// The time of the last line, and how many there were at that time.
+    /// The timestamp of the last line, and a counter for lines with that timestamp.
     last: (u64, u32),
-    /// By server.
+    /// Indexed by server.
     servers: Vec<View>,
-    /// What messages say in etcd's words where those differ from ours, by what created them: the commitIndex of
-    /// AppendEntries, the index of its reply.
+    /// The values that etcd would have sent instead of ours: the commitIndex of an AppendEntries, or the
+    /// index in its reply. Keyed by the creating event, the receiver and prevLogIndex.
     said: Map<(EventId, ServerId, Index), Index>,
-    /// The events in which one of ours refuses a vote, where one of etcd's does not answer.
+    /// The events in which our server refused a vote request that etcd would have ignored.
     silent: Set<EventId>,
 }
 
@@ -59,7 +60,7 @@ struct View {
     last: Index,
     configuration: Configuration,
     commit: Index,
-    /// What a restart finds of it.
+    /// The commitIndex that survives a restart.
     kept: Index,
 }
 
@@ -84,7 +85,7 @@ struct State {
     commit: Index,
 }
 
-/// A message, with all its fields.
+/// A Raft message as etcd's trace writes it.
 #[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Says {
@@ -167,6 +168,7 @@ impl<W: Write> Lines<W> {
             msg,
             prop,
         };
+
         let time = self.time(at_us);
         write!(
             self.out,
@@ -176,15 +178,15 @@ impl<W: Write> Lines<W> {
         self.out.write_all(b"}\n")
     }
 
-    /// A time that no line had before: etcd's script sorts the lines by it. What is told later for the sake of a disk has
-    /// the time at which it is told.
+    /// Returns a strictly increasing timestamp, because etcd's script sorts the lines by it. A transition
+    /// that waited for the disk may thus get a later time than its event.
     fn time(&mut self, at_us: u64) -> String {
         self.last = if at_us > self.last.0 { (at_us, 0) } else { (self.last.0, self.last.1 + 1) };
         let (at_us, k) = self.last;
         format!("{}.{:06}{k:04}", BEGIN_S + at_us / 1_000_000, at_us % 1_000_000)
     }
 
-    /// A message in etcd's words, if it knows one for it.
+    /// Converts a message to etcd's form. Returns `None` if etcd does not trace that kind.
     fn says(&self, message: &Message, cause: Option<EventId>) -> Option<Says> {
         let said = |index: Index| cause.and_then(|cause| self.said.get(&(cause, message.to, index))).copied();
         let says = Says {
@@ -222,7 +224,7 @@ impl<W: Write> Lines<W> {
                 },
                 ..says
             },
-            // As a whole: a snapshot goes in one piece there.
+            // etcd sends a snapshot in one message, so only the last chunk is traced.
             Body::InstallSnapshot { last_index, done: true, .. } => {
                 Says { r#type: "MsgSnap", entries: last_index.0, ..says }
             }
@@ -235,7 +237,7 @@ impl<W: Write> Lines<W> {
         })
     }
 
-    /// What a server tells itself: its vote, or that it has an entry.
+    /// Builds a message from a server to itself: its own vote, or the acknowledgement of its own entry.
     fn to_itself(id: ServerId, kind: &'static str, view: &View, index: Index) -> Says {
         let (from, to) = (name(id), name(id));
         Says {
@@ -258,6 +260,7 @@ impl<W: Write> Lines<W> {
             }
             return Ok(());
         };
+
         let silent = cause.is_some_and(|cause| self.silent.contains(&cause));
         let Some(says) = self.says(message, *cause).filter(|_| !silent) else { return Ok(()) };
         let what = match says.r#type {
@@ -267,6 +270,7 @@ impl<W: Write> Lines<W> {
             _ => "ReceiveAppendEntriesRequest",
         };
         self.line(what, at_us, id, view, Some(&says), None)?;
+
         let returns =
             matches!(view.role, RoleName::Candidate | RoleName::PreCandidate) && says.r#type == "MsgApp";
         if message.term > view.term || returns && message.term == view.term {
@@ -274,6 +278,7 @@ impl<W: Write> Lines<W> {
             (view.term, view.vote, view.role) = (message.term, vote, RoleName::Follower);
             self.line("BecomeFollower", at_us, id, view, None, None)?;
         }
+
         let replies = deed.created.iter().find_map(|reply| match &reply.body {
             Body::AppendEntriesReply { prev_index, count, outcome: AppendOutcome::Success, .. } => {
                 Some((reply.to, *prev_index, prev_index.0 + count))
@@ -307,6 +312,7 @@ impl<W: Write> Lines<W> {
             let cc = Change { changes: changes.collect(), newconf: Vec::new() };
             self.line("ChangeConf", at_us, id, view, None, Some(Properties { cc }))?;
         }
+
         if view.configuration != deed.after.configuration {
             view.configuration = deed.after.configuration;
             let cc = Change { changes: Vec::new(), newconf: names(view.configuration.voters) };
@@ -315,7 +321,8 @@ impl<W: Write> Lines<W> {
         Ok(())
     }
 
-    /// The entries that leave, each with the commitIndex that goes with them.
+    /// Writes a line for each message sent, and remembers the commitIndex that etcd would put into each
+    /// AppendEntries.
     fn send(&mut self, deed: &Deed, view: &View, says: impl Fn(&Body) -> bool) -> io::Result<()> {
         for message in deed.created.iter().filter(|message| says(&message.body)) {
             if let Body::AppendEntries { prev_index, entries, .. } = &message.body {
@@ -334,7 +341,7 @@ impl<W: Write> Lines<W> {
         Ok(())
     }
 
-    /// Forgets what messages said that nobody can receive any more: those of long ago.
+    /// Bounds memory by dropping the overrides of messages that are too old to arrive.
     fn forget(&mut self, event: EventId) {
         const KEPT: u64 = 50_000;
         if self.said.len() > 20_000 {
@@ -351,6 +358,7 @@ impl<W: Write> Scribe for Lines<W> {
             self.out,
             r#"{{"level":"info","ts":{time},"caller":"wavetank","msg":{note},"tag":"note"}}"#
         )?;
+
         for server in world.servers() {
             let brief = server.brief();
             let view = View::of(&brief, brief.commit, brief.commit);
@@ -367,17 +375,20 @@ impl<W: Write> Scribe for Lines<W> {
         while self.servers.len() <= id.slot() {
             self.servers.push(fresh);
         }
+
         let mut view = self.servers[id.slot()];
         if deed.restarted {
             view = View::of(after, view.kept, view.kept);
             self.servers[id.slot()] = view;
             return self.line("InitState", at_us, id, &view, None, None);
         }
-        // It took no notice, since it still hears its leader (D4.2.3).
+
+        // The server ignored the higher term, because it still hears from its leader (D4.2.3).
         if deed.received.as_ref().is_some_and(|received| received.message.term > after.term) {
             self.silent.insert(deed.event);
             return Ok(());
         }
+
         self.receive(deed, &mut view)?;
         let stands = after.role == RoleName::Candidate
             && (view.role != RoleName::Candidate || view.term != after.term);
@@ -387,15 +398,18 @@ impl<W: Write> Scribe for Lines<W> {
             let vote = Self::to_itself(id, "MsgVoteResp", &view, Index(0));
             self.line("SendRequestVoteResponse", at_us, id, &view, Some(&vote), None)?;
         }
+
         if after.role == RoleName::Leader && view.role != RoleName::Leader {
             view.role = RoleName::Leader;
             self.line("BecomeLeader", at_us, id, &view, None, None)?;
         }
+
         let leads = after.role == RoleName::Leader;
         if !leads {
-            // A follower's log and vote are what the message has made of them.
+            // Take the follower's log and vote from its state after the message.
             view = View { configuration: view.configuration, ..View::of(after, view.commit, view.kept) };
         }
+
         self.change(deed, &mut view)?;
         if !deed.appended.is_empty() {
             let own = Self::to_itself(id, "MsgAppResp", &view, view.last);
@@ -405,6 +419,7 @@ impl<W: Write> Scribe for Lines<W> {
             view.commit = after.commit;
             self.line("Commit", at_us, id, &view, None, None)?;
         }
+
         self.send(deed, &view, |_| true)?;
         self.line("Ready", at_us, id, &view, None, None)?;
         view.kept = view.commit;
@@ -412,6 +427,7 @@ impl<W: Write> Scribe for Lines<W> {
             let vote = Self::to_itself(id, "MsgVoteResp", &view, Index(0));
             self.line("ReceiveRequestVoteResponse", at_us, id, &view, Some(&vote), None)?;
         }
+
         self.servers[id.slot()] = view;
         self.forget(deed.event);
         Ok(())

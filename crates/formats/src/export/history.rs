@@ -1,13 +1,11 @@
-//! The history of a run: what clients asked and what they were told ([`crate::check::history`]), in the
-//! order in which they knew; what nobody has answered yet comes last.
+//! Exports the clients' operations and their results as a history ([`crate::check::history`]). Operations
+//! appear in order of completion, and those still outstanding come last.
 //!
-//! It says what a client is promised (§8, D6.3), so that whoever judges it needs no more than it says:
+//! The history reflects what clients are guaranteed (§8, D6.3), so that a checker needs nothing else:
 //!
-//! - a command without a session may take effect each time that it is asked: each time that nobody answered
-//!   is an operation without an answer;
-//! - reads in mode [`ReadMode::Local`] are left out: that mode promises nothing;
-//! - what happened at one microsecond, as all does in manual mode, is told apart: a later event has a later
-//!   time, by one microsecond if need be.
+//! - A command without a session may take effect on every retry, so each unanswered attempt is an operation.
+//! - Reads in mode [`ReadMode::Local`] are left out, since that mode guarantees nothing.
+//! - Events within one microsecond, as in manual mode, get increasing times to preserve their order.
 
 use super::{Listener, Moment};
 use crate::check::history::{self, Done, Operation};
@@ -18,28 +16,28 @@ use crate::sim::{Action, Client, ClientId, Event, Finished, Outcome, What, World
 use crate::timeline::Recording;
 use std::io::{self, Write};
 
-/// Writes a history as it hears of the run.
+/// Streams the client history of a replayed run as JSON.
 #[derive(Debug)]
 pub struct History<W> {
     out: W,
     begun: bool,
-    /// No time from now on is earlier.
+    /// The earliest timestamp that the next call or return may get.
     next_us: u64,
-    /// What clients wait for.
+    /// The outstanding operation of each client.
     open: Map<ClientId, Open>,
 }
 
-/// What a client waits for.
+/// An operation whose client still waits for the answer.
 #[derive(Debug)]
 struct Open {
-    /// It, without an answer. None: it is no part of a history.
+    /// `None` if the operation is left out of the history.
     operation: Option<Operation>,
-    /// How often nobody had answered.
+    /// The number of attempts that got no answer.
     unanswered: u32,
 }
 
 impl<W: Write> History<W> {
-    /// A history that is written there.
+    /// Creates an exporter that writes to `out`.
     pub fn new(out: W) -> History<W> {
         History { out, begun: false, next_us: 0, open: Map::new() }
     }
@@ -50,7 +48,7 @@ impl<W: Write> History<W> {
         self.out.write_all(&serde_json::to_vec(operation)?)
     }
 
-    /// A client no longer waits. What never takes effect is no part of a history.
+    /// Writes a finished operation, unless it is known to have had no effect.
     fn finish(&mut self, finished: &Finished, at_us: u64) -> io::Result<()> {
         self.next_us = at_us + 1;
         let open = self.open.remove(&finished.client);
@@ -63,7 +61,7 @@ impl<W: Write> History<W> {
         self.write(&Operation { done, ..operation })
     }
 
-    /// A client may have begun to wait, or asked again.
+    /// Records a client's new operation, or a retry of its outstanding one.
     fn look(&mut self, client: &Client, at_us: u64) -> io::Result<()> {
         let Some(call) = &client.call else { return Ok(()) };
         let Some(open) = self.open.get_mut(&client.id) else {
@@ -78,6 +76,7 @@ impl<W: Write> History<W> {
             self.open.insert(client.id, Open { operation, unanswered: call.unanswered });
             return Ok(());
         };
+
         let again = call.unanswered > open.unanswered;
         open.unanswered = call.unanswered;
         let once = call.session || matches!(call.op, Op::Get { .. });
@@ -113,7 +112,7 @@ impl<W: Write> Listener for History<W> {
     }
 
     fn end(&mut self, _: &World) -> io::Result<()> {
-        // What waits behind these was never asked.
+        // Write the outstanding operations. Requests queued behind them were never sent.
         for operation in std::mem::take(&mut self.open).into_values().filter_map(|open| open.operation) {
             self.write(&operation)?;
         }
@@ -121,7 +120,7 @@ impl<W: Write> Listener for History<W> {
     }
 }
 
-/// Hands a history over as a whole when the run is over: other formats of histories need all of it at once.
+/// Collects the whole history and passes it to a callback at the end, for formats that can't be streamed.
 #[derive(Debug)]
 pub struct Whole<F> {
     history: History<Vec<u8>>,
@@ -129,7 +128,7 @@ pub struct Whole<F> {
 }
 
 impl<F: FnOnce(&history::History) -> io::Result<()>> Whole<F> {
-    /// It is handed over to this one.
+    /// Creates an exporter that calls `hand_over` with the complete history.
     pub fn new(hand_over: F) -> Whole<F> {
         Whole { history: History::new(Vec::new()), hand_over: Some(hand_over) }
     }
@@ -156,7 +155,7 @@ impl<F: FnOnce(&history::History) -> io::Result<()>> Listener for Whole<F> {
     }
 }
 
-/// A command that went straight to a server: nobody waits for an answer.
+/// Returns the command of an event that proposed it directly to a server, with no client waiting.
 fn proposed(event: &Event) -> Option<&Op> {
     match &event.what {
         What::Acted { action: Action::Propose { op, .. }, refused: None } => Some(op),
@@ -165,7 +164,7 @@ fn proposed(event: &Event) -> Option<&Op> {
     .filter(|op| is_about_a_key(op))
 }
 
-/// Whether the store has anything to say about it later.
+/// Whether the operation reads or writes a key, and so matters for linearizability.
 fn is_about_a_key(op: &Op) -> bool {
     op.key().is_some()
 }

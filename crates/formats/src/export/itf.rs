@@ -1,8 +1,8 @@
-//! Apalache's Informal Trace Format (ADR 15 of github.com/apalache-mc/apalache): the states of a run as the variables that
-//! Ongaro's `raft.tla` has, one after each event that changed one of them.
+//! Exports a run in Apalache's Informal Trace Format (ITF; ADR 15 of github.com/apalache-mc/apalache). Each
+//! state has the variables of Ongaro's `raft.tla`, and is written whenever one of them changes.
 //!
-//! Left out are `messages`, and the history variables of the proof. nextIndex and matchIndex are the leader's; of the others
-//! they are as at the start.
+//! `messages` and the proof's history variables are left out. nextIndex and matchIndex have their initial
+//! values on all servers but leaders.
 //!
 //! The same states in TLC's own JSON, as `-dumpTrace json` writes them (`_JsonTrace.tla` in tlaplus/tlaplus), are for modules that
 //! read them with `JsonDeserialize`.
@@ -16,7 +16,7 @@ use crate::timeline::Recording;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
-/// The variables, in the order in which they are declared.
+/// The variables of `raft.tla`, in the order of their declaration.
 const VARIABLES: [&str; 9] = [
     "currentTerm",
     "state",
@@ -29,27 +29,27 @@ const VARIABLES: [&str; 9] = [
     "matchIndex",
 ];
 
-/// How values are written.
+/// The JSON notation for TLA+ values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Notation {
-    /// ITF.
+    /// Apalache's Informal Trace Format.
     Itf,
-    /// TLC's, in which sets and functions look like sequences and records.
+    /// TLC's notation, in which sets and functions look like sequences and records.
     Tlc,
 }
 
-/// Writes the states as it hears of the run.
+/// Streams the states of a replayed run as TLA+ variables.
 #[derive(Debug)]
 pub struct Itf<W> {
     out: W,
     notation: Notation,
     states: u64,
-    /// By server: as it was, and its values in the order of [`VARIABLES`].
+    /// Each server's last summary, and its values in the order of [`VARIABLES`].
     servers: Vec<(Brief, [Value; 9])>,
 }
 
 impl<W: Write> Itf<W> {
-    /// A trace that is written there.
+    /// Creates an exporter that writes to `out`.
     pub fn new(out: W, notation: Notation) -> Itf<W> {
         Itf { out, notation, states: 0, servers: Vec::new() }
     }
@@ -61,6 +61,7 @@ impl<W: Write> Itf<W> {
         if self.notation == Notation::Tlc {
             return self.state_for_tlc();
         }
+
         let meta = json!({ "index": self.states, "event": after, "atUs": at_us });
         write!(self.out, "{{\"#meta\":{meta}")?;
         for (place, name) in VARIABLES.iter().enumerate() {
@@ -74,7 +75,7 @@ impl<W: Write> Itf<W> {
         self.out.write_all(b"}")
     }
 
-    /// States are numbered from 1.
+    /// Writes the current state in TLC's notation, which numbers states from 1.
     fn state_for_tlc(&mut self) -> io::Result<()> {
         self.states += 1;
         let of_all = |place: usize| -> Value {
@@ -86,7 +87,7 @@ impl<W: Write> Itf<W> {
         write!(self.out, "[{},{variables}]", self.states)
     }
 
-    /// Whether anything that is written has changed.
+    /// Updates the variables from `world`. Returns whether any changed.
     fn follow(&mut self, world: &World) -> bool {
         let mut changed = false;
         for server in world.servers() {
@@ -117,7 +118,7 @@ fn set(servers: ServerSet) -> Value {
     json!({ "#set": servers.iter().map(|id| id.to_string()).collect::<Vec<_>>() })
 }
 
-/// A value of ITF in TLC's notation.
+/// Converts an ITF value to TLC's notation.
 fn plain(value: &Value) -> Value {
     let Value::Object(fields) = value else {
         return value.as_array().map_or_else(|| value.clone(), |items| items.iter().map(plain).collect());
@@ -149,7 +150,7 @@ fn values(server: &Server, world: &World) -> [Value; 9] {
     let role = match node.role().name() {
         RoleName::Leader => "Leader",
         RoleName::Candidate => "Candidate",
-        // The specification has no such role: it still follows, as far as that goes.
+        // The specification has no PreVote, so a pre-candidate counts as a follower.
         RoleName::Follower | RoleName::PreCandidate => "Follower",
     };
     let (responded, granted) = match node.role() {
@@ -161,6 +162,7 @@ fn values(server: &Server, world: &World) -> [Value; 9] {
         json!({ "#map": pairs })
     };
     let progress = |id| node.progress(id).filter(|_| node.is_leader());
+
     [
         number(node.term().0),
         role.into(),
@@ -181,11 +183,12 @@ impl<W: Write> Listener for Itf<W> {
 
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
         if self.notation == Notation::Tlc {
-            // TLC has no names for what happens in Wavetank.
+            // The list of actions stays empty, since Wavetank's events have no TLA+ names.
             self.out.write_all(b"{\"counterexample\":{\"action\":[],\"state\":[\n")?;
             self.follow(world);
             return self.state(None, 0);
         }
+
         let meta = json!({
             "format": "ITF",
             "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",

@@ -1,8 +1,8 @@
-//! A history for Jepsen's tools (github.com/jepsen-io/history): two events for each operation, in EDN, on registers that are
-//! independent of each other, so that each value is a pair of its key and itself.
+//! Exports a client history in EDN for Jepsen's tools (github.com/jepsen-io/history). Each operation becomes
+//! an invocation and a completion. Keys are independent registers, so each value is written as `[key value]`.
 //!
-//! Registers know `read`, `write` and `cas`; to delete is to write nil. A key to which something else was done is left out,
-//! and a remark at the beginning says so. A failed compare-and-set is `:fail`, which says no more than that it changed
+//! Registers support `read`, `write` and `cas`, and a delete writes nil. Keys with other operations are left
+//! out and listed in a leading comment. A failed compare-and-set is `:fail`, which only means that it changed
 //! nothing.
 
 use super::calls::{Moment, in_order, known};
@@ -12,18 +12,20 @@ use crate::kv::{Op, Output};
 use std::collections::HashMap;
 use std::io::{self, Write};
 
-/// Writes a history.
+/// Writes `history` in Jepsen's EDN format.
 ///
 /// # Errors
-/// When nothing more can be written there.
+/// When writing to `out` fails.
 pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
     let (operations, left_out) = known(history, |op| !matches!(op, Op::Append { .. } | Op::Increment { .. }));
     if !left_out.is_empty() {
         let line = String::from(say!("format-keys-left-out", keys = all(left_out)));
         writeln!(out, "; {}", line.replace(char::is_control, " "))?;
     }
+
     let clients = operations.iter().map(|operation| operation.client).max().unwrap_or(0);
-    // A process that does not know what became of its operation never comes back: its client goes on as another one.
+    // Jepsen retires a process after an indeterminate operation, so its client continues under a new process
+    // number.
     let (mut processes, mut next) = (HashMap::new(), u64::from(clients) + 1);
     let mut process_of = vec![0; operations.len()];
     for (index, (at_us, moment, at)) in in_order(&operations).into_iter().enumerate() {
@@ -52,6 +54,7 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
                 Some(_) => "ok",
             },
         };
+
         let told = match answer {
             Some(Answer::Output(Output::Value(value))) if kind == "ok" => value.as_deref(),
             _ => None,
@@ -65,6 +68,7 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
             }
             _ => ("read", text(told)),
         };
+
         let (process, time) = (process_of[at], u128::from(at_us) * 1000);
         writeln!(
             out,
@@ -74,7 +78,7 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
     Ok(())
 }
 
-/// A text as EDN has it, or nil.
+/// Formats an EDN string literal, or `nil`.
 fn text(text: Option<&str>) -> String {
     let Some(text) = text else { return "nil".into() };
     let mut quoted = String::from("\"");

@@ -1,10 +1,10 @@
-//! Messages and what becomes of servers in a few words, for diagrams that other programs draw.
+//! Short labels for messages and state changes in exported diagrams.
 
 use crate::i18n::{Arg, Said, say};
 use crate::raft::{AppendOutcome, Body, RoleName, SnapshotOutcome};
 use crate::sim::{Answer, Brief, Content};
 
-/// What a message says.
+/// Returns the label of a message's arrow.
 pub(super) fn message(content: &Content) -> Said {
     let message = match content {
         Content::Request { op, .. } => return say!("format-request", op = op),
@@ -17,6 +17,7 @@ pub(super) fn message(content: &Content) -> Said {
         }
         Content::Raft(message) => message,
     };
+
     let (kind, detail): (&str, Arg) = match &message.body {
         Body::RequestVote { .. } => ("requestVote", message.term.into()),
         Body::RequestVoteReply { granted, .. } => {
@@ -50,7 +51,7 @@ pub(super) fn message(content: &Content) -> Said {
     say!("format-message", kind, detail)
 }
 
-/// What became of a server: a change of its role, or of what it knows to be committed.
+/// Returns a label if a server's role changed or its commitIndex advanced.
 pub(super) fn change(before: &Brief, after: &Brief) -> Option<Said> {
     let term = after.term;
     let role = match after.role {
@@ -60,6 +61,7 @@ pub(super) fn change(before: &Brief, after: &Brief) -> Option<Said> {
         RoleName::PreCandidate => "preCandidate",
         RoleName::Follower => "follower",
     };
+
     let stands_again = after.role == RoleName::Candidate && after.term != before.term;
     if before.up != after.up || before.role != after.role || stands_again {
         return Some(say!("format-role", role, term));
@@ -67,7 +69,7 @@ pub(super) fn change(before: &Brief, after: &Brief) -> Option<Said> {
     (after.commit > before.commit).then(|| say!("format-commit", index = after.commit))
 }
 
-/// A text with spaces for its control characters, and for the separators at which Java and JavaScript end a line.
+/// Replaces control characters, and the Unicode line separators of Java and JavaScript, with spaces.
 pub(super) fn on_one_line(text: &str) -> String {
     text.replace(|letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}'), " ")
 }

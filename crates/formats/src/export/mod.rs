@@ -1,8 +1,9 @@
-//! A run told to other programs: its trace ([`trace`]), also for checkers of specifications ([`etcd`], [`itf`], [`tla`]); what
-//! its clients saw ([`history`], [`jepsen`], [`porcupine`]); and diagrams ([`shiviz`], [`perfetto`], [`sequence`]).
-//! `docs/formats.md` describes what they write. **A new format is a file of its own, and a row of [`Form`].**
+//! Exports a run for other programs: as a [`trace`], for checkers of specifications ([`etcd`], [`itf`],
+//! [`tla`]), as a client history ([`history`], [`jepsen`], [`porcupine`]), or as a diagram ([`shiviz`],
+//! [`perfetto`], [`sequence`]). `docs/formats.md` describes the output. **A new format needs a file of its
+//! own, and a variant of [`Form`].**
 //!
-//! **An export is a replay of the recording**, told event by event, so a long run needs no more memory
+//! **An export is a replay of the recording**, written event by event, so a long run needs no more memory
 //! than a short one.
 
 mod calls;
@@ -34,43 +35,43 @@ use sequence::{Dialect, LINES_MAX, Sequence};
 use serde::{Deserialize, Serialize};
 use std::io::Write;
 
-/// In which format a run is written.
+/// A format in which a run can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Form {
-    /// A sentence for each event that passes.
+    /// Plain text, with a sentence for each event that passes the filter.
     Words(Filter),
     /// A line of JSON for each event.
     Trace,
-    /// What clients asked and were told.
+    /// The clients' operations and their results, as JSON.
     History,
-    /// The same for Jepsen's tools.
+    /// The client history for Jepsen's tools.
     Jepsen,
-    /// The same for Porcupine.
+    /// The client history for the linearizability checker Porcupine.
     Porcupine,
-    /// With vector clocks.
+    /// A log with vector clocks, for ShiViz.
     Shiviz,
     /// The trace of etcd's raft.
     Etcd,
-    /// States, for Apalache and Quint.
+    /// A sequence of states in the Informal Trace Format of Apalache and Quint.
     Itf,
-    /// The same states as TLC writes them.
+    /// A sequence of states in the JSON format of the model checker TLC.
     Tlc,
     /// A module that TLC checks against Ongaro's specification.
     Tla,
-    /// For Perfetto.
+    /// A trace for the Perfetto viewer.
     Perfetto,
     /// A sequence diagram.
     Sequence {
-        /// For which program.
+        /// The syntax of the diagram.
         dialect: Dialect,
-        /// From this time on, in microseconds.
+        /// The simulated time at which the diagram starts, in microseconds.
         from_us: u64,
     },
 }
 
 impl Form {
-    /// Every format, as it is offered: events in words for everyone, sequence diagrams from the start of the run.
+    /// Every format with its defaults: unfiltered text, and sequence diagrams from the start of the run.
     pub const ALL: [Form; 13] = [
         Form::Words(Filter::ALL),
         Form::Trace,
@@ -87,7 +88,7 @@ impl Form {
         Form::Tla,
     ];
 
-    /// Its name on the command line and in the catalogue, the end of its file's name, and the file's media type.
+    /// Returns the format's name (on the command line and in the catalogue), file name suffix and media type.
     #[must_use]
     pub fn file(self) -> (&'static str, &'static str, &'static str) {
         const TEXT: &str = "text/plain";
@@ -110,7 +111,7 @@ impl Form {
         }
     }
 
-    /// What it is, in a sentence.
+    /// Describes the format in a sentence.
     #[must_use]
     pub fn about(self) -> Said {
         say!("export-about", what = self.file().0, lines = LINES_MAX)
@@ -122,7 +123,8 @@ impl Form {
         if self == Form::Tla { tla::objection(recording) } else { None }
     }
 
-    /// The listener that writes it there. `remark` hears what the format has no room to say.
+    /// Returns a replay listener that writes this format to `out`. `remark` receives warnings that the file
+    /// itself can't hold.
     pub fn writer<'a>(self, out: &'a mut dyn Write, remark: &'a dyn Fn(Said)) -> Box<dyn Listener + 'a> {
         match self {
             Form::Words(filter) => Box::new(Telling::new(out, move |sentence| filter.passes(sentence))),

@@ -1,6 +1,8 @@
-//! A run for Perfetto and `chrome://tracing`, in Chrome's trace format: each server is a process with its roles as slices, its
-//! commitIndex as a counter, and what happened to it as instants. Each message is a slice of its receiver, from sending to
-//! arrival, in a thread that is named after the sender.
+//! Exports a run in Chrome's trace format, for Perfetto and `chrome://tracing`.
+//!
+//! Each server is a process, with its roles as slices, its commitIndex as a counter, and its events as
+//! instants. Each message is a slice of its receiver, from sending to arrival, in a thread named after the
+//! sender.
 
 use super::{Listener, Moment, labels};
 use crate::i18n::say;
@@ -15,11 +17,11 @@ const ROLE: usize = 1;
 const EVENTS: usize = 2;
 const MESSAGES: usize = 3;
 
-/// Writes a trace as it hears of the run.
+/// Streams a replayed run as a Perfetto trace.
 #[derive(Debug)]
 pub struct Perfetto<W> {
     out: W,
-    /// By server: as it is, and since when it has its role.
+    /// Each server's current state, and the time at which it took its role.
     servers: Vec<(Brief, u64)>,
     /// The threads for messages: receiver, sender, and when the last one arrived. Slices of a thread must not overlap, so
     /// messages of one sender that are under way together need several.
@@ -27,7 +29,7 @@ pub struct Perfetto<W> {
 }
 
 impl<W: Write> Perfetto<W> {
-    /// A trace that is written there.
+    /// Creates an exporter that writes to `out`.
     pub fn new(out: W) -> Perfetto<W> {
         Perfetto { out, servers: Vec::new(), links: Vec::new() }
     }
@@ -36,7 +38,7 @@ impl<W: Write> Perfetto<W> {
         write!(self.out, ",\n{event}")
     }
 
-    /// The role that a server has had until now.
+    /// Writes the slice for the role that a server has had until now.
     fn role(&mut self, slot: usize, now_us: u64) -> io::Result<()> {
         let (brief, since_us) = self.servers[slot];
         let role = match brief.role {
@@ -47,6 +49,7 @@ impl<W: Write> Perfetto<W> {
             RoleName::PreCandidate => "preCandidate",
             RoleName::Follower => "follower",
         };
+
         let name = say!("format-role", role, term = brief.term).to_string();
         let length_us = now_us - since_us;
         self.write(&json!({
@@ -95,7 +98,7 @@ impl<W: Write> Perfetto<W> {
         self.commit(slot, &now, now_us)
     }
 
-    /// A message that has arrived.
+    /// Writes the slice for a delivered message.
     fn message(
         &mut self,
         to: ServerId,
@@ -112,7 +115,7 @@ impl<W: Write> Perfetto<W> {
         }))
     }
 
-    /// A thread of the receiver that has room for a message which arrives now.
+    /// Returns a thread of the receiver in which the message overlaps no other, and creates one if needed.
     fn thread(&mut self, to: ServerId, name: &PacketName, now_us: u64) -> io::Result<usize> {
         let from = name.from;
         let free =
@@ -121,6 +124,7 @@ impl<W: Write> Perfetto<W> {
             self.links[place].2 = now_us;
             return Ok(MESSAGES + place);
         }
+
         self.links.push((to, from, now_us));
         let tid = MESSAGES + self.links.len() - 1;
         let args = json!({ "name": format!("from {from}") });
@@ -139,7 +143,7 @@ impl<W: Write> Listener for Perfetto<W> {
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
         let other = json!({ "version": concat!("wavetank ", env!("CARGO_PKG_VERSION")) });
         writeln!(self.out, "{{\"displayTimeUnit\":\"ms\",\"otherData\":{other},\"traceEvents\":[")?;
-        // So that a comma can stand before each of the others.
+        // Write a first record, so that every later one can begin with a comma.
         write!(
             self.out,
             "{}",
@@ -168,6 +172,7 @@ impl<W: Write> Listener for Perfetto<W> {
             }
             _ => return Ok(()),
         };
+
         let (pid, scope) = event.server.map_or((1, "g"), |id| (id.number(), "t"));
         self.write(&json!({
             "ph": "i", "s": scope, "cat": "event", "name": name, "ts": event.at_us, "pid": pid, "tid": EVENTS,

@@ -1,10 +1,11 @@
-//! A history for Porcupine (github.com/anishathalye/porcupine): its `[]Operation` as Go reads it from JSON, with the inputs and
-//! outputs of the key-value model that its tests and MIT's course use: `Op` 0 gets, 1 puts, 2 appends.
+//! Exports a client history as JSON for the linearizability checker Porcupine
+//! (github.com/anishathalye/porcupine). It is a Go `[]Operation` for the key-value model of Porcupine's tests
+//! and MIT's course: `Op` 0 gets, 1 puts, 2 appends.
 //!
-//! - That model takes a missing key for the empty text, so to delete is to put that.
+//! - The model treats a missing key as the empty string, so a delete puts that.
 //! - It has no compare-and-set and no increment. Keys with those are left out.
-//! - Porcupine takes a call without a return for a wrong one. So what was never answered returns after everything else, where
-//!   it can change nothing that anybody saw. Its metadata say so. Reads without an answer are left out.
+//! - Porcupine rejects a call without a return. So an unanswered write returns after everything else, and is
+//!   marked in its metadata. Unanswered reads are left out.
 
 use super::calls::known;
 use crate::check::history::{Answer, History};
@@ -39,16 +40,17 @@ struct Told<'a> {
     value: &'a str,
 }
 
-/// Writes a history. Returns what could not be said.
+/// Writes `history` for Porcupine. Returns a warning if keys were left out.
 ///
 /// # Errors
-/// When nothing more can be written there.
+/// When writing to `out` fails.
 pub fn write(history: &History, mut out: impl Write) -> io::Result<Option<Said>> {
     let (operations, left_out) = known(history, |op| !matches!(op, Op::Cas { .. } | Op::Increment { .. }));
     let ends = operations
         .iter()
         .map(|operation| operation.done.as_ref().map_or(operation.call_us, |done| done.at_us));
     let end_us = ends.max().map_or(0, |last| last + 1);
+
     let mut begun = false;
     for operation in operations {
         let (op, value) = match &operation.op {
@@ -62,8 +64,9 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<Option<Said>>
             Some(Answer::Output(Output::Value(Some(value)))) => value.as_str(),
             _ => "",
         };
-        // Porcupine's times are anything that grows; these are nanoseconds, as its users mostly have them. To it what
-        // touches overlaps, so a call comes a nanosecond after the return before it.
+
+        // Porcupine's users mostly count nanoseconds. It treats touching intervals as concurrent, so each
+        // call is moved one nanosecond past a return at the same time.
         let ns = |us: u64| us.saturating_mul(1000);
         let written = Written {
             client_id: operation.client,
@@ -74,10 +77,12 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<Option<Said>>
                 .max(ns(operation.call_us) + 1),
             metadata: operation.done.is_none().then_some(UNANSWERED),
         };
+
         out.write_all(if begun { b",\n " } else { b"[" })?;
         begun = true;
         out.write_all(&serde_json::to_vec(&written)?)?;
     }
+
     out.write_all(if begun { b"]\n" } else { b"[]\n" })?;
     Ok((!left_out.is_empty()).then(|| say!("format-keys-left-out", keys = all(left_out))))
 }

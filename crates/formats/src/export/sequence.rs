@@ -1,5 +1,5 @@
-//! The end of a run as a sequence diagram, for Mermaid and for PlantUML. Time runs downwards, and a message stands where it
-//! arrives or is lost; what is on its way at the end is left out.
+//! Exports the end of a run as a sequence diagram for Mermaid or PlantUML. A message is drawn at the time
+//! when it arrives or is lost. Messages still in flight at the end are left out.
 
 use super::labels::{self, on_one_line};
 use super::{Listener, Moment};
@@ -11,22 +11,24 @@ use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 use std::io::{self, Write};
 
-/// The most messages and notes of one diagram: the last ones. Mermaid refuses more than 50,000 letters.
+/// The maximum number of messages and notes in a diagram; the last ones are kept. Mermaid refuses more than
+/// 50,000 characters.
 pub const LINES_MAX: usize = 400;
-/// The longest text of a message or a note, in letters.
+/// The maximum length of a message's or note's text, in characters.
 const TEXT_MAX: usize = 100;
 
-/// Whose diagram it is.
+/// The syntax of a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Dialect {
-    /// mermaid.js.org
+    /// For Mermaid (mermaid.js.org).
     Mermaid,
-    /// plantuml.com
+    /// For PlantUML (plantuml.com).
     Plantuml,
 }
 
-/// Writes a diagram when it has heard of the run. `words` says what an action did.
+/// Collects the events of a replayed run, and writes a sequence diagram at its end. The callback `F`
+/// describes an action.
 #[derive(Debug)]
 pub struct Sequence<W, F> {
     out: W,
@@ -34,14 +36,14 @@ pub struct Sequence<W, F> {
     from_us: u64,
     words: F,
     servers: Vec<Brief>,
-    /// Each with the client that it is about, if there is one.
+    /// The diagram's lines, each with the client that it involves, if any.
     lines: VecDeque<(String, Option<Endpoint>)>,
-    /// How many earlier lines there would be.
+    /// The number of earlier lines dropped because of [`LINES_MAX`].
     more: usize,
 }
 
 impl<W: Write, F: Fn(Moment) -> String> Sequence<W, F> {
-    /// A diagram of what happens from that time on, in microseconds.
+    /// Creates an exporter for the events from `from_us` on.
     pub fn new(out: W, dialect: Dialect, from_us: u64, words: F) -> Sequence<W, F> {
         Sequence { out, dialect, from_us, words, servers: Vec::new(), lines: VecDeque::new(), more: 0 }
     }
@@ -78,12 +80,12 @@ impl<W: Write, F: Fn(Moment) -> String> Sequence<W, F> {
 }
 
 impl Dialect {
-    /// A text as it may stand at the end of a line, without what would be read as a sign.
+    /// Shortens a label, and escapes the characters that this dialect treats as markup.
     fn text(self, text: &str) -> String {
         let text = crate::spelling::shortened_to(TEXT_MAX, on_one_line(text));
         let mut safe = String::with_capacity(text.len());
         for letter in text.chars() {
-            // PlantUML's styles and links are doubled signs.
+            // PlantUML marks styles and links with doubled characters, such as `**` and `[[`.
             let is_doubled =
                 || "*_-/[]{}\"^=".contains(letter) && text.contains(&format!("{letter}{letter}"));
             match (self, letter) {
@@ -120,6 +122,7 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
         if event.at_us < self.from_us {
             return Ok(());
         }
+
         match &event.what {
             What::Delivered { message, content } | What::Dropped { message, content, .. } => {
                 let arrives = matches!(event.what, What::Delivered { .. });
@@ -142,6 +145,7 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
             }
             _ => {}
         }
+
         for (id, after) in world.ids().zip(self.servers.clone()) {
             let changed = before.get(id.slot()).and_then(|before| labels::change(before, &after));
             if let Some(change) = changed {
@@ -160,12 +164,14 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
         if self.more > 0 {
             writeln!(self.out, "{remark} {}", say!("format-sequence-more", count = self.more))?;
         }
+
         let clients = Set::from_iter(self.lines.iter().filter_map(|(_, client)| *client));
         let clients = clients.iter().map(ToString::to_string);
         let servers = (1..=self.servers.len()).map(|number| format!("S{number}"));
         for name in clients.chain(servers) {
             writeln!(self.out, "participant {name}")?;
         }
+
         for (line, _) in &self.lines {
             writeln!(self.out, "{line}")?;
         }

@@ -1,9 +1,8 @@
-//! ShiViz's log format: each event of a host with its vector clock, from which ShiViz draws who could
-//! have known what.
+//! Exports a run as a log with vector clocks, from which ShiViz draws the happens-before graph.
 //!
-//! A host is a server or a client. Its own count grows by one with each of its events; a message carries
-//! the clock of its sender, and whoever receives it takes the greater of each count. A server that crashes
-//! and comes back stays the same host: what is on its disk it still knows.
+//! A host is a server or a client. Each event increments its host's counter. A message carries its sender's
+//! clock, and the receiver takes the maximum of each counter. A restarted server stays the same host, since
+//! its disk survives.
 
 use super::{Listener, Moment};
 use crate::collections::{Map, Set};
@@ -14,26 +13,26 @@ use std::io::{self, Write};
 /// The regular expression that reads this log; it is the log's first line.
 pub const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
-/// How many of the last events may be looked back on to find words for one.
+/// The number of earlier events kept as context for describing an event.
 const REMEMBERED: usize = 2000;
 
 /// A vector clock: how many events of each host its holder can know of.
 pub type Clock = Map<Endpoint, u64>;
 
-/// Writes a log for ShiViz as it hears of the run. `words` says in a few words what happened.
+/// Streams a replayed run as a ShiViz log. The callback `F` describes an event.
 #[derive(Debug)]
 pub struct Shiviz<W, F> {
     out: W,
     words: F,
     clocks: Map<Endpoint, Clock>,
-    /// The clocks that messages carry: those on their way, and some that have arrived since.
+    /// The vector clocks of messages in flight, and of delivered ones that are not pruned yet.
     carried: Map<PacketName, Clock>,
-    /// With how many of them it is time to look which are still on their way.
+    /// The size of `carried` at which it is pruned next.
     clear_at: usize,
 }
 
 impl<W: Write, F: Fn(Moment) -> String> Shiviz<W, F> {
-    /// A log that is written there.
+    /// Creates an exporter that writes to `out`.
     pub fn new(out: W, words: F) -> Shiviz<W, F> {
         Shiviz { out, words, clocks: Map::new(), carried: Map::new(), clear_at: 1000 }
     }
@@ -50,7 +49,7 @@ impl<W: Write, F: Fn(Moment) -> String> Shiviz<W, F> {
         self.clear_at = 1000 + 2 * self.carried.len();
     }
 
-    /// The clock of a host after one more event of its own, in which it may have received something.
+    /// Advances a host's clock by one event, merging the clock of a received message. Returns the new clock.
     fn tick(&mut self, host: Endpoint, received: Option<PacketName>) -> Clock {
         let carried = received.and_then(|name| self.carried.get(&original(name)));
         let clock = self.clocks.get_or_insert(host, Clock::new());
@@ -68,7 +67,8 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Shiviz<W, F> {
         REMEMBERED
     }
 
-    /// The regular expression, and an empty one: the log is of one run.
+    /// Writes ShiViz's header: the parser's regular expression, and an empty delimiter since the log has only
+    /// one run.
     fn begin(&mut self, _: &Recording, _: &World) -> io::Result<()> {
         write!(self.out, "{PARSER}\n\n")
     }
@@ -79,13 +79,15 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Shiviz<W, F> {
             What::Delivered { message, .. } => Some(*message),
             _ => None,
         };
+
         let clock = self.tick(host, received);
         let line = serde_json::to_string(&clock)?;
         for &name in moment.event.sent.iter() {
             self.carried.insert(original(name), clock.clone());
         }
         self.clear(moment.world);
-        // One line: what people have put into keys and values may hold several.
+
+        // Users' keys and values may contain line breaks, but an event must be one line.
         let words = super::labels::on_one_line(&(self.words)(moment));
         writeln!(self.out, "{host} {line}\n{words}")
     }
@@ -96,7 +98,7 @@ fn original(name: PacketName) -> PacketName {
     PacketName { copy: 0, ..name }
 }
 
-/// Whose event it is; nobody's when it happened on the network, or to the world as a whole.
+/// Returns the host at which an event happened, or `None` for events of the network or the whole cluster.
 fn host_of(event: &Event) -> Option<Endpoint> {
     match &event.what {
         What::Delivered { message, .. } => Some(message.to),

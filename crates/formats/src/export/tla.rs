@@ -1,12 +1,13 @@
-//! A run of Figure 2 as a TLA+ module that does it again, step by step, with the actions of Ongaro's `raft.tla`
-//! (github.com/ongardie/raft.tla): TLC then says whether that specification allows it, and if not, which step it forbids.
+//! Exports a run of Figure 2 as a TLA+ module that replays it with the actions of Ongaro's `raft.tla`
+//! (github.com/ongardie/raft.tla). TLC then confirms that the specification allows the run, or shows the
+//! first step that it forbids.
 //!
-//! - Terms there begin with 1, and ours with 0, so all are greater by one.
+//! - The specification's terms begin at 1 and ours at 0, so all terms are incremented.
 //! - A vote for oneself is a message to oneself.
-//! - A leader that learns nothing from a reply to AppendEntries, since it has had another one, counts as not having received
-//!   it: there, each refusal moves nextIndex back, and an old success does so, too.
-//! - A follower's commitIndex is not compared: there, an old AppendEntries can lower it.
-//! - Logs are compared after each event that changed one, by their terms.
+//! - A reply to AppendEntries that our leader ignores as outdated counts as lost. In the specification, every
+//!   refusal and every old success would move nextIndex back.
+//! - A follower's commitIndex is not compared, since an old AppendEntries can lower it in the specification.
+//! - The terms of a log's entries are compared after each change of that log.
 
 use super::Listener;
 use super::durable::{Deed, Durable, Received, Scribe};
@@ -17,12 +18,12 @@ use crate::timeline::{Recording, Start};
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
-/// The name of the file: that of the module.
+/// The name of the exported file, which TLA+ requires to match the module's name.
 pub const FILE: &str = "RaftTrace.tla";
 /// The number of steps in one sequence of the module; a longer run has several sequences.
 const PART: usize = 500;
 
-/// Why a run can't be written as such a module, if it can't.
+/// Returns the reason why a run can't be exported to TLA+, if there is one.
 #[must_use]
 pub fn objection(recording: &Recording) -> Option<Said> {
     match (&recording.start, recording.setup.options.paper) {
@@ -32,7 +33,7 @@ pub fn objection(recording: &Recording) -> Option<Said> {
     }
 }
 
-/// Writes a module as it hears of the run, which has to be restricted to Figure 2.
+/// Returns a replay listener that writes the TLA+ module. The run must be restricted to Figure 2.
 pub fn tla<W: Write>(out: W) -> impl Listener {
     Durable::new(Steps { out, count: 0, values: 0, servers: Vec::new() })
 }
@@ -40,11 +41,11 @@ pub fn tla<W: Write>(out: W) -> impl Listener {
 #[derive(Debug)]
 struct Steps<W> {
     out: W,
-    /// How many steps there are.
+    /// The number of steps written so far.
     count: usize,
-    /// How many values clients have asked for.
+    /// The number of client requests so far. Each uses its number as its value.
     values: usize,
-    /// As the servers were after their last deed.
+    /// Each server's state after its last transition.
     servers: Vec<Brief>,
 }
 
@@ -68,7 +69,7 @@ impl<W: Write> Steps<W> {
         self.step(&format!(r#"[do |-> "{action}", i |-> "{from}", j |-> "{to}"]"#))
     }
 
-    /// A message arrives, or is duplicated. Its details are `rest`.
+    /// Writes a step that receives or duplicates a message. `rest` holds the fields specific to its kind.
     fn meet(
         &mut self,
         what: &str,
@@ -99,13 +100,13 @@ impl<W: Write> Steps<W> {
                 let index = if ok { prev_index.0 + count } else { 0 };
                 ("AppendEntriesResponse", format!(", ok |-> {}, match |-> {index}", truth(ok)))
             }
-            // Figure 2 has no others.
+            // Figure 2 has no other messages.
             _ => return Ok(()),
         };
         self.meet(what, kind, [*from, *to], *term, &rest)
     }
 
-    /// What the specification has to have come to.
+    /// Writes a step which asserts that the specification has reached the server's state `after`.
     fn compare(
         &mut self,
         server: ServerId,
@@ -116,6 +117,7 @@ impl<W: Write> Steps<W> {
         if before == after {
             return Ok(());
         }
+
         let role = match after.role {
             RoleName::Leader => "Leader",
             RoleName::Candidate | RoleName::PreCandidate => "Candidate",
@@ -130,6 +132,7 @@ impl<W: Write> Steps<W> {
             }
             log.push_str(">>");
         }
+
         self.step(&format!(
             r#"[do |-> "Compare", i |-> "{server}", term |-> {}, role |-> "{role}", vote |-> "{vote}", {log}]"#,
             after.term.0 + 1
@@ -155,6 +158,7 @@ impl<W: Write> Scribe for Steps<W> {
             self.act("Restart", id)?;
             return self.compare(id, &before, after, None);
         }
+
         let tells = |received: &&Received| {
             let reply = matches!(received.message.body, Body::AppendEntriesReply { .. });
             !reply || received.learnt || before.term != after.term
@@ -165,6 +169,7 @@ impl<W: Write> Scribe for Steps<W> {
             }
             self.message("Receive", &received.message)?;
         }
+
         if after.role == RoleName::Candidate
             && (before.role != RoleName::Candidate || before.term != after.term)
         {
@@ -177,6 +182,7 @@ impl<W: Write> Scribe for Steps<W> {
         if after.role == RoleName::Leader && before.role != RoleName::Leader {
             self.act("BecomeLeader", id)?;
         }
+
         for _ in &deed.appended {
             self.values += 1;
             let value = self.values;
@@ -186,11 +192,12 @@ impl<W: Write> Scribe for Steps<W> {
             let commit = after.commit.0;
             self.step(&format!(r#"[do |-> "AdvanceCommitIndex", i |-> "{id}", commit |-> {commit}]"#))?;
         }
+
         for message in &deed.created {
             match message.body {
                 Body::RequestVote { .. } => self.act_to("RequestVote", id, message.to)?,
                 Body::AppendEntries { .. } => self.act_to("AppendEntries", id, message.to)?,
-                // Replies are part of receiving.
+                // The specification sends replies as part of `Receive`.
                 _ => {}
             }
         }

@@ -1,4 +1,4 @@
-//! The trace, line by line: first what the run is made of, then what happened.
+//! Exports a run in Wavetank's own trace format: one line of JSON for the setup, then one for each event.
 
 use super::wire::{LogTerms, Message, State, WireGuard, Wrote};
 use super::{Listener, Moment};
@@ -13,36 +13,37 @@ use crate::timeline::{Recording, SEMANTICS, Stamp, Start};
 use serde::Serialize;
 use std::io::{self, Write};
 
-/// What the first line of a trace calls it.
+/// The value of `format` in a trace's header.
 pub const FORMAT: &str = "wavetank-trace";
-/// The version of the trace. It grows when a field goes, or means something else; new fields may come.
+/// The version of the trace format. It increases when a field is removed or changes its meaning, but not when
+/// one is added.
 pub const VERSION: u32 = 1;
 
-/// Writes a trace as it hears of the run.
+/// Streams a replayed run as lines of JSON.
 #[derive(Debug)]
 pub struct Trace<W> {
     out: W,
-    /// By server: the terms of its log, and its state, as they were last.
+    /// Each server's last known log terms and state.
     known: Vec<(LogTerms, Brief)>,
 }
 
-/// The first line.
+/// The first line of a trace.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Header<'a> {
     format: &'static str,
     version: u32,
-    /// By which meaning the run ran, whoever made the recording.
+    /// The version of the simulator's behaviour in this replay, which may differ from the recording's.
     semantics: u32,
     setup: &'a Setup,
     start: &'a Start,
     end: Stamp,
     servers: Map<ServerId, State<'a>>,
-    /// The messages that are on their way before anything happens.
+    /// The messages in flight in the initial state.
     sent: Vec<Message<'a>>,
 }
 
-/// One event.
+/// The line of one event.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Line<'a> {
@@ -64,7 +65,7 @@ struct Line<'a> {
     others: Map<ServerId, State<'a>>,
 }
 
-/// What only events of some kinds have.
+/// The fields that only some kinds of event have.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Details<'a> {
@@ -88,7 +89,7 @@ struct Details<'a> {
     timed_out: Option<bool>,
 }
 
-/// Why nothing came of an action, as data and as a sentence.
+/// Why an action was refused, as data and as a sentence.
 #[derive(Serialize)]
 struct Why<'a> {
     why: &'a Refusal,
@@ -123,7 +124,7 @@ fn details(what: &What) -> (&'static str, Details<'_>) {
 }
 
 impl<W: Write> Trace<W> {
-    /// A trace that is written there.
+    /// Creates an exporter that writes to `out`.
     pub fn new(out: W) -> Trace<W> {
         Trace { out, known: Vec::new() }
     }
@@ -133,7 +134,7 @@ impl<W: Write> Trace<W> {
         self.out.write_all(&line)
     }
 
-    /// Takes note of what the event has changed; the servers besides its own whose state is another now.
+    /// Updates the cached server states. Returns the servers that changed, other than the event's own.
     fn catch_up(&mut self, world: &World, event: &Event) -> Vec<ServerId> {
         let mut others = Vec::new();
         for server in world.servers() {
@@ -165,8 +166,8 @@ impl<W: Write> Trace<W> {
     }
 }
 
-/// From which index on a server's log may have changed. What people do to a server (a crash, a restart)
-/// may cut its log anywhere.
+/// Returns the first index at which a server's log may have changed. An action such as a crash or a restart
+/// may truncate it anywhere.
 fn rewritten(event: &Event, own: bool, changed: bool) -> Option<Index> {
     let by_hand = matches!(event.what, What::Acted { .. });
     match event.change.as_ref().filter(|_| own && !by_hand) {
@@ -187,6 +188,7 @@ impl<W: Write> Listener for Trace<W> {
         let states = Map::from_iter(servers.map(|server| (server.node.id(), self.state(server))));
         let mut packets: Vec<_> = world.network().packets().collect();
         collections::sort_by_key(&mut packets, |packet| packet.name);
+
         let header = Header {
             format: FORMAT,
             version: VERSION,
@@ -205,6 +207,7 @@ impl<W: Write> Listener for Trace<W> {
         let others = self.catch_up(world, event);
         let (kind, what) = details(&event.what);
         let own = event.server.and_then(|id| world.server(id));
+
         let line = serde_json::to_vec(&Line {
             id: event.id,
             at_us: event.at_us,
@@ -224,12 +227,12 @@ impl<W: Write> Listener for Trace<W> {
     }
 }
 
-/// What brought an event about. The start of a run is no event, and nothing causes itself.
+/// Returns the earlier events that caused `event`.
 fn causes(event: &Event) -> Vec<EventId> {
     event.causes.iter().flatten().copied().filter(|&cause| cause < event.id).collect()
 }
 
-/// The writes that the event has asked for: they are in the disk's queue since.
+/// Returns the disk writes that `event` queued.
 fn wrote(server: &Server, event: &Event) -> Vec<Wrote> {
     if event.wrote.is_none() {
         return Vec::new();
@@ -238,8 +241,8 @@ fn wrote(server: &Server, event: &Event) -> Vec<Wrote> {
     asked.map(|pending| Wrote::of(&pending.write)).collect()
 }
 
-/// A message that has just left. It is on its way, even if it will not arrive. What waited for the disk, and a copy,
-/// says what was so when it was written, and by which event that was.
+/// Returns a message that `event` put on the network, even if it will be lost. A duplicate, or a message that
+/// waited for the disk, also names the earlier event that created it.
 fn sent<'a>(network: &'a Network, name: PacketName, event: &Event) -> Option<Message<'a>> {
     let packet = network.packet(name)?;
     let mut message = Message::new(name, &packet.content);

@@ -1,5 +1,5 @@
-//! What a trace is written in: plain fields, so that a program in any language reads them. They are
-//! frozen for each version of the trace; the types of the simulator behind them may change.
+//! The JSON types of an exported trace. They are frozen for each version of the format, while the simulator's
+//! own types may change.
 
 use crate::collections::Map;
 use crate::kv::{Command, Op};
@@ -11,20 +11,20 @@ use crate::sim::{Answer, Content, Endpoint, EventId, PacketName, Server};
 use serde::Serialize;
 use std::fmt::Write as _;
 
-/// A message with its name.
+/// A message with its ID, sender and receiver.
 #[derive(Serialize)]
 pub(super) struct Message<'a> {
     name: PacketName,
     from: Endpoint,
     to: Endpoint,
-    /// Of one that has just left, and was written by an earlier event: that event.
+    /// The event that created the message, if that was earlier than the one that sends it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) written: Option<EventId>,
     #[serde(flatten)]
     says: Says<'a>,
 }
 
-/// What a message says. `term` is the sender's currentTerm when it was written.
+/// The type and fields of a message. `term` is the sender's currentTerm when it created the message.
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
 enum Says<'a> {
@@ -186,7 +186,7 @@ pub(super) struct WireEntry {
     command: Option<WireCommand>,
     #[serde(skip_serializing_if = "Option::is_none")]
     configuration: Option<Configuration>,
-    /// Bytes that are no command: what a torn write left.
+    /// The payload in hexadecimal, if a torn write left it undecodable.
     #[serde(skip_serializing_if = "Option::is_none")]
     bytes: Option<String>,
 }
@@ -217,7 +217,7 @@ impl WireEntry {
     }
 }
 
-/// Two digits a byte.
+/// Encodes bytes as hexadecimal digits.
 fn hex(bytes: &[u8]) -> String {
     bytes.iter().fold(String::with_capacity(2 * bytes.len()), |mut text, byte| {
         let _ = write!(text, "{byte:02x}");
@@ -225,7 +225,7 @@ fn hex(bytes: &[u8]) -> String {
     })
 }
 
-/// A write to the disk that was asked for.
+/// A disk write that a server requested.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Wrote {
@@ -281,7 +281,7 @@ impl Wrote {
     }
 }
 
-/// A decision.
+/// A condition of the protocol that a server evaluated, with its rule, operands and result.
 #[derive(Serialize)]
 pub(super) struct WireGuard {
     rule: Rule,
@@ -299,8 +299,7 @@ impl WireGuard {
     }
 }
 
-/// The terms of a log, each with how many entries in a row have it: the line of an event does not get
-/// longer with the run.
+/// The terms of a log's entries, run-length encoded so that trace lines don't grow with the log.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct LogTerms {
     first: Index,
@@ -314,15 +313,16 @@ impl LogTerms {
         terms
     }
 
-    /// Takes in what was written from that index on.
+    /// Re-reads the terms from index `from` on.
     pub(super) fn follow(&mut self, log: &Log, from: Index) {
         if self.first != log.first_index() || from < self.first {
             self.first = log.first_index();
             self.terms.clear();
         }
+
         let mut index = self.first;
         let mut whole = 0;
-        // What lies before `from` has not changed.
+        // Keep the runs before `from`, which have not changed.
         for (_, count) in &mut self.terms {
             if index >= from {
                 break;
@@ -332,6 +332,7 @@ impl LogTerms {
             whole += 1;
         }
         self.terms.truncate(whole);
+
         while let Some(term) = log.get(index).map(|entry| entry.term) {
             match self.terms.last_mut() {
                 Some((last, count)) if *last == term => *count += 1,
@@ -342,7 +343,7 @@ impl LogTerms {
     }
 }
 
-/// A server's state, in the paper's words where it has some.
+/// A server's state, with the paper's field names where it has them.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct State<'a> {

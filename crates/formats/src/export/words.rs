@@ -1,4 +1,4 @@
-//! A whole run in words: a line for each event, for people to read elsewhere.
+//! Exports a run as plain text, with one sentence for each event.
 
 use super::{Listener, Moment};
 use crate::explain::{Scene, Sentence, sentence};
@@ -7,18 +7,18 @@ use crate::sim::World;
 use crate::timeline::Recording;
 use std::io::{self, Write};
 
-/// How many of the last events may be looked back on to find words for one.
+/// The number of earlier events kept as context for describing an event.
 const REMEMBERED: usize = 2000;
 
-/// What just happened, as a sentence.
+/// Describes the current event of a replay in a sentence.
 #[must_use]
 pub fn in_words(moment: Moment) -> Sentence {
     let scene = Scene { servers: moment.world.servers().len() as u8, trace: moment.trace };
     sentence(moment.event, scene)
 }
 
-/// Writes a run in words as it hears of it: first what the run is, then the time and the sentence of each
-/// event that `passes`.
+/// Streams a replayed run as text: a heading, then the time and sentence of each event that the filter `F`
+/// accepts.
 #[derive(Debug)]
 pub struct Telling<W, F> {
     out: W,
@@ -26,7 +26,7 @@ pub struct Telling<W, F> {
 }
 
 impl<W: Write, F: Fn(&Sentence) -> bool> Telling<W, F> {
-    /// A text that is written there.
+    /// Creates an exporter that writes the events accepted by `passes` to `out`.
     pub fn new(out: W, passes: F) -> Telling<W, F> {
         Telling { out, passes }
     }
@@ -54,7 +54,7 @@ impl<W: Write, F: Fn(&Sentence) -> bool> Listener for Telling<W, F> {
             return Ok(());
         }
         let at_us = moment.event.at_us;
-        // A sentence may quote what somebody typed; here, a line is an event.
+        // A sentence may quote user input with line breaks, but an event must be one line.
         let words = sentence.to_string().replace(['\n', '\r'], " ");
         let words = crate::spelling::printable(&words);
         writeln!(self.out, "{:>9}.{:03} ms  {words}", at_us / 1000, at_us % 1000)

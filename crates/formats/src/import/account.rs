@@ -1,16 +1,17 @@
-//! One neutral account of a cluster, whatever system it was and whichever files told it.
+//! The data model of imported logs: the facts known about one cluster, independent of the system and the file
+//! format.
 //!
-//! Each fact has the file and the place that it comes from. Most systems tell only some kinds of facts, and logs have gaps, so
-//! nothing here relies on a fact being there.
+//! Each fact names the file and position that it comes from. Most systems log only some kinds of facts, and
+//! logs have gaps, so no code may rely on a fact being present.
 
 use crate::i18n::{Said, say};
 use crate::raft::RoleName;
 use serde::{Deserialize, Serialize, Serializer};
 
-/// A server, as its place in [`Account::servers`].
+/// A server, as an index into [`Account::servers`].
 pub type Server = u32;
 
-/// What wrote a file.
+/// The kind of an imported file: the system that wrote it, and the format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum System {
@@ -24,19 +25,19 @@ pub enum System {
     EtcdTrace,
     /// The log of a NATS server with `debug: true`.
     Nats,
-    /// What a NATS server says of its Raft groups at one moment: `/raftz`.
+    /// The status of a NATS server's Raft groups at one moment, from `/raftz`.
     NatsStatus,
-    /// The journal of PySyncObj, or the file beside it.
+    /// The journal of PySyncObj, or its metadata file.
     PySyncObj,
     /// The log of a program that uses hashicorp/raft.
     Hashicorp,
     /// A log with vector clocks, as ShiViz reads it.
     Shiviz,
-    /// The page that MIT's 6.5840 tester writes: what it did to the servers, and what it checked.
+    /// The HTML report of MIT's 6.5840 tester, with its injected faults and its checks.
     Tester,
     /// A counterexample of a TLA+ specification, as TLC prints it.
     Tlc,
-    /// The same as JSON: `-dumpTrace json`.
+    /// A counterexample of TLC as JSON, from `-dumpTrace json`.
     TlcJson,
     /// A run of a specification in ITF, the format of Apalache and Quint.
     Itf,
@@ -46,24 +47,24 @@ impl System {
     pub(super) const FIRST: System = System::Ovsdb;
     pub(super) const LAST: System = System::Itf;
 
-    /// What it is called in a sentence.
+    /// Returns the system's display name.
     #[must_use]
     pub fn name(self) -> Said {
         say!("foreign-system", system = self.word())
     }
 
-    /// What a file of it is called in a sentence.
+    /// Returns the display name of this kind of file.
     #[must_use]
     pub fn file(self) -> Said {
         say!("foreign-file", system = self.word())
     }
 
-    /// Its name, by which messages select.
+    /// Returns the key that selects this format's variant of a translated message.
     pub(super) fn word(self) -> String {
         format!("{self:?}")
     }
 
-    /// Stands for all kinds of files that a cluster of this system writes: they make one account.
+    /// Returns one representative for all formats of the same system, whose files are merged.
     pub(super) fn family(self) -> System {
         match self {
             System::EtcdLog => System::EtcdWal,
@@ -72,26 +73,27 @@ impl System {
         }
     }
 
-    /// Whether its files tell everything that a server had on its disk, in this order.
+    /// Whether this format records everything that a server persisted, in order.
     #[must_use]
     pub fn is_a_log(self) -> bool {
         use System::{EtcdWal, Itf, Ovsdb, PySyncObj, Tlc, TlcJson};
         matches!(self, Ovsdb | EtcdWal | PySyncObj | Tlc | TlcJson | Itf)
     }
 
-    /// Whether its files tell where a server's log and commitIndex are; else they mention them now and then.
+    /// Whether this format tracks a server's last log index and commitIndex. Others mention them only
+    /// occasionally.
     #[must_use]
     pub fn tells_logs(self) -> bool {
         self.is_a_log() || matches!(self, System::EtcdTrace | System::NatsStatus)
     }
 
-    /// Whether its files have terms and roles. Others have only events.
+    /// Whether this format has terms and roles. Others have only events.
     #[must_use]
     pub fn tells_terms(self) -> bool {
         !matches!(self, System::Shiviz | System::Tester)
     }
 
-    /// What places in its files are counted in.
+    /// Returns the unit of positions in files of this format.
     fn unit(self) -> &'static str {
         match self {
             System::EtcdWal | System::PySyncObj => "byte",
@@ -102,64 +104,65 @@ impl System {
     }
 }
 
-/// What is known of a cluster.
+/// Everything that the imported files say about one cluster.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Account {
-    /// The system that it runs.
+    /// The system that the cluster runs.
     pub system: System,
     /// The cluster's name or ID, if the files have one. For NATS, the Raft group.
     pub cluster: Option<String>,
-    /// The files that tell of it.
+    /// The files that the facts come from.
     pub files: Vec<File>,
-    /// Its servers, by name.
+    /// The cluster's servers, sorted by name.
     pub servers: Vec<Named>,
     /// By how much clocks were put forward, so that no message arrives before it is sent.
     pub clocks: Vec<Shift>,
-    /// What happened, in an order that respects causes: see `order.rs`.
+    /// All facts, in causal order.
     pub facts: Vec<Fact>,
 }
 
-/// A file, and how much of it was read.
+/// An imported file, and how much of it was read.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct File {
-    /// As it was named.
+    /// The file's name.
     pub name: String,
-    /// What wrote it.
+    /// The file's format.
     pub system: System,
-    /// How many facts of this account come from it.
+    /// The number of this cluster's facts that come from the file.
     pub facts: usize,
-    /// What was left out, and how many there were of it.
+    /// The skipped lines or records, counted by reason.
     pub left_out: Vec<LeftOut>,
-    /// What is wrong with it. Everything else was read.
+    /// The damaged places in the file. Everything else was read.
     pub damage: Vec<Damage>,
 }
 
 impl File {
-    /// Whether the file before it is missing, so that nothing is known of its server's log at its beginning.
+    /// Whether the previous log segment is missing, so that the server's log at the start of this file is
+    /// unknown.
     pub(super) fn follows_gap(&self) -> bool {
         self.damage.first().is_some_and(|damage| damage.what == missing_segment())
     }
 }
 
-/// The remark on a file that does not go on where the one before it ends.
+/// Returns the message for a gap between two log segments.
 pub(super) fn missing_segment() -> Said {
     say!("foreign-missing-segment")
 }
 
-/// Something that a file has and the account has not.
+/// A count of the input that was skipped for one reason.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LeftOut {
-    /// What, and why.
+    /// Describes the skipped input and the reason.
     pub what: Said,
     /// How many lines, records or files.
     pub count: u64,
 }
 
 impl LeftOut {
-    /// Whether it was left out because of a limit, and not for what it is.
+    /// Whether the input was skipped because of a size limit, rather than as irrelevant.
     pub(super) fn is_beyond_limit(&self) -> bool {
         self.what.name() == "foreign-beyond"
     }
@@ -171,168 +174,169 @@ impl LeftOut {
 pub struct Damage {
     /// The line, or in binary files the byte.
     pub at: u64,
-    /// What is wrong there.
+    /// Describes the damage.
     pub what: Said,
-    /// Whether it is no fault: a crash leaves files like this, or a file was not given.
+    /// Whether the damage is harmless: typical of a crash, or due to a file that was not supplied.
     pub usual: bool,
 }
 
-/// A server's names.
+/// The display name and ID of an imported server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Named {
-    /// As it is told in sentences: the name that people gave it, or else its ID.
+    /// The name given by the operator, or else the ID.
     pub name: String,
-    /// As the system itself names it.
+    /// The ID that the system uses internally.
     pub id: String,
 }
 
-/// A clock that was put forward.
+/// A correction of a server's clock, which makes its timestamps respect causality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Shift {
-    /// Whose clock.
+    /// The server whose clock was put forward.
     pub server: Server,
-    /// By how many microseconds.
+    /// The time added, in microseconds.
     pub by_us: i64,
 }
 
-/// Something that happened to a server, or that it did.
+/// One event or state change of a server, extracted from an imported file.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Fact {
-    /// To which server.
+    /// The server that the fact is about.
     pub server: Server,
-    /// When, in microseconds since 1970 by the clock of whoever wrote it down; many files have no times.
+    /// Unix time in microseconds, by the clock of the file's writer. Many formats have no times.
     pub at_us: Option<i64>,
-    /// The file that says so, as its place in [`Account::files`].
+    /// The source file, as an index into [`Account::files`].
     pub file: u32,
-    /// Where in that file: the line, counted from 1; the byte in binary files, and the state in traces of specifications.
+    /// The position in the source file: a line counted from 1, a byte offset in binary files, or a state's
+    /// number in TLA+ traces.
     pub at: u64,
-    /// What.
+    /// The kind of fact, with its details.
     #[serde(flatten)]
     pub what: What,
 }
 
-/// What can happen.
+/// The kinds of facts that imported files can report about a server.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "what", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum What {
-    /// Its process starts.
+    /// The server's process starts.
     Started,
-    /// Its process ends.
+    /// The server's process ends.
     Crashed,
     /// The network is split, or whole again. This concerns all servers.
     Partition {
         /// The servers that reach each other; no groups if all do.
         groups: Box<[Box<[Server]>]>,
     },
-    /// A test says something about the whole cluster.
+    /// Free text: a tester's annotation, or a server's stated reason for an action.
     Remark {
-        /// Its words.
+        /// The text as in the file.
         text: Box<str>,
     },
-    /// It is in this term now.
+    /// The server enters a term.
     Term {
-        /// The term.
+        /// The server's currentTerm.
         term: u64,
     },
-    /// It takes on a role.
+    /// The server takes on a role.
     Role {
-        /// Which one.
+        /// The new role.
         role: Role,
-        /// Its term.
+        /// The server's currentTerm.
         term: u64,
     },
-    /// It votes.
+    /// The server grants its vote.
     Vote {
-        /// In which term.
+        /// The term of the election.
         term: u64,
-        /// For whom.
+        /// The candidate that gets the vote.
         candidate: Server,
         /// The last entries of the voter's and of the candidate's log.
         #[serde(skip_serializing_if = "Option::is_none")]
         logs: Option<Box<[Last; 2]>>,
     },
-    /// It says whether it would vote for a server, which binds it to nothing (D9.6).
+    /// The server answers a PreVote request, which is not binding (D9.6).
     PreVote {
-        /// The term that it is in.
+        /// The voter's currentTerm.
         term: u64,
-        /// Who asked.
+        /// The server that asked for the pre-vote.
         candidate: Server,
-        /// Whether it would.
+        /// Whether the pre-vote was granted.
         granted: bool,
     },
-    /// It refuses its vote.
+    /// The server refuses its vote.
     Refused {
-        /// The term that it is in.
+        /// The voter's currentTerm.
         term: u64,
-        /// To whom.
+        /// The candidate that asked for the vote.
         candidate: Server,
     },
-    /// It learns who leads a term.
+    /// The server learns who leads a term.
     Follows {
-        /// The term.
+        /// The leader's term.
         term: u64,
-        /// The leader.
+        /// The server recognised as leader.
         leader: Server,
     },
-    /// Its log begins after a snapshot that covers everything up to here.
+    /// The server takes or installs a snapshot.
     Snapshot {
         /// The last entry in the snapshot.
         #[serde(flatten)]
         last: Last,
     },
-    /// It appends an entry. Entries from there on that it had before are gone.
+    /// The server appends an entry, replacing any entries from that index on.
     Entry {
-        /// Its index and term.
+        /// The entry's index and term.
         #[serde(flatten)]
         last: Last,
-        /// What it carries.
+        /// The kind of payload.
         kind: Kind,
-        /// Equal contents have equal numbers.
+        /// A hash of the payload.
         #[serde(serialize_with = "in_hex")]
         content: u64,
     },
-    /// Its log ends here: told by systems that don't tell the entries.
+    /// The length of the server's log, from formats that don't list the entries.
     LogEnd {
         /// The index of the last entry.
         index: u64,
     },
-    /// Its commitIndex is this now.
+    /// The server's commitIndex changes.
     Commit {
-        /// The index.
+        /// The new commitIndex.
         index: u64,
     },
-    /// The voters of the configuration that it uses.
+    /// The server switches to a configuration.
     Voters {
-        /// In the order of their numbers.
+        /// The voting members, in ascending order.
         voters: Box<[Server]>,
     },
-    /// As a leader, it begins to hand leadership over.
+    /// The leader begins a leadership transfer.
     Transfer {
-        /// To whom.
+        /// The intended new leader.
         to: Server,
     },
-    /// It has left the cluster.
+    /// The server has left the cluster.
     Left,
-    /// It sends a message.
+    /// The server sends a message.
     Sent {
-        /// Which one.
+        /// The message sent.
         #[serde(flatten)]
         message: Box<Message>,
     },
-    /// It receives a message.
+    /// The server receives a message.
     Received {
-        /// Which one.
+        /// The message received.
         #[serde(flatten)]
         message: Box<Message>,
     },
-    /// Something else, in the words of the file.
+    /// An uninterpreted event with a vector clock, as in a ShiViz log.
     Event {
-        /// Those words.
+        /// The event's description in the file.
         text: Box<str>,
-        /// How many events of each server can have had an effect on this one, itself included.
+        /// The event's vector clock, which counts the event itself.
         clock: Box<[(Server, u64)]>,
     },
 }
@@ -342,17 +346,17 @@ fn in_hex<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error>
     serializer.collect_str(&format_args!("{number:016x}"))
 }
 
-/// What a server is.
+/// The Raft role of an imported server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Role {
-    /// It follows a leader, or waits for one.
+    /// Follows a leader, or waits for one.
     Follower,
-    /// It asks whether it could win an election, without starting one (D9.6).
+    /// Asks whether it could win an election, without starting one (D9.6).
     PreCandidate,
-    /// It started an election.
+    /// Has started an election.
     Candidate,
-    /// It leads.
+    /// Has won the election of its term.
     Leader,
 }
 
@@ -370,9 +374,9 @@ impl From<Role> for RoleName {
 /// An entry, by index and term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Last {
-    /// Its index. Where a log begins differs among systems.
+    /// The entry's index. The first index of a log differs among systems.
     pub index: u64,
-    /// The term in which it was created.
+    /// The term in which the entry was created.
     pub term: u64,
 }
 
@@ -384,15 +388,15 @@ impl Last {
     }
 }
 
-/// What an entry carries.
+/// The kind of payload in an imported log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Kind {
-    /// Something of a client's, or of the system above Raft.
+    /// A command for the state machine.
     Data,
     /// A configuration, or a change of it.
     Configuration,
-    /// Nothing: a new leader appends one (§8).
+    /// The empty entry that a new leader appends (§8).
     Noop,
 }
 
@@ -400,7 +404,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Message {
-    /// Its kind, as the system calls it.
+    /// The message's type, as the system calls it.
     pub kind: Box<str>,
     /// The sender.
     pub from: Server,
@@ -408,38 +412,40 @@ pub struct Message {
     pub to: Server,
     /// The sender's term.
     pub term: u64,
-    /// The entry that it refers to, as the system counts: the previous one, the last one, or the one acknowledged.
+    /// The log index in the message. Depending on the type, that of the previous, the last or the
+    /// acknowledged entry.
     pub index: u64,
-    /// The term of that entry; 0 if the message has none.
+    /// The term of the entry at `index`; 0 if the message has none.
     pub log_term: u64,
-    /// The commitIndex that it carries; 0 if it has none.
+    /// The commitIndex in the message; 0 if it has none.
     pub commit: u64,
-    /// How many entries it carries.
+    /// The number of entries in the message.
     pub entries: u64,
-    /// Whether it is a refusal.
+    /// Whether the message rejects a request.
     pub reject: bool,
 }
 
-/// Who led a term.
+/// The leader of a term, with the evidence for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Leader {
     /// The leader.
     pub server: Server,
-    /// The first fact that shows it, as its place in [`Account::facts`].
+    /// The first fact that shows the leader, as an index into [`Account::facts`].
     pub fact: usize,
     /// No file names the leader, but a majority voted for it and there are entries of the term.
     pub by_votes: bool,
 }
 
 impl Account {
-    /// A server's name, for sentences.
+    /// Returns a server's display name.
     #[must_use]
     pub fn name(&self, server: Server) -> &str {
         self.servers.get(server as usize).map_or("?", |named| &named.name)
     }
 
-    /// Which file was not read whole because of which limit, if one was not. Then nothing is known to have held.
+    /// Describes the first file that exceeded a size limit, if any. In that case no property counts as
+    /// verified.
     #[must_use]
     pub fn limit(&self) -> Option<Said> {
         self.files.iter().find_map(|file| {
@@ -448,24 +454,24 @@ impl Account {
         })
     }
 
-    /// Where a fact stands: "a.db, line 12".
+    /// Formats the source location of a fact, such as "a.db, line 12".
     #[must_use]
     pub fn place(&self, fact: &Fact) -> Said {
         place(&self.files[fact.file as usize], fact.at)
     }
 
-    /// The system whose file tells a fact.
+    /// Returns the format of the file that a fact comes from.
     #[must_use]
     pub fn system_of(&self, fact: &Fact) -> System {
         self.files[fact.file as usize].system
     }
 }
 
-/// A place in a file: "a.db, line 12".
+/// Formats a position in a file, such as "a.db, line 12".
 #[must_use]
 pub fn place(file: &File, at: u64) -> Said {
     let unit = file.system.unit();
-    // Not as a number: places are looked up, not read.
+    // Pass a string, so that the position gets no thousands separators.
     say!("foreign-place", file = file.name.as_str(), unit, at = at.to_string())
 }
 
@@ -482,7 +488,7 @@ impl Fact {
 }
 
 impl What {
-    /// Shows each server that it names.
+    /// Calls `see` on each server that the fact mentions.
     pub(super) fn each_server(&mut self, see: &mut dyn FnMut(&mut Server)) {
         match self {
             What::Vote { candidate: server, .. }
@@ -510,7 +516,7 @@ impl What {
         }
     }
 
-    /// How many bytes it takes beside its fact.
+    /// Returns the size of the fact's heap allocations, in bytes.
     pub(super) fn boxed_bytes(&self) -> usize {
         match self {
             What::Vote { logs: Some(logs), .. } => size_of_val(&**logs),
@@ -525,13 +531,14 @@ impl What {
         }
     }
 
-    /// The term that the server itself states. A vote may be told by the candidate's file, at any distance from the voter's own lines.
+    /// Returns the term if the server logged it itself. Votes don't count: they may come from the candidate's
+    /// file, out of order with the voter's own lines.
     pub(super) fn own_term(&self) -> Option<u64> {
         self.term().filter(|_| !matches!(self, What::Vote { .. } | What::Refused { .. }))
     }
 
-    /// The term that the server is in for certain when this happens. That of an entry says nothing: a leader also sends
-    /// entries of earlier terms.
+    /// Returns the server's currentTerm, if this fact proves it. An entry's term does not, since leaders also
+    /// send entries of earlier terms.
     pub(super) fn term(&self) -> Option<u64> {
         match *self {
             What::Term { term }

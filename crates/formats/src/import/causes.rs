@@ -1,25 +1,27 @@
-//! What servers say about why they start an election, step down or refuse a vote.
+//! Recognises the log lines in which servers say why they start an election, step down or refuse a vote.
 //!
-//! Readers keep such a line as a [`What::Remark`] in the log's own words, and the story recognises it here.
+//! Readers keep such a line verbatim as a [`What::Remark`]. The list of key events attaches it to the event
+//! that it explains.
 
 use super::account::{Account, Fact, System, What};
 use crate::i18n::{Said, say};
 
-/// What a cause leads to.
+/// The event that is expected to follow a logged reason.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Consequence {
     Election,
     SteppingDown,
     Refusal,
-    /// Nothing that a later line tells.
+    /// No later log line is expected.
     None,
 }
 
-/// A cause: its words in small letters, its variant of the message `foreign-cause`, and what follows from it.
+/// A reason that servers log: its phrase in lower case, its variant of the message `foreign-cause`, and its
+/// consequence.
 pub(super) struct KnownCause(pub(super) &'static str, &'static str, pub(super) Consequence);
 
-/// Of hashicorp/raft (`raft.go`, `replication.go`), etcd's Raft (`raft.go`, `node.go`) and NATS (`raft.go`). Longer words come
-/// before those that they contain.
+/// The phrases of hashicorp/raft (`raft.go`, `replication.go`), etcd's Raft (`raft.go`, `node.go`) and NATS
+/// (`raft.go`). The first match wins, so more specific phrases come first.
 pub(super) static CAUSES: [KnownCause; 20] = [
     KnownCause("not triggering a leader election", "noVoter", Consequence::None),
     KnownCause("not part of stable configuration, aborting election", "noVoter", Consequence::None),
@@ -43,25 +45,26 @@ pub(super) static CAUSES: [KnownCause; 20] = [
     KnownCause("stepping down from leader, detected higher term", "term", Consequence::SteppingDown),
 ];
 
-/// How a remark begins that says that a server of hashicorp/raft tries to win a term. The term follows, if it is known.
+/// The start of the remark that a hashicorp/raft server tries to win an election. The term follows, if it is
+/// known.
 pub(super) const ATTEMPT: &str = "entering candidate state";
-/// The same for a server that becomes a leader or a follower in a term that is not known.
+/// The remarks that a server becomes a leader or a follower in an unknown term.
 pub(super) const LEADS: &str = "entering leader state";
 pub(super) const FOLLOWS: &str = "entering follower state";
 
 impl KnownCause {
-    /// The cause that a sentence of a log states.
+    /// Finds the known cause that a log message states.
     pub(super) fn of(sentence: &str) -> Option<&'static KnownCause> {
         let sentence = sentence.to_ascii_lowercase();
         CAUSES.iter().find(|cause| sentence.contains(cause.0))
     }
 
-    /// Whether it only says that a peer has a higher term, which every follower hears in every election.
+    /// Whether the cause is merely a peer's higher term, which every follower sees in every election.
     pub(super) fn is_higher_term(&self) -> bool {
         self.1 == "term"
     }
 
-    /// A clause about the server that logged these words.
+    /// Describes the cause as a clause, naming the peer that the log message `words` mentions.
     pub(super) fn said(&self, account: &Account, words: &str) -> Said {
         let after = [" from ", " lost leader ", ": peer=", "peer {Voter "];
         let peer = after.iter().find_map(|mark| words.split_once(mark)?.1.split([' ', ',']).next());
@@ -69,6 +72,7 @@ impl KnownCause {
         let known =
             |id| account.servers.iter().find(|server| server.id == id).map(|server| server.name.as_str());
         let name = peer.map(|peer| known(peer).unwrap_or(peer)).unwrap_or_default();
+
         say!(
             "foreign-cause",
             cause = self.1,
@@ -78,7 +82,8 @@ impl KnownCause {
     }
 }
 
-/// The words of a fact, if they are a server's own. Other remarks are a tester's.
+/// Returns the text of a remark that a server logged. Returns `None` for a tester's remarks and for other
+/// facts.
 pub(super) fn own_words<'a>(account: &Account, fact: &'a Fact) -> Option<&'a str> {
     match &fact.what {
         What::Remark { text } if account.system_of(fact) != System::Tester => Some(text),

@@ -1,4 +1,4 @@
-//! The checksums that files carry, and one of our own to compare contents by.
+//! Checksums for verifying imported files, and a hash for comparing the payloads of log entries.
 
 use serde_json::Value;
 
@@ -84,7 +84,7 @@ pub fn crc32(data: &[u8]) -> u32 {
     GZIP.of(0, data)
 }
 
-/// A number for some bytes; different ones have different numbers, but for one case in 2^64 (FNV-1a).
+/// Hashes a payload with 64-bit FNV-1a.
 pub(super) fn content(data: &[u8]) -> u64 {
     more(0xcbf2_9ce4_8422_2325, data)
 }
@@ -93,7 +93,7 @@ fn more(before: u64, data: &[u8]) -> u64 {
     data.iter().fold(before, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
-/// A number for a JSON value. The fields of an object may stand in any order: each server writes them in its own.
+/// Hashes a JSON value regardless of the order of object fields, which differs between servers.
 pub(super) fn value(json: &Value) -> u64 {
     match json {
         Value::Object(fields) => {

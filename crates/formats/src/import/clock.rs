@@ -1,7 +1,8 @@
-//! Times as logs write them.
+//! Finds and parses timestamps in log lines.
 
-/// Microseconds since 1970 of a time such as `2026-12-18T18:45:24.741Z`, `2026/12/18 18:48:03.496114` or
-/// `2026-12-18T18:45:24.741+0100`. One without a zone is taken as UTC: only differences matter.
+/// Parses a leading timestamp such as `2026-12-18T18:45:24.741Z`, `2026/12/18 18:48:03.496114` or
+/// `2026-12-18T18:45:24.741+0100` into Unix microseconds. A missing zone means UTC, since only differences
+/// matter.
 pub(super) fn moment(text: &str) -> Option<i64> {
     let number = |from: usize, to: usize| {
         let digits = text.get(from..to)?;
@@ -10,11 +11,13 @@ pub(super) fn moment(text: &str) -> Option<i64> {
     if !matches!(text.as_bytes().get(4..14)?, [b'-' | b'/', _, _, b'-' | b'/', _, _, _, _, _, b':']) {
         return None;
     }
+
     let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
     let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
     if !(1..=12).contains(&month) || !(1..=31).contains(&day) || hour > 23 || minute > 59 || second > 60 {
         return None;
     }
+
     let mut rest = text.get(19..)?;
     let mut micros = 0;
     if let Some(fraction) = rest.strip_prefix(['.', ',']) {
@@ -22,24 +25,26 @@ pub(super) fn moment(text: &str) -> Option<i64> {
         micros = format!("{:0<6.6}", &fraction[..end]).parse().ok()?;
         rest = &fraction[end..];
     }
+
     let seconds = ((days(year, month, day) * 24 + hour) * 60 + minute) * 60 + second - zone(rest)?;
     Some(seconds * 1_000_000 + micros)
 }
 
-/// The first time anywhere in a line.
+/// Returns the first timestamp in a line.
 pub(super) fn first(line: &str) -> Option<i64> {
     all(line).next().or_else(|| without_year(line))
 }
 
-/// The last time in the beginning of a line: the server's own comes after those of collectors.
+/// Returns the last timestamp in a line's prefix. That is the server's own, since log collectors prepend
+/// theirs.
 pub(super) fn last(prefix: &str) -> Option<i64> {
     all(prefix).last().or_else(|| without_year(prefix))
 }
 
-/// The year that times without one are put into: a leap year in which no log was written.
+/// The placeholder for timestamps without a year: a leap year in which no Raft log was written.
 const NO_YEAR: i64 = 1972;
 
-/// A time as syslog and journalctl write it: `Mar  2 10:00:00`.
+/// Parses a timestamp of syslog or journalctl, such as `Mar  2 10:00:00`.
 fn without_year(text: &str) -> Option<i64> {
     const MONTHS: [&str; 12] =
         ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
@@ -59,7 +64,7 @@ fn all(text: &str) -> impl Iterator<Item = i64> {
     text.match_indices(['-', '/']).filter_map(|(at, _)| moment(text.get(at.checked_sub(4)?..)?))
 }
 
-/// Seconds east of Greenwich, of `Z`, `+0100`, `+01:00`, or of nothing.
+/// Parses a zone (`Z`, `+0100`, `+01:00` or none) into seconds east of UTC.
 fn zone(text: &str) -> Option<i64> {
     let sign = match text.bytes().next() {
         Some(b'+') => 1,
@@ -85,7 +90,7 @@ mod tests {
 
     #[test]
     fn times_are_read_as_logs_write_them() {
-        // From `date -u -d … +%s`.
+        // The expected values come from `date -u -d … +%s`.
         let table = [
             ("1970-01-01T00:00:00Z", 0),
             ("2000-02-29T12:00:00.5Z", 951_825_600_500_000),

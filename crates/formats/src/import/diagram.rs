@@ -1,6 +1,7 @@
-//! The space-time diagram of an account: events in their order, and the messages between them.
+//! Builds the space-time diagram of an imported log: its events in order, and the messages between them.
 //!
-//! No file numbers its messages. An arrow follows from equal contents or from vector clocks, and says whether it is certain.
+//! No format gives messages an ID. So arrows are inferred from equal contents or from vector clocks, and
+//! marked if uncertain.
 
 use super::account::{Account, Fact, Message, Server, What};
 use crate::i18n::{Said, say};
@@ -8,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 
-/// The most events in a diagram. Of a longer account, those nearest to the steps of the story are kept.
+/// The maximum number of events in a diagram. Of a longer log, those nearest to the key events are kept.
 pub const POINTS_MAX: usize = 20_000;
 /// The most senders that are considered for one event with a vector clock.
 const SENDERS_MAX: usize = 64;
@@ -19,15 +20,15 @@ const LABEL_MAX: usize = 40;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Point {
-    /// Its place in [`Account::facts`].
+    /// An index into [`Account::facts`].
     pub fact: usize,
-    /// Where it happened.
+    /// The server at which the event happened.
     pub server: Server,
     /// The kind of message, or the beginning of the event's text, as in the file.
     pub label: Option<String>,
-    /// Which message is sent or received. Other events are steps of the story, and have their sentences there.
+    /// Describes the message sent or received. `None` for other events, which the view's steps describe.
     pub sentence: Option<String>,
-    /// The file and the place that say so.
+    /// The source file and position.
     pub place: String,
     /// How many events were left out before this one.
     pub left_out: usize,
@@ -35,31 +36,35 @@ pub struct Point {
     pub arrows: Vec<Arrow>,
 }
 
-/// A message that arrives at a point.
+/// An arrow for a message, stored at the event that receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrow {
-    /// The point at which it was sent.
+    /// The index of the sending event in the diagram.
     pub from: usize,
-    /// Whether no other point fits, short of a duplicate made by the network.
+    /// Whether only this event can have sent the message, unless the network duplicated one.
     pub certain: bool,
 }
 
-/// The diagram around the facts `steps`, which are in order. It is empty if the files have neither messages nor vector clocks.
+/// Builds the diagram around the facts with the ascending indexes `steps`. It is empty if the files have
+/// neither messages nor vector clocks.
 pub(super) fn diagram(account: &Account, steps: &[usize]) -> Vec<Point> {
     let facts = &account.facts;
     if facts.iter().all(|fact| label(fact).is_none()) {
         return Vec::new();
     }
+
     let is_drawn = |fact: &usize| label(&facts[*fact]).is_some() || steps.binary_search(fact).is_ok();
     let events: Vec<usize> = (0..facts.len()).filter(is_drawn).collect();
     let centres: Vec<usize> = steps.iter().filter_map(|step| events.binary_search(step).ok()).collect();
-    // Events with clocks are all in the story, so the diagram leaves out what the story does.
+    // Every event with a vector clock is a key event, so no context is added around those.
     let reach = if facts.iter().any(|fact| clock(fact).is_some()) { 0 } else { events.len() };
+
     let (mut points, mut next) = (Vec::new(), 0);
     for event in windows(&centres, reach, events.len()).into_iter().flatten() {
         points.push(point(account, events[event], event - next));
         next = event + 1;
     }
+
     link_messages(facts, &mut points);
     link_clocks(facts, &mut points);
     points
@@ -107,18 +112,18 @@ fn sentence(account: &Account, what: &What) -> Option<Said> {
     Some(say!("foreign-message", sent, kind = kind.as_ref(), from, to, fields))
 }
 
-/// The point of a fact, if it was kept.
+/// Returns the position of a fact in the diagram, or `None` if it is not drawn.
 #[must_use]
 pub fn point_of(points: &[Point], fact: usize) -> Option<usize> {
     points.binary_search_by_key(&fact, |point| point.fact).ok()
 }
 
-/// The facts that sent equal messages, as heartbeats are.
+/// The sending events of messages that can't be told apart, such as heartbeats.
 #[derive(Default)]
 struct Copies {
     under_way: Vec<usize>,
     last: Option<usize>,
-    /// Several have been under way at once, and not all of them have arrived.
+    /// Whether several copies were in flight at once, so that a receipt can't be matched with certainty.
     mixed: bool,
 }
 
@@ -129,8 +134,9 @@ impl Copies {
         self.last = Some(fact);
     }
 
-    /// The fact that sent the copy that arrives now, and whether that is certain. It takes the latest: with the earliest, one
-    /// lost heartbeat would shift all later arrows. If none is under way, the network has duplicated one.
+    /// Matches a receipt to a sending fact, and returns whether the match is certain. It picks the latest:
+    /// with the earliest, one lost heartbeat would shift all later arrows. If none is in flight, the network
+    /// has duplicated one.
     fn receive(&mut self) -> Option<(usize, bool)> {
         self.under_way.pop().map(|fact| (fact, !self.mixed)).or(self.last.map(|fact| (fact, false)))
     }
@@ -143,6 +149,7 @@ fn link_messages(facts: &[Fact], points: &mut [Point]) {
         _ => None,
     });
     let mut all: HashMap<&Message, Copies> = received.collect();
+
     for (number, fact) in facts.iter().enumerate() {
         let (What::Sent { message } | What::Received { message }) = &fact.what else { continue };
         let Some(copies) = all.get_mut(&**message) else { continue };
@@ -171,6 +178,7 @@ fn link_clocks(facts: &[Fact], points: &mut [Point]) {
         let Some(clock) = clock(fact) else { continue };
         let before = latest.insert(fact.server, clock).unwrap_or_default();
         let Some(point) = point_of(points, number) else { continue };
+
         let before: BTreeMap<Server, u64> = crate::collections::gathered(before.iter().copied());
         let is_new = |(server, count): &Tick| *server != fact.server && before.get(server) < Some(count);
         let news: Vec<Tick> = clock.iter().copied().filter(is_new).collect();
@@ -179,7 +187,7 @@ fn link_clocks(facts: &[Fact], points: &mut [Point]) {
     }
 }
 
-/// Arrows from those of the events `news` that no other one of them knew of.
+/// Returns arrows from the newly learnt events `news`, except those implied transitively by another of them.
 fn direct(news: &[Tick], drawn: &HashMap<Tick, (usize, &[Tick])>) -> Vec<Arrow> {
     let mut left: BTreeMap<Server, u64> = crate::collections::gathered(news.iter().copied());
     for sender in news.iter().take(SENDERS_MAX) {
@@ -189,8 +197,9 @@ fn direct(news: &[Tick], drawn: &HashMap<Tick, (usize, &[Tick])>) -> Vec<Arrow> 
             }
         }
     }
+
     let senders: Vec<_> = left.into_iter().take(SENDERS_MAX).map(|tick| drawn.get(&tick)).collect();
-    // An event that is missing may have passed the others on.
+    // An event missing from the diagram may have relayed the others, so their arrows would not be direct.
     let certain = news.len() <= SENDERS_MAX && senders.iter().all(Option::is_some);
     senders.into_iter().flatten().map(|(from, _)| Arrow { from: *from, certain }).collect()
 }

@@ -1,4 +1,4 @@
-//! What one file says, as its reader has it so far.
+//! Collects the facts, server names and damage that a reader finds in one file, within limits on memory.
 
 use super::account::{Damage, Fact, LeftOut, Server, System, What};
 use crate::collections;
@@ -10,36 +10,37 @@ const FACT_BYTES_MAX: usize = 256_000_000;
 /// The most names of servers in one file, and the longest name in bytes.
 const NAMES_MAX: usize = 1024;
 const NAME_MAX: usize = 1024;
-/// The most strands of one file: ordering looks at each strand for each fact.
+/// The maximum number of fact sequences in one file. Merging scans all sequences for each fact.
 const STRANDS_MAX: usize = 256;
 
-/// How many facts back a remark is looked for.
+/// The number of recent facts that [`Draft::confirm`] searches for a remark.
 const CONFIRMED_WITHIN: usize = 1000;
 
-/// Stands for the name of the file in the name of a server that the file does not name. No text has a NUL.
+/// A placeholder for the file's name, within the name of an anonymous server. Decoded text never contains
+/// NUL.
 const FILE: char = '\0';
-/// Changes of the configuration that are closer than this are one, in microseconds.
+/// Configuration changes within this many microseconds are reported as one.
 const CHANGE_US: i64 = 1_000_000;
 
-/// A place in [`Draft::strands`].
+/// An index into [`Draft::strands`].
 pub(super) type StrandId = usize;
 
-/// Facts in an order that is known, all of one cluster.
+/// Facts of one cluster whose order is certain, such as one server's lines in a log.
 #[derive(Clone, Debug)]
 pub(super) struct Strand {
     /// The cluster's name, where the file has one.
     pub(super) cluster: Option<String>,
-    /// The server that wrote it, if it was one.
+    /// The server that wrote these facts, if it was a single one.
     pub(super) owner: Option<Server>,
-    /// Where it begins, in a measure of its system: two strands of one server that begin alike are copies of one file, taken at
-    /// different times; else one goes on where the other ended.
+    /// The start, in a unit that depends on the format. Two sequences of one server with the same start are
+    /// copies of one file, taken at different times. Otherwise one continues the other.
     pub(super) begins: i64,
     pub(super) facts: Vec<Fact>,
-    /// The voters that were told last, and those that wait to be told. A server that starts builds its configuration up
-    /// again, one member after the other.
+    /// The last reported voters. A change waits in `new_voters`, because a restarting server logs its
+    /// configuration one member at a time.
     voters: Vec<Server>,
     new_voters: Option<(u64, Option<i64>, Vec<Server>)>,
-    /// The server has started again, and has not yet built its configuration up again.
+    /// Whether the server has restarted and not yet logged its whole configuration.
     rebuilding: bool,
 }
 
@@ -48,34 +49,34 @@ pub(super) struct Strand {
 pub(super) struct Names {
     /// All names by which systems know it; two servers that share one are the same.
     pub(super) ids: Vec<String>,
-    /// The name that people gave it.
+    /// The name given by the operator.
     pub(super) label: Option<String>,
-    /// Whether its lines do not name it.
+    /// Whether the server never identifies itself in the file.
     is_unnamed: bool,
 }
 
-/// Why something was left out.
+/// Why a line or record was skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Left {
     /// Lines that are not about Raft.
     Lines,
-    /// Lines or records about Raft that tell nothing that an account holds.
+    /// Lines or records about Raft that yield no fact.
     Details,
     /// Answers to vote requests whose term can't be known.
     Answers,
-    /// Lines that can be of several servers in the file.
+    /// Lines that can't be attributed to a single server.
     Unattributed,
     /// Lines in which a server becomes the leader of a term that is not known.
     Terms,
-    /// Variables of a specification that raft.tla does not have, or that an account has no place for.
+    /// Variables of a TLA+ specification that the importer does not use.
     Variables,
-    /// Clients' operations, which are a history.
+    /// Client operations, which are imported separately as a history.
     Operations,
-    /// What lies beyond a limit. It may hold a violation.
+    /// Input beyond a size limit. It may hide a violation.
     Beyond(Limit),
 }
 
-/// A limit on one file.
+/// A size limit on one imported file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Limit {
     Facts,
@@ -87,6 +88,7 @@ pub(super) enum Limit {
     Records,
 }
 
+/// The facts and diagnostics that a reader has extracted from one file so far.
 #[derive(Debug)]
 pub(super) struct Draft {
     pub(super) system: System,
@@ -122,7 +124,7 @@ impl Draft {
         }
     }
 
-    /// The server with that name; a new one if nobody has had it.
+    /// Returns the server with this ID, and adds it if it is new.
     pub(super) fn server(&mut self, id: &str) -> Server {
         if let Some(known) = self.known.get(id) {
             return *known;
@@ -131,20 +133,21 @@ impl Draft {
             // Any server will do, since nothing more is kept.
             return 0;
         }
+
         let server = self.servers.len() as Server;
         self.servers.push(Names { ids: vec![id.into()], ..Names::default() });
         self.known.insert(id.into(), server);
         server
     }
 
-    /// Counts a new name. Whether there is room for it.
+    /// Counts a new server name. Returns whether it is within the limits.
     fn admits(&mut self, name: &str) -> bool {
         self.names = self.names.saturating_add(1);
         self.full = self.full.or((self.names > NAMES_MAX || name.len() > NAME_MAX).then_some(Limit::Names));
         self.full.is_none()
     }
 
-    /// The file gives this address for that ID.
+    /// Records that the server `id` was seen at `address`.
     pub(super) fn address(&mut self, id: &str, address: &str) {
         if self.addresses.len() < NAMES_MAX && id.len().max(address.len()) <= NAME_MAX {
             let ids = self.addresses.entry(address.into()).or_default();
@@ -155,13 +158,14 @@ impl Draft {
         }
     }
 
-    /// The server at an address: the one with the only ID that the file has seen there, or else one with the address as its name.
+    /// Returns the server at an address. Unless exactly one ID was seen there, the address itself serves as
+    /// the ID.
     pub(super) fn server_at(&mut self, address: &str) -> Server {
         let id = self.addresses.get(address).filter(|ids| ids.len() == 1).and_then(BTreeSet::first).cloned();
         self.server(id.as_deref().unwrap_or(address))
     }
 
-    /// A server that is known by its address, or by no name, has given its ID.
+    /// Records the ID of a server that was anonymous, or known only by its address.
     pub(super) fn identify(&mut self, server: Server, id: &str) {
         let name = self.servers[server as usize].ids[0].clone();
         if name.contains(FILE) {
@@ -171,20 +175,21 @@ impl Draft {
         }
     }
 
-    /// A server wrote a line that no other server can have written. Servers that share such a line are one.
+    /// Identifies an anonymous server by a line that only it can have written, so that overlapping excerpts
+    /// of its log are merged.
     pub(super) fn wrote(&mut self, server: Server, line: String) {
         let names = &mut self.servers[server as usize];
         names.ids.extend(names.is_unnamed.then_some(line));
     }
 
-    /// People call it so.
+    /// Sets a server's display name.
     pub(super) fn label(&mut self, server: Server, label: &str) {
         if (1..=NAME_MAX).contains(&label.len()) && self.full.is_none() {
             self.servers[server as usize].label = Some(label.into());
         }
     }
 
-    /// A new strand. Those beyond the limit share one, whose facts are left out.
+    /// Starts a sequence of facts. Beyond the limit, returns an overflow sequence whose facts are skipped.
     pub(super) fn strand(&mut self, cluster: Option<String>, owner: Option<Server>, begins: i64) -> StrandId {
         if self.strands.len() <= STRANDS_MAX {
             let (facts, voters, new_voters, rebuilding) = (Vec::new(), Vec::new(), None, false);
@@ -193,23 +198,24 @@ impl Draft {
         self.strands.len() - 1
     }
 
-    /// Whether a strand can be spent on a server that has one already.
+    /// Whether there is room to give a server more than one sequence.
     pub(super) fn has_spare_strands(&self) -> bool {
         self.strands.len() < STRANDS_MAX / 2
     }
 
-    /// The server has started again, and tells its configuration one member after the other.
+    /// Notes that the server has restarted, and will log its configuration one member at a time.
     pub(super) fn rebuilds_configuration(&mut self, strand: StrandId) {
         self.strands[strand].rebuilding = true;
     }
 
-    /// Something happened to a server.
+    /// Appends a fact about `server`, found at position `at` of the file.
     pub(super) fn tell(&mut self, strand: StrandId, server: Server, at: u64, at_us: Option<i64>, what: What) {
         self.tell_voters(strand);
         self.push(strand, Fact { server, at_us, file: 0, at, what });
     }
 
-    /// Puts facts in the place of a server's last remark with these words, at its line and time. Whether there was one.
+    /// Replaces the last remark with the text `words` by `facts`, keeping its line and time. Returns whether
+    /// the remark was found.
     pub(super) fn confirm(&mut self, strand: StrandId, words: &str, facts: &[What]) -> bool {
         let known = &mut self.strands[strand].facts;
         let is_it = |fact: &Fact| matches!(&fact.what, What::Remark { text } if **text == *words);
@@ -220,10 +226,12 @@ impl Draft {
         true
     }
 
-    /// A server has a new configuration. It is told when something else happens to that server, if it is still new then.
+    /// Notes a new configuration. It becomes a fact just before the sequence's next one, if it then differs
+    /// from the last reported.
     pub(super) fn voters(&mut self, strand: StrandId, at: u64, at_us: Option<i64>, mut voters: Vec<Server>) {
         collections::sort(&mut voters);
         voters.dedup();
+
         let before_us = self.strands[strand].new_voters.as_ref().and_then(|(_, at_us, _)| *at_us);
         if at_us.zip(before_us).is_some_and(|(now, before)| now.saturating_sub(before) > CHANGE_US) {
             self.tell_voters(strand);
@@ -231,12 +239,12 @@ impl Draft {
         self.strands[strand].new_voters = (!voters.is_empty()).then_some((at, at_us, voters));
     }
 
-    /// The server that wrote the file, where the file does not name it: the file's own name has to do.
+    /// Returns the anonymous server that wrote the whole file. It is named after the file.
     pub(super) fn nameless(&mut self) -> Server {
         self.unnamed("", None)
     }
 
-    /// One of the servers that write in a file without naming themselves, by what a collector calls it and the part of the file.
+    /// Returns an anonymous server, identified by a log collector's name for it and by the part of the file.
     pub(super) fn unnamed(&mut self, origin: &str, part: Option<usize>) -> Server {
         let origin = Some(origin.to_owned()).filter(|origin| !origin.is_empty());
         let which: Vec<String> = origin.into_iter().chain(part.map(|part| format!("#{part}"))).collect();
@@ -249,7 +257,7 @@ impl Draft {
         server
     }
 
-    /// The file of that name has ended.
+    /// Names anonymous servers after `file`, and flushes pending configurations.
     pub(super) fn finish(&mut self, file: &str) {
         for names in &mut self.servers {
             names.ids[0] = names.ids[0].replace(FILE, file.trim_end_matches(".meta"));
@@ -263,6 +271,7 @@ impl Draft {
         let (Some((at, at_us, voters)), Some(server)) = (known.new_voters.take(), known.owner) else {
             return;
         };
+
         known.rebuilding &=
             voters.len() < known.voters.len() && voters.iter().all(|voter| known.voters.contains(voter));
         if known.voters != voters && !known.rebuilding {
@@ -276,17 +285,18 @@ impl Draft {
         if let Some(limit) = self.full.or((strand == STRANDS_MAX).then_some(Limit::Strands)) {
             return self.left_out(Left::Beyond(limit));
         }
+
         self.fact_bytes += size_of::<Fact>() + fact.what.boxed_bytes();
         self.full = (self.fact_bytes >= FACT_BYTES_MAX).then_some(Limit::Facts);
         self.strands[strand].facts.push(fact);
     }
 
-    /// Something in the file is not in the account.
+    /// Counts a skipped line or record.
     pub(super) fn left_out(&mut self, what: Left) {
         *self.left.entry(what).or_default() += 1;
     }
 
-    /// Everything that was left out.
+    /// Returns the counts of skipped input, each with a description.
     pub(super) fn all_left_out(&self) -> Vec<LeftOut> {
         let left_out = |(what, count): (&Left, &u64)| LeftOut {
             what: match what {
@@ -298,15 +308,15 @@ impl Draft {
         self.left.iter().map(left_out).collect()
     }
 
-    /// Something is wrong with the file.
+    /// Records damage at position `at`.
     pub(super) fn damaged(&mut self, at: u64, what: Said) {
-        // A file that is wrong everywhere is told so once in a while.
+        // Cap the list, since a file may be damaged everywhere.
         if self.damage.len() < 100 {
             self.damage.push(Damage { at, what, usual: false });
         }
     }
 
-    /// The file ends within a record, as a crash leaves it.
+    /// Records that the file ends in the middle of a record, as it may after a crash.
     pub(super) fn cut_off(&mut self, at: u64) {
         self.damage.push(Damage { at, what: say!("foreign-cut-off"), usual: true });
     }

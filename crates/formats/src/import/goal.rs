@@ -1,4 +1,4 @@
-//! Looks for the first moment of an account at which a goal holds.
+//! Finds the first moment in an imported log at which a goal, such as `leaders >= 2`, holds.
 //!
 //! A moment is the state after one record of a file, and each server is as its files last showed it. `docs/foreign-files.md` says
 //! what is unknown then.
@@ -16,18 +16,18 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Sought {
-    /// The fact after which it is first known to hold, as its place in [`Account::facts`].
+    /// The fact after which the goal is first known to hold, as an index into [`Account::facts`].
     pub fact: Option<usize>,
-    /// The number of earlier moments at which it does not hold.
+    /// The number of earlier moments at which the goal is false.
     pub refuted: usize,
-    /// The number of those at which the files do not decide it.
+    /// The number of earlier moments at which the files can't decide the goal.
     pub undecided: usize,
-    /// The words of the goal whose values were unknown then.
+    /// The goal's variables that were unknown at the undecided moments.
     pub missing: Vec<&'static str>,
 }
 
 impl Sought {
-    /// The result in words.
+    /// Describes the result in a sentence.
     #[must_use]
     pub fn sentence(&self, account: &Account) -> Said {
         let (undecided, moments) = (self.undecided, self.undecided + self.refuted);
@@ -42,10 +42,11 @@ impl Sought {
     }
 }
 
-/// Looks for a goal in an account with these judgements. S1 is the first of [`Account::servers`].
+/// Finds the first moment at which `goal` holds. `judgements` supply the violations, and S1 is the first of
+/// [`Account::servers`].
 ///
 /// # Errors
-/// A sentence, when the account has no facts or too many servers, or lacks a server that the goal names.
+/// When the log has no facts or too many servers, or lacks a server that the goal names.
 pub fn seek(account: &Account, judgements: &[Judgement], goal: &Goal) -> Result<Sought, String> {
     let servers = u8::try_from(account.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
     let servers = servers.ok_or_else(|| say!("foreign-goal-servers", most = u64::from(MAX_SERVERS)))?;
@@ -53,6 +54,7 @@ pub fn seek(account: &Account, judgements: &[Judgement], goal: &Goal) -> Result<
         return Err(say!("foreign-page-empty").into());
     }
     goal.fits(servers)?;
+
     let (mut moment, mut inquiry) = (Moment::first(account, judgements), Inquiry::new(goal));
     let mut sought = Sought::default();
     for record in account.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
@@ -73,7 +75,7 @@ fn id(server: Server) -> Option<ServerId> {
     ServerId::new(u8::try_from(server + 1).ok()?)
 }
 
-/// An account after some of its facts.
+/// The cluster's state after some prefix of the facts, against which a goal is evaluated.
 struct Moment<'a> {
     account: &'a Account,
     judgements: &'a [Judgement],
@@ -109,6 +111,7 @@ impl<'a> Moment<'a> {
                 _ => {}
             }
         }
+
         self.happened += record.len();
         for server in 0..self.servers.len() {
             let acts = record.iter().any(|fact| fact.server as usize == server);
@@ -129,12 +132,13 @@ impl<'a> Moment<'a> {
         self.commit = self.commit.max(upto);
     }
 
-    /// What is known of a server; `acts` if the last record is about it.
+    /// Returns the known state of a server. `acts` says whether the last record is about that server.
     fn known(&self, server: Server, acts: bool) -> Known {
         let standing = self.replay.standing(server);
         let sources = self.replay.sources(&standing);
         let told = |field: Field| sources[field as usize].is_some();
-        // In other files, a server that has crashed is merely silent.
+
+        // Only these formats report every crash. In others, a crashed server is merely silent.
         let watched =
             matches!(self.account.system, System::Tester | System::Tlc | System::TlcJson | System::Itf);
         let down = self.replay.is_down(server);
@@ -143,6 +147,7 @@ impl<'a> Moment<'a> {
         let current =
             watched || standing.term == self.term || acts && self.account.system == System::EtcdTrace;
         let has_votes = self.replay.has_every_vote(server, standing.term);
+
         Known {
             up,
             role: if down {

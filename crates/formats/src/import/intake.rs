@@ -1,4 +1,4 @@
-//! Takes a file in pieces, as they come from a disk or a browser, and reads it on the way.
+//! Reads an imported file chunk by chunk: detects its format, and feeds it to the matching reader.
 
 use super::account::{Damage, System};
 use super::checksums::GZIP;
@@ -14,34 +14,37 @@ const BINARY_HEAD: usize = 1024;
 /// The longest record, in bytes: an incomplete one is kept until the rest arrives.
 const WAITING_MAX: usize = 256 << 20;
 
-/// A file on its way in. It can be packed with gzip, and a text can be in any of the forms that [`text`](super::text) reads.
+/// A streaming reader for one imported file. It accepts gzip, and every encoding that [`text`](super::text)
+/// does.
 pub struct Intake {
     name: String,
     unpacker: Unpacker,
     inner: Unpacked,
 }
 
-/// What a file says, read to its end.
+/// The facts of one completely read file, before they are merged with those of other files.
 #[derive(Debug)]
 pub struct Reading {
     pub(super) name: String,
     pub(super) draft: Draft,
-    /// Equal files have equal numbers.
+    /// The CRC and length of the contents, for detecting duplicate files.
     pub(super) check: (u32, u64),
     /// The records of a write-ahead log, which become facts together with those of its other files.
     pub(super) segment: Option<Segment>,
 }
 
+/// Buffers decompressed bytes until their format is known, then feeds them to that format's reader.
 #[derive(Default)]
 struct Unpacked {
-    /// What has come and was not yet read; decoded, once the file is known to be a text.
+    /// Input that is not parsed yet. It is decoded to UTF-8 once the file is known to be text.
     waiting: Vec<u8>,
     decoder: Option<Decoder>,
     at_work: Option<(Box<dyn Reader>, Draft)>,
     check: (u32, u64),
 }
 
-/// Whether a file that begins so can be read here. A Porcupine page with operations is left to [`history`](super::history).
+/// Whether `head` is the start of a supported log. A Porcupine page with operations is left to
+/// [`history`](super::history).
 #[must_use]
 pub fn is_read(head: &[u8]) -> bool {
     let text = preview(head);
@@ -51,36 +54,37 @@ pub fn is_read(head: &[u8]) -> bool {
     }
 }
 
-/// Which system wrote a file that begins so, in a sentence, if it is a known one whose logs are not read.
+/// Returns a message that names the system, if `head` is the start of a known but unsupported log.
 #[must_use]
 pub fn other_log(head: &[u8]) -> Option<Said> {
     read::other_log(&preview(head))
 }
 
 impl Intake {
-    /// Begins with a file of that name; the name is only there to be told.
+    /// Starts reading a file. `name` only labels it: nothing is opened.
     #[must_use]
     pub fn new(name: &str) -> Intake {
         Intake { name: printable(name).into(), unpacker: Unpacker::default(), inner: Unpacked::default() }
     }
 
-    /// Takes the next piece of the file. Pieces of any length will do; 64 KiB to 1 MiB are fast.
+    /// Reads the next chunk. Any length works; 64 KiB to 1 MiB is fast.
     ///
     /// # Errors
-    /// When it is no file that can be read, with what it is instead.
+    /// When the file is unsupported or unreadable. The message says what it seems to be.
     pub fn take(&mut self, piece: &[u8]) -> Result<(), Said> {
         self.unpacker.take(piece, &mut |unpacked| self.inner.take(unpacked, false))
     }
 
-    /// The file has ended.
+    /// Ends the file, and returns its facts.
     ///
     /// # Errors
-    /// When it is no file that can be read, with what it is instead.
+    /// When the file is unsupported or unreadable. The message says what it seems to be.
     pub fn finish(self) -> Result<Reading, Said> {
         let Intake { name, unpacker, mut inner } = self;
-        // What of a packed file could be unpacked counts.
+        // Keep whatever could be decompressed from a truncated gzip file.
         let loss = unpacker.finish(&mut |unpacked| inner.take(unpacked, false))?;
         inner.take(&[], true)?;
+
         let Unpacked { at_work, mut check, .. } = inner;
         let (reader, mut draft) = at_work.ok_or_else(|| say!("file-binary"))?;
         if draft.system == System::PySyncObj {
@@ -99,6 +103,7 @@ impl Unpacked {
             Some(decoder) => decoder.take(piece, &mut self.waiting)?,
             None => self.waiting.extend_from_slice(piece),
         }
+
         if self.at_work.is_none() && self.decoder.is_none() && (last || self.waiting.len() >= BINARY_HEAD) {
             self.tell_binary_from_text()?;
         }
@@ -110,6 +115,7 @@ impl Unpacked {
             let system = text_system(&head)?;
             self.at_work = Some((reader(system, &head), Draft::new(system)));
         }
+
         if let Some((reader, draft)) = &mut self.at_work {
             let used = reader.read(&self.waiting, last, draft);
             self.waiting.drain(..used);

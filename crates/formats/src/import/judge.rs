@@ -1,8 +1,9 @@
-//! Holds an account against Raft's properties, as far as its facts go.
+//! Checks Raft's safety properties on an imported log, as far as its facts allow.
 //!
-//! What must not be assumed, since healthy systems do otherwise: that the term of every entry had a leader (etcd's first entries),
-//! that indexes begin at 1, that logs are whole, or that a replaced entry is a fault. It is one only if the entry was committed, or
-//! if a leader replaced its own. `docs/foreign-files.md` has a table of what each kind of file lets one judge.
+//! The checks must not assume what healthy systems contradict: that every entry's term had a leader (etcd's
+//! first entries), that indexes begin at 1, or that logs are complete. Replacing an entry is a violation only
+//! if it was committed, or if a leader replaced its own. `docs/foreign-files.md` lists what can be checked
+//! for each format.
 
 use super::account::{Account, Fact, Last, Leader, Server, System, What};
 use super::replay::{Rollback, State, States, replay};
@@ -12,7 +13,7 @@ use crate::i18n::{Said, say};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, HashMap};
 
-/// What is asked of an account.
+/// A check that is run on an imported log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Question {
@@ -24,7 +25,7 @@ pub enum Question {
 }
 
 impl Question {
-    /// In the order in which they are answered.
+    /// All checks, in the order of their results.
     pub const ALL: [Question; 9] = [
         Question::Property(Property::ElectionSafety),
         Question::Property(Property::LeaderAppendOnly),
@@ -37,7 +38,7 @@ impl Question {
         Question::Property(Property::Order),
     ];
 
-    /// What it is called.
+    /// Returns the check's display name.
     #[must_use]
     pub fn name(self) -> Said {
         match self {
@@ -47,33 +48,33 @@ impl Question {
     }
 }
 
-/// An answer.
+/// The result of one check on an imported log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Judgement {
-    /// What was asked.
+    /// The check that was run.
     pub question: Question,
-    /// What came of it.
+    /// Whether the check passed.
     pub verdict: Verdict,
-    /// Why: what was violated, what was compared, or what is missing.
+    /// Explains the verdict: the violation, what was compared, or which data is missing.
     pub sentence: Said,
-    /// The facts that violate it, as their places in [`Account::facts`].
+    /// The facts that show the violation, as indexes into [`Account::facts`].
     pub facts: Vec<usize>,
 }
 
-/// What came of a question.
+/// Whether a property held in an imported log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Verdict {
-    /// It held in everything that was compared.
+    /// The property held wherever it could be checked.
     Held,
-    /// It was violated; the first time is told.
+    /// The property was violated. Only the first violation is reported.
     Violated,
-    /// The files don't have what it takes to tell.
+    /// The files lack the data to decide.
     Unknown,
 }
 
-/// Answers every question, in the order of [`Question::ALL`].
+/// Runs every check, in the order of [`Question::ALL`].
 #[must_use]
 pub fn judge(account: &Account) -> Vec<Judgement> {
     let leaders = account.leaders();
@@ -87,9 +88,11 @@ pub fn judge(account: &Account) -> Vec<Judgement> {
         committed: BTreeMap::new(),
         beyond: BTreeMap::new(),
     };
+
     let states = replay(account, |state, number, fact| judge.look(state, number, fact));
     judge.settle(&states);
     judge.completeness();
+
     let mut judgements: Vec<Judgement> =
         Question::ALL.into_iter().map(|question| judge.answer(question)).collect();
     if judgements.iter().any(|judgement| judgement.verdict == Verdict::Violated) {
@@ -99,7 +102,8 @@ pub fn judge(account: &Account) -> Vec<Judgement> {
     judgements
 }
 
-/// Puts the last rollback before a violation first, since Raft promises nothing after one. One of the violating server comes first.
+/// Names the last data loss before a violation as its cause, since Raft guarantees nothing after one. Prefers
+/// a loss on the violating server.
 fn name_the_cause(judgement: &mut Judgement, account: &Account, rollbacks: &[(usize, Rollback)]) {
     let Some(&shown) = judgement.facts.iter().max() else { return };
     let earlier = rollbacks.iter().filter(|(fact, _)| *fact <= shown);
@@ -114,9 +118,9 @@ fn name_the_cause(judgement: &mut Judgement, account: &Account, rollbacks: &[(us
 struct Judge<'a> {
     account: &'a Account,
     leaders: &'a BTreeMap<u64, Leader>,
-    /// The first violation of each question.
+    /// The first violation found by each check.
     found: BTreeMap<Question, (Said, Vec<usize>)>,
-    /// How many things each question was asked of.
+    /// The number of cases that each check has examined.
     compared: BTreeMap<Question, u64>,
     /// The vote of each server in each term.
     votes: HashMap<(Server, u64), (Server, usize)>,
@@ -124,14 +128,15 @@ struct Judge<'a> {
     entries: HashMap<Last, Seen>,
     /// The first committed entry of each index.
     committed: BTreeMap<u64, Committed>,
-    /// A commitIndex beyond the log's end: a snapshot may explain it.
+    /// For each server, a commitIndex beyond its log's end, that end, and the fact. A later snapshot may
+    /// explain it.
     beyond: BTreeMap<Server, (u64, u64, usize)>,
 }
 
 #[derive(Clone, Copy)]
 struct Seen {
     content: u64,
-    /// The term of the entry before it, where that is known.
+    /// The term of the preceding entry, if known.
     before: Option<u64>,
     fact: usize,
 }
@@ -140,9 +145,9 @@ struct Seen {
 struct Committed {
     term: u64,
     content: u64,
-    /// The earliest term in which anybody was seen to have committed it. It may have been committed earlier.
+    /// The earliest term in which a server was seen to commit the entry. The real commit may be earlier.
     in_term: u64,
-    /// The entry, and where it was first committed.
+    /// The index of the fact that appended the entry. `commit` is that of the fact that first committed it.
     entry: usize,
     commit: usize,
 }
@@ -165,7 +170,7 @@ impl<'a> Judge<'a> {
         self.name(self.account.facts[fact].server)
     }
 
-    /// Something was held against a question.
+    /// Counts one more case that a check has examined.
     fn count(&mut self, question: Question) {
         *self.compared.entry(question).or_default() += 1;
     }
@@ -182,7 +187,9 @@ impl<'a> Judge<'a> {
         if let Some((term, leader)) = fact.leader() {
             self.leader(number, term, leader);
         }
-        // Only a server's own log says what it had on its disk: elsewhere a crash may take back what was said.
+
+        // Only files that record the disk prove that a value was persisted. In other logs, a crash may
+        // legally undo it.
         let is_a_log = self.account.system_of(fact).is_a_log();
         if let Some(term) = fact.what.term().filter(|_| is_a_log) {
             self.count(MONOTONE);
@@ -193,6 +200,7 @@ impl<'a> Judge<'a> {
                 self.violated(MONOTONE, [number], sentence);
             }
         }
+
         match &fact.what {
             What::Vote { term, candidate, logs } => {
                 self.vote(number, *term, *candidate);
@@ -260,6 +268,7 @@ impl<'a> Judge<'a> {
         if is_leader {
             self.count(APPEND_ONLY);
         }
+
         // The same entry again, after a restart or from a repeated message, changes nothing.
         let old = state.log.at(index).filter(|old| (old.term, old.content) != (term, content));
         if let Some(old) = old {
@@ -274,6 +283,7 @@ impl<'a> Judge<'a> {
                 self.violated(SAFETY, [old.fact, number], sentence);
             }
         }
+
         let before = index.checked_sub(1).and_then(|before| state.log.term(before));
         let seen = Seen { content, before, fact: number };
         let first = *self.entries.entry(last).or_insert(seen);
@@ -282,7 +292,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// A server deletes its entries from there on.
+    /// Checks that a server may delete its entries from `index` on.
     fn cut(&mut self, state: &State, number: usize, index: u64) {
         let server = self.account.facts[number].server;
         if self.leads(server, state.term) {
@@ -303,8 +313,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Two entries of one index and term are the same, and so are those before them. Held against the one before alone, for that
-    /// one is held against its own.
+    /// Checks Log Matching: two entries with the same index and term have the same payload and the same
+    /// preceding term. Earlier entries follow by induction.
     fn matching(&mut self, Last { index, term }: Last, one: Seen, other: Seen) {
         self.count(LOG_MATCHING);
         let (first, second, facts) = (self.server(one.fact), self.server(other.fact), [one.fact, other.fact]);
@@ -331,11 +341,13 @@ impl<'a> Judge<'a> {
             let sentence = say!("property-decreased", server, what = "commitIndex", was, is = index);
             self.violated(MONOTONE, [number], sentence);
         }
+
         self.count(ORDER);
         let last = state.log.last();
         if index > last {
             self.beyond.entry(server).or_insert((index, last, number));
         }
+
         for index in state.commit.max(state.log.base).saturating_add(1)..=index.min(last) {
             let Some(kept) = state.log.at(index) else { continue };
             let (term, content) = (kept.term, kept.content);
@@ -359,7 +371,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// What no later snapshot has explained.
+    /// Reports each commitIndex beyond the log's end that no later snapshot has explained.
     fn settle(&mut self, states: &States) {
         for (server, (commit, last, fact)) in std::mem::take(&mut self.beyond) {
             let has_entries =
@@ -371,10 +383,10 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Holds the log of each leader, as it was when it was elected, against what had been committed in earlier terms. The last such
-    /// entry is enough: by Log Matching all before it are there, too.
+    /// Checks that each leader, when elected, had the entries committed in earlier terms. By Log Matching it
+    /// is enough to check the last of them.
     fn completeness(&mut self) {
-        // The last entry that was committed in a term or before it.
+        // For each term, the highest index committed in that term or earlier.
         let mut until: BTreeMap<u64, u64> = BTreeMap::new();
         for (index, committed) in &self.committed {
             until.entry(committed.in_term).and_modify(|last| *last = *index.max(last)).or_insert(*index);
@@ -384,6 +396,7 @@ impl<'a> Judge<'a> {
             highest = highest.max(*last);
             *last = highest;
         }
+
         let mut lacking = Vec::new();
         let mut elected = |state: &State, server: Server, term: u64, number: usize| {
             let Some((_, index)) = until.range(..term).next_back() else { return };
@@ -396,18 +409,19 @@ impl<'a> Judge<'a> {
             |state: &State| account.system == System::EtcdWal && state.log.is_empty() && state.log.base == 0;
         let own_begun =
             |state: &State, term| state.log.term(state.log.last()) == Some(term) || is_unknown(state);
+
         let states = replay(account, |state, number, fact| {
             if !account.system_of(fact).is_a_log() {
                 return;
             }
             match fact.what {
-                // Its log grows by its own entries from then on.
+                // Just before its first own entry, a leader's log is as it was at the election.
                 What::Entry { last: Last { term, .. }, .. }
                     if leads(fact.server, term) && !own_begun(state, term) =>
                 {
                     elected(state, fact.server, term, number);
                 }
-                // It led without ever appending anything.
+                // The server led its term without appending anything.
                 _ if fact.what.term().is_some_and(|term| term > state.term)
                     && leads(fact.server, state.term)
                     && !own_begun(state, state.term) =>
@@ -417,16 +431,18 @@ impl<'a> Judge<'a> {
                 _ => {}
             }
         });
+
         for ((server, system), state) in &states {
             if system.is_a_log() && leads(*server, state.term) && !own_begun(state, state.term) {
                 let last = account.facts.iter().rposition(|fact| fact.server == *server).unwrap_or(0);
                 elected(state, *server, state.term, last);
             }
         }
+
         for (server, term, index, has, last, number) in lacking {
             self.count(COMPLETENESS);
             let committed = self.committed[&index];
-            // What a snapshot covers is not seen any more.
+            // An entry that is compacted into a snapshot can't be compared.
             if has == Some(committed.term) || (has.is_none() && last >= index) {
                 continue;
             }
@@ -454,7 +470,7 @@ impl<'a> Judge<'a> {
         Judgement { question, verdict, sentence, facts }
     }
 
-    /// What it would take to answer.
+    /// Describes the data that the files lack for this check.
     fn missing(&self, question: Question) -> Said {
         let has = |what: fn(&What) -> bool| self.account.facts.iter().any(|fact| what(&fact.what));
         let entries = has(|what| matches!(what, What::Entry { .. }));

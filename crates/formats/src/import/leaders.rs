@@ -1,4 +1,4 @@
-//! Who leads which term, as far as it is told or follows from votes.
+//! Determines the leader of each term in an imported log, from explicit statements or by counting votes.
 
 use super::account::{Account, Fact, File, Last, Leader, Server, What};
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,12 +10,14 @@ pub(super) struct Leaders(BTreeMap<u64, Leader>);
 #[derive(Default)]
 struct Election<'a> {
     voters: BTreeSet<Server>,
-    /// The configuration of each of them when it voted; where its log begins later, its first one in that term.
+    /// Each voter's configuration when it voted. If its log begins later, its first configuration in that
+    /// term.
     configurations: BTreeMap<Server, &'a [Server]>,
 }
 
 impl Election<'_> {
-    /// Whether the votes are a majority of the candidate's configuration; without its file, of each voter's.
+    /// Whether the votes are a majority of the candidate's configuration or, if that is unknown, of every
+    /// voter's.
     fn is_won(&self, candidate: Server) -> bool {
         let is_majority =
             |all: &&[Server]| all.iter().filter(|voter| self.voters.contains(voter)).count() > all.len() / 2;
@@ -36,6 +38,7 @@ impl Leaders {
                 leaders.entry(term).or_insert(Leader { server, fact: at, by_votes: false });
             }
         }
+
         let elections = elections(facts.clone(), files);
         let mut tried = BTreeSet::new();
         for (at, fact) in facts.enumerate() {
@@ -58,11 +61,11 @@ impl Leaders {
     }
 }
 
-/// A server as far as its facts are read.
+/// A server's configuration and vote after the facts read so far.
 #[derive(Default)]
 struct Voter<'a> {
     configuration: Option<&'a [Server]>,
-    /// Its term and candidate, if it has voted in its current term.
+    /// The term and candidate, if the server has voted in its current term.
     vote: Option<(u64, Server)>,
     file: Option<u32>,
 }
@@ -85,6 +88,7 @@ fn elections<'a>(
             What::Vote { term, candidate, .. } => voter.vote = Some((*term, *candidate)),
             _ => continue,
         }
+
         let Some(vote @ (_, candidate)) = voter.vote else { continue };
         let election = elections.entry(vote).or_default();
         // Whoever asks for a vote has voted for itself (§5.2).

@@ -1,10 +1,14 @@
-//! What other systems wrote, in their own formats, read into accounts that the rest of the house understands.
+//! Imports the logs of real Raft systems into one data model, and checks them against Raft's properties.
 //!
-//! **A reader never guesses.** What it leaves out, and why, is part of what it returns; what it can't read is an error that
-//! names the place.
+//! **A reader never guesses.** It reports what it skipped and why, and the position of anything that it can't
+//! read.
 //!
-//! Nothing here opens files or knows a terminal: an [`Intake`] takes the bytes of a file in pieces, [`together`] makes
-//! accounts of what several files say, [`judge`] holds one against Raft's properties, [`story`] tells it, and a [`View`] is what there is to see of it.
+//! This module does no I/O. The pipeline is:
+//!
+//! 1. [`Intake`] reads the bytes of one file in chunks.
+//! 2. [`together`] merges the files into one [`Account`] per cluster.
+//! 3. [`judge`] checks the properties, [`story`] lists the key events, and [`View`] prepares both for
+//! display.
 
 pub mod account;
 mod causes;

@@ -1,24 +1,24 @@
-//! Puts what several files say into one order.
+//! Merges the facts of several files into one causal order.
 //!
-//! Each file's own order stands. Between files an effect comes after its cause: a vote after the candidate stood for election, an
-//! entry on a follower after it was on the leader. Where clocks contradict that they are put forward, as little as possible.
-//! Where there are no clocks, facts come as early as their causes allow, in the order of terms.
+//! Each file keeps its own order. Across files, an effect follows its cause: a vote follows the candidacy,
+//! and a follower's entry the leader's. Clocks that contradict this are put forward as little as possible.
+//! Facts without timestamps come as early as their causes allow, in the order of terms.
 
 use super::account::{Fact, File, Last, Message, Role, Server, Shift, What};
 use super::draft::Strand;
 use super::leaders::Leaders;
 use std::collections::{BTreeMap, HashMap};
 
-/// A fact: its strand, and its place there.
+/// The index of a fact's sequence, and the fact's index within it.
 type Place = (usize, usize);
 
-/// Clocks that differ by less are left as they are, in microseconds: a line may wait that long before it is written.
+/// Clock skew below this many microseconds is not corrected, since writing a log line may take that long.
 const NOISE_US: i64 = 100_000;
 
-/// What can be a cause.
+/// An event that facts in other files may depend on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Cause<'a> {
-    /// A server stood for election in a term.
+    /// A server became a candidate in a term.
     Stood(Server, u64),
     /// A server voted in a term.
     Voted(Server, u64),
@@ -26,22 +26,23 @@ enum Cause<'a> {
     Led(u64),
     /// A leader appended an entry of its term.
     Appended(Last),
-    /// A leader committed up to there.
+    /// A leader committed up to this index.
     Committed(u64),
     /// A message was sent.
     Sent(&'a Message),
     /// The event of a server with this number, counted from 1.
     Happened(Server, u64),
-    /// A server had reached a term, by its clock.
+    /// A server reached a term, according to a fact with a timestamp.
     Reached(Server, u64),
 }
 
-/// All facts in one order, and the clocks that were put forward.
+/// Returns all facts in causal order, and the clock corrections that this required.
 pub(super) fn ordered(mut strands: Vec<Strand>, files: &[File]) -> (Vec<Fact>, Vec<Shift>) {
     if let [alone] = &mut strands[..] {
-        // It has its order, and may be too long to be there twice.
+        // A single sequence is already ordered. Move it, since a copy might not fit into memory.
         return (std::mem::take(&mut alone.facts), Vec::new());
     }
+
     let shifts = shifts(&strands, files);
     let mut clocks: Vec<Shift> = Vec::new();
     for (strand, by_us) in strands.iter_mut().zip(shifts) {
@@ -53,17 +54,18 @@ pub(super) fn ordered(mut strands: Vec<Strand>, files: &[File]) -> (Vec<Fact>, V
         }
         clocks.extend(strand.owner.map(|server| Shift { server, by_us }));
     }
+
     let places = merged(&strands, files);
     let mut rest: Vec<_> = strands.into_iter().map(|strand| strand.facts.into_iter()).collect();
     (places.into_iter().filter_map(|strand| rest[strand].next()).collect(), clocks)
 }
 
-/// Where the causes are.
+/// An index from each causal event to the first fact that reports it.
 struct Causes<'a> {
     strands: &'a [Strand],
     leaders: Leaders,
     first: HashMap<Cause<'a>, Place>,
-    /// Votes without a time, by candidate and term: they are told before what they led to.
+    /// Votes without a timestamp, by candidate and term. They must precede that candidate's victory.
     votes: HashMap<(Server, u64), Vec<Place>>,
 }
 
@@ -90,6 +92,7 @@ impl<'a> Causes<'a> {
         if let (Some(term), Some(_), true) = (fact.what.term(), fact.at_us, own) {
             first(Cause::Reached(server, term));
         }
+
         match &fact.what {
             What::Role { role: Role::Candidate, term } => first(Cause::Stood(server, *term)),
             What::Role { role: Role::Leader, term } => first(Cause::Led(*term)),
@@ -115,7 +118,7 @@ impl<'a> Causes<'a> {
         }
     }
 
-    /// Shows the causes of a fact that other strands tell.
+    /// Calls `see` for each fact in another sequence that must precede the given fact.
     fn each(&self, (strand, at): Place, see: &mut dyn FnMut(Place)) {
         let Some(fact) = self.strands[strand].facts.get(at) else { return };
         let own = self.strands[strand].owner.is_none_or(|owner| owner == fact.server);
@@ -129,6 +132,7 @@ impl<'a> Causes<'a> {
         if let (Some(term), None) = (fact.what.term(), fact.at_us) {
             need(Cause::Reached(server, term));
         }
+
         match &fact.what {
             What::Vote { term, .. } if !own => need(Cause::Voted(server, *term)),
             What::Vote { term, candidate, .. } => need(Cause::Stood(*candidate, *term)),
@@ -149,12 +153,13 @@ impl<'a> Causes<'a> {
     }
 }
 
-/// By how many microseconds each strand's clock has to be put forward, so that no effect comes before its cause; all stay as they are
-/// if no shift can do that.
+/// Returns the microseconds to add to each sequence's clock so that no effect precedes its cause. Returns
+/// zeros if that is impossible.
 fn shifts(strands: &[Strand], files: &[File]) -> Vec<i64> {
     let causes = Causes::of(strands, files);
     let time = |(strand, at): Place| strands[strand].facts[at].at_us;
-    // By how much a cause comes after its effect, at most, for each two strands.
+
+    // For each pair of sequences, the longest time by which a cause appears to follow its effect.
     let mut late: BTreeMap<(usize, usize), i64> = BTreeMap::new();
     for (number, strand) in strands.iter().enumerate() {
         for (at, fact) in strand.facts.iter().enumerate().filter(|(_, fact)| fact.at_us.is_some()) {
@@ -169,12 +174,13 @@ fn shifts(strands: &[Strand], files: &[File]) -> Vec<i64> {
             });
         }
     }
+
     let mut shifts = vec![0_i64; strands.len()];
     for _ in 0..=strands.len() {
         let mut settled = true;
         for ((cause, effect), by_us) in &late {
             let least = shifts[*cause].saturating_add(*by_us);
-            // Smaller differences add up to nothing, either.
+            // Ignore small differences, so that they can't accumulate.
             if least > shifts[*effect].saturating_add(NOISE_US) {
                 (shifts[*effect], settled) = (least, false);
             }
@@ -186,7 +192,7 @@ fn shifts(strands: &[Strand], files: &[File]) -> Vec<i64> {
     vec![0; strands.len()]
 }
 
-/// The strands in the order in which each gives its next fact.
+/// Returns the merged order, as the index of the sequence that supplies each successive fact.
 fn merged(strands: &[Strand], files: &[File]) -> Vec<usize> {
     let causes = Causes::of(strands, files);
     let mut next = vec![0; strands.len()];
@@ -199,11 +205,13 @@ fn merged(strands: &[Strand], files: &[File]) -> Vec<usize> {
         });
         found
     };
+
     let mut heads: Vec<Head> =
         strands.iter().map(|strand| Head::default().after(strand.facts.first())).collect();
     for (strand, head) in heads.iter_mut().enumerate() {
         head.waits = unmet((strand, 0), &next);
     }
+
     let mut order = Vec::with_capacity(strands.iter().map(|strand| strand.facts.len()).sum());
     loop {
         for (strand, head) in heads.iter_mut().enumerate() {
@@ -211,16 +219,19 @@ fn merged(strands: &[Strand], files: &[File]) -> Vec<usize> {
                 head.waits = unmet((strand, next[strand]), &next);
             }
         }
+
         let left = || (0..strands.len()).filter(|strand| next[*strand] < strands[*strand].facts.len());
         let ready = || left().filter(|strand| heads[*strand].waits.is_none());
         // Facts of one record stay together.
         let within = order.last().copied().filter(|last: &usize| {
             heads[*last].waits.is_none() && same_record(&strands[*last].facts[next[*last] - 1..])
         });
-        // If each waits for another, the files contradict each other, and their clocks or terms decide.
+        // If every sequence waits for another, the files contradict each other. Then timestamps or terms
+        // decide.
         let Some(strand) = within.or_else(|| first(&heads, ready())).or_else(|| first(&heads, left())) else {
             return order;
         };
+
         order.push(strand);
         next[strand] += 1;
         heads[strand] = heads[strand].after(strands[strand].facts.get(next[strand]));
@@ -228,12 +239,13 @@ fn merged(strands: &[Strand], files: &[File]) -> Vec<usize> {
     }
 }
 
-/// Whether the first two of these facts come from the same place.
+/// Whether the first two of these facts come from the same record of a file.
 fn same_record(facts: &[Fact]) -> bool {
     matches!(facts, [one, next, ..] if (one.file, one.at) == (next.file, next.at))
 }
 
-/// Which of these strands goes on: the one with the earliest time, but first those without one, as long as their terms are no later.
+/// Picks the sequence with the earliest timestamp. One without timestamps goes first, unless it is in a later
+/// term.
 fn first(heads: &[Head], strands: impl Iterator<Item = usize> + Clone) -> Option<usize> {
     let timed = strands
         .clone()
@@ -247,14 +259,14 @@ fn first(heads: &[Head], strands: impl Iterator<Item = usize> + Clone) -> Option
     }
 }
 
-/// The next fact of a strand.
+/// The sort keys of a sequence's next fact during the merge.
 #[derive(Clone, Copy, Default)]
 struct Head {
-    /// When it happened, or what stands last before it with a time.
+    /// The latest timestamp up to and including this fact.
     at_us: Option<i64>,
-    /// The term; for events with clocks, how many events can have had an effect.
+    /// The term or, for an event with a vector clock, the sum of its counters.
     rank: u64,
-    /// The cause that has not come yet.
+    /// A cause of this fact that is not merged yet.
     waits: Option<Place>,
 }
 

@@ -1,6 +1,6 @@
 //! As much of Protocol Buffers' encoding as etcd's write-ahead log needs.
 
-/// A field of a message.
+/// The value of a protobuf field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Field<'a> {
     Number(u64),
@@ -17,7 +17,8 @@ impl<'a> Field<'a> {
     }
 }
 
-/// The fields of a message with their numbers, in their order; nothing where the bytes are none.
+/// Decodes a message into pairs of field number and value. Returns `None` if the bytes are not a valid
+/// message.
 pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, Field<'_>)>> {
     let mut found = Vec::new();
     while !bytes.is_empty() {
@@ -39,7 +40,8 @@ pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, Field<'_>)>> {
     Some(found)
 }
 
-/// The numbers of the fields 1 to `N`, 0 where one is missing; nothing where the bytes are no message.
+/// Returns the integer fields 1 to `N`, with 0 for a missing one. Returns `None` if the bytes are not a valid
+/// message.
 pub(super) fn numbers<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
     let mut numbers = [0; N];
     for (key, field) in fields(bytes)? {
@@ -50,7 +52,7 @@ pub(super) fn numbers<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
     Some(numbers)
 }
 
-/// Seven bits in each byte, the lowest first; the eighth says that more follow.
+/// Consumes a varint: seven bits per byte, lowest first, with the top bit set if more bytes follow.
 fn varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..64).step_by(7) {

@@ -1,4 +1,4 @@
-//! Follows each server through the facts of an account, one after the other.
+//! Reconstructs each server's state by applying the facts of an imported log in order.
 
 use super::account::{Account, Fact, Kind, Last, Leader, Role, Server, System, What};
 use serde::{Deserialize, Serialize};
@@ -10,18 +10,18 @@ pub(super) struct Kept {
     pub(super) term: u64,
     pub(super) content: u64,
     pub(super) kind: Kind,
-    /// The fact that tells of it.
+    /// The index of the fact that appended the entry.
     pub(super) fact: usize,
 }
 
-/// A server's log, as far as its files tell it.
+/// A server's Raft log, as far as its files show it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Log {
-    /// What stands before the first entry; its term may be unknown.
+    /// The index just before the first known entry.
     pub(super) base: u64,
     base_term: Option<u64>,
     entries: Vec<Kept>,
-    /// The indexes of the entries whose term differs from the one before, and of the first.
+    /// The first index of each run of entries with the same term.
     new_terms: Vec<u64>,
 }
 
@@ -50,7 +50,7 @@ impl Log {
         self.entries.is_empty()
     }
 
-    /// Appends an entry in the place of everything from its index on. After a gap the log begins anew.
+    /// Replaces the entries from `index` on with this one. After a gap, the earlier entries are forgotten.
     fn put(&mut self, index: u64, kept: Kept) {
         let place = index
             .checked_sub(self.base.saturating_add(1))
@@ -59,20 +59,21 @@ impl Log {
             Some(_) => self.cut(index.saturating_sub(1)),
             None => *self = Log { base: index.saturating_sub(1), ..Log::default() },
         }
+
         if self.entries.last().is_none_or(|last| last.term != kept.term) {
             self.new_terms.push(index);
         }
         self.entries.push(kept);
     }
 
-    /// The log ends there now.
+    /// Removes the entries after `index`.
     fn cut(&mut self, index: u64) {
         let kept = usize::try_from(index.saturating_sub(self.base)).unwrap_or(usize::MAX);
         self.entries.truncate(kept);
         self.new_terms.truncate(self.new_terms.partition_point(|first| *first <= index));
     }
 
-    /// A snapshot covers everything up to there. A server that made it itself keeps its log.
+    /// Applies a snapshot that ends at `last`. A log that already has that entry is kept.
     fn cover(&mut self, last: Last) {
         let is_before = last.index < self.base || last.index == self.base && self.base_term.is_none();
         if !is_before && self.term(last.index) != Some(last.term) {
@@ -81,7 +82,7 @@ impl Log {
     }
 }
 
-/// A server at one moment, as one kind of file tells it.
+/// A server's state at one moment, according to one file format.
 #[derive(Clone, Debug, Default)]
 pub(super) struct State {
     pub(super) term: u64,
@@ -92,45 +93,46 @@ pub(super) struct State {
     pub(super) role: Option<Role>,
     leader: Option<(u64, Server)>,
     sources: Sources,
-    /// It has crashed or left the cluster, and has not started since.
+    /// Whether the server has crashed or left the cluster, and has not started since.
     pub(super) down: bool,
-    /// The last term that it has stated itself, and whether it has had a configuration.
+    /// The last term that the server logged itself.
     own_term: Option<u64>,
+    /// Whether the server has had a configuration.
     is_member: bool,
-    /// It has started, and has not stated a term since.
+    /// Whether the server has started, and not logged a term since.
     has_restarted: bool,
-    /// The file of its last fact.
+    /// The file of the server's last fact.
     file: Option<u32>,
 }
 
-/// A server has come back with less than it had.
+/// A loss of persistent state across a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Rollback {
-    /// It is in this term after that one.
+    /// The server restarted in a lower term.
     Term { was: u64, is: u64 },
-    /// It has no data.
+    /// The server restarted without any data.
     Empty,
 }
 
-/// Something that can be known of a server: a field of [`Standing`].
+/// A field of [`Standing`], for looking up where its value comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
-    /// Its term.
+    /// The server's currentTerm.
     Term,
-    /// Its role.
+    /// The server's role.
     Role,
-    /// The leader of its term.
+    /// The leader of the server's term.
     Leader,
-    /// Its vote in its term.
+    /// The server's vote in its term.
     Vote,
-    /// The index of its last entry.
+    /// The index of the server's last entry.
     Last,
-    /// Its commitIndex.
+    /// The server's commitIndex.
     Commit,
 }
 
 impl Field {
-    /// All of them, in their order.
+    /// All fields, in the order of their declaration.
     pub const ALL: [Field; 6] =
         [Field::Term, Field::Role, Field::Leader, Field::Vote, Field::Last, Field::Commit];
 }
@@ -139,7 +141,8 @@ impl Field {
 pub(super) type Sources = [Option<usize>; Field::ALL.len()];
 
 impl State {
-    /// What the server has lost, if this fact shows that. Where files record the disk itself, a lower term is a violation instead.
+    /// Returns the loss of state that this fact reveals, if any. In formats that record the disk, a lower
+    /// term is a violation instead.
     pub(super) fn rollback(&self, what: &What) -> Option<Rollback> {
         let was = self.own_term.filter(|term| *term > 0);
         match (what, what.own_term()) {
@@ -169,7 +172,7 @@ impl State {
         }
     }
 
-    /// The index of its last entry.
+    /// Returns the index of the last log entry, if known.
     fn last(&self) -> Option<u64> {
         if self.log.is_empty() { self.log_end } else { Some(self.log.last()) }
     }
@@ -183,13 +186,15 @@ impl State {
         }
         self.has_restarted |= fact.what == What::Started && !system.is_a_log();
         self.is_member |= matches!(fact.what, What::Voters { .. });
+
         self.note_sources(&fact.what, number);
         if let Some(term) = fact.what.term().filter(|term| *term > self.term) {
-            // Nobody takes a role along into another term.
+            // A role does not carry over into a new term.
             (self.term, self.role) = (term, None);
         }
+
         match &fact.what {
-            // What a log does not say of a new life is not known.
+            // After a restart, these are unknown until the server logs them again.
             What::Started => (self.commit, self.role, self.log_end, self.down) = (0, None, None, false),
             What::Crashed | What::Left => self.down = true,
             What::Role { role, term } => {
@@ -220,9 +225,10 @@ impl State {
     }
 }
 
-/// Goes through the facts of an account, one after the other.
+/// Steps through the facts of an imported log, and tracks each server's state.
 ///
-/// Each server has a state for each kind of file that tells of it: only that kind's own order is exact.
+/// A server has a separate state for each file format, because the order of facts is exact only within one
+/// format.
 pub(super) struct Replay<'a> {
     account: &'a Account,
     leaders: BTreeMap<u64, Leader>,
@@ -240,7 +246,8 @@ impl<'a> Replay<'a> {
         Replay { account, leaders: account.leaders(), states: States::new(), groups: &[], next: 0 }
     }
 
-    /// Lets the next fact happen, after it has shown it with its server's state before it. Whether there was one.
+    /// Calls `see` with the next fact and its server's prior state, then applies the fact. Returns `false` at
+    /// the end.
     pub(super) fn step(&mut self, see: &mut dyn FnMut(&State, usize, &'a Fact)) -> bool {
         let Some(fact) = self.account.facts.get(self.next) else { return false };
         let file = &self.account.files[fact.file as usize];
@@ -248,9 +255,11 @@ impl<'a> Replay<'a> {
         if state.file.replace(fact.file) != Some(fact.file) && file.follows_gap() {
             state.log = Log::default();
         }
+
         see(state, self.next, fact);
         state.apply(fact, self.next, file.system);
-        // Of a leader without a file, its followers show the term.
+
+        // Infer the term of a leader that has no file from its followers.
         if let What::Follows { term, leader } = fact.what
             && !file.system.is_a_log()
             && let state = self.states.entry((leader, file.system)).or_default()
@@ -259,6 +268,7 @@ impl<'a> Replay<'a> {
         {
             (state.term, state.sources[Field::Term as usize]) = (term, Some(self.next));
         }
+
         if let What::Partition { groups } = &fact.what {
             self.groups = groups;
         }
@@ -280,18 +290,18 @@ impl<'a> Replay<'a> {
         self.of_server(server).any(|(_, state)| state.down)
     }
 
-    /// Whether a file that records all votes of a server has followed it into that term.
+    /// Whether a file that records all of a server's votes has reached `term`.
     pub(super) fn has_every_vote(&self, server: Server, term: u64) -> bool {
         let has_votes = |system: System| system.tells_logs() && system != System::PySyncObj;
         self.of_server(server).any(|(system, state)| has_votes(system) && state.term == term && term > 0)
     }
 
-    /// The number of a server's group, while the network is split.
+    /// Returns the index of a server's side of the partition, if the network is split.
     pub(super) fn group(&self, server: Server) -> Option<usize> {
         self.groups.iter().position(|group| group.contains(&server))
     }
 
-    /// The leader of a term, if it has been shown so far.
+    /// Returns the leader of a term, if the facts so far reveal it.
     pub(super) fn leader_of(&self, term: u64) -> Option<&Leader> {
         self.leaders.get(&term).filter(|leader| leader.fact < self.next)
     }
@@ -301,14 +311,15 @@ impl<'a> Replay<'a> {
         self.logs(server).map(|state| &state.log).find(|log| !log.is_empty())
     }
 
-    /// What is known of a server now.
+    /// Combines all formats into the current known state of a server.
     pub(super) fn standing(&self, server: Server) -> Standing {
         let own = || self.of_server(server).map(|(_, state)| state);
         let term = own().map(|state| state.term).max().unwrap_or(0);
         let of_term =
             |told: Option<(u64, Server)>| told.filter(|(other, _)| *other == term).map(|(_, server)| server);
         let role = own().filter(|state| state.term == term).find_map(|state| state.role);
-        // A faulty cluster can have several leaders in a term; and who has started again since is no leader any more.
+
+        // A faulty cluster can have several leaders in a term, and a restarted server no longer leads.
         let has_restarted = own().any(|state| state.has_restarted);
         let leader = match self.leader_of(term) {
             _ if self.is_down(server) => None,
@@ -319,10 +330,11 @@ impl<'a> Replay<'a> {
                 Some(followed)
             }
             Some(leader) if leader.server != server => Some(leader.server),
-            // Its own file may end before it has won, or have lost that line to a compaction.
+            // The leader's own file may end before its victory, or have lost that line to a compaction.
             Some(_) if role != Some(Role::Follower) && !has_restarted => Some(server),
             _ => None,
         };
+
         let role = role.filter(|_| leader != Some(server));
         let follows = leader.map(|leader| if leader == server { Role::Leader } else { Role::Follower });
         Standing {
@@ -340,7 +352,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// The facts from which a server's present standing is known.
+    /// Returns the facts from which each field of a server's current state is known.
     pub(super) fn sources(&self, standing: &Standing) -> Sources {
         let Standing { server, term, .. } = *standing;
         let own = || self.of_server(server).map(|(_, state)| state).filter(|state| state.term == term);
@@ -376,7 +388,7 @@ impl<'a> Replay<'a> {
     }
 }
 
-/// Goes through all facts, and shows each one with its server's state before it. Returns the states at the end.
+/// Calls `see` with each fact and its server's prior state. Returns the final states.
 pub(super) fn replay<'a>(account: &'a Account, mut see: impl FnMut(&State, usize, &'a Fact)) -> States {
     let mut replay = Replay::of(account);
     while replay.step(&mut see) {}
@@ -387,23 +399,23 @@ pub(super) fn replay<'a>(account: &'a Account, mut see: impl FnMut(&State, usize
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Standing {
-    /// Which server.
+    /// The server that this state describes.
     pub server: Server,
-    /// Its term; 0 if no file has told one.
+    /// The server's currentTerm; 0 if unknown.
     pub term: u64,
-    /// Its role in that term, if the files tell it or its leader.
+    /// The server's role, if the files state it or name the term's leader.
     pub role: Option<Role>,
-    /// The leader of that term.
+    /// The leader of the server's term.
     pub leader: Option<Server>,
-    /// Whom it voted for in that term.
+    /// The candidate that the server voted for in its term.
     pub vote: Option<Server>,
-    /// The index of its last entry.
+    /// The index of the server's last entry.
     pub last: Option<u64>,
-    /// Its commitIndex.
+    /// The server's commitIndex.
     pub commit: Option<u64>,
 }
 
-/// What is known of each server at the end, in their order.
+/// Returns each server's known state at the end of the log.
 #[must_use]
 pub fn standings(account: &Account) -> Vec<Standing> {
     let mut replay = Replay::of(account);

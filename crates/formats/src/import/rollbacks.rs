@@ -1,10 +1,11 @@
-//! Servers that come back in a lower term, or empty. Raft assumes that this never happens, so it explains what goes wrong afterwards.
+//! Finds servers that restarted in a lower term or without data. Raft assumes that this never happens, so it
+//! explains later violations.
 
 use super::account::{Account, Server};
 use super::replay::{Rollback, replay};
 use crate::i18n::{Said, say};
 
-/// All rollbacks of an account in their order, each with the fact that shows it.
+/// Returns all rollbacks in order, each with the index of the fact that reveals it.
 pub(super) fn rollbacks(account: &Account) -> Vec<(usize, Rollback)> {
     let mut found = Vec::new();
     replay(account, |state, number, fact| {
@@ -14,7 +15,7 @@ pub(super) fn rollbacks(account: &Account) -> Vec<(usize, Rollback)> {
 }
 
 impl Rollback {
-    /// A clause without a full stop.
+    /// Describes the rollback as a clause without a full stop.
     pub(super) fn said(self, account: &Account, server: Server) -> Said {
         let server = account.name(server);
         match self {

@@ -1,4 +1,5 @@
-//! Tells what happened: elections, leaders, commits, restarts. What repeats itself is told once.
+//! Summarises an imported log as its key events: elections, leaders, commits and restarts. Duplicates are
+//! reported once.
 
 use super::account::{Account, Fact, Last, Role, Server, Shift, System, What, place};
 use super::causes::{ATTEMPT, Consequence, FOLLOWS, KnownCause, LEADS, own_words};
@@ -8,27 +9,28 @@ use crate::i18n::{Arg, Said, all, say};
 use crate::spelling::printable;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The number of rollbacks that are named before the story.
+/// The maximum number of rollbacks listed in the notes.
 const ROLLBACKS_TOLD: usize = 5;
-/// The number of lines that are told of files without a term.
+/// The maximum number of log messages quoted when the files yield no term.
 const REMARKS_TOLD: usize = 10;
 
-/// A sentence of the story.
+/// A key event of an imported log, described in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// The fact that it tells, the last of several, as its place in [`Account::facts`].
+    /// The last fact that the sentence covers, as an index into [`Account::facts`].
     pub fact: usize,
-    /// What happened.
+    /// The description of the event.
     pub sentence: Said,
 }
 
-/// The story of an account.
+/// Returns all key events of an imported log.
 #[must_use]
 pub fn story(account: &Account) -> Vec<Line> {
     story_ends(account, usize::MAX).0
 }
 
-/// The first and the last `kept` lines of the story, and the number of lines between them, which take no memory.
+/// Returns the first and the last `kept` key events, and the number omitted between them. Omitted events take
+/// no memory.
 #[must_use]
 pub fn story_ends(account: &Account, kept: usize) -> (Vec<Line>, usize) {
     let (told, started, configurations, trying) = Default::default();
@@ -44,10 +46,12 @@ pub fn story_ends(account: &Account, kept: usize) -> (Vec<Line>, usize) {
         commit: 0,
         run: None,
     };
+
     let leaders = account.leaders();
     let by_votes: BTreeSet<usize> = crate::collections::gathered(
         leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact),
     );
+
     replay(account, |state, number, fact| {
         if by_votes.contains(&number)
             && let What::Entry { last: Last { term, .. }, .. } = fact.what
@@ -60,6 +64,7 @@ pub fn story_ends(account: &Account, kept: usize) -> (Vec<Line>, usize) {
             teller.shorten(kept);
         }
     });
+
     teller.shorten(kept);
     (teller.lines, teller.left_out)
 }
@@ -68,17 +73,17 @@ struct Teller<'a> {
     account: &'a Account,
     lines: Vec<Line>,
     left_out: usize,
-    /// What was told, so that it is told once: several files and several servers know of it.
+    /// The events reported so far. Several files and servers may mention the same one.
     told: BTreeSet<Told>,
     started: BTreeSet<Server>,
     configurations: Configurations<'a>,
     /// The servers whose attempt to be elected has not ended yet.
     trying: BTreeSet<Server>,
-    /// The last line told a cause: whose, what it leads to, and the clause.
+    /// The reason given in the last line, if any: its server, its expected consequence and its text.
     cause: Option<(Server, Consequence, Said)>,
-    /// How far entries are committed anywhere.
+    /// The highest commitIndex of any server so far.
     commit: u64,
-    /// A commit was told last: whose, and from where on.
+    /// If the last line is a commit, its server and first index.
     run: Option<(Server, u64)>,
 }
 
@@ -92,10 +97,11 @@ enum Told {
     Leader(u64, Server),
 }
 
-/// A configuration is told by the first server that enters it, and again if the cluster returns to it.
+/// Decides when to report a configuration: when the first server enters it, and again if the cluster returns
+/// to it.
 #[derive(Default)]
 struct Configurations<'a> {
-    /// The last one of each server in each kind of file, and how often it has entered each.
+    /// Each server's current configuration in each file format.
     current: BTreeMap<(Server, System), &'a [Server]>,
     entered: BTreeMap<(Server, System, &'a [Server]), u32>,
     told: BTreeSet<(&'a [Server], u32)>,
@@ -123,7 +129,7 @@ impl<'a> Teller<'a> {
         self.lines.push(Line { fact, sentence });
     }
 
-    /// Puts the cause into this sentence, if the last line told it.
+    /// Merges the previous line into the sentence `event`, if that line gave the reason for it.
     fn with_cause(&mut self, server: Server, consequence: Consequence, event: Said) -> Said {
         match self.cause.take_if(|cause| (cause.0, cause.1) == (server, consequence)) {
             Some((.., cause)) => {
@@ -134,7 +140,8 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// Tells a line that has no term of its own.
+    /// Reports a server's log message that was kept as text: a reason, or a change of role without a
+    /// confirmed term.
     fn own_words(&mut self, state: &State, number: usize, server: Server, words: &str) {
         let name = self.account.name(server);
         let sentence = if let Some(term) = words.strip_prefix(ATTEMPT) {
@@ -175,7 +182,7 @@ impl<'a> Teller<'a> {
         let account = self.account;
         let server = account.name(fact.server);
         if let Some(rollback) = state.rollback(&fact.what) {
-            // The same terms come again.
+            // After a rollback the same terms recur, so report their events again.
             self.told.clear();
             self.line(number, rollback.said(account, fact.server));
         }
@@ -185,6 +192,7 @@ impl<'a> Teller<'a> {
         if matches!(fact.what, What::Started | What::Role { role: Role::Leader, .. }) {
             self.trying.remove(&fact.server);
         }
+
         let sentence = match &fact.what {
             What::Started => match self.started.insert(fact.server) && !state.down {
                 true => say!("foreign-starts", server),
@@ -193,7 +201,7 @@ impl<'a> Teller<'a> {
             What::Role { role: Role::Candidate, term }
                 if self.told.insert(Told::Election(fact.server, *term)) =>
             {
-                // Other logs go on to say whom it follows.
+                // Only hashicorp/raft needs this. Other logs go on to name the winner of the election.
                 if account.system == System::Hashicorp {
                     self.trying.insert(fact.server);
                 }
@@ -254,13 +262,13 @@ impl<'a> Teller<'a> {
                 let old =
                     state.log.at(last.index).filter(|old| (old.term, old.content) != (last.term, *content));
                 let Some(old) = old else { return };
-                // What was committed is no part of the story, but a violation.
+                // Replacing committed entries is reported separately, as a violation.
                 let (from, to, was) = (last.index, state.log.last(), old.term);
                 say!("foreign-replaces", server, count = (to - from).saturating_add(1), from, to, was)
             }
             // Other systems mention only now and then what has long been committed.
             What::Commit { index } if *index > self.commit && account.system_of(fact).tells_logs() => {
-                // Entries before the log's beginning were committed in files that are not here.
+                // Entries before the log's beginning were committed in files that were not supplied.
                 if !state.log.is_empty() && self.commit < state.log.base {
                     (self.commit, self.run) = (state.log.base.min(*index), None);
                 }
@@ -290,7 +298,7 @@ impl<'a> Teller<'a> {
         self.line(number, sentence);
     }
 
-    /// Commits of one server that follow each other are one line.
+    /// Reports a commit, merging consecutive commits of one server into one line.
     fn commit(&mut self, number: usize, server: Server, index: u64) {
         let from = match self.run {
             Some((same, from)) if same == server => {
@@ -323,8 +331,8 @@ fn partition(account: &Account, groups: &[Box<[Server]>]) -> Said {
     }
 }
 
-/// What to know before reading it: why some of what happened can't be in it, which clocks were put forward, and which servers have
-/// lost data.
+/// Returns caveats about an imported log: what its format can't show, which clocks were corrected, and which
+/// servers lost data.
 #[must_use]
 pub fn notes(account: &Account) -> Vec<Said> {
     let has = |system| account.files.iter().any(|file| file.system == system);
@@ -344,6 +352,7 @@ pub fn notes(account: &Account) -> Vec<Said> {
             place = account.place(fact)
         )
     });
+
     account
         .limit()
         .into_iter()
@@ -354,7 +363,8 @@ pub fn notes(account: &Account) -> Vec<Said> {
         .collect()
 }
 
-/// Why these accounts say nothing about Raft, and what would help; `None` if they say anything. Such files are never a pass.
+/// Returns an error message with advice if the logs say nothing about Raft. Such files must never pass the
+/// checks.
 #[must_use]
 pub fn nothing_read(accounts: &[Account]) -> Option<Said> {
     let is_start =
@@ -366,6 +376,7 @@ pub fn nothing_read(accounts: &[Account]) -> Option<Said> {
     if accounts.iter().any(says_something) {
         return None;
     }
+
     let files = || accounts.iter().flat_map(|account| &account.files);
     let damaged = files().find_map(|file| Some((file, file.damage.first()?)));
     Some(match (damaged, files().next()) {
@@ -389,7 +400,7 @@ pub fn nothing_read(accounts: &[Account]) -> Option<Said> {
     })
 }
 
-/// The first lines of a story that tell a server's own words, each with its place.
+/// Returns the servers' own log messages among the first and last key events, each with its source location.
 fn remarks(account: &Account) -> impl Iterator<Item = Said> {
     let lines = story_ends(account, REMARKS_TOLD).0.into_iter();
     lines.filter(|line| own_words(account, &account.facts[line.fact]).is_some()).map(|line| {

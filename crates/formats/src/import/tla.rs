@@ -1,12 +1,12 @@
-//! Values of TLA+ as TLC prints them, `(s1 :> 2 @@ s2 :> 1)`, and as Apalache and Quint write them: ITF, the "Informal Trace Format"
-//! (ADR 015 in apalache-mc/apalache).
+//! Parses TLA+ values, either as TLC prints them, such as `(s1 :> 2 @@ s2 :> 1)`, or from the Informal Trace
+//! Format (ITF) of Apalache and Quint (ADR 015 in apalache-mc/apalache).
 
 use serde_json::Value as Json;
 
-/// Values lie this deep in one another at most, or somebody means harm.
+/// The maximum nesting depth, so that hostile input can't overflow the stack.
 const DEPTH_MAX: usize = 64;
 
-/// A value. A record is a function of its fields' names, and a set a sequence in any order.
+/// A TLA+ value. Records are stored as functions of their field names, and sets as sequences.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value {
     Number(u64),
@@ -17,7 +17,7 @@ pub(super) enum Value {
 }
 
 impl Value {
-    /// What it says, if it is plain.
+    /// Returns a scalar value as text.
     pub(super) fn word(&self) -> Option<String> {
         match self {
             Value::Number(number) => Some(number.to_string()),
@@ -30,7 +30,7 @@ impl Value {
         if let Value::Number(number) = self { Some(*number) } else { None }
     }
 
-    /// Its values by their names. TLC prints a function of 1 to n as a sequence.
+    /// Returns a function's pairs of key and value. TLC prints a function on 1 to n as a sequence.
     pub(super) fn by_name(&self) -> Vec<(String, &Value)> {
         match self {
             Value::Sequence(all) => {
@@ -50,14 +50,14 @@ impl Value {
             .map(|(_, value)| value)
     }
 
-    /// A value as TLC prints it; nothing if the text is something else.
+    /// Parses a value as TLC prints it. Returns `None` on a syntax error.
     pub(super) fn of_text(text: &str) -> Option<Value> {
         let mut rest = text;
         let value = value(&mut rest, 0)?;
         rest.trim().is_empty().then_some(value)
     }
 
-    /// A value in ITF.
+    /// Converts a value from ITF's JSON.
     pub(super) fn of_itf(json: &Json) -> Value {
         let all = |items: &[Json]| Value::Sequence(items.iter().map(Value::of_itf).collect());
         match json {
@@ -84,7 +84,7 @@ impl Value {
     }
 }
 
-/// Takes a word or a sign from the beginning of a text.
+/// Consumes the token `sign` if it comes next. Returns whether it did.
 fn take(rest: &mut &str, sign: &str) -> bool {
     let after = rest.trim_start().strip_prefix(sign);
     after.inspect(|after| *rest = after).is_some()
@@ -94,6 +94,7 @@ fn value(rest: &mut &str, depth: usize) -> Option<Value> {
     if depth > DEPTH_MAX {
         return None;
     }
+
     if take(rest, "<<") {
         return Some(Value::Sequence(list(rest, depth, ">>")?));
     }
@@ -106,6 +107,7 @@ fn value(rest: &mut &str, depth: usize) -> Option<Value> {
     if take(rest, "(") {
         return Some(Value::Function(pairs(rest, depth, [":>", "@@", ")"])?));
     }
+
     if take(rest, "\"") {
         let mut escaped = false;
         let (text, after) = rest.split_once(|letter| {
@@ -116,6 +118,7 @@ fn value(rest: &mut &str, depth: usize) -> Option<Value> {
         *rest = after;
         return Some(Value::Word(text.into()));
     }
+
     let text = rest.trim_start();
     let end = text
         .find(|letter: char| !(letter.is_alphanumeric() || letter == '_' || letter == '-'))

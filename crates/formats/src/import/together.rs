@@ -1,4 +1,4 @@
-//! What several files say, as accounts: one for each cluster.
+//! Merges parsed files into one log per cluster.
 
 use super::account::{Account, Fact, File, LeftOut, Named, Server, System, What};
 use super::clock;
@@ -12,8 +12,8 @@ use crate::spelling::printable;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-/// Makes an account of each cluster that the files tell of. A file can tell of several, and files of different systems, clusters
-/// or servers may come together in any order.
+/// Merges files into one log per cluster. A file may cover several clusters, and files of different systems,
+/// clusters or servers may come in any order.
 #[must_use]
 pub fn together(mut readings: Vec<Reading>) -> Vec<Account> {
     let originals = join_segments(
@@ -23,32 +23,37 @@ pub fn together(mut readings: Vec<Reading>) -> Vec<Account> {
     let mut groups: Vec<Group> = Vec::new();
     let mut seen: HashMap<(u32, u64), String> = HashMap::new();
     let mut cut_short: Vec<File> = Vec::new();
+
     for (number, Reading { name, mut draft, check, .. }) in readings.into_iter().enumerate() {
         draft.finish(&name);
         let mut strands = std::mem::take(&mut draft.strands);
         let (left_out, damage) = (draft.all_left_out(), std::mem::take(&mut draft.damage));
         let mut file = File { name: name.clone(), system: draft.system, facts: 0, left_out, damage };
+
         if let Some(other) = seen.get(&check).or(originals.get(&number).map(|original| &names[*original])) {
             file.left_out = vec![copy_of(other)];
             strands.clear();
         }
         seen.entry(check).or_insert(name);
+
         let beyond: Vec<LeftOut> =
             file.left_out.iter().filter(|left| left.is_beyond_limit()).cloned().collect();
         if !beyond.is_empty() {
             cut_short.push(File { left_out: beyond, damage: Vec::new(), ..file.clone() });
         }
-        // A file without a strand is told of, too: with what is wrong with it.
+
+        // List a file without facts too, so that its damage is reported.
         if strands.is_empty() {
             group(&mut groups, draft.system, None).file(number, &file, &draft, false);
         }
         for strand in strands {
             group(&mut groups, draft.system, strand.cluster.as_deref()).add(number, &file, &draft, strand);
-            // If a file tells of several clusters, the first one has what there is to say about the file itself.
+            // If a file covers several clusters, only the first reports its skipped input and damage.
             (file.left_out, file.damage) = (Vec::new(), Vec::new());
         }
     }
-    // What was not read may be about any cluster of that system.
+
+    // Input beyond a size limit may concern any cluster of that system.
     for file in &cut_short {
         groups
             .iter_mut()
@@ -58,17 +63,17 @@ pub fn together(mut readings: Vec<Reading>) -> Vec<Account> {
     groups.into_iter().map(Group::into_account).collect()
 }
 
-/// Why a file adds nothing to another one.
+/// Returns the note that a file was skipped as a duplicate of `other`.
 fn copy_of(other: &str) -> LeftOut {
     LeftOut { what: say!("foreign-copy", file = other), count: 1 }
 }
 
-/// The files and strands of one cluster.
+/// The files and fact sequences of one cluster, before they are merged.
 struct Group {
     family: System,
     cluster: Option<String>,
     files: Vec<File>,
-    /// The number of the last file among all files, and where its servers begin.
+    /// The index of the last file added, among all files, and the offset of its servers in `servers`.
     last_file: Option<(usize, Server)>,
     strands: Vec<Strand>,
     /// The names of all servers; the same one may be there several times.
@@ -77,7 +82,7 @@ struct Group {
     addresses: BTreeMap<String, BTreeSet<String>>,
 }
 
-/// The group of a cluster. What does not name its cluster belongs to the first of its system.
+/// Finds or adds the group of a cluster. Input that names no cluster joins the first group of its system.
 fn group<'a>(groups: &'a mut Vec<Group>, system: System, cluster: Option<&str>) -> &'a mut Group {
     let family = system.family();
     let fits = |group: &Group| {
@@ -97,13 +102,14 @@ fn group<'a>(groups: &'a mut Vec<Group>, system: System, cluster: Option<&str>) 
             addresses: BTreeMap::new(),
         });
     }
+
     let group = &mut groups[place];
     group.cluster = group.cluster.take().or_else(|| cluster.map(String::from));
     group
 }
 
 impl Group {
-    /// Adds a file, unless it is the last one already. Returns where its servers begin.
+    /// Adds a file, unless it was just added. Returns the offset of its servers in `servers`.
     fn file(&mut self, number: usize, file: &File, draft: &Draft, has_servers: bool) -> Server {
         if let Some((_, offset)) = self.last_file.filter(|(last, _)| *last == number) {
             return offset;
@@ -118,7 +124,7 @@ impl Group {
         offset
     }
 
-    /// Notes what a file has beyond a limit.
+    /// Records that a file exceeded a size limit.
     fn miss(&mut self, file: &File) {
         match self.files.iter_mut().find(|own| own.name == file.name) {
             Some(own) if own.left_out.iter().any(LeftOut::is_beyond_limit) => {}
@@ -127,7 +133,7 @@ impl Group {
         }
     }
 
-    /// Times without a year can't be compared with others.
+    /// Drops timestamps without a year if others have one, since they can't be compared.
     fn forget_yearless_times(&mut self) {
         let has_year = |fact: &Fact| fact.at_us.is_some_and(|at_us| !clock::lacks_year(at_us));
         if self.strands.iter().any(|strand| strand.facts.iter().any(has_year)) {
@@ -152,6 +158,7 @@ impl Group {
     fn into_account(mut self) -> Account {
         self.name_by_id();
         self.forget_yearless_times();
+
         let (servers, numbers) = one_of_each(&self.servers);
         let unite = &mut |server: &mut Server| *server = numbers[*server as usize];
         for strand in &mut self.strands {
@@ -164,10 +171,12 @@ impl Group {
                 }
             }
         }
+
         self.one_strand_each();
         for fact in self.strands.iter().flat_map(|strand| &strand.facts) {
             self.files[fact.file as usize].facts += 1;
         }
+
         let files = self.files;
         let system = files.iter().map(|file| file.system).min().unwrap_or(self.family);
         let (facts, clocks) = order::ordered(self.strands, &files);
@@ -181,6 +190,7 @@ impl Group {
             collections::gathered(sole.filter_map(|(address, ids)| Some((address, ids.first()?))));
         let addresses: BTreeMap<&String, &String> =
             collections::gathered(ids.iter().map(|(address, id)| (*id, *address)));
+
         for names in &mut self.servers {
             if let Some(id) = ids.get(&names.ids[0]) {
                 names.ids[0].clone_from(id);
@@ -192,8 +202,8 @@ impl Group {
         }
     }
 
-    /// Joins strands of one server and kind that go on in one another, as a log does in several files, and keeps only the longest
-    /// of those that begin alike.
+    /// Concatenates the sequences of one server and format, such as rotated log files. Of those with the same
+    /// start, only the longest is kept.
     fn one_strand_each(&mut self) {
         let mut kept: Vec<Joined> = Vec::new();
         let mut strands = std::mem::take(&mut self.strands);
@@ -218,7 +228,8 @@ impl Group {
                 None => kept.push(Joined { system, file, begins, strand }),
             }
         }
-        // In the order of the servers' names, whatever the order of their files.
+
+        // Sort by server name, so that the order of the files does not matter.
         collections::sort_by_key(&mut kept, |one| (one.strand.owner, one.system));
         self.strands = kept.into_iter().map(|one| one.strand).collect();
     }
@@ -238,19 +249,20 @@ fn overlap(earlier: &[Fact], later: &[Fact]) -> usize {
     if shares_a_line { end.unwrap_or_else(|| before_the_end.count()) } else { 0 }
 }
 
-/// A strand that was put together of several.
+/// A sequence of facts concatenated from several files.
 struct Joined {
     system: System,
-    /// Where the last of them is from, and where it began.
+    /// The file of the last part. `begins` is that part's start.
     file: usize,
     begins: (i64, u64),
     strand: Strand,
 }
 
-/// Servers that share a name are one. Returns them in the order of their names, and the new number of each old one.
+/// Merges servers that share an ID. Returns them sorted by name, and the new index for each old one.
 fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
-    // Each points to one with a smaller number that is the same server, or to itself.
+    // Union-find: each entry points to a lower index of the same server, or to itself.
     let mut same: Vec<usize> = (0..all.len()).collect();
+
     fn root(same: &mut [usize], mut at: usize) -> usize {
         while same[at] != at {
             same[at] = same[same[at]];
@@ -258,6 +270,7 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
         }
         at
     }
+
     let mut first: HashMap<&str, usize> = HashMap::new();
     let mut shared: HashMap<&str, BTreeSet<usize>> = HashMap::new();
     for (place, names) in all.iter().enumerate() {
@@ -268,6 +281,7 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
         }
     }
     let roots: Vec<usize> = (0..all.len()).map(|place| root(&mut same, place)).collect();
+
     let mut labels: HashMap<usize, &str> = HashMap::new();
     for (names, root) in all.iter().zip(&roots) {
         if let Some(label) = &names.label {
@@ -275,9 +289,10 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
             shared.entry(label).or_default().insert(*root);
         }
     }
+
     let mut found: Vec<(Named, usize)> = Vec::new();
     for (place, names) in all.iter().enumerate().filter(|(place, _)| roots[*place] == *place) {
-        // Two servers can have one name, as etcd's do if nobody gives them any.
+        // Use a name only if it is unique. etcd's servers all have the same default name.
         let label = labels.get(&place).filter(|label| shared[*label].len() == 1);
         let id = &names.ids[0];
         found.push((
@@ -285,7 +300,8 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
             place,
         ));
     }
-    // Names that are numbers are in the order of these.
+
+    // Sort numeric names by their value.
     collections::sort_by_key(&mut found, |(named, _)| {
         (named.name.parse::<u64>().ok(), named.name.clone(), named.id.clone())
     });

@@ -1,5 +1,5 @@
-//! What there is to see of an account: its story, step by step, with the servers as they were then. Its size is bounded, however
-//! long the account is.
+//! Prepares an imported log for display: its key events as steps, each with the servers' states. The view's
+//! size is bounded, however long the log is.
 
 use super::account::{Account, File, Kind, Server, System, What, place};
 use super::diagram::{Point, diagram};
@@ -14,61 +14,61 @@ use crate::raft::{MAX_SERVERS, ServerId};
 use crate::spelling::printable;
 use serde::{Deserialize, Serialize};
 
-/// The number of steps kept from the beginning of a story, and from its end.
+/// The number of key events kept from each end of a long log.
 const STEPS_KEPT: usize = 1000;
 /// The number of entries kept from the end of each log in a step.
 const ENTRIES_KEPT: usize = 48;
 /// The number of damaged places that are named for each file.
 const DAMAGE_TOLD: usize = 5;
 
-/// What there is to see of an account, in sentences of one language.
+/// An imported log prepared for display, with all text already translated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct View {
-    /// What it is: "etcd, cluster f559c29cf9c42a8b".
+    /// The system and cluster, such as "etcd, cluster f559c29cf9c42a8b".
     pub title: String,
-    /// The names of its servers.
+    /// The servers' display names.
     pub servers: Vec<String>,
-    /// What was read of each file, and what is wrong with it.
+    /// Sentences on how much of each file was read, and on its damage.
     pub files: Vec<String>,
-    /// What to know before reading the story.
+    /// Caveats about the log, such as corrected clocks.
     pub notes: Vec<String>,
-    /// The story.
+    /// The key events, in order.
     pub steps: Vec<Step>,
     /// The space-time diagram, with a point for every step; empty if the files have neither messages nor vector clocks.
     pub diagram: Vec<Point>,
     /// Whether the files have terms and roles. A ShiViz log may be of any system.
     pub is_raft: bool,
-    /// The answers to every question.
+    /// The results of the property checks.
     pub verdicts: Vec<Judged>,
-    /// What came of the goal, if one was looked for.
+    /// The result of the search for a goal, if one was given.
     pub goal: Option<Found>,
 }
 
-/// What came of a goal.
+/// The result of searching an imported log for a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Found {
     /// The result, or why there is none.
     pub sentence: String,
-    /// The step at which it holds.
+    /// The first step at which the goal holds.
     pub step: Option<usize>,
 }
 
-/// A step of the story.
+/// A key event of an imported log, with the changes to the servers' states.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Step {
-    /// The fact that it tells, as its place in [`Account::facts`].
+    /// The fact that the step describes, as an index into [`Account::facts`].
     pub fact: usize,
-    /// When, in microseconds since the first time in the files; many steps have none.
+    /// The time since the files' first timestamp, if known.
     pub at_us: Option<u64>,
-    /// To whom it happened.
+    /// The server that the step is about.
     pub server: Server,
-    /// What happened.
+    /// The description of the event.
     pub sentence: String,
-    /// The file and the place that say so.
+    /// The source file and position.
     pub place: String,
-    /// Whether it violates a property.
+    /// Whether the step violates a property.
     pub violates: bool,
     /// Whether the server's process starts.
     pub starts: bool,
@@ -82,42 +82,42 @@ pub struct Step {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Row {
-    /// What is known of it.
+    /// The server's known Raft state.
     #[serde(flatten)]
     pub standing: Standing,
-    /// The terms and kinds of its last entries, where the files have entries.
+    /// The terms and kinds of the server's last log entries, if the files have them.
     pub entries: Vec<(u64, Kind)>,
-    /// Whether it is known to have crashed or left.
+    /// Whether the server is known to have crashed or left.
     pub down: bool,
-    /// The number of its group, while the network is split.
+    /// The index of the server's side of the partition, if the network is split.
     pub group: Option<usize>,
-    /// Where each of [`Field::ALL`] is known from.
+    /// The source location of each of [`Field::ALL`].
     places: Vec<Option<String>>,
 }
 
 impl Row {
-    /// The file and the place from which a field is known, if any file has told it so far.
+    /// Returns the file and position that a field's value comes from, if the value is known.
     #[must_use]
     pub fn place(&self, field: Field) -> Option<&str> {
         self.places.get(field as usize)?.as_deref()
     }
 }
 
-/// An answer.
+/// The result of a property check, for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Judged {
-    /// What was asked; several questions, if none of them can be answered for the same reason.
+    /// The check's name, or several names if they are undecided for the same reason.
     pub question: String,
-    /// What came of it.
+    /// Whether the check passed.
     pub verdict: Verdict,
-    /// Why.
+    /// Explains the verdict.
     pub sentence: String,
-    /// The step that violates it.
+    /// The step that violates the property.
     pub step: Option<usize>,
 }
 
-/// What an account is called.
+/// Returns the title of an imported log: its system and cluster.
 #[must_use]
 pub fn title(account: &Account) -> Said {
     let (system, is_group) = (account.system.name(), account.system.family() == System::Nats);
@@ -129,14 +129,14 @@ pub fn title(account: &Account) -> Said {
     }
 }
 
-/// What goals call the servers that have these names.
+/// Returns a sentence that maps `S1`, `S2`, … in goals to the servers' real names.
 #[must_use]
 pub fn goal_names<'a>(names: impl Iterator<Item = &'a String>) -> Said {
     let pairs = ServerId::first(MAX_SERVERS).zip(names).map(|(id, name)| format!("{id} = {name}"));
     say!("foreign-goal-names", names = all(pairs))
 }
 
-/// What was read of a file and what was left out, then what is wrong with it.
+/// Describes how much of a file was read and skipped, then its damage.
 #[must_use]
 pub fn told(file: &File) -> Vec<Said> {
     let (name, kind, facts) = (file.name.as_str(), file.system.file(), file.facts);
@@ -147,6 +147,7 @@ pub fn told(file: &File) -> Vec<Said> {
             say!("foreign-read-partly", name, kind, facts, left_out)
         }
     };
+
     let damage = file.damage.iter().take(DAMAGE_TOLD);
     let damage = damage
         .map(|damage| say!("foreign-damage", place = place(file, damage.at), what = damage.what.clone()));
@@ -156,20 +157,21 @@ pub fn told(file: &File) -> Vec<Said> {
 }
 
 impl View {
-    /// What there is to see of an account.
+    /// Builds the view of an imported log.
     #[must_use]
     pub fn of(account: &Account) -> View {
         View::with_goal(account, None)
     }
 
-    /// The same, with a step for the first moment at which a goal holds.
+    /// Builds the view, with an extra step for the first moment at which `goal` holds.
     #[must_use]
     pub fn with_goal(account: &Account, goal: Option<&Goal>) -> View {
         let judgements = judge(account);
         let mut lines = lines(account, &judgements);
         let goal = goal.map(|goal| find(account, &judgements, goal, &mut lines));
-        // What happened after the last line belongs to the picture, too.
+        // Add a final step, which shows the state after all remaining facts.
         lines.extend(account.facts.len().checked_sub(1).map(|last| Told::at(last, say!("foreign-end"))));
+
         let steps = steps(account, lines);
         View {
             title: title(account).into(),
@@ -185,7 +187,7 @@ impl View {
     }
 }
 
-/// What can't be judged for the same reason is one answer, after all others.
+/// Converts the results for display. Undecided checks come last, grouped by their reason.
 fn verdicts(judgements: &[Judgement], steps: &[Step]) -> Vec<Judged> {
     let (unknown, known): (Vec<_>, Vec<_>) =
         judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
@@ -202,7 +204,7 @@ fn verdicts(judgements: &[Judgement], steps: &[Step]) -> Vec<Judged> {
     verdicts.collect()
 }
 
-/// A line that becomes a step.
+/// The text of a step, before the servers' states are added.
 struct Told {
     fact: usize,
     sentence: Said,
@@ -216,13 +218,14 @@ impl Told {
     }
 }
 
-/// The story with the violations in it.
+/// Returns the key events and the violations, in order.
 fn lines(account: &Account, judgements: &[Judgement]) -> Vec<Told> {
     let (story, left_out) = story_ends(account, STEPS_KEPT);
     let mut lines: Vec<Told> = story.into_iter().map(|line| Told::at(line.fact, line.sentence)).collect();
     if let Some(line) = lines.get_mut(STEPS_KEPT) {
         line.left_out = left_out;
     }
+
     for judgement in judgements.iter().filter(|judgement| judgement.verdict == Verdict::Violated) {
         let line = |fact: &usize| Told { violates: true, ..Told::at(*fact, judgement.sentence.clone()) };
         lines.extend(judgement.facts.iter().max().map(line));
@@ -244,17 +247,19 @@ fn find(account: &Account, judgements: &[Judgement], goal: &Goal, lines: &mut Ve
     }
 }
 
-/// The servers at each line.
+/// Replays the log to add the servers' states to each line.
 fn steps(account: &Account, lines: Vec<Told>) -> Vec<Step> {
     let start = account.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
     let mut replay = Replay::of(account);
     let mut happened = 0;
     let mut rows = vec![None; account.servers.len()];
+
     let step = |Told { fact: number, violates, sentence, left_out }| {
         let starts = happened <= number && account.facts[number].what == What::Started;
         while happened <= number && replay.step(&mut |_, _, _| {}) {
             happened += 1;
         }
+
         let now = (0..).zip(&mut rows).filter_map(|(server, before)| {
             let standing = replay.standing(server);
             let fault = (replay.is_down(server), replay.group(server));
@@ -264,6 +269,7 @@ fn steps(account: &Account, lines: Vec<Told>) -> Vec<Step> {
             let places = sources.map(|fact| Some(account.place(&account.facts[fact?]).into()));
             Some(Row { standing, entries, down, group, places: places.into() })
         });
+
         let fact = &account.facts[number];
         Step {
             fact: number,

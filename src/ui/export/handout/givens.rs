@@ -1,4 +1,4 @@
-//! What a handout has to say in words, so that it can be solved from the sheet alone.
+//! The text of a handout: the facts that students need besides the logs and the diagram.
 
 use crate::console::changed_options;
 use crate::explain::{phrase, rules_off};
@@ -13,7 +13,8 @@ pub fn is_action(event: &Event) -> bool {
     matches!(event.what, What::Acted { .. })
 }
 
-/// What the table of logs does not show: votes, what leaders know of their followers, options and rules.
+/// Describes the state that the table of logs omits: votes, leaders' nextIndex and matchIndex, options and
+/// disabled rules.
 pub fn state(run: &Run) -> Vec<String> {
     let world = run.world();
     let vote = |server: &Server| {
@@ -21,6 +22,7 @@ pub fn state(run: &Run) -> Vec<String> {
     };
     let votes: Vec<String> = world.servers().iter().map(vote).collect();
     let mut said = vec![say!("handout-votes", votes = votes.join(", "))];
+
     for node in world.servers().iter().filter(|server| server.up).map(|server| &server.node) {
         let peers = world.ids().filter(|peer| *peer != node.id());
         let known = peers
@@ -37,6 +39,7 @@ pub fn state(run: &Run) -> Vec<String> {
             _ => None,
         });
     }
+
     let options = changed_options(world.options()).join(", ").replace("option ", "");
     said.extend((!options.is_empty()).then(|| say!("handout-options", options)));
     said.extend(
@@ -45,7 +48,8 @@ pub fn state(run: &Run) -> Vec<String> {
     said.into_iter().map(String::from).collect()
 }
 
-/// In manual mode, a sentence for each action. Otherwise only what the diagram does not say: actions, and what clients ask.
+/// Describes each action. In a timed run, it adds the times and the clients' requests, which the diagram
+/// omits.
 pub fn steps(events: &[Arc<Event>], is_manual: bool) -> Vec<String> {
     let step = |(at, event): (usize, &Arc<Event>)| {
         let words = match &event.what {
@@ -60,7 +64,8 @@ pub fn steps(events: &[Arc<Event>], is_manual: bool) -> Vec<String> {
     events.iter().enumerate().filter_map(step).collect()
 }
 
-/// The message that arrives in an event. What a reply says is the student's to work out, unless it was sent before the stretch.
+/// Describes a message's arrival. A reply's contents are left for the student to work out, unless it was sent
+/// before the excerpt.
 fn arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
     let (What::Delivered { message, content }
     | What::Queued { message, content }
@@ -68,6 +73,7 @@ fn arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
     else {
         return Some(say!("handout-no-arrival").into());
     };
+
     let (from, to) = (message.from.to_string(), message.to.to_string());
     if matches!(events[at].what, What::Dropped { .. }) {
         return Some(say!("handout-lost", from, to).into());
@@ -76,6 +82,7 @@ fn arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
     if is_reply && events[..at].iter().any(|event| event.sent.contains(message)) {
         return Some(say!("handout-reply", from, to).into());
     }
+
     let fields: Vec<String> =
         content_lines(content).iter().map(|(name, value)| format!("{name} {value}")).collect();
     Some(

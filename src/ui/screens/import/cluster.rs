@@ -1,4 +1,4 @@
-//! The servers at one step, drawn as on the stage. A line leads from each follower to the leader that it knows.
+//! Draws the imported cluster at one step, with a line from each follower to its leader.
 
 use super::part::{PartProps, rows};
 use crate::i18n::say;
@@ -11,15 +11,15 @@ use crate::ui::picture::stage::view::{ServerView, Vote};
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
-/// The room of the stage.
+/// The size of the cluster's picture.
 const ROOM: Room = Room { width: 440.0, height: 360.0 };
 
-/// What the stage shows of a server, as far as its files say it.
+/// Builds the view of a server from the values that its files provide.
 fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> ServerView {
     let unknown = ServerView { name: Some(name.to_owned().into()), ..ServerView::unknown(id, geometry) };
     let Some(row) = rows[id.slot()] else { return unknown };
     let standing = &row.standing;
-    // Its voters, as far as they are known to be in its term.
+    // Count only the votes that are known to be for this server in its current term.
     let vote = |voter: ServerId| {
         let theirs = &rows[voter.slot()]?.standing;
         (theirs.term == standing.term && theirs.vote == Some(standing.server)).then_some((voter, Vote::Have))
@@ -34,13 +34,14 @@ fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> 
     }
 }
 
-/// The servers. Choosing one shows it in the inspector.
+/// The picture of the imported cluster. Clicking a server shows it in the inspector.
 #[component]
 pub fn Cluster(props: &PartProps) -> Html {
     let view = props.view();
     let Some(count) = u8::try_from(view.servers.len()).ok().filter(|count| *count <= MAX_SERVERS) else {
         return Html::default();
     };
+
     let geometry = Geometry::new(count, StageLayout::ring(ROOM));
     let (rows, step) = (rows(view, props.step), &view.steps[props.step]);
     let server = |(id, name): (ServerId, &String)| ServerView {
@@ -50,6 +51,7 @@ pub fn Cluster(props: &PartProps) -> Html {
     };
     let servers: Vec<ServerView> = ServerId::first(count).zip(&view.servers).map(server).collect();
     let places: Vec<_> = servers.iter().map(|server| server.place).collect();
+
     let follows = |row: &&Row| {
         let (from, to) = (row.standing.server, row.standing.leader?);
         let (a, b) = (places[from as usize], *places.get(to as usize)?);
@@ -60,6 +62,7 @@ pub fn Cluster(props: &PartProps) -> Html {
             }
         })
     };
+
     let choose = props.inspect.reform(|id: ServerId| id.slot());
     let on_down = choose.reform(|(id, _): (ServerId, PointerEvent)| id);
     html! {

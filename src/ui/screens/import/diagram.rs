@@ -18,7 +18,7 @@ const LABELS: f64 = 104.0;
 /// The radius of an event.
 const RADIUS: f64 = 5.0;
 
-/// The part of a diagram that is in sight.
+/// The visible columns of the diagram.
 struct Window<'a> {
     view: &'a View,
     columns: Range<usize>,
@@ -26,7 +26,7 @@ struct Window<'a> {
     cursor: usize,
 }
 
-/// The step of the story that tells an event.
+/// Returns the index of the step that describes an event, if it is a key event.
 fn step_of(view: &View, point: &Point) -> Option<usize> {
     // The last step only says that the files end.
     view.steps.split_last()?.1.iter().position(|step| step.fact == point.fact)
@@ -48,18 +48,18 @@ impl<'a> Window<'a> {
         Window { view, columns: first..first + count, cursor }
     }
 
-    /// Where the lanes end.
+    /// Returns the y coordinate below the last lane.
     fn bottom(&self) -> f64 {
         self.view.servers.len() as f64 * LANE
     }
 
-    /// Where an event is, from the left edge of the first column.
+    /// Returns an event's coordinates, relative to the first visible column.
     fn place(&self, column: usize) -> (f64, f64) {
         let x = (column as f64 - self.columns.start as f64 + 0.5) * COLUMN;
         (x, middle(self.view.diagram[column].server as usize))
     }
 
-    /// The arrows that begin or end in sight.
+    /// Returns the arrows that begin or end in a visible column, each with its target.
     fn arrows(&self) -> impl Iterator<Item = (Arrow, usize)> {
         let points = self.view.diagram.iter().enumerate().skip(self.columns.start);
         let all = points.flat_map(|(to, point)| point.arrows.iter().map(move |arrow| (*arrow, to)));
@@ -108,14 +108,14 @@ impl<'a> Window<'a> {
                         <line class="foreign-lane" x1={LEFT.to_string()} x2="100%" />
                     </g>
                 }) }</g>
-                // An inner picture clips the arrows before they reach the names.
+                // A nested `<svg>` clips the arrows before they reach the server names.
                 <svg x={LEFT.to_string()}>{ for self.arrows().map(|(arrow, to)| self.arrow(arrow, to)) }</svg>
                 <g>{ for self.columns.clone().map(|column| self.event(column, pick)) }</g>
             </svg>
         }
     }
 
-    /// The chosen event in words, between buttons that choose its neighbours.
+    /// Draws the selected event's description, with buttons for the previous and the next event.
     fn caption(&self, pick: &Callback<usize>) -> Html {
         let point = &self.view.diagram[self.cursor];
         let go = |to: usize, label: Said, sign: &'static str| {
@@ -131,7 +131,7 @@ impl<'a> Window<'a> {
         }
     }
 
-    /// What the dashed and dotted lines in sight mean.
+    /// Draws a legend for the visible uncertain arrows and omitted events.
     fn notes(&self) -> Html {
         let count: usize = self.view.diagram[self.columns.clone()].iter().map(|point| point.left_out).sum();
         html! {
@@ -143,7 +143,8 @@ impl<'a> Window<'a> {
     }
 }
 
-/// The diagram, or why there is none. Choosing an event that is in the story goes to its step.
+/// The space-time diagram, or a note that the files have no messages. Selecting a key event jumps to its
+/// step.
 #[component]
 pub fn Diagram(props: &PartProps) -> Html {
     let (view, now) = (props.view(), (props.at, props.step));
@@ -157,6 +158,7 @@ pub fn Diagram(props: &PartProps) -> Html {
     let Some(cursor) = own.or_else(|| point_of(&view.diagram, view.steps[props.step].fact)) else {
         return html! { <p class="foreign-note">{ say!("foreign-page-no-messages").into_html() }</p> };
     };
+
     let part = props.clone();
     let pick = Callback::from(move |column: usize| {
         picked.set(Some((now, column)));
@@ -164,6 +166,7 @@ pub fn Diagram(props: &PartProps) -> Html {
             part.choose.emit(step);
         }
     });
+
     let window = Window::around(view, cursor, props.width);
     html! { <>{ window.picture(props.width, &pick) }{ window.caption(&pick) }{ window.notes() }</> }
 }

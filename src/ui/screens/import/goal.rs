@@ -1,4 +1,4 @@
-//! A goal to look for in the files, and what came of it.
+//! The form that searches an imported log for a goal, such as `leaders >= 2`.
 
 use super::part::PartProps;
 use crate::check::goal::{GOAL_MAX, Goal};
@@ -15,9 +15,9 @@ const EXAMPLE: &str = "leaders >= 1";
 #[derive(Clone, PartialEq, Properties)]
 pub struct GoalProps {
     pub part: PartProps,
-    /// Looks for a goal.
+    /// Starts the search for a goal.
     pub seek: Callback<String>,
-    /// How far that is, or why it failed.
+    /// The search's progress, or its error.
     pub status: Option<Html>,
 }
 
@@ -32,7 +32,7 @@ fn result(part: &PartProps) -> Html {
     }
 }
 
-/// The field and the result.
+/// The input field for a goal, and the search's result.
 #[component]
 pub fn GoalForm(props: &GoalProps) -> Html {
     let (text, wrong) = (use_state(|| String::from(EXAMPLE)), use_state(|| None::<String>));

@@ -1,4 +1,4 @@
-//! A history of clients' operations from a file: judged in the worker, and drawn.
+//! Shows the linearizability check of an imported client history, which runs in the worker.
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_svg_url};
@@ -15,7 +15,7 @@ pub struct JudgementProps {
     /// The file's name.
     pub name: String,
     pub news: Option<News>,
-    /// Judges again, with this initial value of every key.
+    /// Repeats the check with this initial value for every key.
     pub restart: Callback<Option<String>>,
     pub close: Callback<()>,
 }
@@ -44,6 +44,7 @@ pub fn Judgement(props: &JudgementProps) -> Html {
             }
         }
     };
+
     html! {
         <div class="judged">
             <p class="faint">{ &props.name }</p>
@@ -70,7 +71,7 @@ fn Verdict(props: &VerdictProps) -> Html {
     let src = use_svg_url(Some(drawing.clone()));
     let onload = clone!([stuck_at = *stuck_at], move |event: Event| {
         if let (Some(room), Some(stuck_at)) = (dom::closest(&event, ".judged-picture"), stuck_at) {
-            // In the middle, with what came before it.
+            // Centre the operation at which linearization fails, so that the earlier ones are visible too.
             room.set_scroll_left(stuck_at as i32 - room.client_width() / 2);
         }
     });
@@ -79,6 +80,7 @@ fn Verdict(props: &VerdictProps) -> Html {
             tank.notify(Tone::Trouble, say!("run-not-saved"));
         }
     });
+
     html! {
         <>
             <div role="status"><h3>{ title }</h3></div>

@@ -1,4 +1,4 @@
-//! What is known of one server at one step, and where the files say so.
+//! Shows an imported server's state at one step, with the source location of each value.
 
 use super::part::{PartProps, rows};
 use crate::i18n::say;
@@ -9,7 +9,7 @@ use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// The next step at which something happens to a server; after its last one its first.
+/// Returns the next step that concerns `server`, wrapping around at the end.
 fn next_of(view: &View, server: usize, now: usize) -> Option<usize> {
     let own = |step: &usize| view.steps[*step].server as usize == server;
     (now + 1..view.steps.len()).find(own).or_else(|| (0..now).find(own))
@@ -41,7 +41,7 @@ fn line(view: &View, row: Option<&Row>, field: Field) -> Html {
     }
 }
 
-/// The chosen server.
+/// A table of the selected server's state.
 #[component]
 pub fn Inspector(props: &PartProps) -> Html {
     let view = props.view();
@@ -49,11 +49,12 @@ pub fn Inspector(props: &PartProps) -> Html {
     let onchange = props.inspect.reform(|event: Event| value_of(&event).parse().unwrap_or(0));
     let next =
         next_of(view, props.server, props.step).map(|step| props.choose.reform(move |_: MouseEvent| step));
-    // Once the user has chosen an option, the attribute `selected` no longer moves the choice.
+    // Set the value directly: once the user has picked an option, browsers ignore the attribute `selected`.
     let server = props.server;
     let list = use_element((props.at, server), move |list: web_sys::HtmlSelectElement| {
         list.set_value(&server.to_string())
     });
+
     html! {
         <div class="foreign-inspector">
             <h3>{ say!("foreign-page-server").into_html() }</h3>

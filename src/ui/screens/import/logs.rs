@@ -1,5 +1,5 @@
-//! The logs at one step: a row for each server, a column for each index, up to the last one. Where files have no entries, it says how long the
-//! logs are, if that is known.
+//! Draws the imported servers' logs at one step. If the files have no entries, it shows only each log's
+//! length.
 
 use super::part::{LEFT, PartProps, rows};
 use crate::i18n::say;
@@ -20,7 +20,7 @@ const SIZE: RowSize = RowSize { head: 20.0, pitch: 58.0, cell: 40.0 };
 /// The most columns that are drawn.
 const COLUMNS_MAX: u64 = 30;
 
-/// The logs.
+/// The grid of logs, with a row for each server and a column for each index.
 #[component]
 pub fn Logs(props: &PartProps) -> Html {
     let view = props.view();
@@ -29,15 +29,17 @@ pub fn Logs(props: &PartProps) -> Html {
     if known().all(|row| row.standing.last.is_none()) {
         return Html::default();
     }
+
     let (shown, count) = (view.servers.len().min(usize::from(MAX_SERVERS)), view.servers.len());
     let end =
         known().filter(|row| !row.entries.is_empty()).filter_map(|row| row.standing.last).max().unwrap_or(0);
-    // Where the first entries have other indexes than 1, nothing stands before them.
+    // Start at the first known entry, whose index may be above 1.
     let first = (end + 1).saturating_sub(COLUMNS_MAX).max(known().map(begin).min().unwrap_or(1)).max(1);
     let height = SIZE.top(shown);
     let numbered = || ServerId::first(shown as u8).zip(&view.servers).zip(&rows);
     let logs: Vec<Rc<Row>> = numbered().map(|((id, name), row)| drawn(id, name, *row, first)).collect();
     let columns = Rc::new(Columns::fit(&logs, first..=end, SIZE, LEFT, props.width));
+
     html! {
         <>
         if shown < count { <p>{ say!("foreign-page-most", shown, count).into_html() }</p> }
@@ -62,7 +64,7 @@ fn begin(row: &view::Row) -> u64 {
     (row.standing.last.unwrap_or(0) + 1).saturating_sub(row.entries.len() as u64)
 }
 
-/// Beside its name: a server's term, whether it leads, and how long its log is where the files don't have the entries.
+/// Draws a server's term, a crown if it leads, and its log's length if the entries are unknown.
 fn about(row: &view::Row) -> Html {
     let standing = &row.standing;
     html! {
@@ -76,7 +78,7 @@ fn about(row: &view::Row) -> Html {
     }
 }
 
-/// A log as the page draws its own.
+/// Converts an imported log to the row type that the simulator's log view draws.
 fn drawn(id: ServerId, name: &str, row: Option<&view::Row>, first: u64) -> Rc<Row> {
     let unknown = Row { name: Some(name.into()), ..Row::unknown(id) };
     let Some(row) = row.filter(|row| !row.entries.is_empty()) else { return Rc::new(unknown) };

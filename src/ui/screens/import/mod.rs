@@ -67,6 +67,7 @@ pub fn ForeignDialog() -> Html {
     let on_close = Callback::from(move |()| page.show(Screen::Explore));
     let restarted = Rc::clone(&store);
     let restart = Callback::from(move |parameter| restarted.update(|store| store.restart(parameter)));
+
     let store = store.read();
     let is_history = matches!(store.job, Some(Job::Judge(..)));
     let status = store.news.as_ref().map(draw_status);
@@ -81,6 +82,7 @@ pub fn ForeignDialog() -> Html {
             join(vec![hint, around("p", "group", file_pickers("import"))])
         })
     };
+
     let title = if is_history { say!("history-title") } else { say!("foreign-page-title") };
     html! { <Dialog title={title.to_string()} {on_close}>{ content }</Dialog> }
 }

@@ -1,22 +1,22 @@
-//! What the parts of a scene have in common.
+//! The properties and helpers that all panels of the imported-log viewer share.
 
 use crate::import::View;
 use crate::import::view::Row;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Where the pictures of a lane begin: the names stand before them, in pixels.
+/// The width reserved for server names on the left of each panel, in pixels.
 pub const LEFT: f64 = 112.0;
 
-/// What the parts of a scene need.
+/// The selected cluster, step and server, which every panel of the viewer receives.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PartProps {
     pub views: Rc<Vec<View>>,
-    /// Which of them is shown.
+    /// The index of the displayed cluster in `views`.
     pub at: usize,
-    /// At which step.
+    /// The index of the selected step.
     pub step: usize,
-    /// How much room there is, in pixels.
+    /// The available width, in pixels.
     pub width: f64,
     /// Goes to a step.
     pub choose: Callback<usize>,
@@ -32,7 +32,7 @@ impl PartProps {
     }
 }
 
-/// The servers as they are at a step.
+/// Returns each server's state at a step, by accumulating the changes up to it.
 pub fn rows(view: &View, step: usize) -> Vec<Option<&Row>> {
     let mut rows = vec![None; view.servers.len()];
     for row in view.steps.iter().take(step + 1).flat_map(|step| &step.changed) {

@@ -1,4 +1,4 @@
-//! The clusters that the files tell of, one at a time, at one step of its story.
+//! The viewer for imported logs: selects a cluster and a step, and lays out the panels.
 
 use super::cluster::Cluster;
 use super::diagram::Diagram;
@@ -21,13 +21,13 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct SceneProps {
     pub views: Rc<Vec<View>>,
-    /// Looks for a goal.
+    /// Starts the search for a goal.
     pub seek: Callback<String>,
-    /// How far that is, or why it failed.
+    /// The search's progress, or its error.
     pub status: Option<Html>,
 }
 
-/// Where a person begins to look: where the goal holds, where a property is violated, or else at the end.
+/// Returns the step to show first: where the goal holds, else the first violation, else the end.
 fn first_step(view: &View) -> usize {
     let found = view.goal.as_ref().and_then(|goal| goal.step);
     found
@@ -35,7 +35,7 @@ fn first_step(view: &View) -> usize {
         .unwrap_or(view.steps.len().saturating_sub(1))
 }
 
-/// The server that was chosen in the cluster `at`, or else `usual`; and how to choose one.
+/// Returns the server selected in the cluster `at` (by default `usual`), and a callback that selects one.
 #[hook]
 fn use_inspected(at: usize, usual: usize) -> (usize, Callback<usize>) {
     let chosen = use_state_eq(|| None::<(usize, usize)>);
@@ -43,7 +43,7 @@ fn use_inspected(at: usize, usual: usize) -> (usize, Callback<usize>) {
     (server, Callback::from(move |server| chosen.set(Some((at, server)))))
 }
 
-/// A cluster at one step of its story.
+/// Shows one imported cluster at the selected step.
 #[component]
 pub fn Scene(props: &SceneProps) -> Html {
     let views = &props.views;
@@ -52,6 +52,7 @@ pub fn Scene(props: &SceneProps) -> Html {
     let width = f64::from(*measured).max(LEFT + 100.0);
     let watch = |place: Element| Resized::watch(&place.clone(), move || measured.set(place.client_width()));
     let place = use_element((), watch);
+
     let (at, step) = (chosen.0.min(views.len() - 1), chosen.1);
     let view = &views[at];
     let setter = chosen.setter();
@@ -63,6 +64,7 @@ pub fn Scene(props: &SceneProps) -> Html {
     let (server, inspect) = use_inspected(at, now.map_or(0, |now| now.server as usize));
     let part =
         PartProps { views: Rc::clone(views), at, step, width, choose: choose.clone(), server, inspect };
+
     let pick = clone!([views], move |event: Event| {
         let at = value_of(&event).parse().unwrap_or(0);
         chosen.set((at, first_step(&views[at])));
@@ -72,6 +74,7 @@ pub fn Scene(props: &SceneProps) -> Html {
         let onclick = choose.reform(move |_: MouseEvent| to);
         html! { <button type="button" class="button icon" aria-label={String::from(label)} {onclick}>{ sign }</button> }
     };
+
     html! {
         <div class="foreign">
             <section class="foreign-main" ref={place}>

@@ -1,4 +1,4 @@
-//! What was given to the Import screen, and what the worker has made of it.
+//! The state of the Import screen: the chosen files, and the worker's results.
 
 use crate::import::View;
 use crate::ui::pieces::page::ScreenStore;
@@ -7,15 +7,15 @@ use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use std::rc::Rc;
 
-/// `F` is a handle on a file.
+/// The Import screen's job, files and results. `F` is the file handle, which tests replace.
 pub struct ImportStore<F> {
     pub job: Option<Job>,
     pub files: Vec<F>,
     /// Counts jobs. The screen starts a worker for each number.
     pub job_number: u32,
-    /// The job's latest news, other than views.
+    /// The job's latest progress, error or verdict.
     pub news: Option<News>,
-    /// They stay on the screen while the files are read again for a goal.
+    /// The imported clusters. They stay on the screen while the files are read again to search for a goal.
     pub views: Option<Rc<Vec<View>>>,
 }
 

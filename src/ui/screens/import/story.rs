@@ -1,4 +1,4 @@
-//! What happened, line by line, and the answers to every question.
+//! Lists an imported log's key events, and the results of its property checks.
 
 use super::part::PartProps;
 use crate::i18n::{Arg, say};
@@ -9,7 +9,7 @@ use crate::ui::pieces::said::IntoHtml;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The answers.
+/// The list of checked properties, each with its verdict.
 #[component]
 pub fn Verdicts(props: &PartProps) -> Html {
     let row = |judged: &crate::import::view::Judged| {
@@ -38,12 +38,12 @@ pub fn Verdicts(props: &PartProps) -> Html {
     }
 }
 
-/// The story.
+/// The list of key events. Clicking one selects its step.
 #[component]
 pub fn Story(props: &PartProps) -> Html {
     let list = use_element((props.at, props.step), |list: HtmlElement| {
         let Some(line) = dom::find::<HtmlElement>(&list, "li:has(> [aria-current])") else { return };
-        // Only the list scrolls, and nothing around it.
+        // Scroll only the list to the current step, not the dialog around it.
         let (top, seen, high) = (line.offset_top(), list.scroll_top(), list.client_height());
         if top < seen || top + line.offset_height() > seen + high {
             list.set_scroll_top(top - high / 2);

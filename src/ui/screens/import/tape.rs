@@ -1,5 +1,5 @@
-//! Who was in which term, who led it, and who was down or cut off: a lane for each server, from the first step of the story to the last. Steps are as wide as each
-//! other, since many files have no times.
+//! Draws each imported server's terms, roles, crashes and partitions as a lane. All steps have the same
+//! width, since many files have no times.
 
 use super::part::{LEFT, PartProps};
 use crate::i18n::say;
@@ -13,21 +13,21 @@ use yew::prelude::*;
 
 /// The height of a lane, in pixels.
 const LANE: f64 = 30.0;
-/// What is free on the right.
+/// The right margin, in pixels.
 const RIGHT: f64 = 8.0;
 
-/// A server in one term and role.
+/// A range of steps in which a server keeps its term and role.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Stretch {
     from: usize,
     term: u64,
     class: &'static str,
-    /// Its group in a partition.
+    /// The server's side of a partition.
     group: Option<usize>,
 }
 
 impl Stretch {
-    /// Its picture, `long` pixels from `x` on.
+    /// Draws the interval as a bar that starts at `x` and is `long` pixels wide.
     fn drawn(self, x: f64, long: f64) -> Html {
         let Stretch { from, term, class, group } = self;
         let (text, colour) = match group {
@@ -41,6 +41,7 @@ impl Stretch {
             "gone" => 2.0,
             _ => 10.0,
         };
+
         html! {
             <g key={from} class={classes!("stretch", class, term_class(Term(colour)))}>
                 <rect x={format!("{x:.1}")} y={((LANE - height) / 2.0).to_string()} width={format!("{:.1}", (long - 1.0).max(1.0))}
@@ -51,7 +52,7 @@ impl Stretch {
     }
 }
 
-/// The stretches of each server, in their order.
+/// Returns each server's intervals, in order.
 fn stretches(view: &View) -> Vec<Vec<Stretch>> {
     let mut all: Vec<Vec<Stretch>> = vec![Vec::new(); view.servers.len()];
     for (from, step) in view.steps.iter().enumerate() {
@@ -74,7 +75,7 @@ fn stretches(view: &View) -> Vec<Vec<Stretch>> {
     all
 }
 
-/// The lanes.
+/// The term history, with a lane for each server. Clicking it selects a step.
 #[component]
 pub fn Tape(props: &PartProps) -> Html {
     let view = props.view();
@@ -88,6 +89,7 @@ pub fn Tape(props: &PartProps) -> Html {
         let at = (f64::from(event.client_x()) - left - LEFT) / one;
         (at.max(0.0) as usize).min(count - 1)
     });
+
     let stretch = |lane: &[Stretch], n: usize| {
         let (from, to) = (lane[n].from, lane.get(n + 1).map_or(count, |next| next.from));
         lane[n].drawn(x(from), x(to) - x(from))
@@ -108,6 +110,7 @@ pub fn Tape(props: &PartProps) -> Html {
             }
         })
     };
+
     let is_fault = |stretch: &Stretch| matches!(stretch.class, "gone" | "apart");
     let has_faults = lanes.iter().flatten().any(is_fault) || view.steps.iter().any(|step| step.starts);
     html! {

@@ -1,5 +1,5 @@
-//! `docs/formats.md` says what the formats are: its examples are made by this test, every field that is
-//! written stands in it, and the shape of a trace is what it was when its version was given.
+//! Checks `docs/formats.md` against the exporters: its examples are current, it names every field, and the
+//! trace's schema has not changed within its version.
 //!
 //! `WAVETANK_GOLDEN=write cargo test --test it formats::export::` writes the examples and the shape anew.
 
@@ -85,7 +85,7 @@ fn fold_json(pretty: &str, depth: usize) -> String {
     folded
 }
 
-/// What the docs show of the example, by the name that stands before each block.
+/// Returns the expected example blocks of the docs, by their marker names.
 fn examples() -> BTreeMap<&'static str, String> {
     let recording = example();
     let mut trace = Vec::new();
@@ -143,7 +143,7 @@ fn the_examples_in_the_docs_are_what_is_written() {
     }
 }
 
-/// Which fields there are, and of which kind: a line for each. Servers, keys and rules are data, not
+/// Collects a line for each field's path and type. Names of servers, keys and rules count as data, not as
 /// fields.
 fn shape(value: &Value, path: &str, out: &mut BTreeSet<String>) {
     match value {
@@ -180,11 +180,11 @@ fn zero_numbers(text: &str) -> Vec<u8> {
     bytes
 }
 
-/// The shape of each line; that of a message and of an action by its own name.
+/// Returns the schema of all trace lines. Messages and actions are listed under their own names.
 fn shapes() -> BTreeSet<String> {
     let mut shapes = BTreeSet::new();
     let mut seen = BTreeSet::new();
-    // A share of the storms would lack the rare fields.
+    // Use all seeds, since a subset would lack the rare fields.
     for recording in &super::record_storms(|all| all) {
         let mut trace = Vec::new();
         tell(recording, &mut Trace::new(&mut trace)).unwrap();
@@ -205,7 +205,7 @@ fn shapes() -> BTreeSet<String> {
             }
             let action = line.as_object_mut().unwrap().remove("action");
             action.iter().for_each(|action| shape(action, "action", &mut shapes));
-            // Why something is refused has many forms, and a sentence.
+            // The reason for a refusal has too many forms to list.
             if let Some(refused) = line.get_mut("refused") {
                 refused["why"] = "…".into();
             }

@@ -1,4 +1,4 @@
-//! The history of a run: what its clients saw, all of it and nothing else.
+//! Checks that an exported history has exactly the operations that the clients saw.
 
 use super::recordings;
 use crate::common::{least, seeds};
@@ -46,7 +46,7 @@ fn every_operation_of_a_client_is_in_the_history_once() {
         assert!(written.iter().map(|(_, at_us, _)| at_us).is_sorted());
         assert_eq!(written.len(), done.len());
         for (written, done) in written.iter().zip(&done) {
-            // Some µs later, where another event came first.
+            // The exported time may be a few µs later, if another event had the same time.
             assert!((done.1..done.1 + 10).contains(&written.1), "{written:?} {done:?}");
             assert_eq!((written.0, &written.2), (done.0, &Answer::Output(done.2.clone())));
         }
@@ -69,7 +69,7 @@ fn every_operation_of_a_client_is_in_the_history_once() {
     assert!(answered > least(200) && unknown > least(5) && nobodys > 0, "{answered} {unknown} {nobodys}");
 }
 
-/// A storm in which two clients use the same keys; with sessions, each command once.
+/// Records a run with random faults in which two clients use the same keys.
 fn contended(seed: u64, off: &[Rule], sessions: bool) -> Recording {
     let adjust = |options: &mut Options| {
         options.sessions = sessions;
@@ -80,7 +80,7 @@ fn contended(seed: u64, off: &[Rule], sessions: bool) -> Recording {
     for (at_us, action) in actions {
         run.run_until(at_us);
         let _ = run.act(action);
-        // A read of what the background client writes; or of what is there, that promises nothing.
+        // Read the background client's key, or do a local read, which guarantees nothing.
         let op = Op::Get { key: format!("k{}", at_us % 5) };
         let mode = if at_us % 3 == 0 { ReadMode::Local } else { ReadMode::ReadIndex };
         let _ = run.act(Action::Submit { op, to: None, mode: Some(mode), client: None });
@@ -122,13 +122,13 @@ fn what_is_written_is_judged_as_the_run_was() {
             let offline = match &verdict {
                 Verdict::Yes => false,
                 Verdict::No(_) => true,
-                // Many may have taken effect twice, in any order.
+                // Without sessions, many commands may have taken effect twice, in any order.
                 Verdict::Undecided => {
                     undecided += 1;
                     continue;
                 }
             };
-            // While a run goes on, what is not known at some time is not judged.
+            // The online checker may leave a key undecided.
             assert!(offline || !live, "seed {seed}, sessions {sessions}: {:?}", run.violations());
             assert!(!offline || !off.is_empty(), "seed {seed}, sessions {sessions}: {verdict:?}");
             same += u64::from(live == offline);

@@ -11,7 +11,7 @@ use wavetank::timeline::Run;
 const OF_FIGURE_2: [&str; 6] =
     ["requestVote", "requestVoteReply", "appendEntries", "appendEntriesReply", "request", "response"];
 
-/// A storm over all of Raft, in a world that is restricted to the paper.
+/// Runs random faults of every kind with the option `paper`.
 fn storm(seed: u64) -> Run {
     let (mut setup, actions) = chaos::plan_of_all(Seed(seed), 0, 8_000_000);
     setup.options = setup.options.restricted_to_paper();
@@ -59,7 +59,8 @@ fn a_trace_of_the_paper_has_nothing_that_figure_2_has_not() {
     assert!(appended > 500 && refused > 100, "{appended} {refused}");
 }
 
-/// What a leader of the paper sends is on its own disk: it counts itself, as specifications have it.
+/// With `paper`, a leader sends only entries that are on its disk, since specifications always count the
+/// leader's copy.
 #[test]
 fn a_leader_of_the_paper_has_on_disk_what_it_sends() {
     let mut sent = 0;
@@ -144,7 +145,7 @@ fn options_beyond_figure_2_do_not_go_with_paper() {
         assert!(why.starts_with("the option ‘paper’ "), "{number}: {why}");
         assert_eq!(options.restricted_to_paper(), Options::paper(), "{number}");
     }
-    // Timings, network, disks and clients are the world's, not the protocol's.
+    // Timings, network, disks and clients are not options of the protocol, so `paper` allows them.
     let timings = Options { heartbeat_us: 20_000, workload_every_us: 5000, ..Options::raftscope() };
     let restricted = timings.clone().restricted_to_paper();
     assert_eq!((restricted.election, restricted.heartbeat_us), (timings.election, timings.heartbeat_us));
@@ -152,7 +153,7 @@ fn options_beyond_figure_2_do_not_go_with_paper() {
     assert_eq!(restricted.check(), Ok(()));
 }
 
-/// A recording that says nothing of it is what it was before the option existed.
+/// Recordings from before the option `paper` existed must stay unchanged.
 #[test]
 fn the_option_is_left_out_of_files_where_it_is_off() {
     let off = serde_json::to_string(&Options::default()).unwrap();

@@ -1,6 +1,5 @@
-//! An outside checker in small: it rebuilds every server from the trace alone, by Figure 2's rules for
-//! what is on disk, and what it rebuilds has to agree with the states in the trace; and those with the
-//! world.
+//! A small external checker: it rebuilds each server's persistent state from the trace alone. That must match
+//! the states in the trace, and those must match the simulator's.
 
 use super::{recordings, trace_of};
 use crate::common::least;
@@ -66,7 +65,7 @@ pub fn terms(state: &Value) -> Vec<u64> {
     .collect()
 }
 
-/// The same shape as [`of`].
+/// Converts a state in the trace to the form that [`of`] returns.
 fn plain(state: &Value) -> Value {
     json!({
         "up": state["up"], "paused": state["paused"], "role": state["role"], "term": state["term"],
@@ -99,7 +98,7 @@ fn after_each_event_the_trace_knows_the_state_of_every_server() {
     }
 }
 
-/// What Figure 2 keeps on disk.
+/// The persistent state of Figure 2.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Disk {
     term: u64,
@@ -142,8 +141,7 @@ impl Disk {
     }
 }
 
-/// A server as the replayer has it: what it holds in memory, what is on its disk, and what is on its way
-/// there.
+/// A server rebuilt from the trace: its memory, its disk and its pending writes.
 struct Rebuilt {
     memory: Disk,
     disk: Disk,
@@ -161,7 +159,7 @@ impl Rebuilt {
             let write = self.queue.remove(0);
             assert_eq!(write["token"], token, "writes end in order");
             self.disk.write(&write);
-            // What a snapshot of one's own covers goes from memory when the snapshot is on disk.
+            // A server discards the entries in its own snapshot only once that is on disk.
             if write.get("snapshot").is_some_and(|new| new["lastIndex"].as_u64() > Some(self.memory.base)) {
                 self.memory.write(&json!({ "snapshot": write["snapshot"] }));
             }
@@ -172,7 +170,7 @@ impl Rebuilt {
             self.memory = self.disk.clone();
         }
         if action.is_some_and(|action| action.get("tear").is_some() || action.get("wipe").is_some()) {
-            // Some of what was being written is there, and its state says how much; or nothing is.
+            // A torn write or a wiped disk can't be predicted, so take the result from the trace.
             self.queue.clear();
             self.disk = Disk::of(&line["state"]);
             self.memory = self.disk.clone();
@@ -197,7 +195,7 @@ fn each_server_can_be_rebuilt_from_what_it_wrote() {
         let mut rebuilt: BTreeMap<String, Rebuilt> =
             servers.iter().map(|(id, state)| (id.clone(), Rebuilt::new(state))).collect();
         for line in &lines[1..] {
-            // Servers that an event brings into the world.
+            // Add the servers that this event creates.
             for (id, state) in line["others"].as_object().into_iter().flatten() {
                 rebuilt.entry(id.clone()).or_insert_with(|| Rebuilt::new(state));
             }
@@ -228,7 +226,7 @@ fn what_arrives_has_been_sent_and_says_what_it_said_then() {
         let (lines, ..) = trace_of(recording, super::nobody());
         let mut sent: BTreeMap<String, Value> = BTreeMap::new();
         for line in &lines {
-            // A message that left and came back at the same instant would be told in this order too.
+            // This order also holds for a message that is sent and received at the same instant.
             if let Some(message) = line.get("message") {
                 let name = message["name"].as_str().unwrap();
                 let (original, copy) = match name.split('.').collect::<Vec<_>>()[..] {

@@ -1,4 +1,4 @@
-//! ShiViz's log, read back: whatever its clocks say of two events is what happened before what.
+//! Checks that the vector clocks of an exported ShiViz log match the run's happens-before relation.
 
 use super::{recordings, storms};
 use crate::common::least;
@@ -16,7 +16,7 @@ struct Entry {
     words: String,
 }
 
-/// Reads the log as the regular expression in its first line says: `host clock`, and a line of words.
+/// Parses a ShiViz log, in which each `host clock` line is followed by the event's text.
 fn read(text: &str) -> Vec<Entry> {
     let mut lines = text.lines();
     assert_eq!(lines.next(), Some(r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"));
@@ -31,7 +31,7 @@ fn read(text: &str) -> Vec<Entry> {
     entries
 }
 
-/// The log, with the number of the event for words.
+/// Exports and parses a log in which each event's text is its ID.
 fn log_of(recording: &Recording) -> Vec<Entry> {
     let mut text = Vec::new();
     tell(recording, &mut Shiviz::new(&mut text, |moment| moment.event.id.0.to_string())).unwrap();
@@ -61,7 +61,7 @@ fn each_host_counts_its_events_from_one_and_knows_nothing_of_the_future() {
     assert!(events > least(20_000), "{events}");
 }
 
-/// Whose event it is, by a reading of the trace that is not the exporter's.
+/// Returns an event's host, determined independently of the exporter.
 fn host(event: &Event) -> Option<String> {
     match &event.what {
         What::Delivered { message, .. } => Some(message.to.to_string()),
@@ -71,8 +71,7 @@ fn host(event: &Event) -> Option<String> {
     }
 }
 
-/// For each event of a host which others happened before it: the one before on the same host, the one in
-/// which what it received was sent, and whatever happened before those.
+/// Computes happens-before: the transitive closure of each host's own order and of send before receive.
 fn happened_before(run: &Run) -> BTreeMap<u64, Vec<bool>> {
     let events: Vec<&Event> = run.events().iter().map(|event| &**event).collect();
     let mut last: BTreeMap<String, u64> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! What is written for other tools, looked at without them: what each format says of a run is what was so.
+//! Checks the exports for other tools against the run, without running those tools.
 //! `tools/real-systems/exports.sh` gives the same files to the tools themselves.
 
 use super::{figure_7, nobody, recordings, trace_of};
@@ -35,7 +35,7 @@ fn the_trace_for_etcds_specification_ends_where_the_run_ends() {
                 if name.starts_with("Send") {
                     sent.insert(message.to_string());
                 } else if recording.start == Start::Empty {
-                    // Where a run begins with a state, the leader's first messages are on their way already.
+                    // In a run with an initial state, the leader's first messages are already in flight.
                     assert!(sent.contains(&message.to_string()), "{name}, and never sent: {message}");
                 }
             }
@@ -44,7 +44,7 @@ fn the_trace_for_etcds_specification_ends_where_the_run_ends() {
         }
         for server in told.world.servers() {
             let (brief, id) = (server.brief(), server.node.id());
-            // One whose disk still writes has not said its last.
+            // A server with pending writes has transitions that are not exported yet.
             let settled = brief.up && server.disk.queue.is_empty();
             let Some(event) = latest.get(&id.number().to_string()).filter(|_| settled) else { continue };
             let vote = brief.voted_for.map_or(0, |id| id.number()).to_string();
@@ -110,7 +110,7 @@ fn states_for_tlc_are_read_back_as_the_servers_were() {
                 (node.term().0, node.voted_for().map(|vote| vote.to_string())),
                 "{id}"
             );
-            // A log without its beginning looks like another one.
+            // A compacted log can't be compared, since it lacks its first entries.
             if node.log().first_index().0 == 1 {
                 let (last, commit) = (node.log().last_index().0, node.commit().0);
                 assert_eq!((read.last.unwrap_or(0), read.commit), (last, Some(commit)), "{id}");

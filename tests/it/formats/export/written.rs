@@ -1,4 +1,4 @@
-//! When a message was written that waits for the disk, and what causes that it is received or lost.
+//! Checks which events a trace gives as the creator of a message, and as the causes of its delivery or loss.
 
 use super::{nobody, recordings, trace_of};
 use crate::common::least;
@@ -22,7 +22,7 @@ fn a_message_that_waited_for_the_disk_names_the_event_that_wrote_it() {
         let mut written_by: BTreeMap<u64, u64> = BTreeMap::new();
         for line in lines {
             let id = number(&line["id"]);
-            // Copies that somebody makes have been written long ago, and waited for nothing.
+            // A duplicate was created earlier, but never waited for the disk.
             let sent = if line["kind"] == "acted" { &[] } else { list(&line["sent"]) };
             for message in sent {
                 let Some(written) = message.get("written").map(number) else { continue };
@@ -31,7 +31,8 @@ fn a_message_that_waited_for_the_disk_names_the_event_that_wrote_it() {
                 assert_eq!((&writer["server"], &message["from"]), (&line["server"], &line["server"]));
                 *written_by.entry(written).or_default() += 1;
                 waited += 1;
-                // What it says was so then. What is told after the event may be a little later than within it.
+                // The message reflects its sender's state at creation. The state after that event may be
+                // slightly newer.
                 let (then, now) = (&writer["state"], &line["state"]);
                 let commit = message.get("leaderCommit").map(number);
                 assert!(number(&message["term"]) <= number(&then["term"]), "{message}: {then}");
@@ -43,7 +44,7 @@ fn a_message_that_waited_for_the_disk_names_the_event_that_wrote_it() {
                 moved_on += usize::from(commit.is_some_and(|commit| commit < number(&now["commitIndex"])));
             }
         }
-        // Of those that were counted, the others never left: their writes were lost in a crash, or are under way.
+        // Some waiting messages never leave: their writes were lost in a crash, or are still pending.
         for (written, count) in written_by {
             assert!(count <= number(&lines[written as usize]["waiting"]), "event {written}");
         }
@@ -60,7 +61,7 @@ fn what_causes_that_a_message_is_received_or_lost_is_what_wrote_it_and_what_let_
     for recording in recordings() {
         let (lines, ..) = trace_of(recording, nobody());
         let lines = &lines[1..];
-        // By the name of a message: what wrote it, and with what it left.
+        // For each message, the event that created it and the event that sent it.
         let mut sent: BTreeMap<String, (u64, u64)> = BTreeMap::new();
         for line in lines {
             let id = number(&line["id"]);
@@ -70,7 +71,7 @@ fn what_causes_that_a_message_is_received_or_lost_is_what_wrote_it_and_what_let_
                 sent.insert(message["name"].as_str().expect("a name").into(), (written, id));
             }
             let Some(name) = line["message"]["name"].as_str() else { continue };
-            // What was on its way at the start, and the copies that somebody makes, are in no such list.
+            // Messages in flight at the start, and duplicates, have no such record.
             let Some(&(written, left)) = sent.get(name) else { continue };
             let causes: Vec<u64> = list(&line["causes"]).iter().map(number).collect();
             let acted =

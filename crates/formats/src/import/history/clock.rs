@@ -1,14 +1,15 @@
-//! Times that tell an order.
+//! Assigns strictly increasing timestamps to the events of an imported history.
 
-/// Gives out times in microseconds, each later than the one before: events in a file have an order, though its clock may
-/// be too coarse to show it. The judge goes by times, so two events must never share one by chance.
+/// Issues strictly increasing times in microseconds. A file's clock may be too coarse to show the order of
+/// its events, but the linearizability checker sees only times.
 #[derive(Debug, Default)]
 pub(super) struct Clock {
     next_us: u64,
 }
 
 impl Clock {
-    /// The time of the next event, which the file says was at this time, if it says so.
+    /// Returns the next event's time: the file's time `said_us` if that is late enough, or else the next free
+    /// one.
     pub(super) fn at(&mut self, said_us: Option<u64>) -> u64 {
         let at_us = said_us.unwrap_or(0).max(self.next_us);
         self.next_us = at_us.saturating_add(1);

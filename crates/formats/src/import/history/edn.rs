@@ -1,15 +1,15 @@
-//! EDN, the notation of Clojure's data (github.com/edn-format/edn), with what Clojure prints besides. JSON is read as well: its
-//! commas are white space, and its colons are skipped.
+//! Parses EDN (github.com/edn-format/edn), the notation of Jepsen's histories, with Clojure's extensions. It
+//! also accepts JSON, by treating commas as white space and skipping colons.
 
 use crate::collections;
 use crate::i18n::{Said, say};
 use crate::import::clock::moment;
 use std::borrow::Cow;
 
-/// No history is nested deeper.
+/// The maximum nesting depth, which bounds the parser's recursion.
 const DEPTH_MAX: usize = 32;
 
-/// A value.
+/// A parsed EDN value.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value<'a> {
     Nil,
@@ -28,7 +28,7 @@ pub(super) enum Value<'a> {
 }
 
 impl<'a> Value<'a> {
-    /// The word, keyword or text.
+    /// Returns the text of a symbol, number, keyword or string.
     pub(super) fn name(&self) -> Option<&str> {
         match self {
             Value::Word(name) | Value::Keyword(name) => Some(name),
@@ -44,7 +44,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The two elements of a list that has two.
+    /// Returns both elements of a list of length two.
     pub(super) fn pair(&self) -> Option<(&Value<'a>, &Value<'a>)> {
         if let Value::List(values) = self
             && let [first, second] = &values[..]
@@ -55,7 +55,8 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// A spelling that two values share exactly if EDN calls them equal; nothing for nil. A text stands in quotation marks.
+    /// Returns a canonical form, which two values share exactly if they are equal in EDN. Strings are quoted,
+    /// and nil is `None`.
     pub(super) fn canonical(&self) -> Option<String> {
         match self {
             Value::Nil => None,
@@ -64,7 +65,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The same within a collection, where a text needs escapes.
+    /// Returns the canonical form within a collection, where strings need escapes.
     fn nested(&self) -> String {
         let sorted = |mut all: Vec<String>| {
             collections::sort(&mut all);
@@ -106,29 +107,31 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The value that a map has for a key, which may be a keyword or a text.
+    /// Looks up a map's key, which may be a keyword or a string.
     pub(super) fn get(&self, key: &str) -> Option<&Value<'a>> {
         self.fields().iter().find(|(name, _)| name.name() == Some(key)).map(|(_, value)| value)
     }
 }
 
-/// A canonical spelling as people write it: a text without its quotation marks, a keyword without its colon.
+/// Strips a string's quotes or a keyword's colon from a canonical form.
 pub(super) fn plain(canonical: &str) -> &str {
     let text = canonical.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
     text.or(canonical.strip_prefix(':')).unwrap_or(canonical)
 }
 
-/// Integers, floats and decimals are equal only among themselves.
+/// Normalises a number. Integers, floats and decimals stay distinct, as EDN's equality requires.
 fn canonical_number(word: &str) -> Option<String> {
     let digits = word.strip_prefix(['+', '-']).unwrap_or(word);
     digits.starts_with(|first: char| first.is_ascii_digit()).then_some(())?;
     let sign =
         if word.starts_with('-') && digits.contains(|digit| matches!(digit, '1'..='9')) { "-" } else { "" };
+
     if let Some(decimal) = digits.strip_suffix('M') {
         let has_zeros = decimal.contains('.') && !decimal.contains(['e', 'E']);
         let decimal = if has_zeros { decimal.trim_end_matches('0').trim_end_matches('.') } else { decimal };
         return Some(format!("{sign}{decimal}M"));
     }
+
     let whole = digits.strip_suffix('N').unwrap_or(digits);
     match whole.bytes().all(|byte| byte.is_ascii_digit()) {
         true => Some(format!("{sign}{whole}")),
@@ -145,7 +148,7 @@ fn character(name: &str) -> Option<char> {
         .or_else(coded)
 }
 
-/// Reads one value after the other.
+/// Parses a text into a stream of EDN values.
 #[derive(Clone, Debug)]
 pub(super) struct Reader<'a> {
     text: &'a str,
@@ -157,7 +160,7 @@ impl<'a> Reader<'a> {
         Reader { text, at: 0 }
     }
 
-    /// In which line it is, from 1.
+    /// Returns the current line number, counted from 1.
     pub(super) fn line(&self) -> usize {
         1 + self.text.as_bytes()[..self.at.min(self.text.len())].iter().filter(|byte| **byte == b'\n').count()
     }
@@ -166,7 +169,7 @@ impl<'a> Reader<'a> {
         &self.text[self.at..]
     }
 
-    /// The next letter that means something.
+    /// Skips white space and comments, and returns the next character.
     fn peek(&mut self) -> Option<char> {
         loop {
             let rest = self.rest();
@@ -181,7 +184,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The same after the values that `#_` discards.
+    /// Like [`Self::peek`], but also skips the values that `#_` discards.
     fn peek_kept(&mut self, depth: usize) -> Result<Option<char>, Said> {
         while self.peek() == Some('#') && self.rest().starts_with("#_") {
             self.at += 2;
@@ -190,16 +193,16 @@ impl<'a> Reader<'a> {
         Ok(self.peek())
     }
 
-    /// The next of the values that stand one after the other, in a list or not; nothing at the end.
+    /// Parses the next top-level value, or returns `None` at the end.
     pub(super) fn next(&mut self) -> Result<Option<Value<'a>>, Said> {
-        // A list around all of them is the same as none.
+        // Ignore brackets around the whole history.
         while let Some('[' | '(' | ']' | ')') = self.peek_kept(0)? {
             self.at += 1;
         }
         self.peek().map(|_| self.value(0)).transpose()
     }
 
-    /// The next value, if there is one: lists are not taken apart.
+    /// Parses the next value, treating a list as one value. Returns `None` on an error.
     pub(super) fn first(&mut self) -> Option<Value<'a>> {
         self.value(0).ok()
     }
@@ -208,6 +211,7 @@ impl<'a> Reader<'a> {
         if depth > DEPTH_MAX {
             return Err(say!("history-edn-deep", most = DEPTH_MAX));
         }
+
         let Some(next) = self.peek_kept(depth)? else { return Err(say!("history-edn-end")) };
         self.at += next.len_utf8();
         match next {
@@ -217,7 +221,7 @@ impl<'a> Reader<'a> {
             '"' => self.text(),
             ':' => self.word().map(Value::Keyword),
             '\\' => self.character(),
-            // Metadata stands before what it is about.
+            // Skip the metadata, and parse the value that follows it.
             '^' => self.value(depth + 1).and_then(|_| self.value(depth + 1)),
             '#' => self.tagged(depth),
             ']' | ')' | '}' => Err(say!("history-edn-bracket", bracket = next.to_string())),
@@ -240,7 +244,7 @@ impl<'a> Reader<'a> {
         Ok(&rest[..end])
     }
 
-    /// One letter, which may be a bracket, or the name of one.
+    /// Parses a character literal after its backslash: a single character, or a name such as `newline`.
     fn character(&mut self) -> Result<Value<'a>, Said> {
         let rest = self.rest();
         match rest.chars().next() {
@@ -294,7 +298,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What follows a `#`: a set, `##NaN` or `##Inf`, a var, a regular expression, or a tag and its value.
+    /// Parses the form after a `#`: a set, `##NaN` or `##Inf`, a var, a regular expression, or a tagged
+    /// value.
     fn tagged(&mut self, depth: usize) -> Result<Value<'a>, Said> {
         let begin = self.at - 1;
         match self.rest().chars().next() {
@@ -315,7 +320,8 @@ impl<'a> Reader<'a> {
             self.at += plain + 1;
             return Ok(Value::Text(rest[..plain].into()));
         }
-        // Escapes are UTF-16, in which some letters take two units.
+
+        // Collect UTF-16 units, since `\u` escapes may form surrogate pairs.
         let mut units: Vec<u16> = Vec::new();
         let mut letters = rest.char_indices();
         while let Some((at, mut letter)) = letters.next() {
@@ -417,7 +423,7 @@ mod tests {
         let whole = r##"[{:f "a\u00e9" :v #{1 (2)} "k":^{:a 1} [x]}]"##;
         for (end, _) in whole.char_indices().skip(2) {
             let mut reader = Reader::new(&whole[..end]);
-            // It ends: with an error, or with nothing left.
+            // Parsing must terminate, with or without an error.
             while let Ok(Some(_)) = reader.next() {}
         }
         assert!(Reader::new(&format!("{{:a {}", "[".repeat(100_000))).next().is_err());

@@ -1,5 +1,5 @@
-//! Jepsen's histories (github.com/jepsen-io/history): each operation is two events of a process, its invocation and its
-//! completion. They come as `history.edn`, as lines of `jepsen.log`, or as JSON.
+//! Imports Jepsen's histories (github.com/jepsen-io/history) from `history.edn`, `jepsen.log` or JSON. Each
+//! operation is two events of a process: its invocation and its completion.
 //!
 //! - `:ok` happened, `:fail` did not and is left out, `:info` may have happened at any time since, or not at all; so may
 //!   what was never completed.
@@ -18,39 +18,40 @@ use crate::kv::{Op, Output};
 use crate::spelling::shortened_to;
 use std::collections::{BTreeSet, HashMap};
 
-/// The fields that every test has, or that can't be a key.
+/// Jepsen's standard fields. Any other field might hold the key.
 const USUAL: [&str; 10] =
     ["index", "time", "type", "process", "f", "value", "key", "error", "exception", "node"];
-/// The kinds of events, as a log has them between white space.
+/// The event types as they appear in `jepsen.log`.
 const KINDS: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
-/// The empty text, in its canonical spelling.
+/// The canonical form of the empty string.
 const EMPTY: &str = "\"\"";
-/// So much is shown of a value that the nemesis used, in letters.
+/// The maximum length of a value quoted in an annotation or error, in characters.
 const FAULT_MAX: usize = 60;
 
 /// An event of a history.
 struct Event<'a> {
     process: Value<'a>,
-    /// invoke, ok, fail or info.
+    /// The event type: `invoke`, `ok`, `fail` or `info`.
     kind: &'a str,
     f: String,
     key: Option<Value<'a>>,
     value: Value<'a>,
-    /// Since the start of the test, or of any other time.
+    /// The event's time, from an arbitrary origin.
     at_us: Option<u64>,
-    /// The names of its other fields.
+    /// The names of the event's non-standard fields.
     others: Vec<String>,
 }
 
 impl Event<'_> {
-    /// The nemesis only ever informs. Any other process that does so completes an operation.
+    /// Whether the event comes from the nemesis, Jepsen's fault injector. Unlike a client, it logs `info`
+    /// without an invocation.
     fn is_fault(&self, has_invoked: bool) -> bool {
         let is_number = self.process.number().is_some();
         self.process.name() == Some("nemesis") || !is_number && self.kind == "info" && !has_invoked
     }
 }
 
-/// Whether a text is a log of Jepsen's with operations in it, and no data.
+/// Whether a text is a `jepsen.log` with operations, rather than EDN or JSON.
 pub(super) fn is_log(text: &str) -> bool {
     !text.trim_start().starts_with(['{', '[', '(', ';', '#']) && text.contains(":invoke")
 }
@@ -63,6 +64,7 @@ pub(super) fn read(text: &str, initial: Option<&str>) -> Result<Account, String>
         }
         Ok(())
     })?;
+
     let mut told = Told { shape: survey.shape(), ..Told::default() };
     each_event(text, &mut |event| told.hear(&event))?;
     let mut account = told.account(initial);
@@ -77,6 +79,7 @@ fn each_event(text: &str, see: &mut dyn FnMut(Event) -> Result<(), Said>) -> Res
         let mut events = (1..).zip(text.lines()).filter_map(|(line, text)| Some((line, of_log(text)?)));
         return events.try_for_each(|(line, event)| see(event).map_err(|why| wrong(line, why)));
     }
+
     let mut reader = Reader::new(text);
     while let Some(value) = reader.next().map_err(|why| wrong(reader.line(), why))? {
         let event = of_map(&value).ok_or_else(|| say!("history-jepsen-event"));
@@ -85,7 +88,7 @@ fn each_event(text: &str, see: &mut dyn FnMut(Event) -> Result<(), Said>) -> Res
     Ok(())
 }
 
-/// A time in microseconds: nanoseconds as Jepsen writes them, seconds with a fraction, or a date.
+/// Converts Jepsen's nanoseconds, fractional seconds or a date to microseconds.
 fn time_us(time: &Value) -> Option<u64> {
     match time {
         Value::Tagged(_, date) => time_us(date),
@@ -95,7 +98,7 @@ fn time_us(time: &Value) -> Option<u64> {
     }
 }
 
-/// An event as a map.
+/// Reads an event from an EDN or JSON map.
 fn of_map<'a>(map: &Value<'a>) -> Option<Event<'a>> {
     let field = |name| map.get(name).cloned();
     let kind = match field("type")? {
@@ -114,7 +117,8 @@ fn of_map<'a>(map: &Value<'a>) -> Option<Event<'a>> {
     })
 }
 
-/// An event as a line of a log, if it is one: somewhere in it stand process, kind, function and value, and perhaps an error.
+/// Reads an event from a log line that contains process, type, function and value. Returns `None` for other
+/// lines.
 fn of_log(line: &str) -> Option<Event<'_>> {
     let words = || line.split_whitespace();
     let at = words().position(|word| KINDS.contains(&word))?;
@@ -122,33 +126,33 @@ fn of_log(line: &str) -> Option<Event<'_>> {
     let process = process.strip_prefix(':').map_or(Value::Word(process), Value::Keyword);
     let mut rest = Reader::new(&line[line.find(kind)? + kind.len()..]);
     let f = rest.first()?.name()?.into();
-    // What can't be read is an error's text, and stands where nobody looks for a value.
+    // Unparsable text here is an error message, in an event whose value is never used.
     let value = rest.first().unwrap_or(Value::Nil);
     let at_us = moment(line).and_then(|us| us.try_into().ok());
     Some(Event { process, kind: &kind[1..], f, key: None, value, at_us, others: Vec::new() })
 }
 
-/// What was told so far.
+/// Pairs Jepsen's invocations and completions into the operations of a history.
 #[derive(Default)]
 struct Told {
     clock: Clock,
-    /// The first time that was told.
+    /// The first timestamp in the file.
     begin_us: Option<u64>,
     clients: Clients,
     operations: Vec<Operation>,
     places: Vec<usize>,
     /// The operation of each process that is not completed yet.
     open: HashMap<String, usize>,
-    /// How many events there were.
+    /// The number of events read so far.
     events: usize,
-    /// What never happened.
+    /// The indexes of failed operations, which had no effect.
     failed: Vec<usize>,
     shape: Shape,
-    /// The versions of completed operations, by their places in the file.
+    /// The versions of completed operations, by their position in the file.
     versions: HashMap<usize, i64>,
-    /// Of operations without a key: the fields that may hold one.
+    /// The unknown fields of operations without a key. One of them may be meant as the key.
     ignored: BTreeSet<String>,
-    /// The nemesis' work: what has begun, by the rest of its name, and when.
+    /// The injected faults that are still active, by their name without the prefix `start`.
     faults: Vec<(String, Annotation)>,
     annotations: Vec<Annotation>,
 }
@@ -159,6 +163,7 @@ impl Told {
         self.events += 1;
         let since = event.at_us.map(|at_us| at_us.saturating_sub(*self.begin_us.get_or_insert(at_us)));
         let at_us = self.clock.at(since);
+
         let process = plain(&event.process.canonical().unwrap_or_default()).to_owned();
         if event.is_fault(self.open.contains_key(&process)) {
             self.fault(event, at_us);
@@ -167,6 +172,7 @@ impl Told {
         if event.kind == "invoke" {
             return self.invoke(process, event, at_us, place);
         }
+
         let open = self
             .open
             .remove(&process)
@@ -180,7 +186,7 @@ impl Told {
         Ok(())
     }
 
-    /// The key of an event, its version, and its value. Nothing if the value lacks the shape of the others.
+    /// Splits an event's value into key, version and value. Returns `None` if it lacks the history's shape.
     fn unwrapped<'a>(&self, event: &Event<'a>) -> Option<(Option<String>, Option<i64>, Value<'a>)> {
         let (key, value) = match &event.key {
             Some(key) => (key.canonical(), event.value.clone()),
@@ -203,9 +209,11 @@ impl Told {
                 value.fields().iter().filter(|_| event.f == "read").filter_map(|(name, _)| name.name());
             self.ignored.extend(event.others.iter().cloned().chain(in_read.map(String::from)));
         }
+
         let op = operation(&event.f, key.unwrap_or_else(|| REGISTER.into()), &value)?;
         let client = self.clients.number(say!("history-process", process = process.as_str()).into());
-        // One that it never completed may still take effect.
+        // If the process never completed its previous operation, that one stays unanswered and may still take
+        // effect.
         self.open.insert(process, self.operations.len());
         self.operations.push(Operation { client, op, call_us, done: None });
         self.places.push(place);
@@ -216,6 +224,7 @@ impl Told {
         let unwrapped = self.unwrapped(event);
         self.versions
             .extend(unwrapped.as_ref().and_then(|(_, version, _)| Some((self.places[open], (*version)?))));
+
         let answer = match (&self.operations[open].op, unwrapped) {
             (Op::Get { .. }, None) => return Err(say!("history-mixed-keys")),
             (Op::Get { .. }, Some((.., read))) => {
@@ -234,11 +243,12 @@ impl Told {
         Ok(())
     }
 
-    /// The nemesis did something: each time there are two events, when it begins and when it is done.
+    /// Records a fault event. The events that begin and end a fault become one annotation.
     fn fault(&mut self, event: &Event, at_us: u64) {
         let with = event.value.canonical().map(|value| format!(" {}", plain(&value))).unwrap_or_default();
         let text = shortened_to(FAULT_MAX, format!("{}{with}", event.f));
         let fault = Annotation { from_us: at_us, to_us: at_us, text };
+
         let same = |name: &str| self.faults.iter().position(|(other, _)| other == name);
         if let Some(name) = event.f.strip_prefix("stop") {
             if let Some(begun) = same(name) {
@@ -262,6 +272,7 @@ impl Told {
         let end_us = self.clock.at(None);
         let last = self.faults.into_iter().map(|(_, fault)| Annotation { to_us: end_us, ..fault });
         self.annotations.extend(last);
+
         let mut remarks = Vec::new();
         if !self.failed.is_empty() {
             remarks.push(say!("history-failed", count = self.failed.len()));
@@ -270,6 +281,7 @@ impl Told {
             remarks.push(say!("history-no-times"));
         }
         remarks.extend(no_key(&self.ignored));
+
         let mut kept = vec![true; self.operations.len()];
         self.failed.iter().for_each(|at| kept[*at] = false);
         remarks.extend(read_of_failed_write(&self.operations, &kept, &self.places));
@@ -283,6 +295,7 @@ impl Told {
             annotations: self.annotations,
             remarks,
         };
+
         let initial = initial.map(|text| Reader::new(text).first().unwrap_or(Value::Text(text.into())));
         start_at(&mut account, initial.as_ref().and_then(Value::canonical).as_deref());
         spell_plainly(&mut account.history.0);
@@ -305,6 +318,7 @@ fn read_of_failed_write(operations: &[Operation], kept: &[bool], places: &[usize
             _ => None,
         }
     }
+
     let mut unexplained: BTreeSet<(&String, &String)> = BTreeSet::new();
     for operation in operations {
         if let (Op::Get { key }, Some(Done { answer: Answer::Output(Output::Value(Some(value))), .. })) =
@@ -313,6 +327,7 @@ fn read_of_failed_write(operations: &[Operation], kept: &[bool], places: &[usize
             unexplained.insert((key, value));
         }
     }
+
     let done = operations.iter().zip(kept).filter(|(_, kept)| **kept);
     done.filter_map(|(operation, _)| written(operation)).for_each(|write| _ = unexplained.remove(&write));
     let is_source =
@@ -325,12 +340,12 @@ fn read_of_failed_write(operations: &[Operation], kept: &[bool], places: &[usize
     ))
 }
 
-/// What is asked.
+/// Converts a Jepsen function and its argument to a key-value operation.
 fn operation(f: &str, key: String, value: &Value) -> Result<Op, Said> {
     Ok(match (f, value.canonical()) {
         ("read" | "get", _) => Op::Get { key },
         ("write", Some(value)) => Op::Put { key, value },
-        // To stores that know texts alone, the empty one is the same as none.
+        // Stores with only string values treat the empty string as a missing key.
         ("put", Some(value)) if value != EMPTY => Op::Put { key, value },
         ("write" | "put" | "delete", _) => Op::Delete { key },
         ("append", Some(value)) => Op::Append { key, value },

@@ -1,4 +1,4 @@
-//! Histories of clients' operations from other tools, as the judge of linearizability takes them.
+//! Imports client histories from other tools, for the linearizability checker.
 //!
 //! The format is recognised by its content. [`read`] knows
 //!
@@ -6,8 +6,8 @@
 //! - the page that Porcupine draws, as MIT's 6.5840 tester writes it, and Porcupine's operations as JSON (`porcupine.rs`);
 //! - our own format, also one operation a line, and with numbers and names in the place of texts (`plain.rs`).
 //!
-//! All of them are of registers and key-value stores. Operations on anything else (queues, sets, locks, transactions) are
-//! refused: to leave them out could turn a wrong history into a right one.
+//! Only registers and key-value stores are supported. Operations on queues, sets, locks or transactions are
+//! refused, because skipping them could make an incorrect history pass.
 
 mod clock;
 mod edn;
@@ -29,34 +29,35 @@ use crate::spelling::shortened_to;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// What a register is called that has no name.
+/// The key for operations that name none.
 const REGISTER: &str = "x";
 
-/// Whether a text is a history in one of the formats above, as far as its beginning tells.
+/// Whether a text looks like a history in a supported format.
 #[must_use]
 pub fn is_history(text: &str) -> bool {
     match recognise(&without_remarks(text)) {
         Kind::Jepsen | Kind::Porcupine | Kind::History => true,
-        // A log begins with what the test is made of, which can be long.
+        // `jepsen.log` may begin with a long description of the test, so search the whole text.
         Kind::Text => jepsen::is_log(text),
         _ => false,
     }
 }
 
-/// Reads a history in any of the formats above. Every key is empty at its start.
+/// Reads a history in any supported format. Every key is initially empty.
 ///
 /// # Errors
-/// A sentence that says what is wrong, and where; or what the text is, if it is no history at all or has no operations.
+/// When the text is malformed, is not a history, or has no operations. The message gives the position or the
+/// file's actual type.
 pub fn read(text: &str) -> Result<Account, String> {
     read_from(text, None)
 }
 
-/// The same, for a history in which every key holds `initial` at the start, written as the file writes values.
+/// Like [`read`], but every key initially holds `initial`, given in the file's notation for values.
 ///
-/// That is one more operation for each key, at the end of [`Account::history`]. These have no [`Account::places`].
+/// This appends one write per key to [`Account::history`]. These writes have no [`Account::places`].
 ///
 /// # Errors
-/// As of [`read`].
+/// See [`read`].
 pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
     let text = &without_remarks(text.trim_start_matches('\u{feff}'));
     let started = |mut account: Account| {
@@ -73,6 +74,7 @@ pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
                 .into())
         }
     }?;
+
     if account.places.is_empty() {
         return Err(say!("history-no-operations").into());
     }
@@ -80,8 +82,8 @@ pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
     Ok(account)
 }
 
-/// The text with empty lines for what stands around a history that was copied from an issue or a terminal: the words before its
-/// first event, comments and code fences.
+/// Blanks the lines around a history that was pasted from an issue or a terminal: leading prose, comments and
+/// code fences.
 fn without_remarks(text: &str) -> Cow<'_, str> {
     let is_remark = |line: &str| ["```", "//", "# "].iter().any(|mark| line.starts_with(mark));
     let is_data = |line: &str| line.trim_start().starts_with(['{', '[', '(', ';']) || line.contains("{:");
@@ -92,6 +94,7 @@ fn without_remarks(text: &str) -> Cow<'_, str> {
     if preface == 0 && !is_remark(text) {
         return text.into();
     }
+
     let kept = |(number, line)| if number < preface || is_remark(line) { "" } else { line };
     text.lines().enumerate().map(kept).collect::<Vec<_>>().join("\n").into()
 }
@@ -106,6 +109,7 @@ fn start_at(account: &mut Account, initial: Option<&str>) {
             operation.done.iter_mut().for_each(|done| done.at_us = done.at_us.saturating_add(1));
         }
     }
+
     let keys: BTreeSet<String> = crate::collections::gathered(
         operations.iter().filter_map(|operation| operation.op.key()).map(String::from),
     );
@@ -115,7 +119,8 @@ fn start_at(account: &mut Account, initial: Option<&str>) {
     }));
 }
 
-/// The remark that operations without a key were taken for one register, if they have fields that may be their keys.
+/// Returns a warning if operations without a key, which are treated as one register, have fields that may be
+/// their keys.
 fn no_key(ignored: &BTreeSet<String>) -> Option<Said> {
     let fields = all(ignored.iter().take(8).map(|name| format!("‘{}’", shortened_to(30, name.clone()))));
     (!ignored.is_empty()).then(|| say!("history-no-key", register = REGISTER, fields))

@@ -1,5 +1,5 @@
-//! Our own format as people write it by hand and from their own programs: an array or one operation a line, numbers where
-//! we have texts, clients by their names, and fields besides that nobody asked for.
+//! Imports histories in Wavetank's own JSON format. For files from other sources, it also accepts one
+//! operation per line, numbers instead of strings, named clients and unknown fields.
 
 use super::times::to_microseconds;
 use super::{Account, Clients, REGISTER, no_key};
@@ -10,10 +10,10 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 
-/// The fields that count.
+/// The fields that are read. All others are ignored.
 const FIELDS: [&str; 9] = ["client", "key", "op", "value", "expect", "out", "ok", "call", "ret"];
 
-/// What others call the operations.
+/// Alternative names of operations, each with ours.
 const NAMES: [(&str, &str); 3] = [("read", "get"), ("write", "put"), ("incr", "increment")];
 
 type Fields = Map<String, Value>;
@@ -25,7 +25,8 @@ pub(super) fn read(text: &str) -> Result<Account, String> {
     }
 }
 
-/// Operations of one client that overlap are judged by their times, but may be a mistake in the recording.
+/// Adds a warning if one client's operations overlap. They are still checked, but suggest a mistake in the
+/// recording.
 fn with_overlap_remark(mut account: Account) -> Account {
     account
         .remarks
@@ -37,10 +38,11 @@ fn unreadable(why: impl Into<String>) -> String {
     shortened(say!("error-history-unreadable", why = why.into()).into())
 }
 
-/// The operations of a text, each with the offset at which it ends, or 0 in an array.
+/// Parses the operations, each with the byte offset of its end (0 in an array).
 fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Fields)>, String> {
     if is_array {
-        // The strict reader has plainer words for what is no operation, but stops at the first unknown field.
+        // Prefer the strict parser's clearer message for wrong types. It may miss a syntax error, since it
+        // stops at the first unknown field.
         let wrong =
             |why: serde_json::Error| unreadable(if why.is_data() { strict.into() } else { why.to_string() });
         return Ok(serde_json::from_str::<Vec<_>>(text)
@@ -49,6 +51,7 @@ fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Fi
             .map(|fields| (0, fields))
             .collect());
     }
+
     let (mut stream, mut all) = (serde_json::Deserializer::from_str(text).into_iter(), Vec::new());
     while let Some(fields) = stream.next() {
         all.push((stream.byte_offset(), fields.map_err(|why| unreadable(why.to_string()))?));
@@ -60,22 +63,25 @@ fn read_leniently(text: &str, strict: &str) -> Result<Account, String> {
     let is_array = text.trim_start().starts_with('[');
     let mut operations = operations(text, is_array, strict)?;
     let calls = to_microseconds(&mut operations);
+
     let mut told = Told::default();
     for (place, (end, fields)) in operations.into_iter().enumerate() {
         told.hear(place, fields).map_err(|why| {
             let why = why.to_string();
             unreadable(match is_array {
-                // The strict reader knows the column.
+                // The strict parser's message includes the column.
                 true if strict.starts_with(&why) => strict.to_owned(),
                 true => say!("history-in-operation", number = place + 1, why).into(),
                 false => say!("history-in-line", line = text[..end].lines().count(), why).into(),
             })
         })?;
     }
+
     let Told { clients, mut account, failed, ignored } = told;
     account.clients = clients.names;
     account.remarks.extend((failed > 0).then(|| say!("history-failed", count = failed)));
     account.remarks.extend(no_key(&ignored));
+
     let mut account = with_overlap_remark(account);
     if let Some(calls) = calls {
         // The clock may be too coarse to show which came first, so a return and a call at the same time overlap.
@@ -91,7 +97,7 @@ struct Told {
     clients: Clients,
     account: Account,
     failed: usize,
-    /// Of operations without a key: the fields that may hold one.
+    /// The unknown fields of operations without a key. One of them may be meant as the key.
     ignored: BTreeSet<String>,
 }
 
@@ -105,20 +111,23 @@ impl Told {
         }) {
             return Err(serde::de::Error::custom(say!("history-no-time", field = name)));
         }
+
         fields.retain(|name, _| FIELDS.contains(&name.as_str()));
         for name in ["key", "value", "expect", "out"] {
             if let Some(value) = fields.get_mut(name) {
                 *value = as_text(value.take());
             }
         }
+
         let client = match fields.get("client") {
-            // Nobody in particular.
+            // Client 0 is anonymous.
             None => 0,
             Some(Value::Number(number)) if number.as_u64() == Some(0) => 0,
             Some(Value::Number(number)) => self.clients.number(format!("C{number}")),
             Some(name) => self.clients.number(as_text(name.clone()).as_str().unwrap_or_default().into()),
         };
         fields.insert("client".into(), client.into());
+
         fields.entry("key").or_insert_with(|| REGISTER.into());
         if let Some(Value::String(name)) = fields.get_mut("op") {
             *name = name.to_lowercase();
@@ -126,6 +135,7 @@ impl Told {
                 *name = (*ours).into();
             }
         }
+
         let is_cas = fields.get("op").is_some_and(|op| op == "cas");
         if !is_cas && fields.get("ok") == Some(&Value::Bool(false)) {
             self.failed += 1;
@@ -135,13 +145,14 @@ impl Told {
         if answered && !is_cas {
             fields.entry("ok").or_insert(true.into());
         }
+
         self.account.history.0.push(Operation::deserialize(Value::Object(fields))?);
         self.account.places.push(place);
         Ok(())
     }
 }
 
-/// What is no text, as one; null stays.
+/// Converts any JSON value but null to a string.
 fn as_text(value: Value) -> Value {
     match value {
         Value::Null | Value::String(_) => value,

@@ -1,10 +1,10 @@
-//! Porcupine's histories (github.com/anishathalye/porcupine): the page that it draws, in which MIT's 6.5840 tester also
-//! notes what it did to the servers, and its `[]Operation` as Go writes it in JSON.
+//! Imports histories of the linearizability checker Porcupine (github.com/anishathalye/porcupine): its HTML
+//! page, which MIT's 6.5840 tester annotates with faults, or its `[]Operation` as JSON.
 //!
-//! The page has operations only in words, as the model describes them: `get('x') -> '1'`. Known are the models of the
-//! course's key-value stores, with and without versions, and those of Porcupine's own tests.
+//! The page has only descriptions of operations, such as `get('x') -> '1'`. Those of the course's key-value
+//! stores, with and without versions, and of Porcupine's own tests are supported.
 //!
-//! A call and a return at one moment overlap there, so calls come first here.
+//! Porcupine treats a call and a return at the same time as concurrent, so calls are sorted first.
 
 use super::clock::Clock;
 use super::{Account, Annotation, Clients, REGISTER};
@@ -16,13 +16,13 @@ use serde::Deserialize;
 use serde_json::Value;
 use std::collections::HashMap;
 
-/// What the metadata of an operation say that was never answered, in the files that we write.
+/// The metadata with which our Porcupine export marks an unanswered operation.
 pub const UNANSWERED: &str = "unanswered";
 
-/// What stands before the data of a page.
+/// The text before the JSON data in Porcupine's HTML page.
 const DATA: &str = "const data = ";
 
-/// So much of an operation in words is repeated, in letters.
+/// The maximum length of a description quoted in an error, in characters.
 const WORDS_MAX: usize = 120;
 
 pub(super) fn read(text: &str) -> Result<Account, String> {
@@ -37,9 +37,9 @@ fn unreadable(why: serde_json::Error) -> String {
     shortened(say!("error-history-unreadable", why = why.to_string()).into())
 }
 
-/// The operations and the notes of a page.
+/// Extracts the operations and annotations from Porcupine's HTML page.
 pub(in crate::import) fn page(text: &str) -> Result<(Vec<Drawn>, Vec<Note>), String> {
-    // What follows the data is the page's.
+    // Parse only the first JSON value, since the page's script follows it.
     let first = |(_, data)| serde_json::Deserializer::from_str(data).into_iter::<Page>().next();
     let page = text.split_once(DATA).and_then(first).ok_or_else(|| String::from(say!("history-page-cut")))?;
     let (partitions, notes) = match page.map_err(unreadable)? {
@@ -51,13 +51,13 @@ pub(in crate::import) fn page(text: &str) -> Result<(Vec<Drawn>, Vec<Note>), Str
     Ok((partitions.into_iter().flat_map(|partition| partition.history).collect(), notes))
 }
 
-/// Whether a page that begins so has no operations, as those of the course's Raft lab.
+/// Whether the start of a page shows that it has annotations but no operations, as in MIT's Raft lab.
 pub(in crate::import) fn has_only_notes(head: &str) -> bool {
     head.split_once(DATA).is_some_and(|(_, data)| data.starts_with(r#"{"Partitions":[]"#))
 }
 
-/// The data of a page; older ones have the partitions alone. Where the page comes from porcupine-rs, names begin with a
-/// small letter.
+/// The data in Porcupine's HTML page. Older pages have only the partitions, and porcupine-rs writes field
+/// names in camel case.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Page {
@@ -78,8 +78,8 @@ struct Partition {
     history: Vec<Drawn>,
 }
 
-/// An operation of a page. `Start` and `End` are places in the order of all times, a hundred apart. Porcupine 1.0.0
-/// has the times themselves there, and no original ones.
+/// An operation in the HTML page. `Start` and `End` are ranks among all timestamps, in steps of 100.
+/// Porcupine 1.0.0 has real timestamps there, and no `Original…` fields.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(in crate::import) struct Drawn {
@@ -97,7 +97,7 @@ pub(in crate::import) struct Drawn {
     description: String,
 }
 
-/// A note of a page. `Start` and `End` are as those of operations.
+/// An annotation in the HTML page. `Start` and `End` are as in [`Drawn`].
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(in crate::import) struct Note {
@@ -111,7 +111,7 @@ pub(in crate::import) struct Note {
     pub description: String,
 }
 
-/// An operation as Go writes it.
+/// Porcupine's `Operation` as Go serialises it to JSON.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Written {
@@ -126,7 +126,7 @@ struct Written {
     metadata: Value,
 }
 
-/// What is asked of the course's store.
+/// A request to the key-value store of MIT's course.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Input {
@@ -144,7 +144,7 @@ struct Timed {
     call_ns: i64,
     ret_ns: i64,
     op: Op,
-    /// None: it was not answered, or what the answer said is not known.
+    /// `None` if the operation was not answered, or its result is unknown.
     answer: Option<Answer>,
 }
 
@@ -174,6 +174,7 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
     if drawn.is_empty() {
         return Err(say!("history-page-without", notes = notes.len()).into());
     }
+
     let told: Option<Vec<Told>> = drawn.iter().map(|drawn| Told::of(&drawn.description)).collect();
     let Some(told) = told else {
         let strange = drawn.iter().find(|drawn| Told::of(&drawn.description).is_none());
@@ -181,6 +182,7 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
             strange.map(|drawn| shortened_to(WORDS_MAX, drawn.description.clone())).unwrap_or_default();
         return Err(say!("history-unknown-description", name).into());
     };
+
     let versions = Versions::of(&told);
     let time = |original: &str, place: i64| original.parse().unwrap_or(place);
     let timed: Vec<Timed> = told
@@ -194,19 +196,21 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
             Timed { client: drawn.client_id, place, call_ns, ret_ns, op, answer }
         })
         .collect();
+
     let mut known: Vec<(i64, i64)> = drawn
         .iter()
         .zip(&timed)
         .flat_map(|(drawn, timed)| [(drawn.start, timed.call_ns), (drawn.end, timed.ret_ns)])
         .collect();
     crate::collections::sort(&mut known);
-    // The tester ends stretches that never began: those say nothing.
+
+    // Skip the empty annotations that the tester writes when it ends an interval that never began.
     let notes = notes.into_iter().filter(|note| !note.description.is_empty());
     let notes = notes.map(|note| (between(&known, note.start), between(&known, note.end), note.description));
     in_order(timed, notes.collect())
 }
 
-/// The time of a place of which only the neighbours' times are known.
+/// Estimates the time of the rank `place` by interpolating between the known pairs of rank and time.
 fn between(known: &[(i64, i64)], place: i64) -> i64 {
     let after = known.partition_point(|(other, _)| *other < place);
     let next = known.get(after);
@@ -224,17 +228,19 @@ fn between(known: &[(i64, i64)], place: i64) -> i64 {
     }
 }
 
-/// The operations by their times, which become microseconds since the first.
+/// Builds the history, with times converted to distinct microseconds since the first call.
 fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account, String> {
     if let Some(wrong) = timed.iter().find(|timed| timed.ret_ns < timed.call_ns) {
         return Err(say!("history-returns-before", number = wrong.place + 1).into());
     }
+
     let mut moments: Vec<(i64, bool, usize)> = Vec::with_capacity(2 * timed.len());
     for (at, operation) in timed.iter().enumerate() {
         moments.push((operation.call_ns, false, at));
         moments.push((operation.ret_ns, true, at));
     }
     crate::collections::sort(&mut moments);
+
     let begin_ns = moments.first().map_or(0, |moment| moment.0);
     let since = |at_ns: i64| (i128::from(at_ns) - i128::from(begin_ns)).max(0) as u64 / 1000;
     let mut clock = Clock::default();
@@ -243,6 +249,7 @@ fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account
         let at_us = clock.at(Some(since(at_ns)));
         *if returns { &mut times[at].1 } else { &mut times[at].0 } = at_us;
     }
+
     let mut clients = Clients::default();
     let mut account = Account::default();
     for (Timed { client, place, op, answer, .. }, (call_us, at_us)) in timed.into_iter().zip(times) {
@@ -252,6 +259,7 @@ fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account
         account.places.push(place);
     }
     account.clients = clients.names;
+
     let notes = notes.into_iter();
     account.annotations = notes
         .map(|(from, to, text)| Annotation { from_us: since(from), to_us: since(to.max(from)), text })
@@ -259,7 +267,7 @@ fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account
     Ok(account)
 }
 
-/// To these stores the empty text is the same as none.
+/// Maps the empty string to `None`, as these stores do not distinguish them.
 fn present(value: &str) -> Option<String> {
     (!value.is_empty()).then(|| value.into())
 }
@@ -271,18 +279,18 @@ fn written_to(key: String, value: &str) -> Op {
     }
 }
 
-/// An operation as it is described.
+/// An operation parsed from its description in the HTML page.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Told<'a> {
-    /// What a key held: nothing for the empty text.
+    /// The key and the value read. The empty string means a missing key.
     Get(&'a str, &'a str),
     Put(&'a str, &'a str),
     Append(&'a str, &'a str),
-    /// Expected, written, and how it came out.
+    /// The expected value, the new value and the result.
     Cas(&'a str, &'a str, &'a str),
-    /// Key, value, version, and how it came out.
+    /// A versioned read: key, value, version and result.
     GetVersion(&'a str, &'a str, u64, &'a str),
-    /// The same, written if the key has that version.
+    /// A conditional write: key, value, expected version and result.
     PutVersion(&'a str, &'a str, u64, &'a str),
 }
 
@@ -298,6 +306,7 @@ impl<'a> Told<'a> {
             }
             return Some(Told::Get(key, quoted(out)?));
         }
+
         if let Some(rest) = words.strip_prefix("put('") {
             if let Some((rest, came_out)) =
                 rest.strip_suffix("')").and_then(|rest| rest.rsplit_once("') -> ('"))
@@ -307,11 +316,12 @@ impl<'a> Told<'a> {
                 return Some(Told::PutVersion(key, value, version.parse().ok()?, came_out));
             }
             let rest = rest.strip_suffix("')")?;
-            // Without a key it is a register, which begins with 0.
+            // A put without a key writes a register whose initial value is 0.
             return Some(
                 pair(rest).map_or(Told::Put(REGISTER, not_zero(rest)), |(key, value)| Told::Put(key, value)),
             );
         }
+
         if let Some(rest) = words.strip_prefix("append('") {
             let (key, value) = pair(rest.strip_suffix("')")?)?;
             return Some(Told::Append(key, value));
@@ -341,8 +351,9 @@ fn not_zero(value: &str) -> &str {
 
 /// The value of each version of a key, as far as clients have read them.
 ///
-/// A store with versions writes only if the key has the version that was asked for. That is a compare-and-set of the value
-/// together with its version: of a version that nobody has read, any value will do, and so the version stands for it.
+/// A versioned store writes only if the key has the expected version. This is modelled as a compare-and-set
+/// on value and version together. If nobody read a version, its value is irrelevant, and the version alone
+/// represents it.
 struct Versions<'a>(HashMap<(&'a str, u64), &'a str>);
 
 impl<'a> Versions<'a> {
@@ -394,7 +405,7 @@ impl<'a> Versions<'a> {
                 let answer = match came_out {
                     "OK" => done(Output::Cas { swapped: true, was: expect.clone() }),
                     "ErrVersion" | "ErrNoKey" => Some(Answer::Mismatch),
-                    // "Maybe" and whatever else it says: nobody knows.
+                    // `ErrMaybe` and any other result leave the outcome unknown.
                     _ => None,
                 };
                 let value = self.text(key, version.saturating_add(1), Some(value));

@@ -1,5 +1,5 @@
-//! What the values of a Jepsen history are made of. A pair can be a key with its value, a version with its value, or itself a value,
-//! and only the whole history shows which.
+//! Interprets the values in a Jepsen history. A pair can be `[key value]`, `[version value]` or itself a
+//! value, and only the whole history shows which.
 
 use super::edn::{Value, plain};
 use crate::check::history::{Answer, Done, Operation};
@@ -16,12 +16,13 @@ pub(super) struct Shape {
     pub(super) versioned: bool,
 }
 
-/// Finds the shape from all invocations.
+/// Counts the forms of all invocations' values to infer the [`Shape`].
 #[derive(Default)]
 pub(super) struct Survey {
     with_key: usize,
     without_key: usize,
-    /// The writes, and how many of them have nil before their value: outside a key, and within one.
+    /// The number of writes. `versioned` counts those of the form `[nil value]`: at the top level, and inside
+    /// `[key …]`.
     writes: usize,
     versioned: [usize; 2],
 }
@@ -50,7 +51,7 @@ impl Survey {
     }
 }
 
-/// A key and its value, if the value of an operation can be that. A `cas` may also be `[key expected new]`.
+/// Splits `[key value]`, or the `[key expected new]` of a `cas`. Returns `None` for other values.
 pub(super) fn split_key<'a>(f: &str, value: &Value<'a>) -> Option<(Value<'a>, Value<'a>)> {
     let Value::List(values) = value else { return None };
     match &values[..] {
@@ -77,7 +78,8 @@ fn texts(operation: &mut Operation) -> (Option<&mut String>, Vec<&mut String>) {
     (key, values)
 }
 
-/// Writes canonical keys and values plainly, unless that would make two of them equal, as `1` and `"1"`. Appended values are texts.
+/// Strips quotes and colons from keys and values, unless that would make two of them equal, such as `1` and
+/// `"1"`. In a history with appends, values are always stripped.
 pub(super) fn spell_plainly(operations: &mut [Operation]) {
     let appends = operations.iter().any(|operation| matches!(operation.op, Op::Append { .. }));
     let (mut keys, mut values) = (Vec::new(), Vec::new());
@@ -85,6 +87,7 @@ pub(super) fn spell_plainly(operations: &mut [Operation]) {
         keys.extend(key);
         values.extend(own);
     }
+
     for (all, is_forced) in [(keys, false), (values, appends)] {
         let mut seen = HashMap::new();
         if is_forced
@@ -109,6 +112,7 @@ pub(super) fn check_versions(operations: &mut [Operation], versions: &HashMap<us
             (op, _) => unchecked.extend(op.key().map(String::from)),
         }
     }
+
     let named = |value: &str, version: i64| {
         String::from(say!("history-version-value", value, version = version.to_string()))
     };
@@ -117,10 +121,11 @@ pub(super) fn check_versions(operations: &mut [Operation], versions: &HashMap<us
         let (Some(key), Some(&version), Some(done)) = (key, versions.get(&at), &mut operation.done) else {
             continue;
         };
-        // What is older than every write is the initial value.
+        // A version older than every write is the initial value.
         let Some(all) = written.get(&key).filter(|all| all.range(..=version).next().is_some()) else {
             continue;
         };
+
         let before = all.range(..version).next_back();
         let (expect, value) = match (&operation.op, before) {
             (Op::Put { value, .. }, None) => {
@@ -137,6 +142,7 @@ pub(super) fn check_versions(operations: &mut [Operation], versions: &HashMap<us
                 continue;
             }
         };
+
         done.answer = Output::Cas { swapped: true, was: expect.clone() }.into();
         operation.op = Op::Cas { key, expect, value: named(value, version) };
     }

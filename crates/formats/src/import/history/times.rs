@@ -1,4 +1,4 @@
-//! Times that are no whole microseconds: seconds with a fraction, and dates.
+//! Converts a history's fractional seconds and dates to whole microseconds.
 
 use crate::collections;
 use crate::import::clock::moment;
@@ -8,22 +8,24 @@ use std::collections::BTreeSet;
 /// The fields of an operation that hold times.
 const FIELDS: [&str; 2] = ["call", "ret"];
 
-/// A time in seconds. Dates count from `origin_us`, so that a float holds their microseconds.
+/// Reads a time in seconds. Dates count from `origin_us`, so that an `f64` keeps their microseconds.
 fn seconds(time: &Value, origin_us: &mut Option<i64>) -> Option<f64> {
     let Value::String(text) = time else { return time.as_f64() };
     let of_date = moment(text).map(|us| (us - *origin_us.get_or_insert(us)) as f64 / 1e6);
     of_date.or_else(|| text.parse().ok().filter(|seconds: &f64| seconds.is_finite()))
 }
 
-/// If any time is a fraction or a date, writes all as microseconds since the first, and returns those at which anything is called.
-/// Times that differ stay apart by at least 2 µs, however close they were.
+/// If any time is a fraction or a date, rewrites all as microseconds since the first, and returns the set of
+/// call times. Different times stay at least 2 µs apart.
 pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) -> Option<BTreeSet<u64>> {
     let mut origin_us = None;
     let all = || operations.iter().flat_map(|(_, fields)| FIELDS.iter().filter_map(|name| fields.get(*name)));
     all().any(|time| time.is_f64() || time.is_string()).then_some(())?;
+
     let mut sorted: Vec<f64> = all().filter_map(|time| seconds(time, &mut origin_us)).collect();
     collections::sort_by(&mut sorted, f64::total_cmp);
     sorted.dedup();
+
     let (first, mut next_us) = (*sorted.first()?, 0_u64);
     let apart = |time: &f64| {
         let us = (((time - first) * 1e6).round() as u64).min(u64::MAX / 2).max(next_us);
@@ -31,6 +33,7 @@ pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) ->
         us
     };
     let microseconds: Vec<u64> = sorted.iter().map(apart).collect();
+
     for (_, fields) in operations.iter_mut() {
         for time in
             fields.iter_mut().filter(|(name, _)| FIELDS.contains(&name.as_str())).map(|(_, time)| time)
@@ -40,5 +43,6 @@ pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) ->
             }
         }
     }
+
     Some(operations.iter().filter_map(|(_, fields)| fields.get("call")?.as_u64()).collect())
 }

@@ -1,4 +1,4 @@
-//! Turns a text file into UTF-8 with `\n` as its line end, piece by piece.
+//! Decodes a text file to UTF-8 with `\n` line ends, chunk by chunk.
 //!
 //! Bytes that are not valid UTF-8 pass through, and [`to_text`] reads them as Windows-1252. `encoding_rs` would add the tables of all
 //! other encodings to the page.
@@ -11,7 +11,7 @@ const SAMPLE: usize = 4096;
 /// The most NUL bytes before the text. A log that was truncated while its writer had it open begins with them.
 const NULS_MAX: usize = 256 << 20;
 
-/// How archives begin, with the offset of that mark.
+/// The signatures of archive formats: name, offset and magic bytes.
 const ARCHIVES: [(&str, usize, &[u8]); 6] = [
     ("zip", 0, b"PK\x03\x04"),
     ("tar", 257, b"ustar"),
@@ -30,7 +30,7 @@ enum Encoding {
 #[derive(Default)]
 pub(in crate::import) struct Decoder {
     encoding: Option<Encoding>,
-    /// The sample, or an incomplete UTF-16 character.
+    /// Bytes not decoded yet: the sample for detecting the encoding, or an incomplete UTF-16 character.
     waiting: Vec<u8>,
     /// The number of NULs before the text.
     pub(super) nuls: usize,
@@ -42,12 +42,13 @@ impl Decoder {
     /// Appends the text of the next bytes to `out`.
     ///
     /// # Errors
-    /// When the file is no text.
+    /// When the file is binary or an archive.
     pub(in crate::import) fn take(&mut self, mut piece: &[u8], out: &mut Vec<u8>) -> Result<(), Said> {
         if self.encoding == Some(Encoding::Bytes) {
             self.end_lines(piece, out);
             return Ok(());
         }
+
         if self.encoding.is_none() && self.waiting.is_empty() {
             let nuls = piece.iter().take_while(|byte| **byte == 0).count();
             (self.nuls, piece) = (self.nuls + nuls, &piece[nuls..]);
@@ -55,14 +56,15 @@ impl Decoder {
                 return Err(say!("file-binary"));
             }
         }
+
         self.waiting.extend_from_slice(piece);
         if self.encoding.is_some() || self.waiting.len() >= SAMPLE { self.decode(out) } else { Ok(()) }
     }
 
-    /// Appends the rest at the end of the file.
+    /// Appends the buffered rest to `out` at the end of the file.
     ///
     /// # Errors
-    /// When the file is no text.
+    /// When the file is binary or an archive.
     pub(in crate::import) fn finish(&mut self, out: &mut Vec<u8>) -> Result<(), Said> {
         self.decode(out)?;
         if self.waiting.len() == 1 {
@@ -81,6 +83,7 @@ impl Decoder {
             self.encoding = Some(encoding);
             bytes.drain(..mark);
         }
+
         if let Some(Encoding::Utf16 { big_endian }) = self.encoding {
             let unit = if big_endian { u16::from_be_bytes } else { u16::from_le_bytes };
             let mut units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
@@ -111,12 +114,13 @@ impl Decoder {
     }
 }
 
-/// The encoding of a file that begins so, and the length of its byte-order mark.
+/// Detects the encoding from a file's first bytes. Also returns the length of its byte-order mark.
 fn detect(sample: &[u8]) -> Result<(Encoding, usize), Said> {
     let is_at = |at: usize, mark: &[u8]| sample.get(at..).is_some_and(|rest| rest.starts_with(mark));
     if let Some((kind, ..)) = ARCHIVES.iter().find(|(_, at, mark)| is_at(*at, mark)) {
         return Err(say!("file-archive", kind = *kind));
     }
+
     let nuls_from = |first: usize| sample.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let is_control = |byte: &&u8| matches!(byte, 1..=6 | 0x0e..=0x1a | 0x1c..=0x1f);
     let stretches_of_nuls = sample.windows(2).filter(|pair| pair[0] != 0 && pair[1] == 0).count();

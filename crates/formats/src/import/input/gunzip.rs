@@ -1,36 +1,36 @@
-//! Unpacks gzip files (RFC 1952) piece by piece.
+//! Decompresses gzip files (RFC 1952) chunk by chunk.
 
 use crate::i18n::{Said, say};
 use crate::import::checksums::GZIP;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
 
-/// How every gzip file begins.
+/// The first bytes of every gzip file.
 pub(in crate::import) const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
-/// So much is unpacked at a time, in bytes.
+/// The size of the output buffer, in bytes.
 const PIECE: usize = 1 << 16;
 /// The longest header, in bytes: it can hold a file name and a comment.
 const HEADER_MAX: usize = 1 << 17;
 
-/// Takes the next unpacked bytes.
+/// A callback that receives each decompressed chunk.
 type Out<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), Said>;
 
-/// Unpacks a file if it is packed, and passes it on if it is not.
+/// Decompresses a stream if it is gzip, and passes it through otherwise.
 #[derive(Default)]
 pub(in crate::import) enum Unpacker {
     #[default]
     Empty,
-    /// Too few bytes have come to tell.
+    /// Too few bytes have arrived to recognise gzip.
     Begun(Vec<u8>),
     Plain,
     Packed(Gunzip),
 }
 
 impl Unpacker {
-    /// Takes the next bytes.
+    /// Processes the next chunk, and passes the result to `out`.
     ///
     /// # Errors
-    /// When they are damaged, or `out` fails.
+    /// When the gzip data is damaged, or `out` fails.
     pub(in crate::import) fn take(&mut self, piece: &[u8], out: Out) -> Result<(), Said> {
         let begin = match self {
             Unpacker::Plain => return out(piece),
@@ -42,11 +42,12 @@ impl Unpacker {
             *self = Unpacker::Begun(begin);
             return Ok(());
         }
+
         *self = if begin.starts_with(&MAGIC) { Unpacker::Packed(Gunzip::new()) } else { Unpacker::Plain };
         self.take(&begin, out)
     }
 
-    /// Ends the file. Returns what could not be unpacked, if anything.
+    /// Ends the stream. Returns a warning if it was truncated or had stray bytes.
     ///
     /// # Errors
     /// When `out` fails.
@@ -59,15 +60,15 @@ impl Unpacker {
     }
 }
 
-/// A gzip file on its way. One can hold several packed files, which count as one.
+/// A streaming gzip decoder. Concatenated gzip members are read as one file.
 pub(in crate::import) struct Gunzip {
     stage: Stage,
     state: Box<InflateState>,
-    /// What has come and was not yet used.
+    /// Input that is not consumed yet.
     waiting: Vec<u8>,
     crc: u32,
     length: u32,
-    /// Bytes other than zeros stood between two members, or after the last.
+    /// Whether non-zero bytes were found between two members, or after the last.
     stray: bool,
 }
 
@@ -83,17 +84,17 @@ impl Gunzip {
         Gunzip { stage: Stage::Header, state, waiting: Vec::new(), crc: 0, length: 0, stray: false }
     }
 
-    /// Takes the next bytes, and hands on what they unpack to.
+    /// Decompresses the next chunk into `out`.
     ///
     /// # Errors
-    /// When they are damaged, or the taker fails.
+    /// When the gzip data is damaged, or `out` fails.
     fn take(&mut self, piece: &[u8], out: Out) -> Result<(), Said> {
         self.waiting.extend_from_slice(piece);
         while self.step(out)? {}
         Ok(())
     }
 
-    /// What was not unpacked, now that everything has come.
+    /// Returns a warning if the finished stream was truncated or had stray bytes.
     fn loss(&self) -> Option<Said> {
         if !matches!(self.stage, Stage::Header) || !self.waiting.is_empty() {
             return Some(say!("foreign-gzip-cut-off"));
@@ -101,7 +102,7 @@ impl Gunzip {
         self.stray.then(|| say!("foreign-gzip-stray"))
     }
 
-    /// Goes as far as one stage does; whether it is worth going on.
+    /// Processes the current header, data or trailer. Returns `false` if more input is needed.
     fn step(&mut self, out: Out) -> Result<bool, Said> {
         let begins_member = |rest: &[u8]| MAGIC.starts_with(&rest[..rest.len().min(MAGIC.len())]);
         match self.stage {
@@ -153,6 +154,7 @@ impl Gunzip {
                 Err(_) => return Err(say!("foreign-gzip-damaged")),
             }
         };
+
         self.waiting.drain(..used);
         if ended {
             self.stage = Stage::Trailer;
@@ -161,7 +163,7 @@ impl Gunzip {
     }
 }
 
-/// The length of a header, if all of it is there.
+/// Returns the length of a gzip header, or `None` if it is incomplete.
 fn header(bytes: &[u8]) -> Option<usize> {
     let flags = *bytes.get(3)?;
     let mut length = 10;
@@ -169,7 +171,7 @@ fn header(bytes: &[u8]) -> Option<usize> {
         let extra = bytes.get(length..length + 2)?;
         length += 2 + usize::from(extra[0]) + 256 * usize::from(extra[1]);
     }
-    // A file name, a comment: each ends with a zero.
+    // The file name and the comment each end with a zero byte.
     for text in [8, 16] {
         if flags & text != 0 {
             length += bytes.get(length..)?.iter().position(|byte| *byte == 0)? + 1;

@@ -1,7 +1,7 @@
-//! etcd's own log, as JSON or as the text that was the default up to 3.4: what its raft says of elections, in English.
+//! Reads elections from etcd's server log, as JSON or as the text that was the default up to 3.4.
 //!
-//! The sentences are those of `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Each names the server that says it.
-//! There is nothing about entries, acknowledgements or commits in them.
+//! The messages come from `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Each names the
+//! server that logs it. They say nothing about entries, acknowledgements or commits.
 
 use super::lines::parts;
 use super::server_log::{LogReader, PendingNames, Record, Strands, split_json};
@@ -14,10 +14,10 @@ use serde_json::Value;
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-/// What stands before a sentence in the text log: up to 3.3, and outside raft in 3.4.
+/// The markers before a message in the text log: up to etcd 3.3, and outside raft in 3.4.
 const TEXT_MARKS: [&str; 4] = [" | raft: ", " | etcdserver: ", " | embed: ", " | etcdserver/membership: "];
 
-/// The words about votes up to 3.0, and since.
+/// The phrases about votes up to etcd 3.0, each with its later form.
 const OLD_WORDS: [(&str, &str); 4] = [
     (" received vote from ", " received MsgVoteResp from "),
     (" received vote rejection from ", " received MsgVoteResp rejection from "),
@@ -46,24 +46,25 @@ struct Line<'a> {
 pub(super) struct EtcdLog {
     strands: Strands,
     names: PendingNames,
-    /// The cluster of each server that has written a line, if it has said so, and its last term.
+    /// The cluster ID and last term, if known, of each server that has logged a line.
     writers: HashMap<Server, (Option<String>, Option<u64>)>,
 }
 
-/// What stands before the sentence in a line of the text log, and the sentence.
+/// Splits a line of the text log into its prefix and its message.
 fn split_text(line: &str) -> Option<(&str, &str)> {
     if let Some(found) = TEXT_MARKS.iter().find_map(|mark| line.split_once(mark)) {
         return Some(found);
     }
-    // 3.4: `raft2026/03/09 09:00:01 INFO: a1 became leader at term 5`
+    // The format of etcd 3.4: `raft2026/03/09 09:00:01 INFO: a1 became leader at term 5`
     let framed = line.match_indices("raft").find(|(at, _)| moment(line[at + 4..].trim_start()).is_some());
     let level = framed.and_then(|(at, _)| Some(at + line[at..].find(": ")?));
     level.map(|level| (&line[..level], &line[level + 2..])).or_else(|| split_at_sentence(line))
 }
 
-/// Finds one of Raft's own sentences, whatever stands before it. They begin with the ID of their server.
+/// Finds a message of etcd's raft after an unknown prefix. Such messages begin with their server's ID.
 ///
-/// Programs with many Raft groups log the same sentences with short IDs. They are not taken for one cluster.
+/// Short IDs are ignored, because programs with many Raft groups log the same messages, and are not one
+/// cluster.
 fn split_at_sentence(line: &str) -> Option<(&str, &str)> {
     const AFTER_ID: [&str; 11] = [
         " became ",
@@ -82,6 +83,7 @@ fn split_at_sentence(line: &str) -> Option<(&str, &str)> {
     if !line.contains("term") && !line.contains(" quorum is ") && !line.contains(" voters=(") {
         return None;
     }
+
     let end = AFTER_ID.iter().chain(&[" [peers: "]).filter_map(|words| line.find(words)).min()?;
     let before = line[..end].trim_end_matches(|letter: char| letter.is_ascii_hexdigit());
     let is_id = end - before.len() >= ID_LENGTH_MIN || end > before.len() && before.contains("etcd");
@@ -92,7 +94,7 @@ fn split_at_sentence(line: &str) -> Option<(&str, &str)> {
 }
 
 impl<'a> Line<'a> {
-    /// A sentence of the text log, with the fields that its JSON form has.
+    /// Converts a message of the text log to the fields of its JSON form.
     fn of_text(msg: &'a str) -> Line<'a> {
         let line = Line { msg: msg.into(), ..Line::default() };
         if let Some(name) = msg.strip_prefix("name = ") {
@@ -130,6 +132,7 @@ impl LogReader for EtcdLog {
         };
         let of_text =
             |(prefix, msg)| (prefix, clock::last(prefix), Line::of_text(str::trim_end(msg)), record.is_open);
+
         let parsed =
             split_json(record.text).and_then(of_json).or_else(|| split_text(record.text).map(of_text));
         let told = parsed.and_then(|(prefix, at_us, line, is_open)| {
@@ -145,12 +148,12 @@ impl LogReader for EtcdLog {
 struct Place {
     line: u64,
     at_us: Option<i64>,
-    /// Whether the end of the sentence may be missing.
+    /// Whether the line may be truncated.
     is_open: bool,
 }
 
 impl EtcdLog {
-    /// The strand of the server that writes a line.
+    /// Returns the fact sequence of the server that logged a line.
     fn strand(&mut self, own: Server, place: Place, draft: &mut Draft) -> StrandId {
         let strand = self.strands.of(own, None, place.at_us, draft);
         let (cluster, _) = self.writers.entry(own).or_default();
@@ -160,7 +163,7 @@ impl EtcdLog {
         strand
     }
 
-    /// Tells what a line says; nothing if that is nothing that an account holds.
+    /// Records the facts in a log line. Returns `None` if the line is irrelevant.
     fn tell(&mut self, prefix: &str, line: &Line, place: Place, draft: &mut Draft) -> Option<()> {
         if line.msg == "starting an etcd server" {
             self.names.state(prefix, line.name.as_deref()?);
@@ -175,7 +178,7 @@ impl EtcdLog {
             self.writers.entry(own).or_default().0 = Some(line.cluster.as_deref()?.into());
             self.strand(own, place, draft);
         } else if let Some(id) = line.removed.as_deref().filter(|id| Some(*id) == line.member.as_deref()) {
-            // It shuts down, and a leader does so without stepping down.
+            // A removed member shuts down. A leader does so without logging that it steps down.
             let own = server(id, draft)?;
             let strand = self.strand(own, place, draft);
             draft.tell(strand, own, place.line, place.at_us, What::Left);
@@ -185,54 +188,60 @@ impl EtcdLog {
         Some(())
     }
 
-    /// Tells what a sentence of raft's says; nothing if that is nothing that an account holds.
+    /// Records the facts in a message of etcd's raft library. Returns `None` if it has none.
     fn raft(&mut self, msg: &str, place: Place, draft: &mut Draft) -> Option<()> {
         let Place { line: at, at_us, is_open } = place;
         if let Some([own, voters]) = parts(msg, "{} switched to configuration voters={}") {
             let own = server(own, draft).filter(|_| voters.ends_with(')'))?;
             let strand = self.strand(own, place, draft);
-            // `(1 2)`, in joint consensus `(1 2)&&(1)`, then learners. These IDs are decimal, all others are not.
+            // Voters are logged as `(1 2)`, or `(1 2)&&(1)` in joint consensus. Only here are IDs decimal,
+            // not hexadecimal.
             let voters = voters.split(" learners").next()?.split(|letter: char| !letter.is_ascii_digit());
             let voters = voters.filter_map(|id| id.parse::<u64>().ok());
             let voters = voters.map(|id| draft.server(&format!("{id:x}"))).collect();
             draft.voters(strand, at, at_us, voters);
             return Some(());
         }
+
         if msg.starts_with("newRaft ") {
             return self.start(msg, place, draft);
         }
         if msg.starts_with("tocommit(") && self.writers.len() == 1 {
-            // It panics, because the leader believes that it has entries which it has lost.
+            // The server panics, because the leader believes that it has entries which it has lost.
             let own = *self.writers.keys().next()?;
             let strand = self.strand(own, place, draft);
             draft.tell(strand, own, at, at_us, What::Crashed);
             return Some(());
         }
+
         let cause = KnownCause::of(msg).filter(|_| !is_open).and_then(|_| {
             let own = server(msg.trim_start_matches("raft.node: ").split(' ').next()?, draft)?;
             let strand = self.strand(own, place, draft);
             draft.tell(strand, own, at, at_us, What::Remark { text: msg.into() });
             Some(())
         });
+
         let Some((own, who, what)) = sentence(msg, draft) else { return cause };
         let (_, known) = self.writers.entry(own).or_default();
-        // A term that has lost its last digit is lower than the one before.
+        // In a truncated line, a term lower than the previous one has probably lost a digit.
         if is_open && (what.term().is_none() || what.term() < *known) {
             return None;
         }
+
         *known = what.term().or(*known);
         let strand = self.strand(own, place, draft);
         draft.tell(strand, who, at, at_us, what);
         Some(())
     }
 
-    /// A server starts, and says what it has found on its disk.
+    /// Records a server's start, and the state that it loaded from its disk.
     fn start(&mut self, msg: &str, place: Place, draft: &mut Draft) -> Option<()> {
         let form = "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
         let [own, _, term, commit, _, last, _] = parts(msg, form)?;
         let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
         let (own, term) = (server(own, draft)?, term?);
         let found = [What::Term { term }, What::LogEnd { index: last? }, What::Commit { index: commit? }];
+
         let strand = self.strand(own, place, draft);
         // The new process says "became follower" first, which must not read as the old one stepping down.
         let follows = What::Role { role: Role::Follower, term };
@@ -245,12 +254,12 @@ impl EtcdLog {
     }
 }
 
-/// A server, by its ID in hexadecimal digits.
+/// Returns the server with this hexadecimal ID. Returns `None` for an invalid ID, or for 0.
 fn server(id: &str, draft: &mut Draft) -> Option<Server> {
     u64::from_str_radix(id, 16).ok().filter(|id| *id != 0).map(|id| draft.server(&format!("{id:x}")))
 }
 
-/// Who says a sentence, of whom, and what.
+/// Parses a Raft message into the server that logged it, the server that it is about, and the fact.
 fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
     let mut server = |id: &str| server(id, draft);
     let term = |text: &str| text.split([':', ' ']).next()?.parse::<u64>().ok();
@@ -265,6 +274,7 @@ fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
         let own = server(own)?;
         return Some((own, own, What::Role { role, term: term(at)? }));
     }
+
     if let Some([own, leader, at]) = parts(msg, "raft.node: {} elected leader {} at term {}") {
         let (own, leader) = (server(own)?, server(leader)?);
         return (own != leader).then_some((own, own, What::Follows { term: term(at)?, leader }));
@@ -273,13 +283,15 @@ fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
         let (own, leader) = (server(own)?, server(leader)?);
         return (own != leader).then_some((own, own, What::Follows { term: term(at)?, leader }));
     }
+
     if let Some([own, to]) = parts(msg, "{} starts to transfer leadership to {}") {
         let own = server(own.split(' ').next()?)?;
         return Some((own, own, What::Transfer { to: server(to)? }));
     }
+
     let renamed = OLD_WORDS.iter().find(|(old, _)| msg.contains(old)).map(|(old, new)| msg.replace(old, new));
     let msg = renamed.as_deref().unwrap_or(msg);
-    // What a candidate hears: the voter's own log may not be here.
+    // Take votes from the candidate's log too, since the voter's own log may be missing.
     if let Some([own, voter, at]) = parts(msg, "{} received MsgVoteResp from {} at term {}") {
         let (own, voter, term) = (server(own)?, server(voter)?, term(at)?);
         return Some((own, voter, What::Vote { term, candidate: own, logs: None }));
@@ -291,7 +303,7 @@ fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
     answer(msg, &mut server, term)
 }
 
-/// What a voter decides. It says how both logs end.
+/// Parses a voter's decision, which includes the last entries of both logs.
 fn answer(
     msg: &str,
     server: &mut dyn FnMut(&str) -> Option<Server>,
@@ -299,12 +311,13 @@ fn answer(
 ) -> Option<(Server, Server, What)> {
     let [own, own_term, own_index, decision, candidate, their_term, their_index, at] =
         parts(msg, "{} [logterm: {}, index: {}, vote: {}Vote {} [logterm: {}, index: {}] at term {}")?;
-    // What stands between the brackets: the vote until now, the decision, and which kind of vote.
+    // Skip the previous vote. The rest holds the decision, and whether it is a PreVote.
     let decision = decision.split_once("] ")?.1;
     let (own, term) = (server(own)?, term(at)?);
     let candidate = server(candidate.split(' ').next_back()?)?;
     let last = |term: &str, index: &str| Some(Last { term: term.parse().ok()?, index: index.parse().ok()? });
     let logs = Some(Box::new([last(own_term, own_index)?, last(their_term, their_index)?]));
+
     match decision {
         "cast Msg" => Some((own, own, What::Vote { term, candidate, logs })),
         "cast MsgPre" | "rejected MsgPre" | "ignored MsgPre" => {

@@ -1,4 +1,4 @@
-//! The members of an etcd cluster, as its write-ahead log changes them.
+//! Tracks the membership of an etcd cluster through the configuration changes in its write-ahead log.
 //!
 //! etcd commits every change, and decides only when it applies one whether it is valid: `ValidateConfigurationChange` in
 //! `server/etcdserver/api/membership/cluster.go`.
@@ -22,7 +22,7 @@ pub(super) struct Change {
     member: Member,
 }
 
-/// What etcd puts into the context of a change.
+/// The member's details, which etcd stores as JSON in a configuration change.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 struct Member {
@@ -34,7 +34,7 @@ struct Member {
 }
 
 impl Change {
-    /// The member that it makes a voter, if it is valid.
+    /// Returns the ID of the voter that this change adds, if any.
     pub(super) fn adds(&self) -> Option<u64> {
         (self.kind == ADD).then_some(self.id)
     }
@@ -44,7 +44,8 @@ impl Change {
     }
 }
 
-/// The changes in an entry of that kind: `ConfChange` and `ConfChangeV2`. The first also has the member's name.
+/// Decodes the membership changes in an entry of type 1 (`ConfChange`, which also has the member's name) or 2
+/// (`ConfChangeV2`).
 pub(super) fn changes(kind: u64, body: &[u8], draft: &mut Draft) -> Box<[Change]> {
     let with_key = |wanted| fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
     match kind {
@@ -66,7 +67,7 @@ pub(super) fn changes(kind: u64, body: &[u8], draft: &mut Draft) -> Box<[Change]
     }
 }
 
-/// The voters in a snapshot record, which has them since 3.5: its field `conf_state`.
+/// Returns the voters in a snapshot record's field `conf_state`, which exists since etcd 3.5.
 pub(super) fn voters_of(snapshot: &[u8]) -> Option<Box<[u64]>> {
     let (_, state) = fields(snapshot)?.into_iter().find(|(key, _)| *key == 3)?;
     let voters = fields(state.bytes())?.into_iter().filter(|(key, _)| *key == 1).map(|(_, id)| id.number());
@@ -75,7 +76,7 @@ pub(super) fn voters_of(snapshot: &[u8]) -> Option<Box<[u64]>> {
 
 #[derive(Default)]
 pub(super) struct Members {
-    /// Unknown where the log does not begin with the cluster, until a snapshot has them.
+    /// `None` if the start of the log is missing, until a snapshot lists the voters.
     pub(super) voters: Option<BTreeSet<u64>>,
     /// The peer URLs of the members whose addition was seen.
     urls: BTreeMap<u64, Vec<String>>,
@@ -83,7 +84,7 @@ pub(super) struct Members {
 }
 
 impl Members {
-    /// Before the first entry of a cluster.
+    /// Returns the empty membership before a cluster's first entry.
     pub(super) fn none() -> Members {
         Members { voters: Some(BTreeSet::new()), ..Members::default() }
     }

@@ -1,4 +1,5 @@
-//! The segments of a server's write-ahead log, read as one log: what a record means depends on the files before it.
+//! Joins the segment files of an etcd write-ahead log, and turns their records into facts. A record's meaning
+//! depends on the earlier segments.
 
 use super::etcd_members::{Change, Members};
 use crate::collections;
@@ -16,7 +17,7 @@ pub(in crate::import) struct Segment {
     /// A segment begins with the checksum that the one before it ended with, and the first with 0.
     pub(super) first_crc: u32,
     pub(super) last_crc: u32,
-    /// Each with its offset.
+    /// The records, each with its byte offset.
     pub(super) records: Vec<(u64, Record)>,
 }
 
@@ -29,7 +30,7 @@ pub(super) enum Record {
         changes: Box<[Change]>,
     },
     State(HardState),
-    /// The last entry that it covers, and the voters then.
+    /// The snapshot's last entry, and the voters at that point.
     Snapshot(Last, Option<Box<[u64]>>),
     /// A damaged record.
     Skipped,
@@ -43,7 +44,8 @@ pub(super) struct HardState {
 }
 
 impl Segment {
-    /// Grows from each segment to the next: all but the first begin with the state so far.
+    /// Returns a key that sorts segments in log order. Every segment but the first begins with the current
+    /// hard state.
     fn position(&self) -> Option<(u64, u64, Option<u64>)> {
         let records = || self.records.iter().map(|(_, record)| record);
         let state =
@@ -57,7 +59,8 @@ impl Segment {
     }
 }
 
-/// Turns the segments among these files into facts in their drafts. Returns, for each file that is only a copy, the longer original.
+/// Adds the facts of each write-ahead log segment to its file. Returns a map from each duplicate file to the
+/// longer original.
 pub(in crate::import) fn join_segments(
     mut files: Vec<(Option<Segment>, &mut Draft)>,
 ) -> BTreeMap<usize, usize> {
@@ -68,6 +71,7 @@ pub(in crate::import) fn join_segments(
             logs.entry(member).or_default().push((file, segment));
         }
     }
+
     for ([id, cluster], mut segments) in logs {
         collections::sort_by_key(&mut segments, |(_, segment)| Reverse(segment.records.len()));
         let mut longest: BTreeMap<u32, usize> = BTreeMap::new();
@@ -78,6 +82,7 @@ pub(in crate::import) fn join_segments(
             }
             original == *file
         });
+
         collections::sort_by_key(&mut segments, |(_, segment)| segment.position());
         let mut log = Log::new(id, &segments);
         for (number, (file, segment)) in segments.iter().enumerate() {
@@ -94,7 +99,7 @@ fn server(id: u64, draft: &mut Draft) -> Server {
     draft.server(&format!("{id:x}"))
 }
 
-/// Where the facts of a segment go.
+/// Receives the facts of one segment.
 struct Out<'a> {
     draft: &'a mut Draft,
     strand: StrandId,
@@ -107,7 +112,7 @@ impl Out<'_> {
     }
 }
 
-/// A server's log up to some record.
+/// A server's state while its write-ahead log is read.
 #[derive(Default)]
 struct Log<'a> {
     id: u64,
@@ -116,7 +121,7 @@ struct Log<'a> {
     state: HardState,
     /// The index of the last entry; unknown after a gap.
     last: Option<u64>,
-    /// Entries whose state has not come yet, with their offsets.
+    /// Entries that wait for the next hard state record, with their offsets.
     waiting: Vec<&'a (u64, Record)>,
     members: Members,
     /// The changes since the voters were last taken from a snapshot, by index, and how many of them are applied.
@@ -156,6 +161,7 @@ impl<'a> Log<'a> {
             }
             _ => {}
         }
+
         for placed @ (at, record) in &segment.records {
             match record {
                 Record::Entry { .. } | Record::Skipped => self.waiting.push(placed),
@@ -169,16 +175,16 @@ impl<'a> Log<'a> {
         self.flush(segment.records.last().map_or(0, |(at, _)| *at), self.state, out);
     }
 
-    /// Tells the entries that wait, and the state that came after them.
+    /// Emits the waiting entries, and the hard state that followed them.
     ///
-    /// etcd writes new entries *before* the state in which it took them: `WAL.Save`. So a follower that replaces entries for a new
-    /// leader seems to do it in the old term, in which it may have led itself.
+    /// etcd's `WAL.Save` writes new entries *before* the hard state. Read in that order, a former leader
+    /// would seem to overwrite entries in its own term, so the new term is emitted first in such cases.
     fn flush(&mut self, at: u64, state: HardState, out: &mut Out) {
         let (old, term) = (std::mem::replace(&mut self.state, state), state.term);
         let mut entered = term == old.term;
         for (place, record) in std::mem::take(&mut self.waiting) {
             let Record::Entry { last, kind, content, changes } = record else {
-                // That an entry is missing after a damaged record is no news.
+                // The damage is already reported, so don't also report the entry as missing.
                 self.last = None;
                 continue;
             };
@@ -189,6 +195,7 @@ impl<'a> Log<'a> {
             self.entry(*place, last.index, changes, out);
             out.tell(*place, What::Entry { last: *last, kind: *kind, content: *content });
         }
+
         if !entered {
             out.tell(at, What::Term { term });
         }
@@ -210,6 +217,7 @@ impl<'a> Log<'a> {
             out.draft
                 .damaged(at, say!("foreign-missing-entries", count = index - from, from, to = index - 1));
         }
+
         self.last = Some(index);
         self.complete_from.get_or_insert(index);
         self.changes.truncate(self.changes.partition_point(|(other, _)| *other < index).max(self.applied));
@@ -221,13 +229,15 @@ impl<'a> Log<'a> {
             return;
         }
         out.tell(at, What::Snapshot { last });
-        // It comes from the leader, in the place of entries that this log never had.
+
+        // A snapshot beyond the log's end was received from the leader.
         let is_received = self.last.is_some_and(|own| own < last.index);
         if is_received {
             (self.members, self.last) = (Members::default(), Some(last.index));
             self.complete_from = Some(last.index.saturating_add(1));
             (self.changes, self.applied) = (Vec::new(), 0);
         }
+
         let has_the_rest = self.complete_from.is_some_and(|first| first <= last.index.saturating_add(1));
         let is_news = self.members.voters.is_none() && has_the_rest;
         if let Some(voters) = voters.filter(|_| is_news) {
@@ -250,6 +260,7 @@ impl<'a> Log<'a> {
             }
             self.applied += 1;
         }
+
         if self.applied > before {
             self.tell_voters(at, out);
         }

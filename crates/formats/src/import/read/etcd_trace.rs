@@ -1,4 +1,4 @@
-//! The trace that etcd's raft writes for its TLA+ specification.
+//! Reads the trace that etcd's raft writes for its TLA+ specification.
 //!
 //! One event a line, with the server's state after it: `state_trace.go` in etcd-io/raft, built with the tag `with_tla`; an example is
 //! `tla/example.ndjson` there. All servers are in one file, in order.
@@ -63,7 +63,7 @@ struct Told<'a> {
     reject: bool,
 }
 
-/// What was last told of a server.
+/// A server's state in its previous trace line, for detecting changes.
 #[derive(Default)]
 struct Before {
     term: u64,
@@ -90,6 +90,7 @@ impl LogReader for EtcdTrace {
         let Some(Line { ts, event }) = split_json(text).and_then(parse) else {
             return draft.left_out(Left::Lines);
         };
+
         let strand = *self.strand.get_or_insert_with(|| draft.strand(None, None, 0));
         let server = draft.server(&event.nid);
         let before = self.servers.entry(server).or_default();
@@ -98,7 +99,8 @@ impl LogReader for EtcdTrace {
             *before = Before::default();
             draft.tell(strand, server, number, at_us, What::Started);
         }
-        // The state is that after the event, but for a message received: that one comes first.
+
+        // Emit a received message before the state changes that it caused, and a sent message after them.
         let message = event.msg.as_ref().map(|message| told(message, draft));
         let received = event.name.starts_with("Receive");
         if let Some(message) = message.clone().filter(|_| received) {
@@ -128,7 +130,7 @@ fn told(message: &Told, draft: &mut Draft) -> Box<Message> {
 }
 
 impl Before {
-    /// What is new in the server's state.
+    /// Returns a fact for each change since the server's previous line, and remembers the new state.
     fn changes(&mut self, event: &Event, draft: &mut Draft) -> Vec<What> {
         let Event { state, log, .. } = event;
         let term = state.term;
@@ -138,27 +140,31 @@ impl Before {
             "StatePreCandidate" => Role::PreCandidate,
             _ => Role::Follower,
         };
+
         let mut changes = Vec::new();
         let is_new = term != self.term;
         if is_new {
-            // A vote is one of its term.
+            // A new term clears the vote.
             (self.term, self.vote) = (term, None);
             changes.push(What::Term { term });
         }
         if self.role.replace(role) != Some(role) || is_new {
             changes.push(What::Role { role, term });
         }
+
         let vote = (state.vote != "0").then(|| draft.server(&state.vote));
         if let Some(candidate) = vote.filter(|_| vote != self.vote) {
             changes.push(What::Vote { term, candidate, logs: None });
         }
         self.vote = vote.or(self.vote);
+
         if self.log.replace(*log) != Some(*log) {
             changes.push(What::LogEnd { index: *log });
         }
         if self.commit.replace(state.commit) != Some(state.commit) {
             changes.push(What::Commit { index: state.commit });
         }
+
         // In joint consensus there are two lists: the second is that of the configuration before.
         let mut voters: Vec<Server> = event.conf.iter().flatten().map(|id| draft.server(id)).collect();
         collections::sort(&mut voters);

@@ -1,7 +1,8 @@
-//! etcd's write-ahead log: `member/wal/*.wal`.
+//! Reads one segment of etcd's write-ahead log, `member/wal/*.wal`.
 //!
-//! Frames of a length and a protobuf record with a running CRC: `server/storage/wal/encoder.go`, `walpb/record.proto` and
-//! `wal.go` in etcd-io/etcd. A file is one segment of the log. It is 64 MB from the start and ends at a length of zero.
+//! Each frame is a length and a protobuf record with a running CRC: see `server/storage/wal/encoder.go`,
+//! `walpb/record.proto` and `wal.go` in etcd-io/etcd. A segment is preallocated to 64 MB, and a length of
+//! zero marks its end.
 
 use super::Reader;
 use super::etcd_members::{changes, voters_of};
@@ -26,7 +27,7 @@ const STATE: u64 = 3;
 const CRC: u64 = 4;
 const SNAPSHOT: u64 = 5;
 
-/// Whether a file begins as a write-ahead log does: with a record of the check that the file before it ended with.
+/// Whether `head` begins like a segment: with a record that holds the previous segment's CRC.
 pub(super) fn begins_so(head: &[u8]) -> bool {
     let Some((length, _)) = head.first_chunk().and_then(|frame| frame_of(*frame)) else { return false };
     let record = head.get(8..).and_then(|rest| rest.get(..length)).and_then(fields);
@@ -35,7 +36,8 @@ pub(super) fn begins_so(head: &[u8]) -> bool {
             .is_some_and(|record| record.first().is_some_and(|(key, kind)| (*key, kind.number()) == (1, CRC)))
 }
 
-/// The lengths of a record and of what fills its frame up to 8 bytes; nothing where no record can be so long.
+/// Decodes a frame header into the lengths of the record and of its padding. Returns `None` if the length is
+/// implausible.
 fn frame_of(frame: [u8; 8]) -> Option<(usize, usize)> {
     let frame = u64::from_le_bytes(frame);
     let length = frame & ((1 << 56) - 1);
@@ -45,7 +47,7 @@ fn frame_of(frame: [u8; 8]) -> Option<(usize, usize)> {
 
 #[derive(Default)]
 pub(super) struct EtcdWal {
-    /// Bytes so far.
+    /// The current byte offset in the file.
     at: u64,
     ended: bool,
     segment: Segment,
@@ -73,12 +75,13 @@ impl Reader for EtcdWal {
                 self.cut_off(last, draft);
                 break;
             };
+
             self.record(&record[..length], draft);
             let used = 8 + length + padding;
             self.at += used as u64;
             done += used;
         }
-        // What follows the end is nothing but zeros.
+        // After the end marker there are only preallocated zeros.
         if self.ended { bytes.len() } else { done }
     }
 
@@ -101,17 +104,20 @@ impl EtcdWal {
         let (kind, crc) =
             (field(1).map_or(0, |kind| kind.number()), field(2).map_or(0, |crc| crc.number() as u32));
         let data = field(3).map_or(&[][..], |data| data.bytes());
+
         if kind == CRC && self.at == 0 {
             (self.segment.first_crc, self.segment.last_crc) = (crc, crc);
             return;
         }
+
         let is_whole = record.is_some() && CASTAGNOLI.of(self.segment.last_crc, data) == crc;
         if !is_whole && self.is_torn(bytes) {
             draft.damage.push(Damage { at: self.at, what: say!("foreign-torn"), usual: true });
             self.ended = true;
             return;
         }
-        // The next records are checked from what this one claims, so that one damage is told once.
+
+        // Continue from the stored CRC, so that one damaged record does not invalidate all later ones.
         self.segment.last_crc = crc;
         if !is_whole || self.keep(kind, data, draft).is_none() {
             let is_changed = record.is_some() && !is_whole;
@@ -124,7 +130,7 @@ impl EtcdWal {
     fn is_torn(&self, record: &[u8]) -> bool {
         let in_first_sector = (SECTOR - (self.at + 8) % SECTOR) as usize;
         let (first, rest) = record.split_at(in_first_sector.min(record.len()));
-        // One last byte is zero in many whole records.
+        // Ignore parts of a single byte, since many intact records end with a zero.
         rest.chunks(SECTOR as usize)
             .chain([first])
             .any(|part| part.len() > 1 && part.iter().all(|byte| *byte == 0))
@@ -137,7 +143,7 @@ impl EtcdWal {
         }
     }
 
-    /// Keeps a record of that kind; nothing if it can't be read.
+    /// Decodes and stores a record. Returns `None` if it is malformed.
     fn keep(&mut self, kind: u64, data: &[u8], draft: &mut Draft) -> Option<()> {
         match kind {
             METADATA => self.segment.member = self.segment.member.or(Some(numbers(data)?)),

@@ -1,8 +1,8 @@
-//! The log of a program that uses hashicorp/raft, such as Vault, Consul, Nomad or rqlite.
+//! Reads the log of a program that uses hashicorp/raft, such as Vault, Consul, Nomad or rqlite.
 //!
-//! Only a change of role names the server that writes it, and in JSON not even that. So the events of a file are collected, each is
-//! given to its writer where that is certain, and the rest is left out. A server states a term only as a candidate. Votes are told
-//! by candidates, at level DEBUG.
+//! Only changes of role name the server that logs them, and in JSON not even those. So all events of a file
+//! are collected first, then attributed to a server where that is certain, and skipped otherwise. Only
+//! candidates log terms and, at level DEBUG, votes.
 
 use super::hashicorp_events::{Event, EventKind, Line, split_text};
 use super::server_log::{JUMP_US, LogReader, Record, Strands};
@@ -17,7 +17,7 @@ const EVENTS_MAX: usize = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct Hashicorp {
-    /// The events, by their product and origin.
+    /// The events, grouped by program (such as Vault) and by host or container.
     sources: BTreeMap<(Option<&'static str>, String), Vec<Event>>,
     events: usize,
 }
@@ -50,6 +50,7 @@ impl LogReader for Hashicorp {
                 true => named_writers(&events, draft),
                 false => unnamed_writers(&events, &origin, draft),
             };
+
             let mut states: HashMap<Server, Writer> = HashMap::new();
             for (event, own) in events.iter().zip(writers) {
                 let Some(own) = own else {
@@ -60,6 +61,7 @@ impl LogReader for Hashicorp {
                     });
                     continue;
                 };
+
                 let strand = strands.of(own, product, event.at_us, draft);
                 let writer = states.entry(own).or_default();
                 if writer.strand.replace(strand) != Some(strand) {
@@ -78,7 +80,7 @@ fn are_close(one: &Event, other: &Event) -> bool {
     one.at_us.zip(other.at_us).is_none_or(|(one, other)| one.abs_diff(other) <= JUMP_US.unsigned_abs())
 }
 
-/// The writer of each event, where changes of role have addresses.
+/// Attributes each event to a server, in a log whose changes of role include an address.
 fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
     let named: Vec<Option<Server>> =
         events.iter().map(|event| event.address.as_deref().map(|address| draft.server_at(address))).collect();
@@ -88,17 +90,20 @@ fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
     };
     let has_stranger = events.iter().any(|event| is_role(event) && event.address.is_none());
     let only = all.first().copied().filter(|_| all.len() == 1 && !has_stranger);
+
     let mut writers = named.clone();
-    // The candidates: where each began, and its term.
+    // The running candidacies: the index of each one's first event, and its term.
     let mut open: HashMap<Server, (usize, Option<u64>)> = HashMap::new();
-    // The lines of elections, each with the only candidacy that it can belong to.
+    // For each candidacy, the election lines that can belong to no other.
     let mut claims: HashMap<usize, Vec<usize>> = HashMap::new();
     let mut leader = None;
+
     for (at, event) in events.iter().enumerate() {
         let next = events.get(at + 1).filter(|next| are_close(event, next)).map(|next| &next.kind);
         match (&event.kind, named[at]) {
             (kind, Some(own)) => {
-                // Without this line, the candidate's file may have ended and another one begun in the middle of an election.
+                // Only the candidate's next named line confirms these lines. Without it, another server's
+                // file might have begun in mid-election.
                 let lines = open.remove(&own).and_then(|(begin, _)| claims.remove(&begin));
                 lines.into_iter().flatten().for_each(|line| writers[line] = Some(own));
                 leader.take_if(|leader| *leader == own);
@@ -134,6 +139,7 @@ fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
             _ => {}
         }
     }
+
     claims.into_values().flatten().for_each(|line| writers[line] = only);
     writers
 }
@@ -146,8 +152,8 @@ fn is_alone(events: &[Event], at: usize) -> bool {
         .any(|other| matches!(other.kind, EventKind::Start(_) | EventKind::Follower))
 }
 
-/// The writer of each event, where no line names it: one server for each stretch in which time does not jump back. Refuses the file
-/// if a stretch can't be the log of one server.
+/// Attributes each event to a server, in a log that names none: a jump back in time begins another server's
+/// part. Refuses the file if a part can't come from a single server.
 fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Option<Server>> {
     let goes_on = |one: &Event, next: &Event| {
         one.at_us.zip(next.at_us).is_none_or(|(one, next)| next >= one.saturating_sub(JUMP_US))
@@ -158,6 +164,7 @@ fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Opt
         goes_on(one, next)
             && !(is_joined && matches!(&next.kind, EventKind::Start(voters) if voters.is_empty()))
     };
+
     let mut writers = Vec::new();
     for (number, part) in events.chunk_by(is_same).enumerate() {
         if let Some(line) = second_writer(part) {
@@ -169,7 +176,7 @@ fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Opt
     writers
 }
 
-/// The first line that the server which wrote the lines before it can't have written.
+/// Returns the first line that proves that more than one server wrote these events.
 fn second_writer(events: &[Event]) -> Option<u64> {
     let (mut leads, mut own_id, mut stood) = (false, None, 0);
     let found = events.iter().find(|event| match &event.kind {
@@ -196,15 +203,16 @@ fn second_writer(events: &[Event]) -> Option<u64> {
 #[derive(Default)]
 struct Writer {
     strand: Option<usize>,
-    /// The last term that it is known to have been in since it started.
+    /// The server's last known term since it started.
     term: Option<u64>,
-    /// The term that it tries to win.
+    /// The term that the server is trying to win.
     tries: Option<u64>,
-    /// The term of the last election that it has started, and of the last that it has won.
+    /// The term of the last election that the server started.
     stood: Option<u64>,
     won: Option<u64>,
     voters: Vec<String>,
-    /// Whether it has said something since it last became a follower, so that becoming one is news even without a term.
+    /// Whether the server has logged activity since it last became a follower. If so, its next return is
+    /// reported even without a term.
     has_acted: bool,
 }
 
@@ -218,7 +226,7 @@ fn attempt(term: Option<u64>) -> String {
 }
 
 impl Writer {
-    /// The facts of an event, each with its server.
+    /// Returns the facts that an event implies, each with the server that it is about.
     fn facts(&mut self, own: Server, event: &Event, draft: &mut Draft) -> Vec<(Server, What)> {
         let mut facts = Vec::new();
         match &event.kind {
@@ -245,7 +253,8 @@ impl Writer {
             }
             EventKind::Candidate(term) => {
                 let now = term.and_then(|term| term.checked_sub(1));
-                // It has gone on to the next term without becoming a follower, so it had entered the last one.
+                // The server tries the next term without becoming a follower, so it must have entered the
+                // previous one.
                 if let Some(last) = self.tries.filter(|last| Some(*last) == now) {
                     facts.extend(self.has_stood(own, last, draft));
                 }
@@ -276,7 +285,7 @@ impl Writer {
                 Some(term) => facts.extend(self.win(own, term, event, draft)),
                 None => {
                     draft.left_out(Left::Terms);
-                    // Whichever term it knew of, it leads a later one.
+                    // The server leads a later term than its last known one, so forget that.
                     (self.term, self.has_acted) = (None, true);
                     facts.push(remark(LEADS));
                 }
@@ -293,7 +302,8 @@ impl Writer {
         vec![What::Role { role: Role::Candidate, term }, What::Vote { term, candidate: own, logs: None }]
     }
 
-    /// A later line shows that it has entered the term. That was at its attempt, if the log has that.
+    /// Records a candidacy that a later line proves. It replaces the logged attempt if there is one;
+    /// otherwise its facts are returned.
     fn has_stood(&mut self, own: Server, term: u64, draft: &mut Draft) -> Vec<What> {
         let facts = self.stand(own, term);
         let confirm = |strand| !facts.is_empty() && draft.confirm(strand, &attempt(Some(term)), &facts);
@@ -313,7 +323,7 @@ impl Writer {
         facts
     }
 
-    /// The configuration, if it is new.
+    /// Returns a fact for the configuration, if it has changed.
     fn voters(&mut self, voters: &[String], draft: &mut Draft) -> Option<What> {
         (self.voters != voters).then(|| {
             self.voters = voters.into();

@@ -1,7 +1,7 @@
-//! The lines of hashicorp/raft about elections and members, as text or as JSON.
+//! Parses hashicorp/raft's log lines about elections and membership, as text or as JSON.
 //!
-//! The sentences are those of `raft.go` and `api.go` in hashicorp/raft. Since 1.1.2 they have named fields, as hashicorp/go-hclog
-//! writes them; before, the values stand in the sentence.
+//! The messages come from `raft.go` and `api.go` in hashicorp/raft. Since 1.1.2 they have named fields, in
+//! the format of hashicorp/go-hclog. Earlier versions embed the values in the message.
 
 use super::lines::parts;
 use super::server_log::{Record, origin, split_json};
@@ -10,15 +10,15 @@ use crate::import::clock::{self, moment};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-/// A line that matters.
+/// A log line about an election or the membership.
 pub(super) struct Event {
     pub(super) line: u64,
     pub(super) at_us: Option<i64>,
-    /// The host, container or pod that a collector has named, or else nothing.
+    /// The host, container or pod according to a log collector; empty if unknown.
     pub(super) origin: String,
     /// The program, where the name of the logger shows it. Vault, Nomad and Consul often share a host and its journal.
     pub(super) product: Option<&'static str>,
-    /// The writer's address. Only changes of role have it, and not in JSON. One that names no host does not count.
+    /// The address of the logging server, unless it is a wildcard. Only changes of role in text logs have it.
     pub(super) address: Option<String>,
     pub(super) kind: EventKind,
 }
@@ -27,21 +27,21 @@ pub(super) enum EventKind {
     /// The server starts, with these voters if it has a configuration.
     Start(Vec<String>),
     Follower,
-    /// It tries to win this term. Since 1.7 a PreVote comes first, so it may never enter the term.
+    /// The server tries to win this term. Since 1.7 a PreVote comes first, so it may never enter the term.
     Candidate(Option<u64>),
     Leader,
-    /// It has entered this term as a candidate. At DEBUG level it gives its ID.
+    /// The server has entered this term as a candidate. At DEBUG level it gives its ID.
     Stands(u64, Option<String>),
     Vote(u64, String),
-    /// It has won; the term is there since 1.3.10.
+    /// The server has won an election. The term is logged since 1.3.10.
     Won(Option<u64>),
-    /// As the leader, it changes the voters to these.
+    /// The leader changes the set of voters.
     Voters(Vec<String>),
-    /// It says why it acts, in these words.
+    /// The server logs why it starts an election, steps down or refuses a vote.
     Cause(String, &'static KnownCause),
 }
 
-/// A line taken apart.
+/// A log line, split into prefix, logger, time, message and fields.
 pub(super) struct Line<'a> {
     prefix: &'a str,
     logger: String,
@@ -50,7 +50,7 @@ pub(super) struct Line<'a> {
     fields: Vec<(String, String)>,
 }
 
-/// How the sentences that matter begin. Up to 1.1.1 they had a capital, so the first letter is left out.
+/// The beginnings of relevant messages. The first letter is left out, because it was a capital up to 1.1.1.
 const BEGINNINGS: [&str; 19] = [
     "ntering follower state",
     "ntering candidate state",
@@ -73,7 +73,7 @@ const BEGINNINGS: [&str; 19] = [
     "ejecting pre-vote request ",
 ];
 
-/// The prefix of a text line, the logger, and the sentence with its fields:
+/// Splits a text line into its prefix, its logger, and the message with its fields. Examples:
 /// `2026-12-18T18:45:24.741Z [INFO]  storage.raft: election won: term=2`, or rqlite's `[raft] 2026/12/18 18:45:24 [INFO] election won`.
 pub(super) fn split_text(line: &str) -> Option<(&str, &str, &str)> {
     line.contains("raft").then(|| split_at_logger(line)).flatten().or_else(|| split_at_sentence(line))
@@ -90,15 +90,16 @@ fn split_at_logger(line: &str) -> Option<(&str, &str, &str)> {
     }
 }
 
-/// Finds one of the library's own sentences, whatever stands before it.
+/// Finds a message of hashicorp/raft after an unknown prefix.
 fn split_at_sentence(line: &str) -> Option<(&str, &str, &str)> {
-    // Most lines have none of these, and looking for them is faster than for all sentences.
+    // Reject most lines with a few cheap searches, before trying every known message.
     if !["ntering ", "lect", "ote ", "oting ", "onfiguration: ", "stepping down", "newer term"]
         .iter()
         .any(|it| line.contains(it))
     {
         return None;
     }
+
     let old = line.find("Node at ").filter(|at| line[*at..].contains("] entering "));
     let at = old.or_else(|| BEGINNINGS.iter().find_map(|words| line.find(words)?.checked_sub(1)))?;
     let (before, sentence) = line.split_at_checked(at)?;
@@ -107,7 +108,7 @@ fn split_at_sentence(line: &str) -> Option<(&str, &str, &str)> {
     Some(if is_raft(logger) { (prefix, logger, sentence) } else { (before, "raft", sentence) })
 }
 
-/// Whether an address says which host it is, as one on which a server only listens does not: `[::]:8201`.
+/// Whether an address identifies a host, unlike a wildcard such as `[::]:8201`.
 fn names_host(address: &str) -> bool {
     let host = address.rsplit_once(':').map_or(address, |(host, _)| host).trim_matches(['[', ']']);
     host.contains(|sign| !matches!(sign, '0' | ':' | '.'))
@@ -117,7 +118,7 @@ fn is_raft(logger: &str) -> bool {
     logger == "raft" || logger.ends_with(".raft") && !logger.contains(' ')
 }
 
-/// The sentences up to 1.1.1, each with its later form.
+/// Rewrites a message of hashicorp/raft up to 1.1.1 into its later form.
 fn reworded(text: &str) -> Option<String> {
     Some(if let Some([node, role, rest]) = parts(text, "Node at {} entering {} state{}") {
         let term = rest.strip_prefix(" in term ").map(|term| format!(" term={term}")).unwrap_or_default();
@@ -154,6 +155,7 @@ impl<'a> Line<'a> {
         let (prefix, logger, text) = split_text(record.text)?;
         let reworded = reworded(text);
         let text = reworded.as_deref().unwrap_or(text);
+
         // zap's console format has the fields as JSON.
         let (text, json) = split_json(text).filter(|(text, _)| !text.contains('=')).unwrap_or((text, ""));
         // The fields begin with the first name before an equals sign.
@@ -161,6 +163,7 @@ impl<'a> Line<'a> {
             .find('=')
             .map_or(text.len(), |equals| text[..equals].rfind(' ').map_or(0, |space| space + 1));
         let (sentence, mut rest) = text.split_at(names_at);
+
         let mut fields = object(json).as_ref().map(fields_of).unwrap_or_default();
         while let Some((name, value)) = rest.split_once('=') {
             let ended = match value.strip_prefix('"') {
@@ -171,6 +174,7 @@ impl<'a> Line<'a> {
             fields.push((name.trim().into(), value.into()));
             rest = after;
         }
+
         let sentence = sentence.trim().trim_end_matches([':', '"']).into();
         Some(Line { prefix, logger: logger.into(), at_us: clock::last(prefix), sentence, fields })
     }
@@ -184,6 +188,7 @@ impl<'a> Line<'a> {
         let logger = logger.or_else(|| {
             split_at_sentence(sentence).filter(|(prefix, ..)| prefix.is_empty()).map(|_| "raft")
         })?;
+
         let at_us = text(&["@timestamp", "time", "ts", "timestamp"]).and_then(moment);
         Some(Line {
             prefix,
@@ -213,7 +218,7 @@ impl<'a> Line<'a> {
         )
     }
 
-    /// The IDs that the line gives addresses for.
+    /// Returns the pairs of server ID and address in the line.
     pub(super) fn addresses(&self) -> Vec<(&str, &str)> {
         let named =
             [("from", "address"), ("leader-id", "leader-address"), ("last-leader-id", "last-leader-addr")];
@@ -223,7 +228,7 @@ impl<'a> Line<'a> {
         named.chain(members).filter(|(id, address)| !id.is_empty() && names_host(address)).collect()
     }
 
-    /// The sentence with the peer that it is about.
+    /// Returns the message, with the peer that it concerns appended.
     fn with_peer(&self) -> String {
         let target = self.field("peer").and_then(|peer| parts(peer, "{{} {} {}}")).map(|[_, id, _]| id);
         let named = ["last-leader-id", "last-leader-addr", "last-leader", "from", "candidate"];
@@ -232,7 +237,7 @@ impl<'a> Line<'a> {
         peer.map_or_else(|| self.sentence.clone(), |peer| format!("{}: peer={peer}", self.sentence))
     }
 
-    /// What the line says, if that matters.
+    /// Returns the line's event, or `None` if the line is irrelevant.
     pub(super) fn event(&self, line: u64) -> Option<Event> {
         let term = self.field("term").and_then(|term| term.parse().ok());
         let kind = match self.sentence.as_str() {
@@ -247,9 +252,10 @@ impl<'a> Line<'a> {
             "election won" => EventKind::Won(term),
             sentence => KnownCause::of(sentence).map(|cause| EventKind::Cause(self.with_peer(), cause))?,
         };
+
         let node = ["node", "follower", "leader"].into_iter().find_map(|name| self.field(name));
         if node.is_none() && self.sentence.starts_with("entering") {
-            // Cut off before the writer's name.
+            // The line was truncated before the server's address.
             return None;
         }
         let address = node
@@ -257,6 +263,7 @@ impl<'a> Line<'a> {
             .and_then(|node| parts(node, "Node at {} ["));
         let address =
             address.map(|[address]| address).filter(|address| names_host(address)).map(String::from);
+
         let products = [("nomad", "Nomad"), ("agent.", "Consul"), ("storage.", "Vault"), ("ha.", "Vault")];
         let product =
             products.iter().find(|(begin, _)| self.logger.starts_with(begin)).map(|(_, name)| *name);

@@ -1,4 +1,4 @@
-//! Files that are lines of text.
+//! Splits streamed text into lines, or JSON objects, for the readers of line-based formats.
 
 use super::Reader;
 use crate::import::draft::{Draft, Left, Limit};
@@ -9,20 +9,20 @@ const LINE_MAX: usize = 1 << 20;
 /// The deepest nesting of a JSON record that spans lines. It bounds how often a byte is looked at.
 const DEPTH_MAX: usize = 16;
 
-/// Reads one line after the other.
+/// A parser for a line-based format.
 pub(super) trait LineReader {
     /// Whether a JSON object counts as one line, also where it is pretty-printed or a member of an array.
     const JSON: bool = false;
 
-    /// A line without its end and its colour codes, and its number, counted from 1.
+    /// Reads a line, without its line break and colour codes. `number` counts from 1.
     fn line(&mut self, line: &str, number: u64, draft: &mut Draft);
 
-    /// The last line of a file that does not end with a line break: it may be cut off.
+    /// Reads a last line that has no line break, and so may be truncated.
     fn open_line(&mut self, line: &str, number: u64, draft: &mut Draft) {
         self.line(line, number, draft);
     }
 
-    /// There are no more lines.
+    /// Called after the last line.
     fn end(&mut self, _draft: &mut Draft) {}
 }
 
@@ -31,13 +31,13 @@ pub(super) struct Lines<R> {
     pub(super) reader: R,
     /// The number of line breaks so far.
     breaks: u64,
-    /// The line is too long, and so is passed over up to its end.
+    /// Whether the current line exceeds [`LINE_MAX`], and is being skipped.
     too_long: bool,
 }
 
-/// What stands at the beginning of some bytes.
+/// The result of looking for a JSON object at the start of the input.
 enum Object {
-    /// A JSON object that is not simply a line, from here to there.
+    /// The byte range of an object that is pretty-printed or a member of an array.
     At(usize, usize),
     Incomplete,
     None,
@@ -52,6 +52,7 @@ impl<R: LineReader> Lines<R> {
         if std::mem::take(&mut self.too_long) || line.len() > LINE_MAX {
             return draft.left_out(Left::Beyond(Limit::LineLength));
         }
+
         let text = to_text(line);
         // Files that were joined keep their byte-order marks.
         let text = without_colours(text.trim_start_matches('\u{feff}'));
@@ -61,7 +62,7 @@ impl<R: LineReader> Lines<R> {
         }
     }
 
-    /// Reads one line or object, and returns its length; 0 if it is not all there.
+    /// Reads one line or object, and returns its length; 0 if it is incomplete.
     fn next(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
         let breaks = |bytes: &[u8]| bytes.iter().filter(|byte| **byte == b'\n').count() as u64;
         match if R::JSON && !self.too_long { object(bytes) } else { Object::None } {
@@ -74,6 +75,7 @@ impl<R: LineReader> Lines<R> {
             Object::Incomplete if !last => return 0,
             _ => {}
         }
+
         match bytes.iter().position(|byte| *byte == b'\n') {
             Some(end) => {
                 self.line(&bytes[..end], false, draft);
@@ -81,7 +83,7 @@ impl<R: LineReader> Lines<R> {
                 return end + 1;
             }
             None if last => self.line(bytes, true, draft),
-            // Its beginning is forgotten, so that memory stays bounded.
+            // Discard the overlong line so far, so that memory stays bounded.
             None if bytes.len() > LINE_MAX => self.too_long = true,
             None => return 0,
         }
@@ -118,6 +120,7 @@ fn object(bytes: &[u8]) -> Object {
         [b'{', next, ..] if is_member || *next == b'\n' => {}
         _ => return Object::None,
     }
+
     let (mut depth, mut in_string, mut escaped) = (0, false, false);
     for (at, byte) in begin.iter().enumerate().take(LINE_MAX) {
         match byte {
@@ -137,8 +140,8 @@ fn object(bytes: &[u8]) -> Object {
     if begin.len() < LINE_MAX { Object::Incomplete } else { Object::None }
 }
 
-/// The parts of a text that stand where a pattern has `{}`. Each goes as far as the next words of the pattern; the last one, if
-/// nothing follows it, to the end.
+/// Matches `text` against a pattern, like `scanf`, and returns the text of each `{}`. A placeholder extends
+/// to the pattern's next literal, or else to the end.
 pub(super) fn parts<'a, const N: usize>(text: &'a str, pattern: &str) -> Option<[&'a str; N]> {
     let mut words = pattern.split("{}");
     let mut rest = text.strip_prefix(words.next()?)?;

@@ -1,5 +1,5 @@
-//! A reader for each kind of file. What the formats are was read in the systems' sources, which each reader names, and seen in
-//! files that they wrote: `tests/foreign` has some.
+//! Detects the format of an imported file, and has one reader per format. Each reader cites the source code
+//! that defines its format, and `tests/foreign` has real files.
 
 mod etcd_log;
 mod etcd_members;
@@ -28,10 +28,10 @@ use lines::Lines;
 use serde_json::Value;
 use server_log::{LogReader, ServerLog};
 
-/// Reads a file from its beginning to its end.
+/// A streaming parser for one file format.
 pub(super) trait Reader {
-    /// Reads the next bytes of the file, and returns how many of them it is done with. None at all means that it needs more of them
-    /// at once; if these are the last ones, there are no more.
+    /// Parses buffered input, and returns the number of bytes consumed; 0 means that it needs more. `last`
+    /// marks the end of the file.
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize;
 
     /// The records that have to wait for the other files of a write-ahead log.
@@ -40,7 +40,7 @@ pub(super) trait Reader {
     }
 }
 
-/// Logs that are known and not read, by words that they contain.
+/// Systems whose logs are recognised but unsupported, each with an identifying string.
 const OTHER_LOGS: [(&str, &str); 4] =
     [("ovsdb", "|raft|"), ("ovsdb", "|ovsdb"), ("kafka", "org.apache.kafka"), ("tikv", "raft_id")];
 
@@ -48,16 +48,16 @@ const OTHER_LOGS: [(&str, &str); 4] =
 const DOCUMENT_MAX: usize = 64 << 20;
 const VALUES_MAX: usize = 2_000_000;
 
-/// The system that wrote a binary file that begins so.
+/// Detects a binary format from a file's first bytes.
 pub(super) fn binary_system(head: &[u8]) -> Option<System> {
     let wal = etcd_wal::begins_so(head).then_some(System::EtcdWal);
     wal.or(pysyncobj::begins_so(head).then_some(System::PySyncObj))
 }
 
-/// The system that wrote a text that begins so.
+/// Detects a text format from the start of a file.
 ///
 /// # Errors
-/// What it is instead, and what to do with it.
+/// When the format is unsupported. The message says what the file is, and what to do with it.
 pub(super) fn text_system(head: &str) -> Result<System, Said> {
     let kind = recognise(head);
     Ok(match kind {
@@ -79,7 +79,7 @@ pub(super) fn text_system(head: &str) -> Result<System, Said> {
     })
 }
 
-/// The system of which the head of a log has the most lines, if it has any.
+/// Returns the system that wrote the most lines of `head`, if any line is recognised.
 fn log_system(head: &str) -> Option<System> {
     let lines = server_log::lines_of(head);
     let count = |is_own: fn(&str) -> bool| lines.iter().filter(|line| is_own(line)).count();
@@ -92,7 +92,7 @@ fn log_system(head: &str) -> Option<System> {
     counts.into_iter().max().filter(|(count, _)| *count > 0).map(|(_, system)| system)
 }
 
-/// Which system wrote a text that begins so, in a sentence, if it is one of [`OTHER_LOGS`].
+/// Returns a message that names the system, if `head` is the start of one of [`OTHER_LOGS`].
 pub(super) fn other_log(head: &str) -> Option<Said> {
     let (system, _) = OTHER_LOGS.iter().find(|(_, words)| head.contains(words))?;
     matches!(recognise(head), Kind::Text | Kind::Json).then(|| say!("foreign-other-log", system = *system))
@@ -105,7 +105,7 @@ fn not_read(kind: Kind, head: &str) -> Said {
         .unwrap_or_else(|| say!("foreign-not-read", what = kind.to_string(), kind = format!("{kind:?}")))
 }
 
-/// The reader for a file of that system whose text begins so.
+/// Creates the reader for a format. `head` is the start of the file's text.
 pub(super) fn reader(system: System, head: &str) -> Box<dyn Reader> {
     match system {
         System::Ovsdb => Box::new(ovsdb::Ovsdb::default()),
@@ -123,7 +123,8 @@ pub(super) fn reader(system: System, head: &str) -> Box<dyn Reader> {
     }
 }
 
-/// A file that is one JSON value, once all of it is there. Notes in the draft why it can't be read.
+/// Parses a file that is one JSON value. Returns `None` until the file is complete, or after recording an
+/// error.
 fn document(bytes: &[u8], last: bool, draft: &mut Draft) -> Option<Value> {
     let values = || bytes.iter().filter(|byte| b",[{".contains(byte)).count();
     if bytes.len() > DOCUMENT_MAX || last && values() > VALUES_MAX {

@@ -1,7 +1,7 @@
-//! The log of a NATS server with `debug: true`: its Raft groups, one for JetStream's metadata and one for each replicated stream and
-//! consumer.
+//! Reads the log of a NATS server with `debug: true`. It has one Raft group for JetStream's metadata, and one
+//! for each replicated stream and consumer.
 //!
-//! The sentences are those of `server/raft.go` in nats-io/nats-server. Seen with 2.9.10 and 2.15.1.
+//! The messages come from `server/raft.go` in nats-io/nats-server. Tested with 2.9.10 and 2.15.1.
 
 use super::lines::parts;
 use super::server_log::{LogReader, PendingNames, Record, Strands};
@@ -26,11 +26,11 @@ pub(super) struct Nats {
 /// A Raft group as one server sees it.
 #[derive(Default)]
 struct Group {
-    /// The term of its election, while it is a candidate.
+    /// The term of the server's election, while it is a candidate.
     stands_in: Option<u64>,
-    /// The highest term that it is known to have reached, and whether that was since its last start.
+    /// The server's highest known term, and whether it was seen since the last start.
     reached: Option<(u64, bool)>,
-    /// The last request for a vote from each candidate, by where the answer goes: term and candidate.
+    /// The term and candidate of each unanswered vote request, by its reply address.
     asked: HashMap<String, (u64, Server)>,
 }
 
@@ -47,11 +47,13 @@ impl LogReader for Nats {
             self.name(text);
             return draft.left_out(Left::Lines);
         };
-        // `[1234] 2026/12/18 18:48:03.496114 [DBG]`; the time can be turned off.
+
+        // The prefix looks like `[1234] 2026/12/18 18:48:03.496114 [DBG]`. Its time is optional.
         let (at_us, own, said) = (clock::last(head), draft.server(peer), said.trim_end());
         if let Some(name) = self.names.get(peer) {
             draft.label(own, name);
         }
+
         let strand = self.strands.of(own, Some(group), at_us, draft);
         let is_cut = is_open && said.matches('{').count() != said.matches('}').count();
         let facts = if is_cut { None } else { self.groups.entry(strand).or_default().raft(own, said, draft) };
@@ -83,7 +85,7 @@ fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
 }
 
 impl Group {
-    /// The facts in a sentence, each with its server; nothing if it says nothing that an account holds.
+    /// Returns the facts in a log message, each with its server, or `None` if the message is irrelevant.
     fn raft(&mut self, own: Server, said: &str, draft: &mut Draft) -> Option<Vec<(Server, What)>> {
         let number = |name| field(said, name)?.parse::<u64>().ok();
         let fact = if said.starts_with("Started (") {
@@ -110,15 +112,15 @@ impl Group {
             self.asked.insert(field(said, "reply")?.into(), (term, candidate));
             return Some(Vec::new());
         } else if said.starts_with("Sending a voteResponse") {
-            // The answer's own term is that of the voter before its vote in 2.9, so that of the request counts.
+            // Use the request's term: in NATS 2.9 the response has the voter's term from before the vote.
             let (term, candidate) = self.asked.remove(said.strip_suffix('"')?.rsplit('"').next()?)?;
             match field(said, "granted")? {
                 "true" => (own, What::Vote { term, candidate, logs: None }),
-                // Who refuses may be in a later term already.
+                // A server that refuses may already be in a later term.
                 _ => (own, What::Refused { term: number("term")?.max(term), candidate }),
             }
         } else if said.starts_with("Received a voteResponse") {
-            // In 2.9 it can't be told which election an answer belongs to.
+            // In NATS 2.9, a response does not show which election it belongs to.
             if field(said, "empty").is_none() {
                 draft.left_out(Left::Answers);
                 return Some(Vec::new());
@@ -131,7 +133,7 @@ impl Group {
         } else if KnownCause::of(said).is_some() {
             (own, What::Remark { text: said.into() })
         } else if let Some([_, _, index]) = parts(said, "Installing snapshot of {} bytes [{}:{}]") {
-            // It has applied everything up to there, so that is committed.
+            // A snapshot covers only applied entries, so they are committed.
             (own, What::Commit { index: index.parse().ok()? })
         } else {
             // A server that joins after an election casts no vote. These lines show that it is at least in this term.

@@ -1,4 +1,4 @@
-//! A server's file of a clustered OVSDB database: a Raft log in text.
+//! Reads a server's file of a clustered OVSDB (Open vSwitch) database, which is a Raft log in text.
 //!
 //! Each record is a line `OVSDB CLUSTER length sha1` followed by JSON of that length: the file format of ovsdb(5), and
 //! `raft_header_from_json` and `raft_record_from_json` in openvswitch/ovs, `ovsdb/raft-private.c`. Seen with 3.1.0.
@@ -10,7 +10,7 @@ use crate::import::checksums::{self, sha1};
 use crate::import::draft::{Draft, Left, StrandId};
 use serde_json::Value;
 
-/// How each record begins.
+/// The first bytes of each record.
 const MAGIC: &[u8] = b"OVSDB CLUSTER ";
 /// The longest first line of a record, in bytes.
 const HEAD_MAX: usize = 128;
@@ -19,11 +19,11 @@ const RECORD_MAX: usize = 256 << 20;
 
 #[derive(Default)]
 pub(super) struct Ovsdb {
-    /// Lines so far.
+    /// The number of lines read so far.
     lines: u64,
-    /// What was read last was no record: that is told once, up to the next one.
+    /// Whether the reader is skipping garbage, which is reported only once until the next record.
     lost: bool,
-    /// A damaged record was skipped: that an entry is missing after it is no news.
+    /// Whether a damaged record was skipped. If so, the missing entry is not reported again.
     skipped: bool,
     own: Option<(StrandId, Server)>,
     term: u64,
@@ -46,7 +46,7 @@ impl Reader for Ovsdb {
 }
 
 impl Ovsdb {
-    /// Reads one record, and returns its length; nothing if it is not all there.
+    /// Reads one record, and returns its length; 0 if it is incomplete.
     fn record(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
         let line = self.lines + 1;
         let Some(end) = bytes.iter().take(HEAD_MAX).position(|byte| *byte == b'\n') else {
@@ -60,6 +60,7 @@ impl Ovsdb {
                 _ => self.pass_over(bytes, last, draft),
             };
         };
+
         let Some((length, hash)) = head(&bytes[..end]) else { return self.pass_over(bytes, last, draft) };
         let from = end + 1;
         let Some(body) = bytes.get(from..from + length) else {
@@ -69,6 +70,7 @@ impl Ovsdb {
             }
             return 0;
         };
+
         self.lost = false;
         self.lines += 1 + body.iter().filter(|byte| **byte == b'\n').count() as u64;
         if sha1(body) != hash {
@@ -138,7 +140,7 @@ impl Ovsdb {
         }
     }
 
-    /// The first record: who writes the file, and the snapshot that the log begins with.
+    /// Reads the first record: the server's identity, and the snapshot that its log begins with.
     fn tell_header(&mut self, record: &Value, line: u64, draft: &mut Draft) {
         let text = |name: &str| record.get(name).and_then(Value::as_str);
         let Some(id) = text("server_id") else { return draft.damaged(line, say!("foreign-no-header")) };
@@ -146,6 +148,7 @@ impl Ovsdb {
         label(own, id, text("local_address").unwrap_or_default(), draft);
         let strand = draft.strand(text("cluster_id").map(String::from), Some(own), 0);
         self.own = Some((strand, own));
+
         let number = |name: &str| record.get(name).and_then(Value::as_u64);
         if let (Some(index), Some(term)) = (number("prev_index"), number("prev_term")) {
             self.last = index;
@@ -162,6 +165,7 @@ impl Ovsdb {
             draft.damaged(line, say!("foreign-missing-entries", count = to - from + 1, from, to));
         }
         self.last = last.index;
+
         let (data, servers) = (record.get("data"), record.get("servers"));
         let kind = match (data, servers) {
             (Some(_), _) => Kind::Data,
@@ -170,14 +174,15 @@ impl Ovsdb {
         };
         let parts = [data, servers, record.get("eid")].map(|part| part.map_or(0, checksums::value));
         let content = checksums::content(&parts.map(u64::to_le_bytes).concat());
-        // Only the leader's clock says when: others copy the date with the entry.
+
+        // Use the entry's date only on the leader, since followers merely copy it.
         let date = || data?.get(1)?.get("_date")?.as_i64()?.checked_mul(1000);
         let at_us = if self.leader == Some(own) && last.term == self.term { date() } else { None };
         draft.tell(strand, own, line, at_us, What::Entry { last, kind, content });
         self.tell_voters(servers, line, draft);
     }
 
-    /// A configuration: the addresses of all servers by their IDs.
+    /// Reads a configuration, which maps server IDs to addresses.
     fn tell_voters(&mut self, servers: Option<&Value>, line: u64, draft: &mut Draft) {
         let (Some((strand, _)), Some(Value::Object(servers))) = (self.own, servers) else { return };
         let mut voters = Vec::new();

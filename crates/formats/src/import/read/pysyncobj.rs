@@ -1,5 +1,5 @@
-//! The journal of PySyncObj, and the file beside it with the term and commitIndex: `pysyncobj/journal.py` in
-//! bakwc/PySyncObj. Seen with 0.3.17.
+//! Reads the journal of PySyncObj, and its metadata file with the term and commitIndex. See
+//! `pysyncobj/journal.py` in bakwc/PySyncObj. Tested with 0.3.17.
 //!
 //! A journal has the entries of the log as it is now; replaced ones are overwritten. Neither file names its server. The vote is left
 //! out, because it goes to an address, and no file says whose that is.
@@ -11,12 +11,12 @@ use crate::import::checksums::content;
 use crate::import::draft::{Draft, Left, StrandId};
 
 const MAGIC: &[u8] = b"PYSYNCOBJ\0";
-/// Name, versions, and the place behind the last entry.
+/// The size of the journal's header: name, versions, and the offset after the last entry.
 const HEADER: usize = 40;
-/// The index and the term, before what an entry carries.
+/// The size of the index and term before an entry's payload.
 const ENTRY: usize = 16;
 
-/// Whether a file begins as one of the two.
+/// Whether `head` is the start of a journal or of its metadata file.
 pub(super) fn begins_so(head: &[u8]) -> bool {
     head.starts_with(MAGIC) || (head.starts_with(b"\x80\x02}") && number(head, "currentTerm").is_some())
 }
@@ -24,8 +24,9 @@ pub(super) fn begins_so(head: &[u8]) -> bool {
 #[derive(Default)]
 pub(super) struct PySyncObj {
     strand: Option<StrandId>,
-    /// Bytes so far, and where the entries end. What follows was deleted.
+    /// The current byte offset in the file.
     at: usize,
+    /// The offset after the last entry. Later bytes belong to deleted entries.
     end: usize,
 }
 
@@ -45,8 +46,9 @@ impl Reader for PySyncObj {
             };
             (self.at, self.end, rest) = (HEADER, number_at(header, HEADER - 4), after);
         }
+
         while self.at < self.end {
-            // The length of an entry stands before and behind it.
+            // An entry's length is stored both before and after it.
             let length = rest.first_chunk::<4>().map(|length| number_at(length, 0));
             let Some((length, record)) =
                 length.and_then(|length| Some((length, rest.get(4..length.checked_add(8)?)?)))
@@ -61,6 +63,7 @@ impl Reader for PySyncObj {
                 self.end = 0;
                 break;
             }
+
             self.entry(&record[..length], draft);
             self.at += length + 8;
             rest = &rest[length + 8..];
@@ -81,13 +84,14 @@ impl PySyncObj {
             Some(2) => Kind::Configuration,
             _ => Kind::Data,
         };
+
         let own = draft.nameless();
         let what = What::Entry { last, kind, content: content(command) };
         draft.tell(strand, own, self.at as u64, None, what);
     }
 }
 
-/// Tells what the file beside the journal has. It was written after all entries that it speaks of.
+/// Reads the term and commitIndex from the metadata file. They are ordered after all entries of the journal.
 fn state(bytes: &[u8], draft: &mut Draft) {
     let own = draft.nameless();
     let strand = draft.strand(None, Some(own), i64::MAX);
@@ -100,10 +104,10 @@ fn state(bytes: &[u8], draft: &mut Draft) {
     draft.left_out(Left::Details);
 }
 
-/// The number behind a name in a dictionary that Python's `pickle` wrote, protocol 2.
+/// Looks up an integer by its key in a dictionary that Python's `pickle` wrote with protocol 2.
 fn number(pickle: &[u8], name: &str) -> Option<u64> {
     let found = pickle.windows(name.len()).position(|word| word == name.as_bytes())?;
-    // `q` and a byte number the name, for later use.
+    // Skip pickle's memo opcode `q` and its one-byte argument.
     let [b'q', _, kind, value @ ..] = &pickle[found + name.len()..] else { return None };
     let (value, length) = match kind {
         b'K' => (value, 1),
@@ -116,7 +120,7 @@ fn number(pickle: &[u8], name: &str) -> Option<u64> {
     Some(digits.iter().rev().fold(0, |number, digit| number << 8 | u64::from(*digit)))
 }
 
-/// Four bytes as a number; 0 if they are not there.
+/// Reads a little-endian `u32` at offset `at`; 0 if that is out of bounds.
 fn number_at(bytes: &[u8], at: usize) -> usize {
     let number = bytes.get(at..).and_then(|rest| rest.first_chunk());
     number.map_or(0, |number| u32::from_le_bytes(*number) as usize)

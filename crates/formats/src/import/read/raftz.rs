@@ -1,5 +1,5 @@
-//! What a NATS server says of its Raft groups at one moment, under `/raftz` of its monitoring port: `RaftzGroup` in
-//! `server/monitor.go` of nats-io/nats-server. Seen with 2.15.1.
+//! Reads the status of a NATS server's Raft groups, from its monitoring endpoint `/raftz`. See `RaftzGroup`
+//! in `server/monitor.go` of nats-io/nats-server. Tested with 2.15.1.
 
 use super::Reader;
 use crate::import::account::{Role, What};
@@ -14,7 +14,7 @@ impl Reader for Raftz {
         let text = String::from_utf8_lossy(bytes);
         let (mut line, mut rest) = (1, &text[..]);
         for (name, group) in accounts.values().filter_map(Value::as_object).flatten() {
-            // NATS writes the groups in the order of their names, and so does this map have them.
+            // Find the group's line by searching forward: both the file and this map are sorted by name.
             if let Some(at) = rest.find(&format!("\"{name}\"")) {
                 line += rest[..at].matches('\n').count() as u64;
                 rest = &rest[at..];
@@ -27,12 +27,13 @@ impl Reader for Raftz {
     }
 }
 
-/// Tells how a group stands; nothing if it says too little.
+/// Records the state of one Raft group. Returns `None` if a required field is missing.
 fn tell(name: &str, group: &Value, at: u64, draft: &mut Draft) -> Option<()> {
     let server = |field: &str| group.get(field)?.as_str().filter(|id| !id.is_empty());
     let number = |field: &str| group.get(field)?.as_u64();
     let (own, term) = (draft.server(server("id")?), number("term")?);
     let strand = draft.strand(Some(name.into()), Some(own), 0);
+
     let mut all = vec![What::Term { term }];
     all.extend(number("pindex").map(|index| What::LogEnd { index }));
     all.extend(number("committed").map(|index| What::Commit { index }));
@@ -45,9 +46,10 @@ fn tell(name: &str, group: &Value, at: u64, draft: &mut Draft) -> Option<()> {
             Some(leader) => all.push(What::Follows { term, leader }),
             None => all.push(What::Role { role: Role::Follower, term }),
         },
-        // Closed: the server takes no part any more.
+        // In state `CLOSED` the server no longer takes part in the group.
         _ => {}
     }
+
     for (id, peer) in group.get("peers").and_then(Value::as_object).into_iter().flatten() {
         if let Some(label) = peer.get("name").and_then(Value::as_str) {
             let peer = draft.server(id);

@@ -1,5 +1,5 @@
-//! What happens to a server's log on its way to a reader: collectors wrap its lines in JSON or put a prefix before them, join it
-//! with the logs of other servers, and show the newest line first.
+//! Undoes what log collectors do to a server's log: they wrap lines in JSON, add prefixes, interleave several
+//! servers, and put the newest line first.
 
 use super::Reader;
 use super::lines::{LineReader, Lines};
@@ -13,7 +13,7 @@ use std::collections::HashMap;
 
 /// The fields in which Docker, journald, Loki, Elastic and Google Cloud keep the original line.
 const WRAPPERS: [&str; 5] = ["\"log\"", "\"MESSAGE\"", "\"line\"", "\"message\"", "\"textPayload\""];
-/// The fields in which they say whose line it is.
+/// The fields in which log collectors name a line's host, container or pod.
 const ORIGINS: [&str; 8] = [
     "/CONTAINER_NAME",
     "/_HOSTNAME",
@@ -26,28 +26,28 @@ const ORIGINS: [&str; 8] = [
 ];
 /// The most bytes about Raft that are kept of a log whose newest line is first.
 const REVERSED_MAX: usize = 128 << 20;
-/// A time that is this much before the previous one begins another file, in microseconds.
+/// A jump back in time by more than this many microseconds marks the start of another concatenated file.
 pub(super) const JUMP_US: i64 = 1_000_000;
 
 /// A line of a log.
 #[derive(Clone, Copy)]
 pub(super) struct Record<'a> {
-    /// Without a wrapper, but with any prefix.
+    /// The line without a collector's JSON wrapper, but with any prefix.
     pub(super) text: &'a str,
     pub(super) line: u64,
-    /// Whether its end may be missing.
+    /// Whether the line may be truncated.
     pub(super) is_open: bool,
 }
 
-/// Reads the log of a kind of server, oldest line first.
+/// A parser for one system's server log. It receives the lines oldest first.
 pub(super) trait LogReader: Default {
-    /// Whether this system wrote a line that may matter. It has to be fast, since it sees every line.
+    /// Whether a line may be a relevant one of this system. This must be fast, since it runs on every line.
     fn is_own(line: &str) -> bool;
 
     /// Reads a line that passed [`LogReader::is_own`].
     fn record(&mut self, record: Record, draft: &mut Draft);
 
-    /// There are no more lines.
+    /// Called after the last line.
     fn end(&mut self, _draft: &mut Draft) {}
 }
 
@@ -59,27 +59,30 @@ pub(super) struct ServerLog<R> {
 }
 
 impl<R: LogReader> ServerLog<R> {
-    /// The reader for a log that begins so.
+    /// Creates a reader, and detects from `head` whether the log is newest first.
     pub(super) fn reader(head: &str) -> Lines<ServerLog<R>> {
         let reversed = is_reversed(&lines_of(head)).then(Vec::new);
         Lines::new(ServerLog { reader: R::default(), reversed, reversed_bytes: 0 })
     }
 
     fn take(&mut self, text: &str, line: u64, is_open: bool, draft: &mut Draft) {
-        // What is left between the members of a JSON array.
+        // Skip blank lines, and the closing bracket of a JSON array.
         if text.trim_matches([' ', ']']).is_empty() {
             return;
         }
+
         let mut text = unwrapped(text);
-        // A log that was copied from a web page.
+        // A log copied from a web page may have non-breaking spaces.
         if text.contains('\u{a0}') {
             text = text.replace('\u{a0}', " ").into();
         }
+
         match &mut self.reversed {
             _ if !R::is_own(&text) => draft.left_out(Left::Lines),
             None => self.reader.record(Record { text: &text, line, is_open }, draft),
             Some(_) if self.reversed_bytes > REVERSED_MAX => draft.left_out(Left::Beyond(Limit::Reversed)),
-            // No earlier line can show whether its last number is whole.
+            // Skip a possibly truncated oldest line: no earlier line can show whether its last number is
+            // complete.
             Some(_) if is_open && !text.ends_with('}') => draft.left_out(Left::Details),
             Some(lines) => {
                 self.reversed_bytes += text.len();
@@ -123,7 +126,8 @@ pub(super) fn lines_of(head: &str) -> Vec<String> {
     lines.reader
 }
 
-/// Whether times mostly fall from line to line. In logs that were joined, they fall only where the next one begins.
+/// Whether the log is newest first: its timestamps mostly decrease. In concatenated logs they decrease only
+/// at the joins.
 fn is_reversed(lines: &[String]) -> bool {
     let seconds = |line: &str| {
         let number = line.split_once("\"ts\":")?.1.split([',', '}']).next()?;
@@ -135,7 +139,8 @@ fn is_reversed(lines: &[String]) -> bool {
     count(i64::gt) > count(i64::lt)
 }
 
-/// The line that a collector has wrapped in JSON, with its origin as a prefix; any other line as it is.
+/// Extracts a line from a collector's JSON wrapper, with its origin as a prefix. Returns other lines
+/// unchanged.
 fn unwrapped(line: &str) -> Cow<'_, str> {
     let is_original = || line.contains("\"msg\"") || line.contains("\"@message\"");
     if !line.trim_start().starts_with('{')
@@ -144,6 +149,7 @@ fn unwrapped(line: &str) -> Cow<'_, str> {
     {
         return line.into();
     }
+
     let Ok(wrapper) = serde_json::from_str::<Value>(line) else { return line.into() };
     let inner = match WRAPPERS.iter().find_map(|name| wrapper.get(name.trim_matches('"'))) {
         Some(Value::String(text)) => text.clone(),
@@ -153,11 +159,12 @@ fn unwrapped(line: &str) -> Cow<'_, str> {
         }
         _ => return line.into(),
     };
+
     let origin: Vec<&str> = ORIGINS.iter().filter_map(|path| wrapper.pointer(path)?.as_str()).collect();
     format!("{} | {}", origin.join(" "), without_colours(inner.trim_end())).into()
 }
 
-/// What stands before the JSON object in a line, and the object.
+/// Splits a line into its prefix and the JSON object that follows.
 pub(super) fn split_json(line: &str) -> Option<(&str, &str)> {
     let (at, _) = line.match_indices('{').find(|(at, _)| line[at + 1..].trim_start().starts_with('"'))?;
     Some(line.split_at(at))
@@ -169,6 +176,7 @@ pub(super) fn origin(prefix: &str) -> String {
         "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun UTC stdout stderr F";
     const LEVELS: &str = "trace debug info warn warning err error dbg inf wrn";
     const FIELDS: [&str; 6] = ["time=", "ts=", "level=", "lvl=", "msg=", "message="];
+
     let words = prefix.split(|letter: char| letter.is_whitespace() || "[]|>".contains(letter));
     let is_name = |word: &&str| {
         word.contains(|letter: char| letter.is_alphabetic() && !matches!(letter, 'T' | 'Z'))
@@ -181,13 +189,13 @@ pub(super) fn origin(prefix: &str) -> String {
     words.flat_map(|word| word.split(':')).filter(is_name).collect::<Vec<_>>().join(" ")
 }
 
-/// The strand of each server that writes in a file.
+/// The current fact sequence of each server that logs to a file.
 #[derive(Default)]
 pub(super) struct Strands(HashMap<(Server, Option<String>), (StrandId, Option<i64>)>);
 
 impl Strands {
-    /// The strand for a server's line at that time. Where time jumps back, rotated files were joined newest first, so a new strand
-    /// begins; `together` puts the strands in order.
+    /// Returns the sequence for a server's line. A jump back in time starts a new one, since rotated files
+    /// may be concatenated newest first. Merging sorts them later.
     pub(super) fn of(
         &mut self,
         own: Server,
@@ -209,14 +217,15 @@ impl Strands {
     }
 }
 
-/// The names that servers state in one line, and claim with their IDs in a later one.
+/// Server names that were logged in one line, and wait for a later line with the server's ID.
 #[derive(Default)]
 pub(super) struct PendingNames(HashMap<String, Option<String>>);
 
 impl PendingNames {
     const MAX: usize = 1024;
 
-    /// A server states its name. If another one from the same origin has not claimed its own yet, neither can be told apart.
+    /// Remembers a logged name. If a different name from the same origin is still pending, both are ambiguous
+    /// and dropped.
     pub(super) fn state(&mut self, prefix: &str, name: &str) {
         if self.0.len() < Self::MAX {
             let known = self.0.entry(origin(prefix)).or_insert_with(|| Some(name.into()));

@@ -1,8 +1,8 @@
-//! Logs with vector clocks, as ShiViz reads them, of any system: events, and which can have had an effect on which.
+//! Reads logs with vector clocks in ShiViz's format, from any distributed system.
 //!
-//! A line has a host and its clock, `S1 {"S1":2,"S2":1}`. The event stands on the same line, on the line after it, or on the
-//! line before it: then the log begins with an event, or with a regular expression that says so. What ShiViz demands of clocks
-//! is in `js/parser.js` and `js/util` of DistributedClocks/shiviz.
+//! A line has a host and its clock, such as `S1 {"S1":2,"S2":1}`. The event's text is on the same line or the
+//! next. It is on the previous line if the log begins with an event, or with a regular expression that says
+//! so. ShiViz's rules for clocks are in `js/parser.js` and `js/util` of DistributedClocks/shiviz.
 
 use super::lines::LineReader;
 use crate::import::account::{Server, What};
@@ -11,16 +11,18 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 #[derive(Default)]
 pub(super) struct Shiviz {
-    /// Events stand before their clocks.
+    /// Whether an event's text precedes its clock.
     event_first: bool,
     /// The regular expression says that the line after a clock is an event, whatever it looks like.
     event_follows: bool,
-    /// The number of executions before this one, and the hosts whose first event it has had.
+    /// The number of earlier executions in the file.
     executions: u64,
+    /// The hosts whose first event has appeared in the current execution.
     begun: HashSet<Server>,
     strands: HashMap<Server, StrandId>,
-    /// An event, or a clock, that waits for the other: with its line.
+    /// An event's text that waits for its clock.
     event: Option<String>,
+    /// A clock that waits for its event's text, with its line number and host.
     clock: Option<(u64, Server, Clock)>,
 }
 
@@ -33,6 +35,7 @@ impl LineReader for Shiviz {
             self.event_follows = line.contains("\\n(?<event>");
             return;
         }
+
         if let Some((number, server, clock)) = self.clock.take_if(|_| self.event_follows) {
             self.tell(number, server, clock, line.into(), draft);
         } else if line.starts_with("=== ") && line.ends_with(" ===") {
@@ -60,7 +63,7 @@ impl LineReader for Shiviz {
         }
     }
 
-    /// A clock without an event.
+    /// Emits a pending clock whose event has no text.
     fn end(&mut self, draft: &mut Draft) {
         if let Some((number, server, clock)) = self.clock.take() {
             self.tell(number, server, clock, String::new(), draft);
@@ -83,13 +86,15 @@ impl Shiviz {
             self.next_execution(draft);
             self.begun.insert(server);
         }
+
         let name = (self.executions > 0).then(|| format!("#{}", self.executions + 1));
         let strand = self.strands.entry(server).or_insert_with(|| draft.strand(name, Some(server), 0));
         draft.tell(*strand, server, at, None, What::Event { text: text.into(), clock });
     }
 }
 
-/// The host of a line, its clock, and what else the line says; nothing if it has no clock with its own host in it.
+/// Splits a line into host, vector clock and remaining text. Returns `None` unless it has a clock that
+/// includes its own host.
 fn clock(line: &str, draft: &mut Draft) -> Option<(Server, Clock, String)> {
     let from = line.find("{\"")?;
     let to = from + line[from..].find('}')? + 1;
@@ -97,6 +102,7 @@ fn clock(line: &str, draft: &mut Draft) -> Option<(Server, Clock, String)> {
     let before = line[..from].trim_end();
     let host = before.rsplit(char::is_whitespace).next()?;
     times.get(host).filter(|time| **time > 0)?;
+
     let rest = format!("{}{}", &before[..before.len() - host.len()], &line[to..]).trim().to_string();
     let clock =
         times.iter().filter(|(_, time)| **time > 0).map(|(host, time)| (draft.server(host), *time)).collect();

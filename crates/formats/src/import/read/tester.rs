@@ -1,7 +1,8 @@
-//! The page that MIT's 6.5840 tester writes: its partitions, crashes and checks.
+//! Reads partitions, crashes and checks from the HTML report of MIT's 6.5840 tester.
 //!
-//! The words are those of `tester1/annotation.go` in the labs of 2025. Each fault describes the whole cluster for a stretch of time:
-//! `partition = [0] [1 2] / crash = [3]`. The clients' operations on the same page are read by `history/porcupine.rs`.
+//! The annotations come from `tester1/annotation.go` in the labs of 2025. Each fault describes the whole
+//! cluster during an interval, such as `partition = [0] [1 2] / crash = [3]`. `history/porcupine.rs` reads
+//! the clients' operations from the same page.
 
 use super::Reader;
 use crate::collections;
@@ -13,9 +14,10 @@ use std::collections::BTreeSet;
 
 /// The tag of partitions and crashes.
 const FAULT: &str = "$ Failure";
-/// Larger times are nanoseconds since 1970. Newer versions of Porcupine write only places in the order of all times.
+/// Times from this value on are Unix nanoseconds. Smaller ones are ranks, which newer versions of Porcupine
+/// write instead.
 const EPOCH_NS_MIN: i64 = 1_000_000_000_000_000;
-/// The tester begins a fault this long after the one that it replaces; as places, they are this far apart.
+/// The gap that the tester leaves between a fault and its replacement, in nanoseconds and in ranks.
 const SEAM_NS: i64 = 1000;
 const SEAM_PLACES: i64 = 100;
 
@@ -37,7 +39,7 @@ impl Reader for Tester {
     }
 }
 
-/// What is wrong with the cluster.
+/// The current partition and the crashed servers.
 #[derive(Default)]
 struct Fault {
     groups: Box<[Box<[Server]>]>,
@@ -52,7 +54,7 @@ impl Fault {
         Some(Fault { groups: if groups.len() > 1 { groups.into() } else { Box::default() }, crashed })
     }
 
-    /// What happens when `next` takes its place.
+    /// Switches to `next`, and returns the crashes, restarts and change of partition that this implies.
     fn change(&mut self, next: Fault, anyone: Server) -> Vec<(Server, What)> {
         let crashes = next.crashed.difference(&self.crashed).map(|server| (*server, What::Crashed));
         let starts = self.crashed.difference(&next.crashed).map(|server| (*server, What::Started));
@@ -63,21 +65,24 @@ impl Fault {
     }
 }
 
-/// The lists in `[0] [1 2]` that are not empty.
+/// Parses the non-empty lists of servers in a text such as `[0] [1 2]`.
 fn lists(text: &str, draft: &mut Draft) -> Vec<Box<[Server]>> {
     let lists = text.split(['[', ']']).filter(|list| !list.trim().is_empty());
     lists.map(|list| list.split_whitespace().map(|id| draft.server(id)).collect()).collect()
 }
 
-/// When each note is told, with its number; without the note where a fault ends and no other takes its place.
+/// Returns the annotations in order of time, each with its time and number. `None` marks the end of a fault
+/// that no other replaces.
 fn moments(notes: &[Note]) -> Vec<(i64, u64, Option<&Note>)> {
-    // The tester ends stretches that never began: those say nothing.
+    // Skip the empty annotations that the tester writes when it ends an interval that never began.
     let notes = || (1..).zip(notes).filter(|(_, note)| !note.description.is_empty());
     let faults = || notes().filter(|(_, note)| note.tag == FAULT);
     // The result of a check is known at its end.
     let when = |note: &Note| if note.tag == "$ Checker" { note.end.max(note.start) } else { note.start };
     let mut moments: Vec<_> = notes().map(|(number, note)| (when(note), number, Some(note))).collect();
-    // What lasts to the end of the test is closed just before the last note.
+
+    // A fault that lasts to the end of the test is closed just before the last annotation. That is not a
+    // recovery.
     let over = notes().last().filter(|(_, note)| note.tag != FAULT).map_or(0, |(number, _)| number - 1);
     let mut starts = faults().skip(1).map(|(_, note)| note.start);
     for (number, note) in faults() {
@@ -86,6 +91,7 @@ fn moments(notes: &[Note]) -> Vec<(i64, u64, Option<&Note>)> {
             moments.push((note.end.max(note.start), number, None));
         }
     }
+
     collections::sort_by_key(&mut moments, |(time, number, _)| (*time, *number));
     moments
 }
@@ -96,6 +102,7 @@ fn tell(notes: &[Note], draft: &mut Draft) {
     for id in 0..size.and_then(|(_, size)| size.parse::<u8>().ok()).unwrap_or(0) {
         draft.server(&id.to_string());
     }
+
     let mut fault = Fault::default();
     for (time, number, note) in moments(notes) {
         let facts = match note {
@@ -114,7 +121,8 @@ fn tell(notes: &[Note], draft: &mut Draft) {
         let at_us = (time >= EPOCH_NS_MIN).then_some(time / 1000);
         facts.into_iter().for_each(|(server, what)| draft.tell(strand, server, number, at_us, what));
     }
-    // In a sentence, a bare number would read as a count.
+
+    // Label the servers, since a bare number would read as a count in a sentence.
     for names in &mut draft.servers {
         names.label = Some(say!("foreign-numbered", number = names.ids[0].as_str()).into());
     }

@@ -1,8 +1,8 @@
-//! Runs of TLA+ specifications: what TLC prints of a counterexample, or writes with `-dumpTrace json` (`_JsonTrace.tla` in
-//! tlaplus/tlaplus), and traces in ITF, as Apalache and Quint write them.
+//! Reads traces of TLA+ specifications: TLC's counterexamples as text or from `-dumpTrace json`
+//! (`_JsonTrace.tla` in tlaplus/tlaplus), and the ITF traces of Apalache and Quint.
 //!
-//! Specifications are read by the names that Ongaro's raft.tla has for its variables: currentTerm, state, votedFor, log and commitIndex. Seen
-//! with TLC 2.15 and Quint 0.30.
+//! Variables must have the names of Ongaro's raft.tla: currentTerm, state, votedFor, log and commitIndex.
+//! Tested with TLC 2.15 and Quint 0.30.
 
 use super::Reader;
 use super::lines::LineReader;
@@ -22,7 +22,7 @@ const STATE_MAX: usize = 8 << 20;
 
 const READ: [&str; 5] = ["currentTerm", "state", "votedFor", "log", "commitIndex"];
 
-/// The servers as they were in the last state.
+/// Turns successive TLA+ states into facts by comparing each with the previous one.
 #[derive(Default)]
 struct States {
     strand: Option<StrandId>,
@@ -34,13 +34,13 @@ struct Before {
     term: u64,
     role: Option<Role>,
     vote: Option<String>,
-    /// Each entry with its content. Unknown if the specification has no `log`, or an entry has no term.
+    /// The entries, each with its hash. `None` if the specification has no `log`, or an entry has no term.
     log: Option<Vec<(Last, u64)>>,
     commit: Option<u64>,
 }
 
 impl States {
-    /// Tells what is new in a state.
+    /// Records a fact for each change since the previous state.
     fn tell(&mut self, at: u64, state: &State, draft: &mut Draft) {
         let terms = state.get("currentTerm").map(Value::by_name).unwrap_or_default();
         let terms: Option<Vec<_>> =
@@ -48,10 +48,12 @@ impl States {
         let Some(terms) = terms.filter(|terms| !terms.is_empty()) else {
             return draft.damaged(at, say!("foreign-no-term"));
         };
+
         if self.strand.is_none() {
             let others = state.keys().filter(|name| !READ.contains(&name.as_str()));
             others.for_each(|_| draft.left_out(Left::Variables));
         }
+
         let strand = *self.strand.get_or_insert_with(|| draft.strand(None, None, 0));
         let names: Vec<&String> = terms.iter().map(|(name, _)| name).collect();
         for (name, term) in &terms {
@@ -82,6 +84,7 @@ impl Before {
             ];
             roles.into_iter().find(|(name, _)| word.contains(name)).map(|(_, role)| role)
         });
+
         let entry = |(index, entry): (u64, &Value)| {
             let term = entry.field("term").unwrap_or(entry).number()?;
             Some((Last { index, term }, content(format!("{entry:?}").as_bytes())))
@@ -90,16 +93,18 @@ impl Before {
             Some(Value::Sequence(entries)) => (1..).zip(entries).map(entry).collect(),
             _ => None,
         };
+
         let (vote, commit) =
             (of("votedFor").and_then(Value::word), of("commitIndex").and_then(Value::number));
         Before { term, role, vote, log, commit }
     }
 
-    /// What has changed up to now; nobody but a server can be voted for.
+    /// Returns the facts that lead from this state to `now`. A votedFor that is not in `servers`, such as
+    /// `Nil`, is no vote.
     fn changes(&self, now: &Before, servers: &[&String], draft: &mut Draft) -> Vec<What> {
         let mut changes = Vec::new();
         let term = now.term;
-        // A server that starts again forgets what is committed, and nothing else does that.
+        // Only a restart resets commitIndex to 0.
         if now.commit == Some(0) && self.commit > Some(0) {
             changes.push(What::Started);
         }
@@ -113,6 +118,7 @@ impl Before {
         if let Some(candidate) = vote.filter(|vote| servers.contains(vote)) {
             changes.push(What::Vote { term, candidate: draft.server(candidate), logs: None });
         }
+
         if let Some(log) = &now.log {
             let old = self.log.as_deref().unwrap_or_default();
             let same = old.iter().zip(log).take_while(|(was, is)| was == is).count();
@@ -130,11 +136,11 @@ impl Before {
     }
 }
 
-/// What TLC prints: states of lines `/\ variable = value`, which may go on in the next lines.
+/// Reads TLC's text output, in which a state is a list of `/\ variable = value`. A value may span lines.
 #[derive(Default)]
 pub(super) struct Tlc {
     states: States,
-    /// The line on which the state began, and what is known of it.
+    /// The current state's first line number, and its variables so far.
     state: Option<(u64, State)>,
     variable: String,
     /// The size of the state so far, in bytes.
@@ -150,7 +156,7 @@ impl LineReader for Tlc {
             let is_new = !["Stuttering", "Back to state"].iter().any(|end| action.contains(end));
             (self.state, self.bytes) = (is_new.then(|| (number, State::new())), 0);
         } else if self.state.is_none() {
-            // What else TLC says, before the first state and after the last one.
+            // Ignore TLC's other output before and after the states.
         } else if line.trim().is_empty() || line.starts_with("@!@!@") {
             self.end(draft);
         } else if self.bytes > STATE_MAX {
@@ -175,7 +181,7 @@ impl LineReader for Tlc {
 }
 
 impl Tlc {
-    /// A variable is complete.
+    /// Parses the buffered text of one variable into the current state.
     fn variable(&mut self, draft: &mut Draft) {
         let text = std::mem::take(&mut self.variable);
         let Some((at, state)) = self.state.as_mut().filter(|_| !text.is_empty()) else { return };
@@ -187,7 +193,7 @@ impl Tlc {
     }
 }
 
-/// A trace as one JSON document: in ITF, or as TLC writes it, with a number beside each state.
+/// Reads a trace that is one JSON document: ITF, or TLC's list of numbered states.
 pub(super) struct Trace;
 
 impl Reader for Trace {
@@ -200,6 +206,7 @@ impl Reader for Trace {
             draft.damaged(1, say!("foreign-no-json"));
             return bytes.len();
         };
+
         let mut states = States::default();
         for (number, state) in (1..).zip(all) {
             let state = state.get(1).unwrap_or(state);
