@@ -145,7 +145,8 @@ pub fn events_limit(limit: f64) -> Result<usize, String> {
 /// # Errors
 /// When the target is beyond the run's end, which the message states.
 pub fn has_come_to(to: Target, timeline: &Timeline) -> Result<(), String> {
-    let (known, end_us) = (timeline.events_known(), timeline.end_us());
+    let known = timeline.events_known();
+    let end_us = timeline.end_us();
     match to {
         Target::Events(events) if events > known && timeline.branch().is_known() => {
             Err(say!("error-no-event-to-seek", event = events - 1, known).into())
@@ -240,7 +241,8 @@ fn seed(asked: Option<&Value>) -> Result<Value, String> {
         Some(Value::Number(number)) => match number.as_u64() {
             Some(seed) if seed <= SAFE_MAX => Ok(seed.to_string().into()),
             _ => {
-                let (safe, most) = (SAFE_MAX.to_string(), u64::MAX.to_string());
+                let safe = SAFE_MAX.to_string();
+                let most = u64::MAX.to_string();
                 Err(say!("error-seed-not-safe", seed = number.to_string(), safe, most).into())
             }
         },

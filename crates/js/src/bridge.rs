@@ -53,7 +53,8 @@ pub fn plain(value: &impl Serialize) -> Answer {
 /// `BAD_ARGUMENT`, unless the value is a number from `least` to `most`.
 pub fn number(value: &JsValue, name: &str, least: f64, most: f64) -> Result<f64, JsValue> {
     value.as_f64().filter(|number| (least..=most).contains(number)).ok_or_else(|| {
-        let (least, most) = (least.to_string(), most.to_string());
+        let least = least.to_string();
+        let most = most.to_string();
         error("BAD_ARGUMENT", &say!("error-number", name, least, most).to_string())
     })
 }

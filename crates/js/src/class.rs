@@ -55,7 +55,8 @@ struct Spot {
 impl Differently {
     /// Returns the report for the current branch, or `None` if there is nothing to report.
     fn of(timeline: &Timeline) -> Option<Differently> {
-        let (standing, semantics) = (timeline.branch().standing(), timeline.branch().made_by());
+        let standing = timeline.branch().standing();
+        let semantics = timeline.branch().made_by();
         let places = match standing {
             Standing::Differs(differs) => Some((differs.same_until, differs.by)),
             _ => None,
@@ -305,7 +306,8 @@ impl Core {
         let run = self.timeline.run();
         let mut document = Document::of(run.recording());
 
-        let (events, all) = (run.world().events(), self.timeline.document());
+        let events = run.world().events();
+        let all = self.timeline.document();
         let earlier =
             all.branch().into_iter().flat_map(|branch| &branch.marks).filter(|mark| mark.events < events);
         document.branches[0].marks =

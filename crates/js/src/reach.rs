@@ -152,7 +152,8 @@ fn within(states: &[notation::Shorthand], limits: Limits) -> Result<Search, Stri
 
 /// Describes how far an unsuccessful search got, and what to try next.
 fn not_found(within: &Search, found: &Found) -> Said {
-    let (states, depth) = (found.progress.states, found.progress.depth);
+    let states = found.progress.states;
+    let depth = found.progress.depth;
     let fields = fields(within, found);
     let advised = fields.is_some();
     let bounds = fields.unwrap_or_default();

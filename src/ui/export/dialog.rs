@@ -146,7 +146,9 @@ fn use_picture(
 ) -> UseStateHandle<Option<Result<Picture, String>>> {
     let shown = use_state(|| None);
     let revision = use_view(Tank::revision);
-    let (tank, room, setter) = (tank.clone(), room.clone(), shown.setter());
+    let tank = tank.clone();
+    let room = room.clone();
+    let setter = shown.setter();
     use_effect_with((choice.clone(), *revision), move |(choice, _)| {
         let choice = choice.clone();
         let making = Timeout::new(SETTLED_MS, move || {
@@ -194,7 +196,8 @@ fn export(
         let made = made.await.and_then(|blob| match blob.size() {
             size if size > CLIPBOARD_MAX => {
                 let megabytes = |bytes: f64| (bytes / 1e6).round() as u64;
-                let (size, most) = (megabytes(size), megabytes(CLIPBOARD_MAX));
+                let size = megabytes(size);
+                let most = megabytes(CLIPBOARD_MAX);
                 Err(String::from(say!("export-too-long-to-copy", size, most)))
             }
             _ => Ok(JsValue::from(blob)),

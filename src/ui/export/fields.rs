@@ -52,7 +52,8 @@ pub fn Fields(props: &FieldsProps) -> Html {
 /// Draws a titled group of radio buttons, one for each kind of export.
 fn kinds(props: &FieldsProps, legend: Said, kinds: &[What]) -> Html {
     let kind = |what: &What| {
-        let (what, choice) = (*what, &props.choice);
+        let what = *what;
+        let choice = &props.choice;
         let onchange = change(props, move |choice, _| choice.what = what);
         html! {
             <label key={what.key()} class="export-kind">

@@ -163,7 +163,8 @@ impl Paper {
         // In manual mode logs are short, and any entry may matter.
         let first = if is_manual { 1 } else { (last + 1).saturating_sub(COLUMNS_MAX).max(1) };
 
-        let (size, diagram) = (svg_size(&sheet), svg(&sheet, None, None));
+        let size = svg_size(&sheet);
+        let diagram = svg(&sheet, None, None);
         Paper { from, to, times_us, givens, steps, size, diagram, before, after, columns: (first, last) }
     }
 }

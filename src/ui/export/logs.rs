@@ -35,7 +35,8 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
     let rows = use_view_of(tank, Wanted { first, last, by_sides: false, detailed: true }, logs::source::rows);
     let columns = Rc::new(Columns::fit(&rows, first..=last, SIZE, NAMES, f64::MAX));
     let notes = if rows.iter().any(|row| row.waiting.is_some()) { NOTES } else { 24.0 };
-    let (width, height) = (columns.end_of(last) + notes, SIZE.top(rows.len()));
+    let width = columns.end_of(last) + notes;
+    let height = SIZE.top(rows.len());
     let choose = use_callback((), |_, ()| {});
 
     html! {

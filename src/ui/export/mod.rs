@@ -35,7 +35,8 @@ fn facts(tank: &Tank) -> String {
     tank.with(|run| {
         let world = run.world();
         let time = Arg::Moment(tank.view_us() as u64);
-        let (seed, servers) = (world.setup().seed.to_string(), world.servers().len());
+        let seed = world.setup().seed.to_string();
+        let servers = world.servers().len();
         let mut off = world.rules().off().map(crate::raft::Rule::name).peekable();
         match off.peek() {
             Some(_) => say!("export-facts-rules-off", time, seed, servers, rules = all(off)).into(),

@@ -195,7 +195,9 @@ fn write_picture(room: &Element, copies: &[Element], look: &Look) -> Result<Pict
     attribute(&mut svg, "height", &number(height));
     svg += " font-family=\"sans-serif\">\n";
     svg += &format!("<title>{}</title>\n", escape_xml(format!("{} {}", look.title, look.facts).trim()));
-    if let Some(ground) = colour::parse(&style.get("background-color")).filter(|_| !look.transparent) {
+    if !look.transparent
+        && let Some(ground) = colour::parse(&style.get("background-color"))
+    {
         svg += "<rect width=\"100%\" height=\"100%\"";
         write_colour(&mut svg, "fill", Some(&ground));
         svg += "/>\n";

@@ -72,7 +72,8 @@ const PIXELS_MAX: u64 = 64 << 20;
 /// When the bitmap would be too large for browsers.
 pub fn pixels(width: f64, height: f64, scale: u8) -> Result<(u32, u32), String> {
     let side = |length: f64| (length * f64::from(scale)).round().max(1.0) as u32;
-    let (wide, high) = (side(width), side(height));
+    let wide = side(width);
+    let high = side(height);
     if wide.max(high) <= SIDE_MAX && u64::from(wide) * u64::from(high) <= PIXELS_MAX {
         return Ok((wide, high));
     }

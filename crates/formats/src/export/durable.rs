@@ -153,7 +153,8 @@ impl<S: Scribe> Listener for Durable<S> {
         self.servers.extend(world.servers()[known..].iter().map(Known::of));
 
         let Some(server) = event.server.and_then(|id| world.server(id)) else { return Ok(()) };
-        let (id, after) = (server.node.id(), server.brief());
+        let id = server.node.id();
+        let after = server.brief();
         let known = &mut self.servers[id.slot()];
         let before = std::mem::replace(&mut known.brief, after);
         let before_progress = std::mem::replace(&mut known.progress, progress(server));

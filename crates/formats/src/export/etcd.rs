@@ -239,7 +239,8 @@ impl<W: Write> Lines<W> {
 
     /// Builds a message from a server to itself: its own vote, or the acknowledgement of its own entry.
     fn to_itself(id: ServerId, kind: &'static str, view: &View, index: Index) -> Says {
-        let (from, to) = (name(id), name(id));
+        let from = name(id);
+        let to = name(id);
         Says {
             r#type: kind,
             term: view.term.0,
@@ -252,7 +253,8 @@ impl<W: Write> Lines<W> {
     }
 
     fn receive(&mut self, deed: &Deed, view: &mut View) -> io::Result<()> {
-        let (at_us, id) = (deed.at_us, deed.server);
+        let at_us = deed.at_us;
+        let id = deed.server;
         let Some(Received { message, cause, .. }) = &deed.received else {
             if view.role != RoleName::Follower && deed.after.role == RoleName::Follower {
                 *view = View::of(&deed.after, view.commit, view.kept);
@@ -297,7 +299,8 @@ impl<W: Write> Lines<W> {
     }
 
     fn change(&mut self, deed: &Deed, view: &mut View) -> io::Result<()> {
-        let (at_us, id) = (deed.at_us, deed.server);
+        let at_us = deed.at_us;
+        let id = deed.server;
         for entry in &deed.appended {
             view.last = view.last.next();
             let Payload::Configuration(new) = &entry.payload else {
@@ -370,7 +373,8 @@ impl<W: Write> Scribe for Lines<W> {
 
     fn did(&mut self, deed: &Deed) -> io::Result<()> {
         let Deed { at_us, server: id, after, .. } = deed;
-        let (at_us, id) = (*at_us, *id);
+        let at_us = *at_us;
+        let id = *id;
         let fresh = View::of(after, Index(0), Index(0));
         while self.servers.len() <= id.slot() {
             self.servers.push(fresh);

@@ -26,7 +26,8 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
     let clients = operations.iter().map(|operation| operation.client).max().unwrap_or(0);
     // Jepsen retires a process after an indeterminate operation, so its client continues under a new process
     // number.
-    let (mut processes, mut next) = (HashMap::new(), u64::from(clients) + 1);
+    let mut processes = HashMap::new();
+    let mut next = u64::from(clients) + 1;
     let mut process_of = vec![0; operations.len()];
     for (index, (at_us, moment, at)) in in_order(&operations).into_iter().enumerate() {
         let operation = operations[at];
@@ -69,7 +70,8 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
             _ => ("read", text(told)),
         };
 
-        let (process, time) = (process_of[at], u128::from(at_us) * 1000);
+        let process = process_of[at];
+        let time = u128::from(at_us) * 1000;
         writeln!(
             out,
             "{{:index {index}, :time {time}, :type :{kind}, :process {process}, :f :{f}, :value [{key} {value}]}}"

@@ -29,7 +29,8 @@ pub(super) fn message(content: &Content) -> Said {
         }
         Body::AppendEntries { entries, .. } if entries.is_empty() => ("heartbeat", message.term.into()),
         Body::AppendEntries { prev_index, entries, .. } => {
-            let (first, last) = (prev_index.0 + 1, prev_index.0 + entries.len() as u64);
+            let first = prev_index.0 + 1;
+            let last = prev_index.0 + entries.len() as u64;
             let range = if first == last { first.to_string() } else { format!("{first}–{last}") };
             ("append", range.into())
         }

@@ -106,7 +106,8 @@ impl<W: Write> Perfetto<W> {
         content: &Content,
         event: &Event,
     ) -> io::Result<()> {
-        let (pid, tid) = (to.number(), self.thread(to, name, event.at_us)?);
+        let pid = to.number();
+        let tid = self.thread(to, name, event.at_us)?;
         let category = if matches!(content, Content::Raft(_)) { "message" } else { "request" };
         let length_us = event.at_us - name.sent_us;
         self.write(&json!({

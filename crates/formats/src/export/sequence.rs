@@ -116,7 +116,8 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
     }
 
     fn hear(&mut self, moment: Moment) -> io::Result<()> {
-        let (world, event) = (moment.world, moment.event);
+        let world = moment.world;
+        let event = moment.event;
         let now: Vec<Brief> = world.servers().iter().map(Server::brief).collect();
         let before = std::mem::replace(&mut self.servers, now);
         if event.at_us < self.from_us {

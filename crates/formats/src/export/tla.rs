@@ -51,7 +51,8 @@ struct Steps<W> {
 
 impl<W: Write> Steps<W> {
     fn step(&mut self, step: &str) -> io::Result<()> {
-        let (part, place) = (self.count / PART + 1, self.count % PART);
+        let part = self.count / PART + 1;
+        let place = self.count % PART;
         match place {
             0 if part > 1 => write!(self.out, ">>\n\nPart{part} == <<\n  {step}")?,
             0 => write!(self.out, "Part{part} == <<\n  {step}")?,
@@ -152,7 +153,8 @@ impl<W: Write> Scribe for Steps<W> {
     }
 
     fn did(&mut self, deed: &Deed) -> io::Result<()> {
-        let (id, after) = (deed.server, &deed.after);
+        let id = deed.server;
+        let after = &deed.after;
         let before = std::mem::replace(&mut self.servers[id.slot()], *after);
         if deed.restarted {
             self.act("Restart", id)?;

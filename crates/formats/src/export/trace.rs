@@ -116,7 +116,9 @@ fn details(what: &What) -> (&'static str, Details<'_>) {
         }
         What::Synced { token } => ("synced", Details { token: Some(*token), ..none }),
         What::Woke { client, serial, timed_out } => {
-            let (client, serial, timed_out) = (Some(*client), Some(*serial), Some(*timed_out));
+            let client = Some(*client);
+            let serial = Some(*serial);
+            let timed_out = Some(*timed_out);
             ("woke", Details { client, serial, timed_out, ..none })
         }
         What::Ticked { client } => ("ticked", Details { client: Some(*client), ..none }),
@@ -138,7 +140,8 @@ impl<W: Write> Trace<W> {
     fn catch_up(&mut self, world: &World, event: &Event) -> Vec<ServerId> {
         let mut others = Vec::new();
         for server in world.servers() {
-            let (id, now) = (server.node.id(), server.brief());
+            let id = server.node.id();
+            let now = server.brief();
             let own = event.server == Some(id);
             let log = server.node.log();
             match self.known.get_mut(id.slot()) {

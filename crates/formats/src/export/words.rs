@@ -38,7 +38,8 @@ impl<W: Write, F: Fn(&Sentence) -> bool> Listener for Telling<W, F> {
     }
 
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
-        let (servers, seed) = (world.servers().len(), recording.setup.seed);
+        let servers = world.servers().len();
+        let seed = recording.setup.seed;
         let end = Arg::Time(recording.end.at_us);
         writeln!(self.out, "{}", say!("deed-told", servers, seed = seed.to_string(), end))?;
         let off: Vec<_> = recording.setup.rules_off.off().map(|rule| rule.name()).collect();

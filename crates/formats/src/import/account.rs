@@ -534,7 +534,10 @@ impl What {
     /// Returns the term if the server logged it itself. Votes don't count: they may come from the candidate's
     /// file, out of order with the voter's own lines.
     pub(super) fn own_term(&self) -> Option<u64> {
-        self.term().filter(|_| !matches!(self, What::Vote { .. } | What::Refused { .. }))
+        match self {
+            What::Vote { .. } | What::Refused { .. } => None,
+            _ => self.term(),
+        }
     }
 
     /// Returns the server's currentTerm, if this fact proves it. An entry's term does not, since leaders also

@@ -59,7 +59,8 @@ pub(super) fn diagram(account: &Account, steps: &[usize]) -> Vec<Point> {
     // Every event with a vector clock is a key event, so no context is added around those.
     let reach = if facts.iter().any(|fact| clock(fact).is_some()) { 0 } else { events.len() };
 
-    let (mut points, mut next) = (Vec::new(), 0);
+    let mut points = Vec::new();
+    let mut next = 0;
     for event in windows(&centres, reach, events.len()).into_iter().flatten() {
         points.push(point(account, events[event], event - next));
         next = event + 1;
@@ -107,7 +108,9 @@ fn point(account: &Account, number: usize, left_out: usize) -> Point {
 fn sentence(account: &Account, what: &What) -> Option<Said> {
     let (What::Sent { message } | What::Received { message }) = what else { return None };
     let Message { ref kind, from, to, term, index, entries, reject, .. } = **message;
-    let (from, to, sent) = (account.name(from), account.name(to), matches!(what, What::Sent { .. }));
+    let from = account.name(from);
+    let to = account.name(to);
+    let sent = matches!(what, What::Sent { .. });
     let fields = say!("foreign-message-fields", term, index, entries, reject);
     Some(say!("foreign-message", sent, kind = kind.as_ref(), from, to, fields))
 }

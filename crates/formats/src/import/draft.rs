@@ -12,6 +12,8 @@ const NAMES_MAX: usize = 1024;
 const NAME_MAX: usize = 1024;
 /// The maximum number of fact sequences in one file. Merging scans all sequences for each fact.
 const STRANDS_MAX: usize = 256;
+/// The maximum number of damaged places recorded for one file.
+const DAMAGE_MAX: usize = 100;
 
 /// The number of recent facts that [`Draft::confirm`] searches for a remark.
 const CONFIRMED_WITHIN: usize = 1000;
@@ -192,8 +194,15 @@ impl Draft {
     /// Starts a sequence of facts. Beyond the limit, returns an overflow sequence whose facts are skipped.
     pub(super) fn strand(&mut self, cluster: Option<String>, owner: Option<Server>, begins: i64) -> StrandId {
         if self.strands.len() <= STRANDS_MAX {
-            let (facts, voters, new_voters, rebuilding) = (Vec::new(), Vec::new(), None, false);
-            self.strands.push(Strand { cluster, owner, begins, facts, voters, new_voters, rebuilding });
+            self.strands.push(Strand {
+                cluster,
+                owner,
+                begins,
+                facts: Vec::new(),
+                voters: Vec::new(),
+                new_voters: None,
+                rebuilding: false,
+            });
         }
         self.strands.len() - 1
     }
@@ -311,7 +320,7 @@ impl Draft {
     /// Records damage at position `at`.
     pub(super) fn damaged(&mut self, at: u64, what: Said) {
         // Cap the list, since a file may be damaged everywhere.
-        if self.damage.len() < 100 {
+        if self.damage.len() < DAMAGE_MAX {
             self.damage.push(Damage { at, what, usual: false });
         }
     }

@@ -30,7 +30,8 @@ impl Sought {
     /// Describes the result in a sentence.
     #[must_use]
     pub fn sentence(&self, account: &Account) -> Said {
-        let (undecided, moments) = (self.undecided, self.undecided + self.refuted);
+        let undecided = self.undecided;
+        let moments = self.undecided + self.refuted;
         let missing = all(self.missing.iter().map(|word| say!("goal-found", text = *word)));
         match self.fact.map(|fact| account.place(&account.facts[fact])) {
             Some(place) if undecided == 0 => say!("foreign-goal-holds", place),
@@ -55,7 +56,8 @@ pub fn seek(account: &Account, judgements: &[Judgement], goal: &Goal) -> Result<
     }
     goal.fits(servers)?;
 
-    let (mut moment, mut inquiry) = (Moment::first(account, judgements), Inquiry::new(goal));
+    let mut moment = Moment::first(account, judgements);
+    let mut inquiry = Inquiry::new(goal);
     let mut sought = Sought::default();
     for record in account.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
         moment.take(record);
@@ -91,7 +93,8 @@ struct Moment<'a> {
 
 impl<'a> Moment<'a> {
     fn first(account: &'a Account, judgements: &'a [Judgement]) -> Moment<'a> {
-        let (replay, servers) = (Replay::of(account), vec![Known::default(); account.servers.len()]);
+        let replay = Replay::of(account);
+        let servers = vec![Known::default(); account.servers.len()];
         Moment { account, judgements, replay, happened: 0, servers, term: 0, commit: 0, commits: Vec::new() }
     }
 

@@ -107,7 +107,7 @@ impl Unpacked {
         if self.at_work.is_none() && self.decoder.is_none() && (last || self.waiting.len() >= BINARY_HEAD) {
             self.tell_binary_from_text()?;
         }
-        if let Some(decoder) = self.decoder.as_mut().filter(|_| last) {
+        if last && let Some(decoder) = self.decoder.as_mut() {
             decoder.finish(&mut self.waiting)?;
         }
         if self.at_work.is_none() && (last || self.waiting.len() >= PREVIEW) {

@@ -109,7 +109,8 @@ fn name_the_cause(judgement: &mut Judgement, account: &Account, rollbacks: &[(us
     let earlier = rollbacks.iter().filter(|(fact, _)| *fact <= shown);
     let server = |fact: usize| account.facts[fact].server;
     if let Some(&(fact, rollback)) = earlier.max_by_key(|(fact, _)| server(*fact) == server(shown)) {
-        let (cause, violation) = (rollback.said(account, server(fact)), judgement.sentence.clone());
+        let cause = rollback.said(account, server(fact));
+        let violation = judgement.sentence.clone();
         judgement.sentence = say!("foreign-after-rollback", cause, violation);
         judgement.facts.insert(0, fact);
     }
@@ -191,7 +192,7 @@ impl<'a> Judge<'a> {
         // Only files that record the disk prove that a value was persisted. In other logs, a crash may
         // legally undo it.
         let is_a_log = self.account.system_of(fact).is_a_log();
-        if let Some(term) = fact.what.term().filter(|_| is_a_log) {
+        if is_a_log && let Some(term) = fact.what.term() {
             self.count(MONOTONE);
             if term < state.term {
                 let server = self.name(fact.server);
@@ -221,7 +222,8 @@ impl<'a> Judge<'a> {
     fn leader(&mut self, number: usize, term: u64, leader: Server) {
         self.count(ELECTION_SAFETY);
         if let Some(first) = self.leaders.get(&term).filter(|first| first.server != leader) {
-            let (one, other) = (self.name(first.server), self.name(leader));
+            let one = self.name(first.server);
+            let other = self.name(leader);
             let facts = [first.fact, number];
             self.violated(ELECTION_SAFETY, facts, say!("foreign-two-leaders", term, one, other));
         }
@@ -237,7 +239,9 @@ impl<'a> Judge<'a> {
                 _ if voter == candidate => "second",
                 _ => "neither",
             };
-            let (server, first, second) = (self.name(voter), self.name(first), self.name(candidate));
+            let server = self.name(voter);
+            let first = self.name(first);
+            let second = self.name(candidate);
             let sentence = say!("property-two-votes", itself, server, term, first, second);
             self.violated(ONE_VOTE, [fact, number], sentence);
         }
@@ -246,7 +250,8 @@ impl<'a> Judge<'a> {
     fn up_to_date(&mut self, number: usize, candidate: Server, [own, theirs]: [Last; 2]) {
         self.count(Question::UpToDateVotes);
         if !theirs.is_up_to_date(own) {
-            let (voter, candidate) = (self.server(number), self.name(candidate));
+            let voter = self.server(number);
+            let candidate = self.name(candidate);
             let sentence = say!(
                 "foreign-outdated-vote",
                 voter,
@@ -278,7 +283,8 @@ impl<'a> Judge<'a> {
                 self.violated(APPEND_ONLY, [old.fact, number], sentence);
             }
             if index <= state.commit {
-                let (server, was) = (self.name(server), old.term);
+                let server = self.name(server);
+                let was = old.term;
                 let sentence = say!("foreign-replaced-committed", server, index, was, is = term);
                 self.violated(SAFETY, [old.fact, number], sentence);
             }
@@ -317,7 +323,9 @@ impl<'a> Judge<'a> {
     /// preceding term. Earlier entries follow by induction.
     fn matching(&mut self, Last { index, term }: Last, one: Seen, other: Seen) {
         self.count(LOG_MATCHING);
-        let (first, second, facts) = (self.server(one.fact), self.server(other.fact), [one.fact, other.fact]);
+        let first = self.server(one.fact);
+        let second = self.server(other.fact);
+        let facts = [one.fact, other.fact];
         let same = first == second;
         if one.content != other.content {
             self.violated(
@@ -337,7 +345,8 @@ impl<'a> Judge<'a> {
         let server = self.account.facts[number].server;
         self.count(MONOTONE);
         if index < state.commit {
-            let (server, was) = (self.name(server), state.commit);
+            let server = self.name(server);
+            let was = state.commit;
             let sentence = say!("property-decreased", server, what = "commitIndex", was, is = index);
             self.violated(MONOTONE, [number], sentence);
         }
@@ -350,13 +359,15 @@ impl<'a> Judge<'a> {
 
         for index in state.commit.max(state.log.base).saturating_add(1)..=index.min(last) {
             let Some(kept) = state.log.at(index) else { continue };
-            let (term, content) = (kept.term, kept.content);
+            let term = kept.term;
+            let content = kept.content;
             let new = Committed { term, content, in_term: state.term, entry: kept.fact, commit: number };
             let first = self.committed.entry(index).or_insert(new);
             first.in_term = first.in_term.min(new.in_term);
             let first = *first;
             if (first.term, first.content) != (term, content) {
-                let (one, other) = (self.server(first.entry), self.server(kept.fact));
+                let one = self.server(first.entry);
+                let other = self.server(kept.fact);
                 let sentence = say!(
                     "foreign-committed-other",
                     index,
@@ -446,8 +457,10 @@ impl<'a> Judge<'a> {
             if has == Some(committed.term) || (has.is_none() && last >= index) {
                 continue;
             }
-            let (leader, by) = (self.name(server), self.server(committed.commit));
-            let (of_term, in_term) = (committed.term, committed.in_term);
+            let leader = self.name(server);
+            let by = self.server(committed.commit);
+            let of_term = committed.term;
+            let in_term = committed.in_term;
             let sentence = say!("property-leader-lacks", leader, term, index, of_term, by, in_term);
             self.violated(COMPLETENESS, [committed.commit, number], sentence);
         }

@@ -1,5 +1,11 @@
 //! As much of Protocol Buffers' encoding as etcd's write-ahead log needs.
 
+// The wire types, which are the lowest three bits of a field's key.
+const VARINT: u64 = 0;
+const FIXED_64: u64 = 1;
+const LENGTH_DELIMITED: u64 = 2;
+const FIXED_32: u64 = 5;
+
 /// The value of a protobuf field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Field<'a> {
@@ -24,15 +30,15 @@ pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, Field<'_>)>> {
     while !bytes.is_empty() {
         let key = varint(&mut bytes)?;
         let field = match key & 7 {
-            0 => Field::Number(varint(&mut bytes)?),
-            1 => Field::Number(fixed(&mut bytes, 8)?),
-            2 => {
+            VARINT => Field::Number(varint(&mut bytes)?),
+            FIXED_64 => Field::Number(fixed(&mut bytes, 8)?),
+            LENGTH_DELIMITED => {
                 let length = usize::try_from(varint(&mut bytes)?).ok()?;
                 let (inner, rest) = bytes.split_at_checked(length)?;
                 bytes = rest;
                 Field::Bytes(inner)
             }
-            5 => Field::Number(fixed(&mut bytes, 4)?),
+            FIXED_32 => Field::Number(fixed(&mut bytes, 4)?),
             _ => return None,
         };
         found.push((key >> 3, field));

@@ -263,7 +263,9 @@ impl<'a> Teller<'a> {
                     state.log.at(last.index).filter(|old| (old.term, old.content) != (last.term, *content));
                 let Some(old) = old else { return };
                 // Replacing committed entries is reported separately, as a violation.
-                let (from, to, was) = (last.index, state.log.last(), old.term);
+                let from = last.index;
+                let to = state.log.last();
+                let was = old.term;
                 say!("foreign-replaces", server, count = (to - from).saturating_add(1), from, to, was)
             }
             // Other systems mention only now and then what has long been committed.

@@ -27,7 +27,8 @@ pub fn together(mut readings: Vec<Reading>) -> Vec<Account> {
     for (number, Reading { name, mut draft, check, .. }) in readings.into_iter().enumerate() {
         draft.finish(&name);
         let mut strands = std::mem::take(&mut draft.strands);
-        let (left_out, damage) = (draft.all_left_out(), std::mem::take(&mut draft.damage));
+        let left_out = draft.all_left_out();
+        let damage = std::mem::take(&mut draft.damage);
         let mut file = File { name: name.clone(), system: draft.system, facts: 0, left_out, damage };
 
         if let Some(other) = seen.get(&check).or(originals.get(&number).map(|original| &names[*original])) {
@@ -91,14 +92,13 @@ fn group<'a>(groups: &'a mut Vec<Group>, system: System, cluster: Option<&str>) 
     };
     let place = groups.iter().position(fits).unwrap_or(groups.len());
     if place == groups.len() {
-        let (files, strands, servers) = (Vec::new(), Vec::new(), Vec::new());
         groups.push(Group {
             family,
             cluster: None,
-            files,
+            files: Vec::new(),
             last_file: None,
-            strands,
-            servers,
+            strands: Vec::new(),
+            servers: Vec::new(),
             addresses: BTreeMap::new(),
         });
     }
@@ -210,7 +210,8 @@ impl Group {
         collections::sort_by_key(&mut strands, |strand| (strand.begins, Reverse(strand.facts.len())));
         for strand in strands {
             let Some(first) = strand.facts.first() else { continue };
-            let (file, begins) = (first.file as usize, (strand.begins, first.at));
+            let file = first.file as usize;
+            let begins = (strand.begins, first.at);
             let system = self.files[file].system;
             let same = |one: &&mut Joined| {
                 one.system == system && one.strand.owner.is_some() && one.strand.owner == strand.owner
@@ -276,7 +277,8 @@ fn one_of_each(all: &[Names]) -> (Vec<Named>, Vec<Server>) {
     for (place, names) in all.iter().enumerate() {
         for id in &names.ids {
             let other = *first.entry(id).or_insert(place);
-            let (one, other) = (root(&mut same, place), root(&mut same, other));
+            let one = root(&mut same, place);
+            let other = root(&mut same, other);
             same[one.max(other)] = one.min(other);
         }
     }

@@ -120,7 +120,8 @@ pub struct Judged {
 /// Returns the title of an imported log: its system and cluster.
 #[must_use]
 pub fn title(account: &Account) -> Said {
-    let (system, is_group) = (account.system.name(), account.system.family() == System::Nats);
+    let system = account.system.name();
+    let is_group = account.system.family() == System::Nats;
     match account.cluster.as_deref() {
         Some(cluster) => {
             say!("foreign-title-cluster", is_group, system, cluster = printable(cluster).as_ref())
@@ -139,7 +140,9 @@ pub fn goal_names<'a>(names: impl Iterator<Item = &'a String>) -> Said {
 /// Describes how much of a file was read and skipped, then its damage.
 #[must_use]
 pub fn told(file: &File) -> Vec<Said> {
-    let (name, kind, facts) = (file.name.as_str(), file.system.file(), file.facts);
+    let name = file.name.as_str();
+    let kind = file.system.file();
+    let facts = file.facts;
     let read = match file.left_out.is_empty() {
         true => say!("foreign-read", name, kind, facts),
         false => {

@@ -74,7 +74,8 @@ fn arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
         return Some(say!("handout-no-arrival").into());
     };
 
-    let (from, to) = (message.from.to_string(), message.to.to_string());
+    let from = message.from.to_string();
+    let to = message.to.to_string();
     if matches!(events[at].what, What::Dropped { .. }) {
         return Some(say!("handout-lost", from, to).into());
     }

@@ -43,7 +43,8 @@ pub fn Cluster(props: &PartProps) -> Html {
     };
 
     let geometry = Geometry::new(count, StageLayout::ring(ROOM));
-    let (rows, step) = (rows(view, props.step), &view.steps[props.step]);
+    let rows = rows(view, props.step);
+    let step = &view.steps[props.step];
     let server = |(id, name): (ServerId, &String)| ServerView {
         selected: id.slot() == props.server,
         accused: step.violates && id.slot() == step.server as usize,
@@ -53,8 +54,10 @@ pub fn Cluster(props: &PartProps) -> Html {
     let places: Vec<_> = servers.iter().map(|server| server.place).collect();
 
     let follows = |row: &&Row| {
-        let (from, to) = (row.standing.server, row.standing.leader?);
-        let (a, b) = (places[from as usize], *places.get(to as usize)?);
+        let from = row.standing.server;
+        let to = row.standing.leader?;
+        let a = places[from as usize];
+        let b = *places.get(to as usize)?;
         (from != to).then(|| {
             html! {
                 <line key={from} class={classes!("foreign-follows", term_class(Term(row.standing.term)))}

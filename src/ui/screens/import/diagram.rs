@@ -68,7 +68,8 @@ impl<'a> Window<'a> {
 
     fn arrow(&self, Arrow { from, certain }: Arrow, to: usize) -> Html {
         let ((x, y), (to_x, to_y)) = (self.place(from), self.place(to));
-        let (length, angle) = ((to_x - x).hypot(to_y - y) - RADIUS, (to_y - y).atan2(to_x - x).to_degrees());
+        let length = (to_x - x).hypot(to_y - y) - RADIUS;
+        let angle = (to_y - y).atan2(to_x - x).to_degrees();
         let lit = [from, to].contains(&self.cursor);
         html! {
             <g class={classes!("foreign-arrow", (!certain).then_some("uncertain"), lit.then_some("chosen"))}
@@ -147,7 +148,8 @@ impl<'a> Window<'a> {
 /// step.
 #[component]
 pub fn Diagram(props: &PartProps) -> Html {
-    let (view, now) = (props.view(), (props.at, props.step));
+    let view = props.view();
+    let now = (props.at, props.step);
     // A message between two steps stays chosen until the step changes.
     let picked = use_state_eq(|| None::<((usize, usize), usize)>);
     let setter = picked.setter();

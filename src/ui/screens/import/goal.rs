@@ -35,7 +35,8 @@ fn result(part: &PartProps) -> Html {
 /// The input field for a goal, and the search's result.
 #[component]
 pub fn GoalForm(props: &GoalProps) -> Html {
-    let (text, wrong) = (use_state(|| String::from(EXAMPLE)), use_state(|| None::<String>));
+    let text = use_state(|| String::from(EXAMPLE));
+    let wrong = use_state(|| None::<String>);
     let oninput = clone!([text], move |event: InputEvent| text.set(value_of(&event)));
     let onsubmit = on_submit(clone!([text, wrong, seek = props.seek.clone()], move || {
         let asked = text.parse::<Goal>().map(|_| seek.emit((*text).clone()));

@@ -30,7 +30,8 @@ pub fn Logs(props: &PartProps) -> Html {
         return Html::default();
     }
 
-    let (shown, count) = (view.servers.len().min(usize::from(MAX_SERVERS)), view.servers.len());
+    let shown = view.servers.len().min(usize::from(MAX_SERVERS));
+    let count = view.servers.len();
     let end =
         known().filter(|row| !row.entries.is_empty()).filter_map(|row| row.standing.last).max().unwrap_or(0);
     // Start at the first known entry, whose index may be above 1.

@@ -53,7 +53,8 @@ pub fn Scene(props: &SceneProps) -> Html {
     let watch = |place: Element| Resized::watch(&place.clone(), move || measured.set(place.client_width()));
     let place = use_element((), watch);
 
-    let (at, step) = (chosen.0.min(views.len() - 1), chosen.1);
+    let at = chosen.0.min(views.len() - 1);
+    let step = chosen.1;
     let view = &views[at];
     let setter = chosen.setter();
     use_effect_with(Rc::clone(views), move |views| setter.set((at, first_step(&views[at]))));

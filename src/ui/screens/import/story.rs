@@ -44,7 +44,9 @@ pub fn Story(props: &PartProps) -> Html {
     let list = use_element((props.at, props.step), |list: HtmlElement| {
         let Some(line) = dom::find::<HtmlElement>(&list, "li:has(> [aria-current])") else { return };
         // Scroll only the list to the current step, not the dialog around it.
-        let (top, seen, high) = (line.offset_top(), list.scroll_top(), list.client_height());
+        let top = line.offset_top();
+        let seen = list.scroll_top();
+        let high = list.client_height();
         if top < seen || top + line.offset_height() > seen + high {
             list.set_scroll_top(top - high / 2);
         }

@@ -91,11 +91,13 @@ pub fn Tape(props: &PartProps) -> Html {
     });
 
     let stretch = |lane: &[Stretch], n: usize| {
-        let (from, to) = (lane[n].from, lane.get(n + 1).map_or(count, |next| next.from));
+        let from = lane[n].from;
+        let to = lane.get(n + 1).map_or(count, |next| next.from);
         lane[n].drawn(x(from), x(to) - x(from))
     };
     let mark = |(n, step): (usize, &crate::import::view::Step)| {
-        let (middle, y) = (x(n) + one / 2.0, f64::from(step.server) * LANE + LANE / 2.0);
+        let middle = x(n) + one / 2.0;
+        let y = f64::from(step.server) * LANE + LANE / 2.0;
         if step.starts {
             return Some(
                 html! { <path key={n} class="foreign-start" d={format!("M{:.1} {y:.1}m0-6l8 6l-8 6z", x(n))} /> },

@@ -122,7 +122,8 @@ fn of_map<'a>(map: &Value<'a>) -> Option<Event<'a>> {
 fn of_log(line: &str) -> Option<Event<'_>> {
     let words = || line.split_whitespace();
     let at = words().position(|word| KINDS.contains(&word))?;
-    let (process, kind) = (words().nth(at.checked_sub(1)?)?, words().nth(at)?);
+    let process = words().nth(at.checked_sub(1)?)?;
+    let kind = words().nth(at)?;
     let process = process.strip_prefix(':').map_or(Value::Word(process), Value::Keyword);
     let mut rest = Reader::new(&line[line.find(kind)? + kind.len()..]);
     let f = rest.first()?.name()?.into();

@@ -52,7 +52,8 @@ fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Fi
             .collect());
     }
 
-    let (mut stream, mut all) = (serde_json::Deserializer::from_str(text).into_iter(), Vec::new());
+    let mut stream = serde_json::Deserializer::from_str(text).into_iter();
+    let mut all = Vec::new();
     while let Some(fields) = stream.next() {
         all.push((stream.byte_offset(), fields.map_err(|why| unreadable(why.to_string()))?));
     }

@@ -191,8 +191,8 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
         .enumerate()
         .map(|(place, (told, drawn))| {
             let (op, answer) = versions.operation(told);
-            let (call_ns, ret_ns) =
-                (time(&drawn.original_start, drawn.start), time(&drawn.original_end, drawn.end));
+            let call_ns = time(&drawn.original_start, drawn.start);
+            let ret_ns = time(&drawn.original_end, drawn.end);
             Timed { client: drawn.client_id, place, call_ns, ret_ns, op, answer }
         })
         .collect();

@@ -82,7 +82,8 @@ fn texts(operation: &mut Operation) -> (Option<&mut String>, Vec<&mut String>) {
 /// `"1"`. In a history with appends, values are always stripped.
 pub(super) fn spell_plainly(operations: &mut [Operation]) {
     let appends = operations.iter().any(|operation| matches!(operation.op, Op::Append { .. }));
-    let (mut keys, mut values) = (Vec::new(), Vec::new());
+    let mut keys = Vec::new();
+    let mut values = Vec::new();
     for (key, own) in operations.iter_mut().map(texts) {
         keys.extend(key);
         values.extend(own);

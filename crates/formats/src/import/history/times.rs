@@ -26,7 +26,8 @@ pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) ->
     collections::sort_by(&mut sorted, f64::total_cmp);
     sorted.dedup();
 
-    let (first, mut next_us) = (*sorted.first()?, 0_u64);
+    let first = *sorted.first()?;
+    let mut next_us = 0_u64;
     let apart = |time: &f64| {
         let us = (((time - first) * 1e6).round() as u64).min(u64::MAX / 2).max(next_us);
         next_us = us + 2;

@@ -165,18 +165,25 @@ impl Gunzip {
 
 /// Returns the length of a gzip header, or `None` if it is incomplete.
 fn header(bytes: &[u8]) -> Option<usize> {
+    const FIXED_LENGTH: usize = 10;
+    // The flags for optional fields, as RFC 1952 names them.
+    const FHCRC: u8 = 2;
+    const FEXTRA: u8 = 4;
+    const FNAME: u8 = 8;
+    const FCOMMENT: u8 = 16;
+
     let flags = *bytes.get(3)?;
-    let mut length = 10;
-    if flags & 4 != 0 {
+    let mut length = FIXED_LENGTH;
+    if flags & FEXTRA != 0 {
         let extra = bytes.get(length..length + 2)?;
         length += 2 + usize::from(extra[0]) + 256 * usize::from(extra[1]);
     }
     // The file name and the comment each end with a zero byte.
-    for text in [8, 16] {
+    for text in [FNAME, FCOMMENT] {
         if flags & text != 0 {
             length += bytes.get(length..)?.iter().position(|byte| *byte == 0)? + 1;
         }
     }
-    length += if flags & 2 != 0 { 2 } else { 0 };
+    length += if flags & FHCRC != 0 { 2 } else { 0 };
     (length <= bytes.len()).then_some(length)
 }

@@ -18,7 +18,9 @@ pub const PREVIEW: usize = 128 << 10;
 /// # Errors
 /// When the file is not text, is damaged, or decodes to more than `bytes_max` bytes.
 pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, Said> {
-    let (mut unpacker, mut decoder, mut decoded) = (Unpacker::default(), Decoder::default(), Vec::new());
+    let mut unpacker = Unpacker::default();
+    let mut decoder = Decoder::default();
+    let mut decoded = Vec::new();
     let too_long = || say!("file-too-long", most = bytes_max.to_string());
     let mut take = |piece: &[u8]| {
         decoder.take(piece, &mut decoded)?;
@@ -44,7 +46,8 @@ pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, Said> {
 /// Decodes the first bytes of a file. Returns an empty string if it is not text.
 #[must_use]
 pub fn preview(head: &[u8]) -> String {
-    let (mut decoder, mut decoded) = (Decoder::default(), Vec::new());
+    let mut decoder = Decoder::default();
+    let mut decoded = Vec::new();
     match decoder.take(&unpacked(head), &mut decoded).and_then(|()| decoder.finish(&mut decoded)) {
         Ok(()) => to_text(&decoded).into_owned(),
         Err(_) => String::new(),

@@ -102,7 +102,8 @@ impl<'a> Line<'a> {
         }
         match parts(msg.trim_start_matches("re"), "starting member {} in cluster {}") {
             Some([member, rest]) => {
-                let (member, cluster) = (Some(member.into()), rest.split(' ').next().map(Cow::from));
+                let member = Some(member.into());
+                let cluster = rest.split(' ').next().map(Cow::from);
                 Line { msg: "starting local member".into(), member, cluster, ..line }
             }
             None => line,
@@ -239,7 +240,8 @@ impl EtcdLog {
         let form = "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
         let [own, _, term, commit, _, last, _] = parts(msg, form)?;
         let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
-        let (own, term) = (server(own, draft)?, term?);
+        let own = server(own, draft)?;
+        let term = term?;
         let found = [What::Term { term }, What::LogEnd { index: last? }, What::Commit { index: commit? }];
 
         let strand = self.strand(own, place, draft);
@@ -276,11 +278,13 @@ fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
     }
 
     if let Some([own, leader, at]) = parts(msg, "raft.node: {} elected leader {} at term {}") {
-        let (own, leader) = (server(own)?, server(leader)?);
+        let own = server(own)?;
+        let leader = server(leader)?;
         return (own != leader).then_some((own, own, What::Follows { term: term(at)?, leader }));
     }
     if let Some([own, _, leader, at]) = parts(msg, "raft.node: {} changed leader from {} to {} at term {}") {
-        let (own, leader) = (server(own)?, server(leader)?);
+        let own = server(own)?;
+        let leader = server(leader)?;
         return (own != leader).then_some((own, own, What::Follows { term: term(at)?, leader }));
     }
 
@@ -293,11 +297,15 @@ fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
     let msg = renamed.as_deref().unwrap_or(msg);
     // Take votes from the candidate's log too, since the voter's own log may be missing.
     if let Some([own, voter, at]) = parts(msg, "{} received MsgVoteResp from {} at term {}") {
-        let (own, voter, term) = (server(own)?, server(voter)?, term(at)?);
+        let own = server(own)?;
+        let voter = server(voter)?;
+        let term = term(at)?;
         return Some((own, voter, What::Vote { term, candidate: own, logs: None }));
     }
     if let Some([own, voter, at]) = parts(msg, "{} received MsgVoteResp rejection from {} at term {}") {
-        let (own, voter, term) = (server(own)?, server(voter)?, term(at)?);
+        let own = server(own)?;
+        let voter = server(voter)?;
+        let term = term(at)?;
         return Some((own, voter, What::Refused { term, candidate: own }));
     }
     answer(msg, &mut server, term)
@@ -313,7 +321,8 @@ fn answer(
         parts(msg, "{} [logterm: {}, index: {}, vote: {}Vote {} [logterm: {}, index: {}] at term {}")?;
     // Skip the previous vote. The rest holds the decision, and whether it is a PreVote.
     let decision = decision.split_once("] ")?.1;
-    let (own, term) = (server(own)?, term(at)?);
+    let own = server(own)?;
+    let term = term(at)?;
     let candidate = server(candidate.split(' ').next_back()?)?;
     let last = |term: &str, index: &str| Some(Last { term: term.parse().ok()?, index: index.parse().ok()? });
     let logs = Some(Box::new([last(own_term, own_index)?, last(their_term, their_index)?]));

@@ -180,7 +180,8 @@ impl<'a> Log<'a> {
     /// etcd's `WAL.Save` writes new entries *before* the hard state. Read in that order, a former leader
     /// would seem to overwrite entries in its own term, so the new term is emitted first in such cases.
     fn flush(&mut self, at: u64, state: HardState, out: &mut Out) {
-        let (old, term) = (std::mem::replace(&mut self.state, state), state.term);
+        let old = std::mem::replace(&mut self.state, state);
+        let term = state.term;
         let mut entered = term == old.term;
         for (place, record) in std::mem::take(&mut self.waiting) {
             let Record::Entry { last, kind, content, changes } = record else {
@@ -240,7 +241,7 @@ impl<'a> Log<'a> {
 
         let has_the_rest = self.complete_from.is_some_and(|first| first <= last.index.saturating_add(1));
         let is_news = self.members.voters.is_none() && has_the_rest;
-        if let Some(voters) = voters.filter(|_| is_news) {
+        if is_news && let Some(voters) = voters {
             self.changes.retain(|(index, _)| *index > last.index);
             (self.members, self.applied) = (Members::default(), 0);
             self.members.voters = Some(voters.iter().copied().collect());
@@ -252,7 +253,8 @@ impl<'a> Log<'a> {
     /// Applies the changes that are committed.
     fn configure(&mut self, at: u64, commit: u64, out: &mut Out) {
         let votes = |log: &Log| log.members.voters.as_ref().is_some_and(|voters| voters.contains(&log.id));
-        let (voted, before) = (votes(self), self.applied);
+        let voted = votes(self);
+        let before = self.applied;
         while let Some((index, change)) = self.changes.get(self.applied).filter(|(index, _)| *index <= commit)
         {
             if !self.was_refused(*index, change) {

@@ -103,13 +103,13 @@ impl LogReader for EtcdTrace {
         // Emit a received message before the state changes that it caused, and a sent message after them.
         let message = event.msg.as_ref().map(|message| told(message, draft));
         let received = event.name.starts_with("Receive");
-        if let Some(message) = message.clone().filter(|_| received) {
+        if received && let Some(message) = message.clone() {
             draft.tell(strand, server, number, at_us, What::Received { message });
         }
         for what in before.changes(&event, draft) {
             draft.tell(strand, server, number, at_us, what);
         }
-        if let Some(message) = message.filter(|_| !received) {
+        if !received && let Some(message) = message {
             draft.tell(strand, server, number, at_us, What::Sent { message });
         }
     }
@@ -153,7 +153,9 @@ impl Before {
         }
 
         let vote = (state.vote != "0").then(|| draft.server(&state.vote));
-        if let Some(candidate) = vote.filter(|_| vote != self.vote) {
+        if vote != self.vote
+            && let Some(candidate) = vote
+        {
             changes.push(What::Vote { term, candidate, logs: None });
         }
         self.vote = vote.or(self.vote);

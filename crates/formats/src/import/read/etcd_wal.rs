@@ -101,8 +101,8 @@ impl EtcdWal {
     fn record(&mut self, bytes: &[u8], draft: &mut Draft) {
         let record = fields(bytes);
         let field = |number| record.as_ref()?.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
-        let (kind, crc) =
-            (field(1).map_or(0, |kind| kind.number()), field(2).map_or(0, |crc| crc.number() as u32));
+        let kind = field(1).map_or(0, |kind| kind.number());
+        let crc = field(2).map_or(0, |crc| crc.number() as u32);
         let data = field(3).map_or(&[][..], |data| data.bytes());
 
         if kind == CRC && self.at == 0 {
@@ -165,7 +165,8 @@ impl EtcdWal {
         let [kind, term, index] = numbers(data)?;
         let body =
             fields(data)?.into_iter().find(|(key, _)| *key == 4).map_or(&[][..], |(_, body)| body.bytes());
-        let (content, changes) = (content(body) ^ kind, changes(kind, body, draft));
+        let content = content(body) ^ kind;
+        let changes = changes(kind, body, draft);
         let kind = match (kind, body.is_empty()) {
             (0, true) => Kind::Noop,
             (0, false) => Kind::Data,

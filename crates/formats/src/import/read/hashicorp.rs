@@ -178,7 +178,9 @@ fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Opt
 
 /// Returns the first line that proves that more than one server wrote these events.
 fn second_writer(events: &[Event]) -> Option<u64> {
-    let (mut leads, mut own_id, mut stood) = (false, None, 0);
+    let mut leads = false;
+    let mut own_id = None;
+    let mut stood = 0;
     let found = events.iter().find(|event| match &event.kind {
         EventKind::Start(_) => {
             (leads, stood) = (false, 0);

@@ -121,7 +121,9 @@ fn object(bytes: &[u8]) -> Object {
         _ => return Object::None,
     }
 
-    let (mut depth, mut in_string, mut escaped) = (0, false, false);
+    let mut depth = 0;
+    let mut in_string = false;
+    let mut escaped = false;
     for (at, byte) in begin.iter().enumerate().take(LINE_MAX) {
         match byte {
             b'\n' if in_string => return Object::None,

@@ -49,7 +49,9 @@ impl LogReader for Nats {
         };
 
         // The prefix looks like `[1234] 2026/12/18 18:48:03.496114 [DBG]`. Its time is optional.
-        let (at_us, own, said) = (clock::last(head), draft.server(peer), said.trim_end());
+        let at_us = clock::last(head);
+        let own = draft.server(peer);
+        let said = said.trim_end();
         if let Some(name) = self.names.get(peer) {
             draft.label(own, name);
         }
@@ -99,13 +101,15 @@ impl Group {
             let (term, _) = self.reached.filter(|(_, is_current)| *is_current)?;
             (own, What::Role { role: Role::Follower, term })
         } else if said.starts_with("Sending out voteRequest") {
-            let (term, index) = (number("term")?, number("lastIndex")?);
+            let term = number("term")?;
+            let index = number("lastIndex")?;
             (self.stands_in, self.reached) = (Some(term), Some((term, true)));
             let vote = What::Vote { term, candidate: own, logs: None };
             let stands = [What::Role { role: Role::Candidate, term }, What::LogEnd { index }, vote];
             return Some(stands.map(|what| (own, what)).into());
         } else if said.starts_with("Received a voteRequest") {
-            let (term, candidate) = (number("term")?, draft.server(field(said, "candidate")?));
+            let term = number("term")?;
+            let candidate = draft.server(field(said, "candidate")?);
             if self.asked.len() == REMEMBERED_MAX {
                 self.asked.clear();
             }
@@ -125,7 +129,8 @@ impl Group {
                 draft.left_out(Left::Answers);
                 return Some(Vec::new());
             }
-            let (term, voter) = (number("term")?, draft.server(field(said, "peer")?));
+            let term = number("term")?;
+            let voter = draft.server(field(said, "peer")?);
             match field(said, "granted")? {
                 "true" => (voter, What::Vote { term, candidate: own, logs: None }),
                 _ => (voter, What::Refused { term, candidate: own }),

@@ -161,12 +161,14 @@ impl Ovsdb {
         let Some((strand, own)) = self.own else { return };
         let skipped = std::mem::take(&mut self.skipped);
         if last.index > self.last.saturating_add(1) && !skipped {
-            let (from, to) = (self.last + 1, last.index - 1);
+            let from = self.last + 1;
+            let to = last.index - 1;
             draft.damaged(line, say!("foreign-missing-entries", count = to - from + 1, from, to));
         }
         self.last = last.index;
 
-        let (data, servers) = (record.get("data"), record.get("servers"));
+        let data = record.get("data");
+        let servers = record.get("servers");
         let kind = match (data, servers) {
             (Some(_), _) => Kind::Data,
             (None, Some(_)) => Kind::Configuration,

@@ -12,7 +12,8 @@ impl Reader for Raftz {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
         let Some(Value::Object(accounts)) = super::document(bytes, last, draft) else { return 0 };
         let text = String::from_utf8_lossy(bytes);
-        let (mut line, mut rest) = (1, &text[..]);
+        let mut line = 1;
+        let mut rest = &text[..];
         for (name, group) in accounts.values().filter_map(Value::as_object).flatten() {
             // Find the group's line by searching forward: both the file and this map are sorted by name.
             if let Some(at) = rest.find(&format!("\"{name}\"")) {
@@ -31,7 +32,8 @@ impl Reader for Raftz {
 fn tell(name: &str, group: &Value, at: u64, draft: &mut Draft) -> Option<()> {
     let server = |field: &str| group.get(field)?.as_str().filter(|id| !id.is_empty());
     let number = |field: &str| group.get(field)?.as_u64();
-    let (own, term) = (draft.server(server("id")?), number("term")?);
+    let own = draft.server(server("id")?);
+    let term = number("term")?;
     let strand = draft.strand(Some(name.into()), Some(own), 0);
 
     let mut all = vec![What::Term { term }];

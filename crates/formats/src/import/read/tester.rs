@@ -97,7 +97,8 @@ fn moments(notes: &[Note]) -> Vec<(i64, u64, Option<&Note>)> {
 }
 
 fn tell(notes: &[Note], draft: &mut Draft) {
-    let (strand, anyone) = (draft.strand(None, None, 0), draft.server("0"));
+    let strand = draft.strand(None, None, 0);
+    let anyone = draft.server("0");
     let size = notes.first().and_then(|note| note.description.strip_suffix(" servers)")?.rsplit_once('('));
     for id in 0..size.and_then(|(_, size)| size.parse::<u8>().ok()).unwrap_or(0) {
         draft.server(&id.to_string());

@@ -94,8 +94,8 @@ impl Before {
             _ => None,
         };
 
-        let (vote, commit) =
-            (of("votedFor").and_then(Value::word), of("commitIndex").and_then(Value::number));
+        let vote = of("votedFor").and_then(Value::word);
+        let commit = of("commitIndex").and_then(Value::number);
         Before { term, role, vote, log, commit }
     }
 
@@ -111,7 +111,9 @@ impl Before {
         if term != self.term {
             changes.push(What::Term { term });
         }
-        if let Some(role) = now.role.filter(|_| (now.role, term) != (self.role, self.term)) {
+        if (now.role, term) != (self.role, self.term)
+            && let Some(role) = now.role
+        {
             changes.push(What::Role { role, term });
         }
         let vote = now.vote.as_ref().filter(|_| (&now.vote, term) != (&self.vote, self.term));
