@@ -1,4 +1,7 @@
-//! As much of Protocol Buffers' encoding as etcd's write-ahead log needs.
+//! Decodes the fields of a protobuf message without a schema, for etcd's write-ahead log.
+//!
+//! `prost` would change results on damaged files. It rejects a whole record if one field has an unexpected
+//! wire type, whereas the reader still needs that record's CRC to check the next one.
 
 // The wire types, which are the lowest three bits of a field's key.
 const VARINT: u64 = 0;

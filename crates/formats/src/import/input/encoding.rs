@@ -1,7 +1,10 @@
 //! Decodes a text file to UTF-8 with `\n` line ends, chunk by chunk.
 //!
-//! Bytes that are not valid UTF-8 pass through, and [`to_text`] reads them as Windows-1252. `encoding_rs` would add the tables of all
-//! other encodings to the page.
+//! Bytes that are not valid UTF-8 pass through, and [`to_text`] reads them as Windows-1252.
+//!
+//! The standard library decodes UTF-8 and UTF-16. `encoding_rs` would replace only the table for
+//! Windows-1252, and would change results: it maps the five undefined bytes to control characters instead of
+//! U+FFFD, by which binary files are recognised.
 
 use crate::i18n::{Said, say};
 use std::borrow::Cow;

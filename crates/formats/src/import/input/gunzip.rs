@@ -1,4 +1,8 @@
 //! Decompresses gzip files (RFC 1952) chunk by chunk.
+//!
+//! `miniz_oxide` inflates the data, and only the framing is parsed here. `flate2`'s gzip decoders would
+//! change results: they refuse padding between members, and the ones that accept chunks report a missing
+//! trailer as a wrong checksum. A truncated log must still be read, and a corrupt one refused.
 
 use crate::i18n::{Said, say};
 use crate::import::checksums::GZIP;
