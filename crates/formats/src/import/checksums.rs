@@ -2,49 +2,9 @@
 
 use serde_json::Value;
 
-/// SHA-1 (RFC 3174), with which OVSDB guards its records. A library for it would cost more than these lines.
+/// Returns the SHA-1 hash, with which OVSDB checks its records.
 pub(super) fn sha1(data: &[u8]) -> [u8; 20] {
-    let mut state = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476, 0xc3d2_e1f0];
-    let mut blocks = data.chunks_exact(64);
-    blocks.by_ref().for_each(|block| mix(&mut state, block));
-    // The rest, a single bit, zeros, and the length in bits fill one block or two.
-    let rest = blocks.remainder();
-    let mut end = [0; 128];
-    end[..rest.len()].copy_from_slice(rest);
-    end[rest.len()] = 0x80;
-    let length = if rest.len() < 56 { 64 } else { 128 };
-    end[length - 8..length].copy_from_slice(&(data.len() as u64 * 8).to_be_bytes());
-    end[..length].chunks_exact(64).for_each(|block| mix(&mut state, block));
-    let mut hash = [0; 20];
-    for (bytes, word) in hash.chunks_exact_mut(4).zip(state) {
-        bytes.copy_from_slice(&word.to_be_bytes());
-    }
-    hash
-}
-
-/// One block of 64 bytes.
-fn mix(state: &mut [u32; 5], block: &[u8]) {
-    let mut words = [0_u32; 80];
-    for (word, bytes) in words.iter_mut().zip(block.chunks_exact(4)) {
-        *word = bytes.iter().fold(0, |word, byte| word << 8 | u32::from(*byte));
-    }
-    for n in 16..80 {
-        words[n] = (words[n - 3] ^ words[n - 8] ^ words[n - 14] ^ words[n - 16]).rotate_left(1);
-    }
-    let [mut a, mut b, mut c, mut d, mut e] = *state;
-    for (n, word) in words.into_iter().enumerate() {
-        let (choice, constant) = match n / 20 {
-            0 => (b & c | !b & d, 0x5a82_7999),
-            1 => (b ^ c ^ d, 0x6ed9_eba1),
-            2 => (b & c | b & d | c & d, 0x8f1b_bcdc),
-            _ => (b ^ c ^ d, 0xca62_c1d6_u32),
-        };
-        let next = [choice, e, constant, word].into_iter().fold(a.rotate_left(5), u32::wrapping_add);
-        (a, b, c, d, e) = (next, a, b.rotate_left(30), c, d);
-    }
-    for (old, new) in state.iter_mut().zip([a, b, c, d, e]) {
-        *old = old.wrapping_add(new);
-    }
+    sha1_smol::Sha1::from(data).digest().bytes()
 }
 
 /// A cyclic redundancy check by one of these polynomials.
