@@ -1,5 +1,6 @@
 //! Checksums for verifying imported files, and a hash for comparing the payloads of log entries.
 
+use crc::{CRC_32_ISCSI, CRC_32_ISO_HDLC, Crc};
 use serde_json::Value;
 
 /// Returns the SHA-1 hash, with which OVSDB checks its records.
@@ -7,35 +8,21 @@ pub(super) fn sha1(data: &[u8]) -> [u8; 20] {
     sha1_smol::Sha1::from(data).digest().bytes()
 }
 
-/// A cyclic redundancy check by one of these polynomials.
-pub(super) struct Crc([u32; 256]);
+/// A CRC-32 algorithm that can continue from a stored checksum.
+pub(super) struct ResumableCrc(Crc<u32>);
 
-/// That of gzip (RFC 1952).
-pub(super) static GZIP: Crc = Crc::new(0xedb8_8320);
-/// Castagnoli's, with which etcd guards its write-ahead log.
-pub(super) static CASTAGNOLI: Crc = Crc::new(0x82f6_3b78);
+/// The CRC-32 of gzip (RFC 1952).
+pub(super) static GZIP: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_32_ISO_HDLC));
+/// CRC-32C, with which etcd checks its write-ahead log.
+pub(super) static CASTAGNOLI: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_32_ISCSI));
 
-impl Crc {
-    const fn new(polynomial: u32) -> Crc {
-        let mut table = [0; 256];
-        let mut byte = 0;
-        while byte < 256 {
-            let mut crc = byte as u32;
-            let mut bit = 0;
-            while bit < 8 {
-                crc = if crc & 1 == 1 { crc >> 1 ^ polynomial } else { crc >> 1 };
-                bit += 1;
-            }
-            table[byte] = crc;
-            byte += 1;
-        }
-        Crc(table)
-    }
-
-    /// The check of everything so far, given that of what was before.
+impl ResumableCrc {
+    /// Extends the checksum `before` with `data`. The checksum of no data is 0.
     pub(super) fn of(&self, before: u32, data: &[u8]) -> u32 {
-        let step = |crc: u32, byte: &u8| self.0[((crc ^ u32::from(*byte)) & 255) as usize] ^ crc >> 8;
-        !data.iter().fold(!before, step)
+        // Both algorithms reflect and invert their result, so undo that to get the state back.
+        let mut digest = self.0.digest_with_initial(!before.reverse_bits());
+        digest.update(data);
+        digest.finalize()
     }
 }
 
