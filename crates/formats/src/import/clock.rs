@@ -1,4 +1,9 @@
 //! Finds and parses timestamps in log lines.
+//!
+//! `chrono` does the calendar arithmetic. The fields are scanned here, because its parsers take one fixed
+//! layout, whereas logs vary in their separators, fractions and zones.
+
+use chrono::{DateTime, Datelike, NaiveDate};
 
 /// Parses a leading timestamp such as `2026-12-18T18:45:24.741Z`, `2026/12/18 18:48:03.496114` or
 /// `2026-12-18T18:45:24.741+0100` into Unix microseconds. A missing zone means UTC, since only differences
@@ -18,7 +23,7 @@ pub(super) fn moment(text: &str) -> Option<i64> {
     let hour = number(11, 13)?;
     let minute = number(14, 16)?;
     let second = number(17, 19)?;
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) || hour > 23 || minute > 59 || second > 60 {
+    if !(1..=31).contains(&day) || hour > 23 || minute > 59 || second > 60 {
         return None;
     }
 
@@ -30,7 +35,7 @@ pub(super) fn moment(text: &str) -> Option<i64> {
         rest = &fraction[end..];
     }
 
-    let seconds = ((days(year, month, day) * 24 + hour) * 60 + minute) * 60 + second - zone(rest)?;
+    let seconds = ((days(year, month, day)? * 24 + hour) * 60 + minute) * 60 + second - zone(rest)?;
     Some(seconds * 1_000_000 + micros)
 }
 
@@ -46,7 +51,7 @@ pub(super) fn last(prefix: &str) -> Option<i64> {
 }
 
 /// The placeholder for timestamps without a year: a leap year in which no Raft log was written.
-const NO_YEAR: i64 = 1972;
+const NO_YEAR: i32 = 1972;
 
 /// Parses a timestamp of syslog or journalctl, such as `Mar  2 10:00:00`.
 fn without_year(text: &str) -> Option<i64> {
@@ -61,7 +66,7 @@ fn without_year(text: &str) -> Option<i64> {
 
 /// Whether a time was written without its year.
 pub(super) fn lacks_year(at_us: i64) -> bool {
-    (days(NO_YEAR, 1, 1)..days(NO_YEAR + 1, 1, 1)).contains(&at_us.div_euclid(86_400_000_000))
+    DateTime::from_timestamp_micros(at_us).is_some_and(|time| time.year() == NO_YEAR)
 }
 
 fn all(text: &str) -> impl Iterator<Item = i64> {
@@ -80,17 +85,26 @@ fn zone(text: &str) -> Option<i64> {
     Some(sign * (number / 100 * 3600 + number % 100 * 60))
 }
 
-/// Days from 1970 to a date of the Gregorian calendar. Years are counted from March, so that the day that leap years
-/// have more is their last.
-fn days(year: i64, month: i64, day: i64) -> i64 {
-    let year = if month <= 2 { year - 1 } else { year };
-    let of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    year * 365 + year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400) + of_year - 719_468
+/// Returns the days from 1970 to a date. A day beyond the month's end carries over into the next month.
+fn days(year: i64, month: i64, day: i64) -> Option<i64> {
+    let first_of_month = NaiveDate::from_ymd_opt(year.try_into().ok()?, month.try_into().ok()?, 1)?;
+    Some(i64::from(first_of_month.to_epoch_days()) + day - 1)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_times_without_a_year_are_recognised_as_such() {
+        for text in ["Jan  1 00:00:00", "Feb 29 12:00:00", "Dec 31 23:59:59"] {
+            assert!(lacks_year(first(text).unwrap()), "{text}");
+        }
+        for text in ["1971-12-31T23:59:59Z", "1973-01-01T00:00:00Z"] {
+            assert!(!lacks_year(first(text).unwrap()), "{text}");
+        }
+        assert!(!lacks_year(i64::MIN) && !lacks_year(i64::MAX));
+    }
 
     #[test]
     fn times_are_read_as_logs_write_them() {
