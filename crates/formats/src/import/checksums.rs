@@ -1,80 +1,28 @@
-//! The checksums that files carry, and one of our own to compare contents by.
+//! Checksums for verifying imported files, and a hash for comparing the payloads of log entries.
 
+use crc::{CRC_32_ISCSI, CRC_32_ISO_HDLC, Crc};
 use serde_json::Value;
 
-/// SHA-1 (RFC 3174), with which OVSDB guards its records. A library for it would cost more than these lines.
+/// Returns the SHA-1 hash, with which OVSDB checks its records.
 pub(super) fn sha1(data: &[u8]) -> [u8; 20] {
-    let mut state = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476, 0xc3d2_e1f0];
-    let mut blocks = data.chunks_exact(64);
-    blocks.by_ref().for_each(|block| mix(&mut state, block));
-    // The rest, a single bit, zeros, and the length in bits fill one block or two.
-    let rest = blocks.remainder();
-    let mut end = [0; 128];
-    end[..rest.len()].copy_from_slice(rest);
-    end[rest.len()] = 0x80;
-    let length = if rest.len() < 56 { 64 } else { 128 };
-    end[length - 8..length].copy_from_slice(&(data.len() as u64 * 8).to_be_bytes());
-    end[..length].chunks_exact(64).for_each(|block| mix(&mut state, block));
-    let mut hash = [0; 20];
-    for (bytes, word) in hash.chunks_exact_mut(4).zip(state) {
-        bytes.copy_from_slice(&word.to_be_bytes());
-    }
-    hash
+    sha1_smol::Sha1::from(data).digest().bytes()
 }
 
-/// One block of 64 bytes.
-fn mix(state: &mut [u32; 5], block: &[u8]) {
-    let mut words = [0_u32; 80];
-    for (word, bytes) in words.iter_mut().zip(block.chunks_exact(4)) {
-        *word = bytes.iter().fold(0, |word, byte| word << 8 | u32::from(*byte));
-    }
-    for n in 16..80 {
-        words[n] = (words[n - 3] ^ words[n - 8] ^ words[n - 14] ^ words[n - 16]).rotate_left(1);
-    }
-    let [mut a, mut b, mut c, mut d, mut e] = *state;
-    for (n, word) in words.into_iter().enumerate() {
-        let (choice, constant) = match n / 20 {
-            0 => (b & c | !b & d, 0x5a82_7999),
-            1 => (b ^ c ^ d, 0x6ed9_eba1),
-            2 => (b & c | b & d | c & d, 0x8f1b_bcdc),
-            _ => (b ^ c ^ d, 0xca62_c1d6_u32),
-        };
-        let next = [choice, e, constant, word].into_iter().fold(a.rotate_left(5), u32::wrapping_add);
-        (a, b, c, d, e) = (next, a, b.rotate_left(30), c, d);
-    }
-    for (old, new) in state.iter_mut().zip([a, b, c, d, e]) {
-        *old = old.wrapping_add(new);
-    }
-}
+/// A CRC-32 algorithm that can continue from a stored checksum.
+pub(super) struct ResumableCrc(Crc<u32>);
 
-/// A cyclic redundancy check by one of these polynomials.
-pub(super) struct Crc([u32; 256]);
+/// The CRC-32 of gzip (RFC 1952).
+pub(super) static GZIP: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_32_ISO_HDLC));
+/// CRC-32C, with which etcd checks its write-ahead log.
+pub(super) static CASTAGNOLI: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_32_ISCSI));
 
-/// That of gzip (RFC 1952).
-pub(super) static GZIP: Crc = Crc::new(0xedb8_8320);
-/// Castagnoli's, with which etcd guards its write-ahead log.
-pub(super) static CASTAGNOLI: Crc = Crc::new(0x82f6_3b78);
-
-impl Crc {
-    const fn new(polynomial: u32) -> Crc {
-        let mut table = [0; 256];
-        let mut byte = 0;
-        while byte < 256 {
-            let (mut crc, mut bit) = (byte as u32, 0);
-            while bit < 8 {
-                crc = if crc & 1 == 1 { crc >> 1 ^ polynomial } else { crc >> 1 };
-                bit += 1;
-            }
-            table[byte] = crc;
-            byte += 1;
-        }
-        Crc(table)
-    }
-
-    /// The check of everything so far, given that of what was before.
+impl ResumableCrc {
+    /// Extends the checksum `before` with `data`. The checksum of no data is 0.
     pub(super) fn of(&self, before: u32, data: &[u8]) -> u32 {
-        let step = |crc: u32, byte: &u8| self.0[((crc ^ u32::from(*byte)) & 255) as usize] ^ crc >> 8;
-        !data.iter().fold(!before, step)
+        // Both algorithms reflect and invert their result, so undo that to get the state back.
+        let mut digest = self.0.digest_with_initial(!before.reverse_bits());
+        digest.update(data);
+        digest.finalize()
     }
 }
 
@@ -84,7 +32,7 @@ pub fn crc32(data: &[u8]) -> u32 {
     GZIP.of(0, data)
 }
 
-/// A number for some bytes; different ones have different numbers, but for one case in 2^64 (FNV-1a).
+/// Hashes a payload with 64-bit FNV-1a.
 pub(super) fn content(data: &[u8]) -> u64 {
     more(0xcbf2_9ce4_8422_2325, data)
 }
@@ -93,7 +41,7 @@ fn more(before: u64, data: &[u8]) -> u64 {
     data.iter().fold(before, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
-/// A number for a JSON value. The fields of an object may stand in any order: each server writes them in its own.
+/// Hashes a JSON value regardless of the order of object fields, which differs between servers.
 pub(super) fn value(json: &Value) -> u64 {
     match json {
         Value::Object(fields) => {

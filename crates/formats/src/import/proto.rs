@@ -1,6 +1,15 @@
-//! As much of Protocol Buffers' encoding as etcd's write-ahead log needs.
+//! Decodes the fields of a protobuf message without a schema, for etcd's write-ahead log.
+//!
+//! `prost` would change results on damaged files. It rejects a whole record if one field has an unexpected
+//! wire type, whereas the reader still needs that record's CRC to check the next one.
 
-/// A field of a message.
+// The wire types, which are the lowest three bits of a field's key.
+const VARINT: u64 = 0;
+const FIXED_64: u64 = 1;
+const LENGTH_DELIMITED: u64 = 2;
+const FIXED_32: u64 = 5;
+
+/// The value of a protobuf field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Field<'a> {
     Number(u64),
@@ -17,21 +26,22 @@ impl<'a> Field<'a> {
     }
 }
 
-/// The fields of a message with their numbers, in their order; nothing where the bytes are none.
+/// Decodes a message into pairs of field number and value. Returns `None` if the bytes are not a valid
+/// message.
 pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, Field<'_>)>> {
     let mut found = Vec::new();
     while !bytes.is_empty() {
         let key = varint(&mut bytes)?;
         let field = match key & 7 {
-            0 => Field::Number(varint(&mut bytes)?),
-            1 => Field::Number(fixed(&mut bytes, 8)?),
-            2 => {
+            VARINT => Field::Number(varint(&mut bytes)?),
+            FIXED_64 => Field::Number(fixed(&mut bytes, 8)?),
+            LENGTH_DELIMITED => {
                 let length = usize::try_from(varint(&mut bytes)?).ok()?;
                 let (inner, rest) = bytes.split_at_checked(length)?;
                 bytes = rest;
                 Field::Bytes(inner)
             }
-            5 => Field::Number(fixed(&mut bytes, 4)?),
+            FIXED_32 => Field::Number(fixed(&mut bytes, 4)?),
             _ => return None,
         };
         found.push((key >> 3, field));
@@ -39,7 +49,8 @@ pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, Field<'_>)>> {
     Some(found)
 }
 
-/// The numbers of the fields 1 to `N`, 0 where one is missing; nothing where the bytes are no message.
+/// Returns the integer fields 1 to `N`, with 0 for a missing one. Returns `None` if the bytes are not a valid
+/// message.
 pub(super) fn numbers<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
     let mut numbers = [0; N];
     for (key, field) in fields(bytes)? {
@@ -50,7 +61,7 @@ pub(super) fn numbers<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
     Some(numbers)
 }
 
-/// Seven bits in each byte, the lowest first; the eighth says that more follow.
+/// Consumes a varint: seven bits per byte, lowest first, with the top bit set if more bytes follow.
 fn varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..64).step_by(7) {
