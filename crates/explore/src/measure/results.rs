@@ -4,8 +4,8 @@ use super::distribution::Distribution;
 use super::experiment::Experiment;
 use super::setting::TrialSetting;
 use super::trial::TrialRun;
+use crate::fuzz::parallel_seeds::for_seeds;
 use crate::i18n::Said;
-use crate::seeds::for_seeds;
 
 /// A thread takes this many trials at once, since one may take only microseconds.
 const BATCH: u32 = 32;

@@ -1,22 +1,27 @@
 //! An answer sheet: what exams ask about a state. No verdict rests on a term or a log that was not typed.
 
+pub(crate) mod construct;
+mod decide_logs;
 mod elections;
 mod entries;
+pub(crate) mod reachability;
 mod repair;
+mod run_builder;
+pub(crate) mod state_goal;
 
 pub use elections::Candidacy;
 pub use entries::EntryOutlook;
 pub use repair::{Repair, Request};
 
-use super::answer::{Answer, answer};
-use super::gesture::{Gesture, Grain};
-use super::replay::fresh;
-use super::route::{arrive, search_for};
-use super::search::{Search, search};
 use crate::i18n::{Said, say};
 use crate::raft::Rules;
+use crate::search::breadth_first::{Search, search};
+use crate::search::replay::fresh;
+use crate::search::step::{Gesture, Grain};
 use crate::sim::notation::{Pattern, Shorthand};
+use reachability::{Answer, answer};
 use serde::Serialize;
+use state_goal::{arrive, search_for};
 
 /// The most states that are searched for a run that could not be constructed: a few seconds.
 const STATES_MAX: u64 = 200_000;

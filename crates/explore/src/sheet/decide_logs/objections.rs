@@ -1,7 +1,7 @@
 //! Why no series of elections leads to the typed logs.
 
-use super::problem::{LedTerm, Problem};
-use super::search::Position;
+use super::constraints::{LedTerm, Problem};
+use super::election_search::Position;
 use crate::i18n::{Arg, Said, all, say};
 use crate::raft::{ServerSet, Term};
 use crate::sim::notation::{Objection, Pattern};

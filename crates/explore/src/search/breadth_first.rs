@@ -6,11 +6,11 @@
 //! depend on how many workers there are, so neither does the run that is found.
 
 use super::bound::BoundSet;
-use super::gesture::{Gesture, Grain};
+use super::compact_step::Move;
 use super::model::{Bounds, Model};
-use super::seen::{Place, SHARDS, Shard, shard_of};
-use super::space::{Frame, Parts, Space};
-use super::step::Move;
+use super::state_space::{Frame, Parts, Space};
+use super::step::{Gesture, Grain};
+use super::visited_states::{Place, SHARDS, Shard, shard_of};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::raft::Rules;

@@ -1,7 +1,7 @@
 //! What stays the same when servers exchange their names, and all the ways to exchange them.
 
-use super::local::Local;
-use super::pool::print_of;
+use super::intern_pool::print_of;
+use super::model_server::Local;
 use crate::raft::Role;
 
 /// More servers have too many names: 720 ways to exchange those of six.

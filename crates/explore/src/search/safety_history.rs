@@ -1,6 +1,6 @@
 //! What has to be remembered of the past to see a promise broken: Figure 3 speaks of all of history.
 
-use super::local::Local;
+use super::model_server::Local;
 use crate::check::Property;
 use crate::check::goal::Memory;
 use crate::collections::{Map, Set};

@@ -1,8 +1,8 @@
 //! A run that was found, done again in the timed world by hand: same nodes, same rules, same states.
 
-use super::gesture::{Ask, Gesture, Grain};
-use super::local::{command, counts_itself, disk_matters};
 use super::model;
+use super::model_server::{command, counts_itself, disk_matters};
+use super::step::{Ask, Gesture, Grain};
 use crate::i18n::say;
 use crate::raft::{Body, Message, Rules, ServerId, Timer, TimerRange};
 use crate::sim::{Action, Content, Endpoint, Options, PacketName, Refusal, Server, Setup};
@@ -117,7 +117,7 @@ impl Hand {
         self.settle()
     }
 
-    /// Writes are done where the search has them done ([`super::Local::step`]). The disks of other servers
+    /// Writes are done where the search has them done ([`crate::Local::step`]). The disks of other servers
     /// stand still while their server is paused.
     fn settle(&mut self) -> Result<(), ReplayError> {
         loop {

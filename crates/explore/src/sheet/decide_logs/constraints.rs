@@ -1,6 +1,6 @@
 //! What a typed state demands of a run.
 
-use super::tree::{LogSet, LogTree, at_most, only};
+use super::log_tree::{LogSet, LogTree, at_most, only};
 use crate::collections::Map;
 use crate::raft::{RoleName, Term, quorum};
 use crate::sim::notation::{Pattern, ServerPattern};

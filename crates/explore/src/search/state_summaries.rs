@@ -1,8 +1,8 @@
 //! What there is to know of servers, messages and the past before a step is chosen, read off each of them once.
 
-use super::local::Local;
-use super::names::nameless;
-use super::past::Past;
+use super::model_server::Local;
+use super::permutations::nameless;
+use super::safety_history::Past;
 use crate::check::goal::Memory;
 use crate::raft::{Body, Message, Node, Progress, Role};
 

@@ -1,7 +1,7 @@
 //! The search over elections: runs with the fewest terms without entries come first.
 
-use super::problem::{Leadership, LedTerm, Problem};
-use super::tree::{LogSet, at_most, members, only};
+use super::constraints::{Leadership, LedTerm, Problem};
+use super::log_tree::{LogSet, at_most, members, only};
 use crate::raft::Term;
 
 /// The most comparisons of two positions in one search: about half a second.

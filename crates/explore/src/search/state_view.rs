@@ -1,8 +1,8 @@
 //! A state of the search, to look at: what a goal says of it, and what was violated.
 
-use super::local::Local;
-use super::past::{Note, Past};
-use super::space::Space;
+use super::model_server::Local;
+use super::safety_history::{Note, Past};
+use super::state_space::Space;
 use crate::check::Property;
 use crate::check::goal::{Goal, Scene};
 use crate::collections::Set;

@@ -1,8 +1,8 @@
 //! What to loosen or to tighten after a search that found nothing.
 
 use super::bound::Bound;
-use super::gesture::Grain;
-use super::search::{Ended, Found, Search};
+use super::breadth_first::{Ended, Found, Search};
+use super::step::Grain;
 
 /// What to do about a search that found nothing: bounds with the values to try instead. Looser ones where all
 /// within the bounds was seen, as far as they kept anything back: where none did, the goal is nowhere at all.

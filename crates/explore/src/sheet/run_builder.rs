@@ -1,9 +1,9 @@
 //! The servers of the model while a run is put together, and the gestures so far.
 
-use super::gesture::{Ask, Gesture};
-use super::local::Local;
-use super::model::Model;
 use crate::raft::{Body, Index, Message, RoleName, Rules, ServerId, Term};
+use crate::search::model::Model;
+use crate::search::model_server::Local;
+use crate::search::step::{Ask, Gesture};
 use crate::sim::notation::Shorthand;
 
 const RULES: Rules = Rules::ALL_ON;

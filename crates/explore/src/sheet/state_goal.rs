@@ -1,12 +1,12 @@
 //! The way to a state that is written in shorthand.
 
-use super::gesture::{Gesture, Grain};
-use super::model::Bounds;
-use super::replay::{ReplayError, replay};
-use super::search::Search;
 use crate::check::goal::{GOAL_MAX, Goal};
 use crate::i18n::say;
 use crate::raft::{Index, RoleName, ServerId};
+use crate::search::breadth_first::Search;
+use crate::search::model::Bounds;
+use crate::search::replay::{ReplayError, replay};
+use crate::search::step::{Gesture, Grain};
 use crate::sim::Action;
 use crate::sim::notation::{Shorthand, write_terms};
 use crate::timeline::Run;

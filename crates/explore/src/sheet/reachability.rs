@@ -1,10 +1,10 @@
 //! Can this happen? The one function that the page, the package and the command line ask about a typed state.
 
-use super::decide::{Decision, decide};
-use super::gesture::Gesture;
-use super::way::way;
+use super::construct::way;
+use super::decide_logs::{Decision, decide};
 use crate::i18n::{Said, all, say};
 use crate::raft::{MAX_SERVERS, RoleName, Term};
+use crate::search::step::Gesture;
 use crate::sim::notation::{Objection, Pattern, Shorthand, objections};
 
 /// The most ways to fill in a state that are tried, where its logs alone do not decide it.

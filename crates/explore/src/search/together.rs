@@ -4,9 +4,9 @@
 //! What was looked at are facts ([`Fact`]): all runs within bounds, with one rule off or two, and for each
 //! property of Figure 3 the fewest gestures that violate it. The rows ([`Row`]) follow from them.
 
-use super::gesture::{Gesture, Grain};
+use super::breadth_first::{Ended, Progress, Search, first_violations};
 use super::model::Bounds;
-use super::search::{Ended, Progress, Search, first_violations};
+use super::step::{Gesture, Grain};
 use crate::check::Property;
 use crate::i18n::say;
 use crate::raft::{Rule, Rules};

@@ -1,8 +1,8 @@
 //! The small model that is searched: servers, messages on their way, and a memory of the past.
 
-use super::gesture::Grain;
-use super::local::Local;
-use super::past::Past;
+use super::model_server::Local;
+use super::safety_history::Past;
+use super::step::Grain;
 use crate::check::Checker;
 use crate::raft::{Configuration, Durable, Index, Message, Node, Options, Rules, ServerId, Unobserved};
 use crate::sim::World;
@@ -82,7 +82,7 @@ impl Model {
         }
     }
 
-    /// The servers of a world at rest ([`at_rest`](super::at_rest)), and what its checker remembers of the
+    /// The servers of a world at rest ([`at_rest`](crate::at_rest)), and what its checker remembers of the
     /// past.
     #[must_use]
     pub fn of(world: &World, checker: &Checker) -> Model {

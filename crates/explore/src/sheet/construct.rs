@@ -6,10 +6,10 @@
 //! what that server needs of them. Who led is tried out. What comes out is held against the state, so a
 //! way that is found is one; where none is found there may be one all the same.
 
-use super::gesture::Gesture;
-use super::steps::Steps;
+use super::run_builder::Steps;
 use crate::collections::Map;
 use crate::raft::{RoleName, ServerId, Term, quorum};
+use crate::search::step::Gesture;
 use crate::sim::notation::{Shorthand, objections};
 
 /// How many ways to share out the leaderships are tried.

@@ -5,14 +5,14 @@
 //! Each worker remembers for itself; the numbers are shared.
 
 use super::bound::{Bound, BoundSet};
-use super::gesture::Grain;
-use super::local::Local;
+use super::compact_step::{Load, Move};
+use super::intern_pool::{Known, Pool};
 use super::model::{Bounds, Model};
-use super::names::{RENAMED_MAX, permutations};
-use super::past::{News, Note, Past, match_up};
-use super::pool::{Known, Pool};
-use super::step::{Load, Move};
-use super::summaries::{Gist, Traits, Way};
+use super::model_server::Local;
+use super::permutations::{RENAMED_MAX, permutations};
+use super::safety_history::{News, Note, Past, match_up};
+use super::state_summaries::{Gist, Traits, Way};
+use super::step::Grain;
 use crate::check::Property;
 use crate::raft::{Index, Leadership, Message, Rule, Rules, ServerId, Term};
 use hashbrown::HashMap;

@@ -1,12 +1,12 @@
 //! Turns a series of elections into steps of the model.
 
-use super::problem::Problem;
-use super::search::Election;
-use super::tree::{LogSet, at_most, members, only};
-use crate::gesture::Gesture;
+use super::constraints::Problem;
+use super::election_search::Election;
+use super::log_tree::{LogSet, at_most, members, only};
 use crate::raft::{RoleName, ServerId, Term};
+use crate::search::step::Gesture;
+use crate::sheet::run_builder::Steps;
 use crate::sim::notation::{Pattern, ServerPattern, Shorthand};
-use crate::steps::Steps;
 
 /// The highest term for which a run is made: each term is a step or more.
 const TERM_MAX: u64 = 1000;

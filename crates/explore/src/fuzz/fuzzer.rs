@@ -1,9 +1,9 @@
 //! The hunt: random timed runs, one for each seed, until a promise falls or a goal holds. The seed alone
 //! brings the run back.
 
+use super::event_counts::Counts;
 use super::fault_run::{Ending, Judge, Plan, STORM_US, Script, subside, weather};
-use super::seeds::for_seeds;
-use super::tally::Counts;
+use super::parallel_seeds::for_seeds;
 use super::target::{Seeker, Target};
 use crate::check::{Checker, Property, Violation};
 use crate::raft::{Guard, Observer, Rules};
@@ -29,7 +29,7 @@ pub struct Hunt {
     pub servers: u8,
     /// How long the trouble lasts, in simulated microseconds.
     pub until_us: u64,
-    /// How it ends; the run goes on for [`ENDING_US`](super::ENDING_US) then, if it does.
+    /// How it ends; the run goes on for [`ENDING_US`](crate::ENDING_US) then, if it does.
     pub ending: Ending,
     /// The rules that are off.
     pub off: Rules,

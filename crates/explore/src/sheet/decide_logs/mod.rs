@@ -11,16 +11,16 @@
 //! ([`Precision`]): one without such entries, whose "yes" is a run, and one that grants all they could achieve, whose "no" is a
 //! proof.
 
-mod problem;
-mod reason;
-mod run;
-mod search;
-mod tree;
+mod build_run;
+mod constraints;
+mod election_search;
+mod log_tree;
+mod objections;
 
-use crate::gesture::Gesture;
+use crate::search::step::Gesture;
 use crate::sim::notation::{Objection, Pattern, Shorthand};
-use problem::Problem;
-use search::{Outcome, Precision, explore};
+use constraints::Problem;
+use election_search::{Outcome, Precision, explore};
 
 /// Whether a state can occur.
 pub(super) enum Decision {
@@ -34,15 +34,17 @@ pub(super) enum Decision {
 /// Decides a pattern against which [`Pattern::objections`] has nothing.
 pub(super) fn decide(pattern: &Pattern) -> Decision {
     let Some(problem) = Problem::new(pattern) else { return Decision::Open };
-    if let Some(objection) = reason::too_few_voters(&problem) {
+    if let Some(objection) = objections::too_few_voters(&problem) {
         return Decision::Impossible(objection);
     }
     if let Outcome::Found(elections) = explore(&problem, Precision::Strict) {
-        let reached = run::perform(pattern, &problem, &elections);
+        let reached = build_run::perform(pattern, &problem, &elections);
         return reached.map_or(Decision::Open, |(state, steps)| Decision::Reached(state, steps));
     }
     match explore(&problem, Precision::Lenient) {
-        Outcome::Exhausted(furthest) => Decision::Impossible(reason::explain(pattern, &problem, &furthest)),
+        Outcome::Exhausted(furthest) => {
+            Decision::Impossible(objections::explain(pattern, &problem, &furthest))
+        }
         Outcome::Found(_) | Outcome::OverBudget => Decision::Open,
     }
 }

@@ -1,7 +1,7 @@
 //! Servers are alike: states that differ only in their names are one.
 
-use super::names::RENAMED_MAX;
-use super::space::{NONE, Space};
+use super::permutations::RENAMED_MAX;
+use super::state_space::{NONE, Space};
 use crate::raft::ServerId;
 
 /// The kinds of parts, in `Space::renamed`.

@@ -1,10 +1,10 @@
 //! What may happen in a state, within the bounds.
 
 use super::bound::Bound;
-use super::gesture::{Ask, Gesture, Grain};
-use super::space::{Frame, Space};
-use super::step::{Load, Move};
-use super::summaries::Gist;
+use super::compact_step::{Load, Move};
+use super::state_space::{Frame, Space};
+use super::state_summaries::Gist;
+use super::step::{Ask, Gesture, Grain};
 use crate::raft::Index;
 
 impl Space<'_> {
