@@ -1,4 +1,4 @@
-//! How often things happened in runs: what shows that they were not idle.
+//! Counts the events of fuzzed runs by kind, to show which faults and features they exercised.
 
 use super::fault_run::Calmed;
 use crate::check::Checker;
@@ -7,7 +7,7 @@ use crate::raft::{Body, Guard, Payload, Rule, Term, Timer};
 use crate::sim::{Action, Content, DropReason, Event, Outcome, What, World};
 use serde::Serialize;
 
-/// How often things happened, in the order of their names.
+/// Named event counters, sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Counts(Map<&'static str, u64>);
@@ -15,8 +15,8 @@ pub struct Counts(Map<&'static str, u64>);
 impl Counts {
     /// Adds `times` to the count of `what`.
     pub fn count(&mut self, what: &'static str, times: u64) {
-        // A name mostly comes from one place in the code, and addresses compare faster than texts. The most frequent
-        // names are late in the alphabet.
+        // Fast path: a name usually comes from one string literal, and addresses compare faster than text.
+        // The most frequent names are late in the alphabet.
         if let Some((_, count)) = self.0.pairs_mut().rfind(|(name, _)| std::ptr::eq(**name, what)) {
             *count += times;
             return;
@@ -24,23 +24,23 @@ impl Counts {
         *self.0.get_or_insert(what, 0) += times;
     }
 
-    /// Takes in what happened elsewhere.
+    /// Adds all counts of `other`.
     pub fn add(&mut self, other: &Counts) {
         other.iter().for_each(|(what, times)| self.count(what, times));
     }
 
-    /// How often it happened.
+    /// Returns the count with the given name, or 0.
     #[must_use]
     pub fn of(&self, what: &str) -> u64 {
         self.0.get(what).copied().unwrap_or(0)
     }
 
-    /// Everything that happened, by name.
+    /// Iterates over the names and their counts.
     pub fn iter(&self) -> impl Iterator<Item = (&'static str, u64)> {
         self.0.iter().map(|(what, times)| (*what, *times))
     }
 
-    /// Takes in a decision.
+    /// Counts a rule's decision, if it is a notable one.
     pub fn decided(&mut self, guard: &Guard) {
         let what = match guard.rule {
             Rule::Stickiness if guard.refused() => "votes withheld",
@@ -60,7 +60,7 @@ impl Counts {
         self.count(what, 1);
     }
 
-    /// Takes in an event.
+    /// Counts an event, if it is a notable one.
     pub fn happened(&mut self, event: &Event) {
         let what = match &event.what {
             What::Acted { refused: Some(_), .. } => Some("actions that did nothing"),
@@ -83,6 +83,7 @@ impl Counts {
             What::Synced { .. } => Some("writes"),
             _ => None,
         };
+
         let finished = event.finished.as_ref().map(|finished| match finished.outcome {
             Outcome::Done(_) => "requests done",
             Outcome::Failed => "requests failed",
@@ -91,7 +92,7 @@ impl Counts {
         [what, finished].into_iter().flatten().for_each(|what| self.count(what, 1));
     }
 
-    /// Takes in how a storm has ended.
+    /// Counts which servers were healed at the end of a run.
     pub fn subsided(&mut self, ended: Option<Calmed>) {
         let what = match ended {
             None => return,
@@ -104,7 +105,7 @@ impl Counts {
         }
     }
 
-    /// Takes in what a run has come to.
+    /// Adds the totals of a finished run.
     pub fn ended(&mut self, world: &World, checker: &Checker) {
         self.count("events", world.events());
         self.count("entries committed", checker.committed().0);

@@ -1,4 +1,5 @@
-//! A storm: a random plan of [`chaos`], done to a world, and messages meddled with by the way.
+//! One run with random faults: injects a plan from [`chaos`] into a world, perturbs messages, and finally
+//! heals the cluster.
 
 use crate::check::Checker;
 use crate::kv::Op;
@@ -8,33 +9,34 @@ use crate::sim::{Action, Options, Seed, Setup, Watch, World};
 use crate::timeline::{ACTIONS_MAX, Stamped, moment};
 use serde::{Deserialize, Serialize};
 
-/// How long a storm lasts where nothing else is said, in microseconds: a minute.
+/// The default time during which faults are injected, in microseconds: a minute.
 pub const STORM_US: u64 = 60_000_000;
 
-/// How long a run goes on after its storm, in microseconds: long enough to see more than once whether those
-/// for whom it has ended have a leader when one is due.
+/// How long a run continues after the faults are healed, in microseconds. It is long enough to check more
+/// than once that the healed servers elect a leader in time.
 pub const ENDING_US: u64 = 20_000_000;
 
-/// Steps by hand end after this many actions, which leaves room in the recording for what is planned.
+/// The adversary stops after this many actions, which leaves room in the recording for the planned faults.
 const BY_HAND_MAX: usize = ACTIONS_MAX / 2;
 
-/// A setup, and what is done when, in order.
+/// A cluster's setup, and the planned actions with their times in microseconds, in order.
 pub type Script = (Setup, Vec<(u64, Action)>);
 
-/// What befalls a cluster.
+/// Which kinds of faults and features a fuzzed run uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Plan {
-    /// Everything that Figure 2 has to survive ([`chaos::plan`]).
+    /// The faults that basic Raft (Figure 2) must survive ([`chaos::plan`]).
     #[default]
     Figure2,
-    /// That, with everything that the dissertation adds ([`chaos::plan_of_all`]).
+    /// Those faults, and all extensions of the dissertation ([`chaos::plan_of_all`]).
     All,
 }
 
 impl Plan {
-    /// The plan of a seed, with these rules off, for the given number of servers (0: a random number) and the given
-    /// duration. `adjust` has the last word on the options, also where they are switched by the way.
+    /// Samples the setup and the faults for `seed`, with the rules in `off` switched off. If `servers` is 0,
+    /// the cluster's size is random. `adjust` can override the options, both at the start and in each action
+    /// that changes them.
     #[must_use]
     pub fn draw(
         self,
@@ -48,6 +50,7 @@ impl Plan {
             Plan::Figure2 => chaos::plan(Seed(seed), servers, until_us),
             Plan::All => chaos::plan_of_all(Seed(seed), servers, until_us),
         };
+
         setup.rules_off = off;
         adjust(&mut setup.options);
         for (_, action) in &mut actions {
@@ -59,11 +62,11 @@ impl Plan {
     }
 }
 
-/// How a storm ends.
+/// Which servers are healed when fault injection ends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Ending {
-    /// In one of the two ways in which storms end, drawn from the seed.
+    /// The seed chooses between `Healed` and `Majority`.
     #[default]
     Drawn,
     /// Everything heals ([`chaos::calm`]).
@@ -71,30 +74,30 @@ pub enum Ending {
     /// Only a random majority heals, and all other faults stay ([`chaos::calm_majority`]); where there is no
     /// majority without everyone, everything heals.
     Majority,
-    /// Not at all: the run is over with its plan.
+    /// Nothing heals: the run ends with its last fault.
     Never,
 }
 
-/// How a storm has ended.
+/// The servers that were healed when fault injection ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Calmed {
     /// Everything has healed.
     Everyone,
-    /// Only this majority has.
+    /// Only a majority has healed.
     Majority {
-        /// Its servers.
+        /// The healed servers.
         majority: ServerSet,
-        /// Whether somebody else is still heard there.
+        /// Whether messages from other servers can still reach the majority.
         disturbed: bool,
     },
 }
 
-/// One who watches, and whose checker can be asked.
+/// An observer of a run with faults. It checks Raft's properties, and can stop the run.
 pub trait Judge: Watch {
-    /// The checker.
+    /// Returns the checker of Raft's properties.
     fn checker(&self) -> &Checker;
 
-    /// Whether it has seen enough: by default, that a promise is broken.
+    /// Returns whether the run should stop. By default it stops at the first violation.
     fn is_over(&self) -> bool {
         !self.checker().violations().is_empty()
     }
@@ -106,10 +109,11 @@ impl Judge for Checker {
     }
 }
 
-/// Does what is planned until then, or until the judge has seen enough, as it is asked after each action. Now and then
-/// something is done besides that follows from how the world is by then: to a message that happens to be on its way
-/// ([`chaos::meddle`]), or several steps by hand ([`Hand`]). Returns everything that was done: with the setup, the
-/// recording of the run.
+/// Applies the planned `actions` and runs until `until_us`, or until the observer asks to stop.
+///
+/// Between the planned actions it adds some that depend on the current state: it perturbs a message in flight
+/// ([`chaos::meddle`]), or lets an adversary take several steps ([`Hand`]). Returns all actions, which
+/// together with the setup form the run's recording.
 pub fn weather<J: Judge>(
     world: &mut World,
     actions: Vec<(u64, Action)>,
@@ -130,11 +134,12 @@ pub fn weather<J: Judge>(
             return done;
         }
     }
+
     world.run_until(until_us, judge);
     done
 }
 
-/// Does some steps of the protocol by hand, while time stands still.
+/// Lets the adversary take some protocol steps while the clock is stopped.
 fn take_in_hand<J: Judge>(world: &mut World, more: bool, judge: &mut J, done: &mut Vec<Stamped>) {
     let mut hand = Hand::new(world, more);
     while !judge.is_over()
@@ -150,8 +155,8 @@ fn take_in_hand<J: Judge>(world: &mut World, more: bool, judge: &mut J, done: &m
     }
 }
 
-/// Ends the storm, and lets the run go on for [`ENDING_US`], in which a client asks for something now and then.
-/// What is done is added to what was. None where it does not end.
+/// Heals the faults and runs for another [`ENDING_US`], with occasional client requests. Appends its actions
+/// to `done`. Returns the healed servers, or `None` for [`Ending::Never`].
 pub fn subside<J: Judge>(
     world: &mut World,
     ending: Ending,
@@ -164,18 +169,21 @@ pub fn subside<J: Judge>(
         Ending::Majority => true,
         Ending::Drawn => chaos::heals_a_majority_only(world.setup().seed),
     };
+
     let calm = of_majority.then(|| chaos::calm_majority(world)).flatten();
     let (ended, actions) = match calm {
         Some(Calm { majority, disturbed, actions }) => (Calmed::Majority { majority, disturbed }, actions),
         None => (Calmed::Everyone, chaos::calm(world)),
     };
     actions.into_iter().for_each(|action| act(world, action, judge, done));
+
     let among = match ended {
         Calmed::Everyone => world.ids().collect(),
         Calmed::Majority { majority, .. } => majority,
     };
     let blow = chaos::last_blow(world, among);
     blow.into_iter().for_each(|action| act(world, action, judge, done));
+
     let (begin_us, until_us) = (world.now_us(), world.now_us() + ENDING_US);
     let key = || "after the storm".to_string();
     for at_us in (begin_us + 1_000_000..until_us).step_by(6_000_000) {
@@ -188,13 +196,14 @@ pub fn subside<J: Judge>(
             return Some(ended);
         }
     }
+
     world.run_until(until_us, judge);
     Some(ended)
 }
 
 fn act<W: Watch + Observer>(world: &mut World, action: Action, watch: &mut W, done: &mut Vec<Stamped>) {
     let when = moment(world);
-    // What can't be done is an event that says so, in a recording as well.
+    // A refused action is recorded too, and replays as the same refusal.
     let _ = world.act(&action, watch);
     done.push(Stamped { when, action });
 }

@@ -1,5 +1,4 @@
-//! Which violations come from the same mistake, as far as can be told: a campaign that finds one mistake in a
-//! thousand runs has one thing to show, not a thousand.
+//! Groups violations by their likely cause, so that a bug which appears in a thousand runs is reported once.
 
 use crate::check::{Property, Violation};
 use crate::explain::{Kind, Scene, decided_by, sentence};
@@ -11,39 +10,39 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::io;
 
-/// How many events a sentence may look back on.
+/// The number of earlier events that are kept for describing an event.
 const REMEMBERED: usize = 2000;
 
-/// What violations of the same cause have in common.
+/// A key that is equal for violations with the same likely cause.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Fingerprint {
     /// The property that was violated first.
     pub property: Property,
-    /// The rule that decided: the last one that was off and let something pass, among the events that violate the
-    /// property and their causes; else the last one that turned something away. None where no rule was needed.
+    /// The decisive rule: the last rule that was off and would have prevented one of the violating events or
+    /// their causes; or else the last rule that refused something. `None` if no rule was involved.
     pub rule: Option<Rule>,
-    /// The kinds of those events.
+    /// The kinds of the violating events.
     pub kinds: BTreeSet<Kind>,
 }
 
 impl Fingerprint {
-    /// The fingerprint of a violation in a recording.
+    /// Replays `recording` to compute the fingerprint of one of its violations.
     #[must_use]
     pub fn of(recording: &Recording, violation: &Violation) -> Fingerprint {
         let mut witness = Witness { events: &violation.events, ..Witness::default() };
-        // A recording with a violation makes a run; if not, the property is all that is known.
+        // If the recording does not replay, the fingerprint holds only the property.
         let _ = tell(recording, &mut witness);
         let Witness { passed, decided, kinds, .. } = witness;
         Fingerprint { property: violation.property, rule: passed.or(decided), kinds }
     }
 }
 
-/// One who remembers the events that violate a property, and of all others only which rule they go back to.
+/// Listens to a replay, and collects the kinds of the violating events and the rules behind them.
 #[derive(Default)]
 struct Witness<'a> {
     events: &'a [EventId],
-    /// For each event so far the rule that was off and let it happen, or one of its causes.
+    /// For each event so far, the switched-off rule that allowed the event or one of its causes.
     by: Vec<Option<Rule>>,
     passed: Option<Rule>,
     decided: Option<Rule>,
@@ -64,6 +63,7 @@ impl Listener for Witness<'_> {
         let of = |cause: &EventId| self.by.get(usize::try_from(cause.0).ok()?).copied().flatten();
         let by = own.or_else(|| event.causes.iter().flatten().find_map(of));
         self.by.push(by);
+
         if self.events.contains(&event.id) {
             self.passed = by.or(self.passed);
             self.decided = decided_by(event).or(self.decided);

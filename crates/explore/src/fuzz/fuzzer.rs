@@ -1,5 +1,5 @@
-//! The hunt: random timed runs, one for each seed, until a promise falls or a goal holds. The seed alone
-//! brings the run back.
+//! The fuzzer: one timed run with random faults for each seed, until a property is violated or a goal holds.
+//! The seed reproduces the run.
 
 use super::event_counts::Counts;
 use super::fault_run::{Ending, Judge, Plan, STORM_US, Script, subside, weather};
@@ -15,34 +15,34 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// What to hunt for, and where.
+/// The settings of the fuzzer: its seeds, its faults and its target.
 #[derive(Clone, Debug)]
 pub struct Hunt {
     /// The seeds, one for each run.
     pub seeds: Range<u64>,
-    /// Where each run begins: at the end of this one, with its servers, options and rules. Without it, each is a cluster
-    /// of its own.
+    /// A run that every fuzzed run continues, with its servers, options and rules. If `None`, each seed
+    /// starts a new cluster.
     pub from: Option<Arc<Run>>,
-    /// What befalls the cluster.
+    /// Which faults are injected.
     pub plan: Plan,
-    /// How many servers; 0: as many as the seed draws.
+    /// The number of servers, or 0 to sample it from the seed.
     pub servers: u8,
-    /// How long the trouble lasts, in simulated microseconds.
+    /// How long faults are injected, in simulated microseconds.
     pub until_us: u64,
     /// How it ends; the run goes on for [`ENDING_US`](crate::ENDING_US) then, if it does.
     pub ending: Ending,
     /// The rules that are off.
     pub off: Rules,
-    /// What is hunted for.
+    /// The violation or goal to look for.
     pub target: Target,
-    /// Whether to go on behind the first run that has it.
+    /// Whether to continue after the first run that reaches the target.
     pub all: bool,
-    /// Set, it calls the hunt off in the middle of a run. That run counts for nothing.
+    /// Set this flag to cancel fuzzing. A run that is in progress is discarded.
     pub stop: Arc<AtomicBool>,
 }
 
 impl Hunt {
-    /// Any broken promise, in a minute of trouble for each of these seeds.
+    /// Returns settings that look for any violation, with a minute of faults for each seed.
     #[must_use]
     pub fn new(seeds: Range<u64>) -> Hunt {
         Hunt {
@@ -60,42 +60,42 @@ impl Hunt {
     }
 }
 
-/// What a hunt has come to. It depends on the hunt and on nothing else.
+/// The result of fuzzing. It depends only on the settings, not on the number of threads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
     /// How many runs there were.
     pub runs: u64,
-    /// How long they were together, in simulated microseconds.
+    /// The total length of all runs, in simulated microseconds.
     pub simulated_us: u64,
-    /// How often what happened.
+    /// How often each kind of event occurred.
     pub counts: Counts,
-    /// In how many runs it was found.
+    /// The number of runs that reached the target.
     pub hits: u64,
-    /// In how many runs which promise fell first.
+    /// For each property, the number of runs in which it was the first to be violated.
     pub violations: BTreeMap<Property, u64>,
-    /// The first find, by seed.
+    /// The run with the lowest seed that reached the target.
     pub first: Option<Hit>,
-    /// The first run without one, by seed.
+    /// The run with the lowest seed that did not reach the target.
     pub held: Option<Hit>,
-    /// Whether the hunt was called off.
+    /// Whether fuzzing was cancelled.
     pub cancelled: bool,
 }
 
-/// A run that has what was hunted for, or has it not.
+/// A fuzzed run that the report keeps as an example, whether or not it reached the target.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Hit {
-    /// Its seed.
+    /// The seed that reproduces the run.
     pub seed: u64,
-    /// The promise that fell first, if one did.
+    /// The run's first violation, if any.
     pub violation: Option<Violation>,
-    /// The run, up to the moment at which it was found; else to its end.
+    /// The run up to the moment when it reached the target, or else to its end.
     pub recording: Recording,
 }
 
-/// Hunts. `adjust` has the last word on the options of each run. After each run `progress` is shown the
-/// report so far, and says whether to go on.
+/// Runs the fuzzer. `adjust` can override the options of each run. After each run, `progress` receives the
+/// report so far, and returns whether to continue.
 pub fn hunt(
     hunt: &Hunt,
     threads: usize,
@@ -105,11 +105,13 @@ pub fn hunt(
     let mut report = Report::default();
     let servers = hunt.from.as_ref().map_or(hunt.servers, |run| run.world().servers().len() as u8);
     let work = |seed| run(hunt, seed, hunt.plan.draw(seed, servers, hunt.until_us, hunt.off, &adjust));
+
     for_seeds(hunt.seeds.clone(), threads, work, |_, ran| {
         let Some(ran) = ran else {
             report.cancelled = true;
             return false;
         };
+
         report.take(ran);
         let enough = report.hits > 0 && !hunt.all;
         report.cancelled = !progress(&report) && !enough;
@@ -118,7 +120,7 @@ pub fn hunt(
     report
 }
 
-/// What one run has come to.
+/// The result of the run of one seed.
 struct Ran {
     simulated_us: u64,
     counts: Counts,
@@ -141,7 +143,7 @@ impl Report {
     }
 }
 
-/// None if it was called off.
+/// Simulates one seed. Returns `None` if fuzzing was cancelled.
 fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
     let (mut world, checker, before) = match &hunt.from {
         Some(run) => (run.world().clone(), run.checker().clone(), run.recording()),
@@ -154,6 +156,7 @@ fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
     let begin_us = world.now_us();
     let seeker = Seeker::of(&hunt.target, &world, checker);
     let mut hunter = Hunter { seeker, counts: Counts::default(), stop: &hunt.stop };
+
     let actions = actions.into_iter().map(|(at_us, action)| (begin_us + at_us, action)).collect();
     let mut done = weather(&mut world, actions, begin_us + hunt.until_us, &mut hunter);
     if !hunter.is_over() {
@@ -163,12 +166,14 @@ fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
     if hunt.stop.load(Ordering::Relaxed) {
         return None;
     }
+
     hunter.counts.ended(&world, &hunter.seeker.checker);
     let violation = hunter.seeker.checker.violations().first().cloned();
     let first = violation.as_ref().map(|violation| violation.property);
     let found = hunter.seeker.found;
     let end = found.unwrap_or_else(|| moment(&world));
-    // The run went on to the next action before it was asked.
+
+    // The run stops only at the next action, so drop the actions after the target was reached.
     done.retain(|stamped: &Stamped| stamped.when <= end);
     let actions = before.actions.iter().cloned().chain(done).collect();
     let recording = Recording { actions, end, ..before };
@@ -177,7 +182,7 @@ fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
     Some(Ran { simulated_us, counts: hunter.counts, first, found: found.is_some(), run })
 }
 
-/// One who looks a run through, and counts what happens.
+/// Observes a fuzzed run: watches for the target, and counts events.
 struct Hunter<'a> {
     seeker: Seeker,
     counts: Counts,

@@ -1,10 +1,9 @@
-//! Many seeds on several threads, with results that do not depend on how many.
+//! Processes seeds on several threads, with results that do not depend on the number of threads.
 
 use std::ops::Range;
 
-/// Does `work` for each seed, on that many threads, and hands the results to `fold` in the order of the
-/// seeds, until it says that this is enough. What `fold` sees does not depend on the threads. In a
-/// browser there is one thread.
+/// Calls `work` for each seed in parallel, and passes the results to `fold` in the order of the seeds, until
+/// `fold` returns `false`. A browser uses one thread.
 pub fn for_seeds<T: Send>(
     seeds: Range<u64>,
     threads: usize,
@@ -44,8 +43,9 @@ fn on_threads<T: Send>(
 
     let next = AtomicU64::new(seeds.start);
     let enough = AtomicBool::new(false);
-    // Results that came before those of earlier seeds, and the seed that is awaited.
+    // The results that arrived out of order, and the seed that `fold` needs next.
     let early = Mutex::new((BTreeMap::new(), seeds.start, fold));
+
     let worker = || {
         while !enough.load(Ordering::Relaxed) {
             let seed = next.fetch_add(1, Ordering::Relaxed);
@@ -53,6 +53,7 @@ fn on_threads<T: Send>(
                 return;
             }
             let result = work(seed);
+
             let (early, awaited, fold) = &mut *early.lock().unwrap_or_else(PoisonError::into_inner);
             early.insert(seed, result);
             while let Some(result) = early.remove(awaited) {
@@ -64,7 +65,8 @@ fn on_threads<T: Send>(
             }
         }
     };
-    // A panic in a worker comes out of the scope.
+
+    // The scope propagates a worker's panic.
     std::thread::scope(|scope| {
         for _ in 1..threads {
             scope.spawn(worker);

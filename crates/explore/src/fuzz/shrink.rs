@@ -1,9 +1,8 @@
-//! Shrinking: from a recording in which something happens to a small one in which it still does.
+//! Shrinks a recording that reaches a target, such as a violation, to a small one that still does.
 //!
-//! Whatever makes a recording simpler is tried, and kept if what is looked for still happens: an earlier
-//! end, fewer actions, rules on again, fewer servers, options as they are by default, shorter times. That
-//! goes on until nothing helps any more. Then no single action can be left out. It need not be the
-//! smallest recording there is.
+//! Each simplification is replayed, and kept if the target is still reached: an earlier end, fewer actions,
+//! rules switched on again, fewer servers, default options, shorter times. This repeats until none succeeds.
+//! The result is a local minimum: no single action can be removed, but a smaller recording may exist.
 
 use super::fingerprint::Fingerprint;
 use super::target::{Seeker, Target};
@@ -19,31 +18,31 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 use std::fmt;
 
-/// A gap between two actions is not made shorter by less than this, in microseconds.
+/// The smallest amount by which a gap between two actions is shortened, in microseconds.
 const GAP_US_MIN: u64 = 1000;
-/// Seeds that are easily typed.
+/// The shrinker tries the seeds below this one, since they are easy to type.
 const SMALL_SEEDS: u64 = 10;
 
-/// What shrinking has come to.
+/// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shrunk {
-    /// The small recording. It ends at the moment at which it happens.
+    /// The smallest recording found. It ends at the moment when the target is reached.
     pub recording: Recording,
     /// How many recordings were tried.
     pub replays: u32,
-    /// Whether everything was tried: no single step makes it simpler. If not, the limit was reached or it
-    /// was called off.
+    /// Whether every simplification was tried. `false` if shrinking was cancelled or reached its limit of
+    /// replays.
     pub complete: bool,
 }
 
 /// Why a recording can't be shrunk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NotShrunk {
-    /// It makes no run.
+    /// The recording cannot be replayed.
     Recording(RecordingError),
-    /// What is looked for does not happen in it.
+    /// The recording does not reach the target.
     NotThere(Target),
-    /// It was called off before it was known whether that happens.
+    /// Shrinking was cancelled during the first replay.
     CalledOff,
 }
 
@@ -68,13 +67,14 @@ impl fmt::Display for NotShrunk {
 
 impl std::error::Error for NotShrunk {}
 
-/// Shrinks a recording, in a limited number of replays. After each of them, and now and then during one, `go_on` is
-/// shown the smallest recording so far, and says whether to go on. Where any broken promise will do, it is the one that falls
-/// first in the whole recording that is kept.
+/// Shrinks a recording in at most `replays_max` replays.
+///
+/// After each replay, and periodically during one, `go_on` receives the smallest recording so far and returns
+/// whether to continue. With [`Target::Any`], the result violates the property that the original violates
+/// first.
 ///
 /// # Errors
-/// When the recording makes no run, what is looked for does not happen in it, or it is called off before that
-/// is known.
+/// If the recording cannot be replayed or does not reach the target, or if the first replay is cancelled.
 pub fn shrink(
     recording: &Recording,
     target: &Target,
@@ -85,6 +85,7 @@ pub fn shrink(
         let why = say!("cannot-without-own-code").into();
         return Err(NotShrunk::Recording(RecordingError::Start(why)));
     }
+
     let first = cut(recording, target, &mut || go_on(recording, 0)).map_err(NotShrunk::Recording)?;
     let Cut { found, fell, called_off } = first;
     let best = match found {
@@ -96,8 +97,9 @@ pub fn shrink(
         (Target::Any, Some(property)) => Target::Property(property),
         _ => target.clone(),
     };
+
     let mut attempt = |simpler: &Recording, best: &Recording, replays| {
-        // A recording that makes no run is none in which anything happens.
+        // A candidate that cannot be replayed counts as not reaching the target.
         let cut = cut(simpler, &target, &mut || go_on(best, replays)).ok();
         let called_off = cut.as_ref().is_some_and(|cut| cut.called_off);
         let found = cut.and_then(|cut| cut.found);
@@ -107,11 +109,11 @@ pub fn shrink(
     Ok(shrink_with(best, replays_max, &mut attempt))
 }
 
-/// Tries a simpler recording, given the best one so far and the number of replays. It gives back as much of the
-/// simpler one as shows what is looked for, if any does, and whether to go on.
+/// Tests a candidate recording, given the best one so far and the number of replays. Returns the candidate's
+/// prefix that reaches the target, if any, and whether to continue.
 type Attempt<'a> = &'a mut dyn FnMut(&Recording, &Recording, u32) -> (Option<Recording>, bool);
 
-/// Shrinks a recording for somebody who replays and judges it by other means.
+/// Shrinks a recording with the caller's own function for replaying and testing candidates.
 #[doc(hidden)]
 pub fn shrink_with(best: Recording, replays_max: u32, attempt: Attempt) -> Shrunk {
     let mut shrinker = Shrinker { best, replays: 1, replays_max, attempt, stopped: false };
@@ -119,20 +121,19 @@ pub fn shrink_with(best: Recording, replays_max: u32, attempt: Attempt) -> Shrun
     Shrunk { recording: shrinker.best, replays: shrinker.replays, complete: !shrinker.stopped }
 }
 
-/// What a replay has come to.
+/// The result of replaying one candidate recording.
 struct Cut {
-    /// The recording up to the moment at which it happens, if it does.
+    /// The recording up to the moment when it reaches the target, if it does.
     found: Option<Recording>,
-    /// The promise that fell first.
+    /// The property that was violated first.
     fell: Option<Property>,
-    /// Whether the replay was called off.
     called_off: bool,
 }
 
-/// How many events pass between two checks of whether to go on: a few milliseconds.
+/// The number of events between two checks for cancellation, which take a few milliseconds.
 const ASK_EVERY: u32 = 1 << 12;
 
-/// Looks a recording through.
+/// Replays a recording until it reaches `target`, ends, or is cancelled.
 fn cut(
     recording: &Recording,
     target: &Target,
@@ -145,14 +146,17 @@ fn cut(
         called_off: false,
     })?;
     let Looking { seeker, called_off, .. } = played.watch;
+
     let first = seeker.checker.violations().first();
     let found = seeker.found.map(|end| {
         let done = played.moments.iter().zip(&recording.actions);
         let actions =
             done.map(|(&when, Stamped { action, .. })| Stamped { when, action: action.clone() }).collect();
-        // It was looked for by this version's meaning, whichever the large one was made by.
+        // The result has the current semantics version, since it was replayed with that, whatever the
+        // original had.
         Recording { actions, end, ..Recording::new(recording.setup.clone(), recording.start.clone()) }
     });
+
     let found = found.filter(|found| match (target, first) {
         (Target::Like(like), Some(first)) => {
             like.property == first.property && Fingerprint::of(found, first) == *like
@@ -162,7 +166,7 @@ fn cut(
     Ok(Cut { found, fell: first.map(|violation| violation.property), called_off })
 }
 
-/// One who looks a recording through until it is found, or called off.
+/// Observes a replay, and stops it when the target is reached or shrinking is cancelled.
 struct Looking<'a> {
     seeker: Seeker,
     asked: u32,
@@ -191,7 +195,7 @@ impl Viewer for Looking<'_> {
 }
 
 struct Shrinker<'a> {
-    /// The smallest recording so far in which it happens.
+    /// The smallest recording so far that reaches the target.
     best: Recording,
     replays: u32,
     replays_max: u32,
@@ -200,7 +204,7 @@ struct Shrinker<'a> {
 }
 
 impl Shrinker<'_> {
-    /// Tries everything, again and again, until nothing helps.
+    /// Repeats all simplification passes until none changes the recording.
     fn shrink(&mut self) {
         let ways = [
             Shrinker::fewer_actions,
@@ -211,6 +215,7 @@ impl Shrinker<'_> {
             Shrinker::shorter_times,
             Shrinker::smaller_seed,
         ];
+
         loop {
             let before = self.best.clone();
             ways.iter().for_each(|way| way(self));
@@ -220,12 +225,13 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Keeps a simpler recording if it still happens in it.
+    /// Replays a candidate, and keeps it if it still reaches the target. Returns whether it was kept.
     fn attempt(&mut self, simpler: Recording) -> bool {
         if self.stopped || self.replays >= self.replays_max {
             self.stopped = true;
             return false;
         }
+
         self.replays += 1;
         let (found, goes_on) = (self.attempt)(&simpler, &self.best, self.replays);
         let is_found = found.is_some();
@@ -236,14 +242,14 @@ impl Shrinker<'_> {
         is_found
     }
 
-    /// The recording with a change to it, if the change says that there is one.
+    /// Applies `change` to a copy of the best recording, and tries that copy unless `change` returns `false`.
     fn attempt_with(&mut self, change: impl FnOnce(&mut Recording) -> bool) -> bool {
         let mut simpler = self.best.clone();
         change(&mut simpler) && self.attempt(simpler)
     }
 
-    /// Leaves out runs of actions, long ones first, from the end on: what comes later rests on what was
-    /// before. It ends when no single action can be left out.
+    /// Removes ranges of actions, long ranges first, until no single action can be removed. It works from the
+    /// end, since later actions depend on earlier ones.
     fn fewer_actions(&mut self) {
         let mut length = self.best.actions.len();
         loop {
@@ -258,6 +264,7 @@ impl Shrinker<'_> {
                 any |= removed;
                 end = begin.min(self.best.actions.len());
             }
+
             if self.stopped || length <= 1 && !any {
                 return;
             }
@@ -265,8 +272,8 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Leaves out the last server, as often as that goes. What happened to the others by chance may need
-    /// another seed then.
+    /// Removes the last server as often as possible. That changes the random events of the others, so several
+    /// seeds are tried.
     fn fewer_servers(&mut self) {
         let mut seeds = [self.best.setup.seed].into_iter().chain((0..SMALL_SEEDS).map(Seed));
         let mut seed = seeds.next();
@@ -275,7 +282,7 @@ impl Shrinker<'_> {
                 recording.setup.seed = tried;
                 without_last_server(recording)
             });
-            // The same one may do once more.
+            // A seed that worked may allow removing another server.
             seed = if fewer { seed } else { seeds.next() };
         }
     }
@@ -287,6 +294,7 @@ impl Shrinker<'_> {
             _ => None,
         });
         let off: Vec<_> = switched.chain([self.best.setup.rules_off]).flat_map(Rules::off).collect();
+
         for rule in off {
             self.attempt_with(|recording| {
                 let on = recording.clone().with_rules_on(Rules::without(&[rule]));
@@ -295,10 +303,10 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Sets options to what they are by default: all of them, else one by one; at the beginning and
-    /// wherever they are switched. The faults of links, which are lost and doubled messages, go with them.
+    /// Resets options and link settings to their defaults, all at once or else one by one, in the setup and
+    /// in each action that changes them.
     fn plainer_options(&mut self) {
-        // Each that helps is gone from the next list of what could.
+        // A successful reset disappears from the next list of candidates, so only failures advance the index.
         let mut tried = 0;
         while let Some(options) =
             plainer(&self.best.setup.options, &Options::default()).into_iter().nth(tried)
@@ -309,6 +317,7 @@ impl Shrinker<'_> {
             });
             tried += usize::from(!helps);
         }
+
         self.plainer_at(|action| match action {
             Action::SetOptions { options } => {
                 let plainer = plainer(&**options, &Options::default());
@@ -322,8 +331,8 @@ impl Shrinker<'_> {
         });
     }
 
-    /// Asks for less: the same short command, of nobody in particular; and acts at the beginning of an
-    /// instant.
+    /// Simplifies client requests to one short command without a chosen server or read mode, and moves each
+    /// action before the other events of its instant.
     fn plainer_actions(&mut self) {
         let plain = || Op::Put { key: "x".into(), value: "1".into() };
         self.plainer_at(|action| match action {
@@ -341,6 +350,7 @@ impl Shrinker<'_> {
             }
             _ => Vec::new(),
         });
+
         for number in 0..self.best.actions.len() {
             self.attempt_with(|recording| {
                 let stamped = recording.actions.get_mut(number);
@@ -349,11 +359,11 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Puts a simpler action in the place of each, where there are some.
+    /// Tries to replace each action by the candidates that `simpler` returns for it.
     fn plainer_at(&mut self, simpler: impl Fn(&Action) -> Vec<Action>) {
         for number in 0..self.best.actions.len() {
             let mut tried = 0;
-            // What helps may also cut the recording off.
+            // A successful attempt may also shorten the recording, so look the action up again.
             while let Some(stamped) = self.best.actions.get(number)
                 && let Some(action) = simpler(&stamped.action).into_iter().nth(tried)
             {
@@ -366,7 +376,7 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Lets everything from an action on come earlier: at once, else after half the time.
+    /// Tries to remove the delay before each action, or else to halve it.
     fn shorter_times(&mut self) {
         for number in 0..self.best.actions.len() {
             for part in [1, 2] {
@@ -381,6 +391,7 @@ impl Shrinker<'_> {
         if self.best.setup.seed.0 < SMALL_SEEDS {
             return;
         }
+
         for seed in 0..SMALL_SEEDS {
             let tried = self.attempt_with(|recording| {
                 recording.setup.seed = Seed(seed);
@@ -393,7 +404,8 @@ impl Shrinker<'_> {
     }
 }
 
-/// Takes the last server away, if there are several. What is done to it does nothing then.
+/// Removes the last server, and returns whether any is left. Actions on the removed server then have no
+/// effect.
 fn without_last_server(recording: &mut Recording) -> bool {
     let servers = match &mut recording.start {
         Start::Empty => recording.setup.servers.saturating_sub(1),
@@ -405,6 +417,7 @@ fn without_last_server(recording: &mut Recording) -> bool {
             states.len() as u8
         }
     };
+
     recording.setup.servers = servers;
     for stamped in &mut recording.actions {
         if let Action::Partition { groups } = &mut stamped.action {
@@ -415,11 +428,13 @@ fn without_last_server(recording: &mut Recording) -> bool {
     servers > 0
 }
 
-/// Takes all or a part of the time before an action away. Whether there was enough of it.
+/// Shortens the delay before an action by `1 / part` of its length. Returns whether that saves at least
+/// `GAP_US_MIN`.
 fn comes_earlier(recording: &mut Recording, number: usize, part: u64) -> bool {
     let Some((before, rest)) = recording.actions.split_at_mut_checked(number) else { return false };
     let mut last = before.last().map(|stamped| stamped.when).unwrap_or_default();
     let by_us = rest.first().map_or(0, |first| (first.when.at_us - last.at_us) / part);
+
     for stamped in rest {
         let at_us = stamped.when.at_us.saturating_sub(by_us);
         stamped.when = last.max(Stamp { at_us, ..stamped.when });
@@ -428,11 +443,13 @@ fn comes_earlier(recording: &mut Recording, number: usize, part: u64) -> bool {
     by_us >= GAP_US_MIN
 }
 
-/// The same with fields as they are by default: all of them, and each that differs, also within a field.
+/// Returns `default`, and then copies of `value` that each have one field or nested field reset to its
+/// default.
 fn plainer<T: Serialize + DeserializeOwned + PartialEq + Clone>(value: &T, default: &T) -> Vec<T> {
     if value == default {
         return Vec::new();
     }
+
     let (Ok(own), Ok(usual)) = (json::value_of(value), json::value_of(default)) else {
         return Vec::new();
     };
@@ -440,20 +457,21 @@ fn plainer<T: Serialize + DeserializeOwned + PartialEq + Clone>(value: &T, defau
     [default.clone()].into_iter().chain(each).collect()
 }
 
-/// JSON with one field as it usually is, for each field that is not.
+/// Returns a copy of the JSON object `own` for each field that differs from `usual`, with that field reset.
 fn simpler(own: &Value, usual: &Value) -> Vec<Value> {
     let (Value::Object(own), Value::Object(usual)) = (own, usual) else { return Vec::new() };
     let mut all = Vec::new();
     for (name, value) in own.iter().filter(|(name, value)| usual.get(*name) != Some(value)) {
         let mut with = |value: Option<Value>| {
             let mut fields = own.clone();
-            // What is left out is as it is by default.
+            // A missing field deserialises to its default.
             match value {
                 Some(value) => fields.insert(name.clone(), value),
                 None => fields.remove(name),
             };
             all.push(Value::Object(fields));
         };
+
         let usual = usual.get(name);
         with(usual.cloned());
         let within = usual.map_or(Vec::new(), |usual| simpler(value, usual));

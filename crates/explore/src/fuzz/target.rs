@@ -1,4 +1,4 @@
-//! What a run is looked through for.
+//! The target of fuzzing and shrinking, and the observer that detects it.
 
 use super::fingerprint::Fingerprint;
 use crate::check::goal::{Goal, Lookout};
@@ -8,16 +8,16 @@ use crate::sim::{Event, Stepped, Watch, World};
 use crate::timeline::{Stamp, moment};
 use std::fmt;
 
-/// What a run is looked through for.
+/// The violation or goal that fuzzing looks for, and that shrinking preserves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// Any promise that falls.
+    /// A violation of any property.
     Any,
-    /// That this promise falls.
+    /// A violation of this property.
     Property(Property),
-    /// That this holds.
+    /// A state in which this goal holds.
     Goal(Goal),
-    /// A violation, of which the first has this fingerprint.
+    /// A run whose first violation has this fingerprint.
     Like(Fingerprint),
 }
 
@@ -32,7 +32,7 @@ impl fmt::Display for Target {
     }
 }
 
-/// One who looks a run through, and knows when it was found.
+/// Observes a run, and records when it first reaches the target.
 pub(super) struct Seeker {
     pub(super) checker: Checker,
     target: Seek,
@@ -46,7 +46,7 @@ enum Seek {
 }
 
 impl Seeker {
-    /// One who looks through a run that begins with this world.
+    /// Returns a monitor for a run that starts with `world`.
     pub(super) fn new(target: &Target, world: &World) -> Seeker {
         Seeker::of(target, world, Checker::new(world))
     }

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 /// Times get a logarithmic axis if the longest is this many times the shortest.
 const LOGARITHMIC_FROM: u64 = 12;
 
-/// Costs between two round numbers.
+/// An axis between two round numbers. A cost is a measured value, converted so that less is better.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct CostAxis {
     least: u64,
@@ -15,23 +15,25 @@ pub(super) struct CostAxis {
     pub(super) ticks: Vec<u64>,
 }
 
-/// 10, 20, 50, 100 and so on.
+/// Returns 10, 20, 50, 100 and so on.
 fn list_round_numbers() -> impl DoubleEndedIterator<Item = u64> {
     (1..11).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10_u64.pow(exponent)))
 }
 
 impl CostAxis {
-    /// An axis for these costs, with about that many ticks at most.
+    /// Returns an axis that covers `costs`, with at most about `ticks_max` ticks.
     pub(super) fn new(metric: Metric, costs: RangeInclusive<u32>, ticks_max: u64) -> CostAxis {
         let is_share = metric == Metric::Availability;
         let (low, high) = (if is_share { 0 } else { u64::from(*costs.start()) }, u64::from(*costs.end()));
         if low >= 10 && high >= LOGARITHMIC_FROM * low {
             return CostAxis::logarithmic(low, high, ticks_max);
         }
+
         // Ticks are labelled with three digits, so they must differ in those.
         let step_min = ((high - low) / ticks_max.saturating_sub(1).max(1)).max(high / 100);
         let step_min = if is_share { step_min.max(1000) } else { step_min };
         let step = list_round_numbers().find(|step| *step >= step_min).unwrap_or(high);
+
         let least = low / step * step;
         let most = high.next_multiple_of(step).max(least + step);
         let most = if is_share { most.min(MILLION.into()) } else { most };
@@ -49,7 +51,7 @@ impl CostAxis {
         CostAxis { least, most, is_logarithmic: true, ticks }
     }
 
-    /// Where a cost lies, from 0 to 1.
+    /// Returns the position of `cost` on the axis, from 0 to 1.
     pub(super) fn locate(&self, cost: u64) -> f64 {
         let scale = |cost: u64| if self.is_logarithmic { (cost as f64).ln() } else { cost as f64 };
         (scale(cost) - scale(self.least)) / (scale(self.most) - scale(self.least))

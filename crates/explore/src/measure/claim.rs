@@ -6,7 +6,7 @@ use super::results::Results;
 use crate::i18n::{Said, say};
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
-/// Longer operators come first.
+/// The comparison operators. Longer ones come first, so that `<=` is not read as `<`.
 const OPERATORS: [(&str, &[Ordering]); 5] =
     [("<=", &[Less, Equal]), (">=", &[Greater, Equal]), ("<", &[Less]), (">", &[Greater]), ("=", &[Equal])];
 
@@ -14,7 +14,7 @@ const OPERATORS: [(&str, &[Ordering]); 5] =
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MeasuredClaim(Vec<(Operand, &'static [Ordering], Operand)>);
 
-/// Curves are counted from 0.
+/// One side of a comparison. A `usize` is the index of a curve, from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Operand {
     Number(u64),
@@ -29,10 +29,12 @@ impl Operand {
         if text == "slider" {
             return experiment.slider().map(|_| Operand::Slider);
         }
+
         let Some((name, curve)) = text.strip_suffix(')').and_then(|call| call.split_once('(')) else {
             let number = text.trim_end_matches('%').trim_end_matches("ms");
             return experiment.metric().read(number).map(Operand::Number);
         };
+
         let curve = curve.trim().parse::<usize>().ok()?.checked_sub(1)?;
         experiment.settings().get(curve)?;
         Some(match name {
@@ -46,7 +48,8 @@ impl Operand {
         })
     }
 
-    /// A count is scaled like the number that it is compared with.
+    /// Returns the operand's value in the metric's internal unit. Counts are scaled too, because numeric
+    /// literals are.
     fn evaluate(self, results: &Results) -> Option<u64> {
         let distribution = |curve: usize| Some(results.curves().get(curve)?.distribution());
         let one = results.experiment().metric().read("1")?;
@@ -61,7 +64,7 @@ impl Operand {
 }
 
 impl MeasuredClaim {
-    /// Reads a claim about an experiment.
+    /// Parses a claim about an experiment.
     ///
     /// # Errors
     /// A sentence that says what to write.
@@ -76,13 +79,15 @@ impl MeasuredClaim {
                 Operand::parse(right.trim(), experiment)?,
             ))
         };
+
         let curves = experiment.settings().len();
         let comparison =
             |text: &str| read(text).ok_or_else(|| say!("measure-claim-usage", text = text.trim(), curves));
         text.split(" and ").map(comparison).collect::<Result<_, _>>().map(MeasuredClaim)
     }
 
-    /// Whether it holds once all trials have been run. The value of an unfinished trial is unknown, so no comparison with it holds.
+    /// Returns whether all trials have run and every comparison holds. A comparison with the value of an
+    /// unfinished trial never holds.
     #[must_use]
     pub fn holds(&self, results: &Results) -> bool {
         let holds = |(left, orderings, right): &(Operand, &[Ordering], Operand)| {
@@ -92,7 +97,7 @@ impl MeasuredClaim {
         results.is_complete() && self.0.iter().all(holds)
     }
 
-    /// Its comparisons with the measured values in them, such as `433.1 < 400`.
+    /// Formats the comparisons with the measured values filled in, such as `433.1 < 400`.
     #[must_use]
     pub fn fill_in(&self, results: &Results) -> String {
         let metric = results.experiment().metric();

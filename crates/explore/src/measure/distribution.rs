@@ -5,7 +5,7 @@ use super::metric::Metric;
 /// The cost of a trial that did not finish. It ranks last.
 const UNFINISHED: u32 = u32::MAX;
 
-/// A trial that stands for many.
+/// A statistic that selects one trial by its rank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Statistic {
@@ -15,7 +15,7 @@ pub enum Statistic {
     Median,
     /// 99 in 100 trials are at least as good.
     P99,
-    /// An unfinished trial, if there is one.
+    /// The longest time or the lowest availability; or an unfinished trial, if there is one.
     Worst,
 }
 
@@ -23,9 +23,9 @@ pub enum Statistic {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TrialResult {
-    /// Its number, from 0.
+    /// The trial's number, from 0.
     pub trial: u32,
-    /// `None` if it did not finish.
+    /// The measured value, or `None` if the trial did not finish.
     pub value: Option<u32>,
 }
 
@@ -33,7 +33,7 @@ pub struct TrialResult {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Distribution {
     metric: Metric,
-    /// The cost in the upper half, and the trial's number in the lower one.
+    /// Sorted keys, each with a trial's cost in the upper 32 bits and its number in the lower 32.
     ranked: Vec<u64>,
 }
 
@@ -59,7 +59,7 @@ impl Distribution {
         self.count() - self.ranked.partition_point(|key| (key >> 32) < u64::from(UNFINISHED))
     }
 
-    /// The trial of a rank, from 0.
+    /// Returns the trial at `rank`, where 0 is the best.
     #[must_use]
     pub fn get(&self, rank: usize) -> Option<TrialResult> {
         let trial = *self.ranked.get(rank)? as u32;
@@ -70,7 +70,8 @@ impl Distribution {
         Some((self.ranked.get(rank)? >> 32) as u32).filter(|cost| *cost != UNFINISHED)
     }
 
-    /// A percentile is the nearest rank, so it is always the value of a trial.
+    /// Returns the rank that `statistic` selects. Percentiles use the nearest rank, so each is the value of a
+    /// real trial.
     #[must_use]
     pub fn rank(&self, statistic: Statistic) -> usize {
         let percent = match statistic {
@@ -82,19 +83,19 @@ impl Distribution {
         (self.count() * percent).div_ceil(100).saturating_sub(1)
     }
 
-    /// `None` if that trial did not finish.
+    /// Returns the value of `statistic`, or `None` if its trial did not finish.
     #[must_use]
     pub fn value(&self, statistic: Statistic) -> Option<u32> {
         self.get(self.rank(statistic))?.value
     }
 
-    /// A key by which worse distributions come later.
+    /// Returns a sort key by which worse distributions come later.
     #[must_use]
     pub fn badness(&self, statistic: Statistic) -> impl Ord + use<> {
         (self.cost(self.rank(statistic)).unwrap_or(UNFINISHED), self.unfinished())
     }
 
-    /// `None` unless every trial has finished.
+    /// Returns the mean, or `None` unless every trial has finished.
     #[must_use]
     pub fn mean(&self) -> Option<u32> {
         let sum: Option<u64> = (0..self.count()).map(|rank| self.get(rank)?.value.map(u64::from)).sum();

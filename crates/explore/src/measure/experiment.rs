@@ -1,4 +1,4 @@
-//! An experiment as it is typed: the same lines in a lesson, an address and on the command line.
+//! Parses the text of an experiment. Lessons, URLs and the command line use the same lines.
 
 use super::metric::Metric;
 use super::presets::{find_preset, preset_names};
@@ -9,21 +9,21 @@ use crate::sim::Seed;
 use crate::spelling::shortened;
 use std::fmt;
 
-/// The most settings that an experiment compares.
+/// The maximum number of settings that an experiment compares.
 pub const SETTINGS_MAX: usize = 6;
-/// The most trials of each setting.
+/// The maximum number of trials of each setting.
 pub const TRIALS_MAX: u32 = 1_000_000;
-/// The same on the page and in a lesson.
+/// The maximum number of trials of each setting on the page and in a lesson.
 pub const INTERACTIVE_TRIALS_MAX: u32 = 10_000;
 const TEXT_MAX: usize = 4000;
 
-/// What is measured, in which settings, and on which seeds.
+/// The definition of an experiment: a metric, the settings to compare, and the seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Experiment {
     /// The metric or preset, and the other lines as they were typed.
     name: String,
     typed: Vec<Line>,
-    /// What all settings share.
+    /// The parameters that all settings share.
     base: TrialSetting,
     varied: Option<(&'static str, Vec<String>)>,
     slider: Option<Slider>,
@@ -32,11 +32,12 @@ pub struct Experiment {
     settings: Vec<TrialSetting>,
 }
 
-/// Why a text is no experiment.
+/// An error in the text of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ExperimentError {
-    /// The line, from 1. It is that of the name if the lines are wrong only together.
+    /// The line number, from 1. If lines are wrong only in combination, it is the line of the experiment's
+    /// name.
     pub line: usize,
     /// What is wrong, in whole sentences.
     pub what: Said,
@@ -69,7 +70,7 @@ impl Line {
         Line { number, key: key.into(), value: value.into() }
     }
 
-    /// The parameter that it sets, varies or moves.
+    /// Returns the parameter that this line sets, varies or puts on a slider.
     fn parameter(&self, metric: Metric) -> Option<&'static str> {
         let is_nested = self.key == "vary" || self.key == "slider";
         find_parameter(metric, if is_nested { split(&self.value).0 } else { &self.key }).ok()
@@ -79,14 +80,16 @@ impl Line {
         self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| is_same_parameter(a, b))
     }
 
-    /// Whether both lines can't hold. A slider beside the values of the same parameter is one more setting.
+    /// Returns whether the two lines contradict each other. `vary` and `slider` may name the same parameter:
+    /// the slider then adds a setting.
     fn conflicts_with(&self, other: &Line, metric: Metric) -> bool {
         let is_pair = [self, other].iter().all(|line| line.key == "vary" || line.key == "slider");
         self.key == other.key || !is_pair && self.has_parameter_of(other, metric)
     }
 }
 
-/// The lines of a preset that the user's own don't replace. A slider goes with the comparison to which it would add a setting.
+/// Merges a preset with the user's lines, which take precedence. The user's `vary` also removes the preset's
+/// slider if that would add a setting to a comparison.
 fn merge(preset: &[Line], typed: &[Line], metric: Metric) -> Vec<Line> {
     let is_varied = |slider: &Line| {
         preset.iter().chain(typed).any(|line| line.key == "vary" && line.has_parameter_of(slider, metric))
@@ -107,7 +110,7 @@ fn write_lines(name: &str, lines: &[Line]) -> String {
 }
 
 impl Experiment {
-    /// Reads the name of a metric or a preset, and then a parameter in each line.
+    /// Parses an experiment: the name of a metric or a preset, and then one parameter per line.
     ///
     /// # Errors
     /// The first line that can't be read, or why a setting makes no sense.
@@ -115,7 +118,7 @@ impl Experiment {
         Experiment::parse_with(text, TRIALS_MAX)
     }
 
-    /// The same with at most [`INTERACTIVE_TRIALS_MAX`] trials.
+    /// Like [`Experiment::parse`], but allows at most [`INTERACTIVE_TRIALS_MAX`] trials.
     ///
     /// # Errors
     /// As [`Experiment::parse`].
@@ -128,11 +131,13 @@ impl Experiment {
         if text.len() > TEXT_MAX {
             return Err(at_line(1)(say!("measure-too-long", most = TEXT_MAX)));
         }
+
         let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
         let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
         let (first, name) = lines.next().unwrap_or((1, ""));
         let typed: Vec<Line> = lines.map(|(number, line)| Line::new(number, line)).collect();
         let (mut experiment, preset) = Experiment::named(name, first).map_err(at_line(first))?;
+
         let metric = experiment.metric();
         for (at, line) in typed.iter().enumerate() {
             if typed[..at].iter().any(|earlier| earlier.conflicts_with(line, metric)) {
@@ -140,17 +145,20 @@ impl Experiment {
                 return Err(at_line(line.number)(say!("measure-twice", name = name.unwrap_or(&line.key))));
             }
         }
+
         let lines = merge(&preset, &typed, metric);
-        // The slider has to be there before it can be moved.
+        // Apply `at` last, since it needs the slider.
         let (moves, others): (Vec<_>, Vec<_>) = lines.iter().partition(|line| line.key == "at");
         for line in others.into_iter().chain(moves) {
             experiment.take(line, trials_max).map_err(at_line(line.number))?;
         }
+
         experiment.typed = typed;
         experiment.finish().map_err(at_line(first))
     }
 
-    /// The bare experiment of a name, and the lines of its preset.
+    /// Looks up a metric or preset by name. Returns an experiment with default values, and the preset's
+    /// lines.
     fn named(typed: &str, line: usize) -> Result<(Experiment, Vec<Line>), Said> {
         let name = typed.to_ascii_lowercase();
         let mut words = find_preset(&name).into_iter().flatten();
@@ -159,6 +167,7 @@ impl Experiment {
             let metrics = all(Metric::ALL.map(Metric::name));
             return Err(say!("measure-no-experiment", name = typed, metrics, presets = all(preset_names())));
         };
+
         let preset = words.map(|word| Line::new(line, word)).collect();
         let experiment = Experiment {
             name,
@@ -212,7 +221,8 @@ impl Experiment {
         Ok(())
     }
 
-    /// Works out the settings. The slider's ends are checked too, so that moving it can't fail.
+    /// Computes and validates the settings. Both ends of the slider are checked too, so that moving it can't
+    /// fail.
     fn finish(mut self) -> Result<Experiment, Said> {
         for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
             self.list_settings(end)?;
@@ -230,6 +240,7 @@ impl Experiment {
             Some(slider) => changed(&self.base, slider.name, &slider.value(slider_at))?,
             None => self.base.clone(),
         };
+
         let mut settings = Vec::new();
         if let Some((name, values)) = &self.varied {
             for value in values {
@@ -239,13 +250,14 @@ impl Experiment {
         if self.varied.is_none() || self.slider_curve().is_some() {
             settings.push(moved);
         }
+
         if settings.len() > SETTINGS_MAX {
             return Err(say!("measure-too-many-settings", count = settings.len(), most = SETTINGS_MAX));
         }
         settings.iter().try_for_each(TrialSetting::check).map(|()| settings)
     }
 
-    /// The same experiment with its slider at another number.
+    /// Returns a copy of the experiment with its slider moved to `at`.
     ///
     /// # Errors
     /// If it has no slider, or the slider does not have this number.
@@ -257,49 +269,50 @@ impl Experiment {
         moved.finish()
     }
 
-    /// The metric or the preset that it was asked for by.
+    /// Returns the name of the metric or preset, from the first line.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The keys and values of the lines after its name.
+    /// Returns the keys and values of the lines after the name.
     pub fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {
         self.typed.iter().map(|line| (line.key.as_str(), line.value.as_str()))
     }
 
-    /// A text from which [`Experiment::parse`] reads it again.
+    /// Formats the experiment so that [`Experiment::parse`] can read it back.
     #[must_use]
     pub fn text(&self) -> String {
         write_lines(&self.name, &self.typed)
     }
 
-    /// The same with the preset written out.
+    /// Like [`Experiment::text`], but with a preset replaced by its lines.
     #[must_use]
     pub fn expanded(&self) -> String {
         let preset = find_preset(&self.name).into_iter().flatten().skip(1).map(|word| Line::new(0, word));
         write_lines(self.metric().name(), &merge(&Vec::from_iter(preset), &self.typed, self.metric()))
     }
 
-    /// What it measures.
+    /// Returns the quantity that is measured.
     #[must_use]
     pub fn metric(&self) -> Metric {
         self.base.metric
     }
 
-    /// The settings that it compares; at least one.
+    /// Returns the settings to compare. There is at least one.
     #[must_use]
     pub fn settings(&self) -> &[TrialSetting] {
         &self.settings
     }
 
-    /// Its slider.
+    /// Returns the slider, if the experiment has one.
     #[must_use]
     pub fn slider(&self) -> Option<&Slider> {
         self.slider.as_ref()
     }
 
-    /// The index of the slider's own setting. A slider of another parameter than the varied one has none, and changes all settings.
+    /// Returns the index of the setting that the slider controls. `None` if there is no slider, or if it
+    /// moves a parameter that all settings share.
     #[must_use]
     pub fn slider_curve(&self) -> Option<usize> {
         let slider = self.slider.as_ref()?;
@@ -307,7 +320,7 @@ impl Experiment {
         is_same_parameter(name, slider.name).then_some(values.len())
     }
 
-    /// The parameter that tells its settings apart.
+    /// Returns the parameter in which the settings differ.
     pub(super) fn compared(&self) -> &'static str {
         let varied = self.varied.as_ref().map(|(name, _)| *name);
         varied.or(self.slider.as_ref().map(|slider| slider.name)).unwrap_or("servers")
@@ -319,7 +332,7 @@ impl Experiment {
         self.trials
     }
 
-    /// The seed of a trial, counted from 0. It is the same in all settings.
+    /// Returns the seed of a trial, counted from 0. All settings use the same seeds.
     #[must_use]
     pub fn seed(&self, trial: u32) -> u64 {
         self.first_seed.wrapping_add(trial.into())

@@ -3,7 +3,7 @@
 use crate::i18n::{Said, say};
 use crate::sim::options::numbers::{decimal, ms_text};
 
-/// All writes, in parts per million.
+/// An availability of 100%, in parts per million.
 pub(super) const MILLION: u32 = 1_000_000;
 
 /// What a trial measures.
@@ -21,7 +21,7 @@ pub enum Metric {
 impl Metric {
     pub(super) const ALL: [Metric; 3] = [Metric::Failover, Metric::Commit, Metric::Availability];
 
-    /// Its name on the command line.
+    /// Returns the metric's name on the command line.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -37,23 +37,24 @@ impl Metric {
         if self == Metric::Availability { "percent" } else { "ms" }
     }
 
-    /// Turns a value into a number for which less is better, and back.
+    /// Converts a value to a cost, for which less is better. The conversion is its own inverse.
     pub(super) fn cost(self, value: u32) -> u32 {
         if self == Metric::Availability { MILLION.saturating_sub(value) } else { value }
     }
 
-    /// A value in milliseconds or percent, with all its decimals.
+    /// Formats a value in milliseconds or percent, with all its decimals.
     #[must_use]
     pub fn exact(self, value: u32) -> String {
         if self == Metric::Availability { write_decimal(value, 10_000) } else { ms_text(value.into()) }
     }
 
-    /// Reads what [`Metric::exact`] writes.
+    /// Parses the output of [`Metric::exact`].
     pub(super) fn read(self, text: &str) -> Option<u64> {
         decimal(text, if self == Metric::Availability { 10_000 } else { 1000 })
     }
 
-    /// A value with its unit and about three digits. It is cut off, so that 94.99% does not look like 95%.
+    /// Formats a value with its unit and about three digits. It rounds down, so that 94.99% does not look
+    /// like 95%.
     #[must_use]
     pub fn rounded(self, value: u32) -> Said {
         let cut = |step: u32, unit: u32| write_decimal(value - value % step, unit);

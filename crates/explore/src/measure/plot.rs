@@ -6,15 +6,15 @@ use super::metric::Metric;
 use super::results::Results;
 
 pub(super) const FONT_PX: f64 = 13.0;
-/// The room for the labels of the axes.
+/// The margins around the plot, which hold the labels of the axes.
 const MARGIN_LEFT_PX: f64 = 58.0;
 const MARGIN_BOTTOM_PX: f64 = 24.0;
 const MARGIN_TOP_PX: f64 = 22.0;
 const MARGIN_RIGHT_PX: f64 = 26.0;
-/// Unfinished trials stand in columns to the right of the axis, one for each curve that has some.
+/// The width of a column of unfinished trials. Each curve that has some gets one, to the right of the axis.
 const COLUMN_PX: f64 = 9.0;
 const TICK_PX: f64 = 64.0;
-/// A curve is drawn through about this many ranks, and through all of as many last ones.
+/// A curve is drawn through about this many sampled trials, and through each of its worst `VERTICES` trials.
 const VERTICES: usize = 160;
 /// The gap between a curve and its label.
 pub(super) const LABEL_GAP_PX: f64 = 9.0;
@@ -23,9 +23,9 @@ pub(super) const LABEL_GAP_PX: f64 = 9.0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PlotPoint {
-    /// The index of its curve.
+    /// The index of the trial's curve.
     pub curve: usize,
-    /// Its rank there, from 0.
+    /// The trial's rank on that curve, from 0.
     pub rank: usize,
 }
 
@@ -41,7 +41,7 @@ impl PlotPoint {
 pub(super) struct CurveLabel {
     pub(super) curve: usize,
     pub(super) text: String,
-    /// The point of the curve that it names.
+    /// The point on the curve that the label is attached to.
     pub(super) anchor: (f64, f64),
     pub(super) is_left: bool,
 }
@@ -62,7 +62,7 @@ pub struct Plot {
     distributions: Vec<Distribution>,
 }
 
-/// An estimate, since a layout must not wait for a font.
+/// Estimates the width of a text in pixels, so that the layout does not depend on a loaded font.
 pub(super) fn estimate_width(text: &str) -> f64 {
     text.chars().map(|letter| if letter < '\u{2e80}' { 0.6 } else { 1.0 }).sum::<f64>() * FONT_PX
 }
@@ -74,9 +74,11 @@ impl Plot {
         let distributions: Vec<Distribution> = results.curves().iter().map(|it| it.distribution()).collect();
         let columns = distributions.iter().filter(|it| it.unfinished() > 0).count() as f64;
         let right = width - MARGIN_RIGHT_PX - columns * COLUMN_PX;
+
         let last_finished = |it: &Distribution| it.cost((it.count() - it.unfinished()).checked_sub(1)?);
         let low = distributions.iter().filter_map(|it| it.cost(0)).min().unwrap_or(0);
         let high = distributions.iter().filter_map(last_finished).max().unwrap_or(1_000_000);
+
         let metric = results.experiment().metric();
         let mut plot = Plot {
             metric,
@@ -90,6 +92,7 @@ impl Plot {
             labels: Vec::new(),
             distributions,
         };
+
         let vertices: Vec<_> = (0..results.curves().len()).flat_map(|curve| plot.trace(curve)).collect();
         for (index, curve) in results.curves().iter().enumerate() {
             plot.labels.extend(plot.place_label(index, &curve.label().to_string(), &vertices));
@@ -97,7 +100,7 @@ impl Plot {
         plot
     }
 
-    /// One for each curve.
+    /// Returns the distribution of each curve.
     #[must_use]
     pub fn distributions(&self) -> &[Distribution] {
         &self.distributions
@@ -111,13 +114,13 @@ impl Plot {
         self.bottom - (self.bottom - self.top) * share
     }
 
-    /// Where a curve's unfinished trials stand.
+    /// Returns the x coordinate of the column with a curve's unfinished trials.
     pub(super) fn column_x(&self, curve: usize) -> f64 {
         let before = self.distributions[..curve].iter().filter(|it| it.unfinished() > 0).count();
         self.right + COLUMN_PX * (before as f64 + 2.0)
     }
 
-    /// Where a trial is drawn.
+    /// Returns the pixel position of a trial.
     #[must_use]
     pub fn locate(&self, PlotPoint { curve, rank }: PlotPoint) -> Option<(f64, f64)> {
         let distribution = self.distributions.get(curve).filter(|it| rank < it.count())?;
@@ -125,7 +128,7 @@ impl Plot {
         Some((x, self.y((rank + 1) as f64 / distribution.count() as f64)))
     }
 
-    /// The trial that is drawn nearest to a place.
+    /// Returns the trial that is drawn nearest to a pixel position.
     #[must_use]
     pub fn find_nearest(&self, x: f64, y: f64) -> Option<PlotPoint> {
         let curves = self.distributions.iter().enumerate();
@@ -137,14 +140,15 @@ impl Plot {
         points.min_by_key(distance)
     }
 
-    /// The trial that stands for a statistic.
+    /// Returns the trial of a curve that `statistic` selects.
     #[must_use]
     pub fn find(&self, curve: usize, statistic: Statistic) -> Option<PlotPoint> {
         let distribution = self.distributions.get(curve).filter(|it| it.count() > 0)?;
         Some(PlotPoint { curve, rank: distribution.rank(statistic) })
     }
 
-    /// The ranks through which a curve's finished trials are drawn. The tail is drawn exactly, since its points are far apart.
+    /// Returns the points through which a curve's finished trials are drawn. The tail is not sampled, since
+    /// its points are far apart.
     pub(super) fn list_vertices(&self, curve: usize) -> impl Iterator<Item = (f64, f64)> {
         let distribution = &self.distributions[curve];
         let finished = distribution.count() - distribution.unfinished();
@@ -160,6 +164,7 @@ impl Plot {
             let (x, y) = (self.column_x(curve), corners.last().map_or(self.bottom, |(_, y)| *y));
             corners.extend([(x, y), (x, self.top)]);
         }
+
         let mut traced = Vec::new();
         let (mut x, mut y) = (corners.first().map_or(0.0, |(x, _)| *x), self.bottom);
         for (next_x, next_y) in corners {
@@ -174,7 +179,7 @@ impl Plot {
         traced
     }
 
-    /// Tries both sides at many heights, and takes the place that covers least.
+    /// Places a curve's label: tries both sides at many heights, and takes the position that covers least.
     fn place_label(&self, curve: usize, text: &str, traced: &[(usize, f64, f64)]) -> Option<CurveLabel> {
         let count = self.distributions[curve].count();
         let anchors = (1..20).filter_map(|step| self.locate(PlotPoint { curve, rank: count * step / 20 }));
@@ -197,7 +202,8 @@ impl Plot {
             from - gap < other_to && other_from - gap < to && (other.anchor.1 - y).abs() < FONT_PX * 1.3
         });
         let is_outside = from < self.left || to > self.size.0;
-        // Among free places, those a little above the median's line look best.
+
+        // Among free positions, prefer those a little above the median's line.
         (y - self.y(0.7)).abs() / (self.bottom - self.top) * 20.0
             + 15.0 * f64::from(u8::from(is_on_line(self.y(0.5))))
             + 8.0 * covered.count() as f64
@@ -207,7 +213,7 @@ impl Plot {
 }
 
 impl CurveLabel {
-    /// Its left and right edges.
+    /// Returns the label's left and right edges.
     pub(super) fn span(&self) -> (f64, f64) {
         let width = estimate_width(&self.text);
         let from =

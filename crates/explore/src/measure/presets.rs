@@ -1,11 +1,11 @@
-//! Experiments that have a name.
+//! The predefined experiments, such as `figure-16`.
 
 /// The network and disks of §9.3. Its source gives only their sum, a broadcast time of about 15 ms, so the split is our assumption.
 const LAN: &str = "failover latency=0.1-0.3 fsync=1-10 logs=uneven";
 /// The simulated network of D9.4, which has no disks.
 const WAN: &str = "failover latency=30-40 fsync=0 timers=fresh";
 
-/// Each with its name, and its words in parts.
+/// Each preset's name and its space-separated lines, in two parts so that presets can share the first.
 const PRESETS: [(&str, [&str; 2]); 7] = [
     (
         "figure-16",
@@ -36,7 +36,7 @@ pub fn preset_names() -> impl Iterator<Item = &'static str> {
     PRESETS.iter().map(|(name, _)| *name)
 }
 
-/// A preset's metric, and then its parameters.
+/// Returns the lines of a preset: its metric, and then its parameters.
 pub(super) fn find_preset(name: &str) -> Option<impl Iterator<Item = &'static str> + use<>> {
     let (_, parts) = PRESETS.iter().find(|(known, _)| *known == name)?;
     Some(parts.iter().flat_map(|part| part.split(' ')))

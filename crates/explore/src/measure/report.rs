@@ -1,4 +1,4 @@
-//! Results in words, and as CSV.
+//! Formats the results of an experiment as sentences and as CSV.
 
 use super::distribution::{Distribution, Statistic};
 use super::metric::Metric;
@@ -8,7 +8,7 @@ use crate::i18n::{Said, say};
 use std::fmt::Write as _;
 
 impl Metric {
-    /// A trial's value with its unit, or that it did not finish.
+    /// Formats a trial's value with its unit, or says that the trial did not finish.
     #[must_use]
     pub fn describe(self, value: Option<u32>) -> Said {
         value.map_or_else(|| say!("measure-unfinished"), |value| self.rounded(value))
@@ -16,7 +16,7 @@ impl Metric {
 }
 
 impl Results {
-    /// What is measured, and what is compared.
+    /// Returns a title that names the metric and the compared parameter.
     #[must_use]
     pub fn title(&self) -> Said {
         let experiment = self.experiment();
@@ -27,6 +27,7 @@ impl Results {
             "within" => say!("measure-deadline"),
             _ => setting.label("within"),
         };
+
         let what = say!("measure-title", metric, within);
         match self.curves().len() {
             1 => what,
@@ -34,7 +35,7 @@ impl Results {
         }
     }
 
-    /// What all settings share, and the number of trials.
+    /// Returns a line with the notable parameters that all settings share, and the number of trials.
     #[must_use]
     pub fn conditions(&self) -> String {
         let experiment = self.experiment();
@@ -54,17 +55,20 @@ impl Results {
         Some([name_parameter(name), self.experiment().settings().last()?.label(name)])
     }
 
-    /// One sentence about the 99th percentiles: that of the slider's curve or the best one, and the one farthest from it.
+    /// Returns a sentence that compares two 99th percentiles: that of the slider's curve, or else of the best
+    /// one, with that of the worst curve. If the slider's curve is the worst, it is compared with the best.
     #[must_use]
     pub fn finding(&self) -> Option<Said> {
         let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
         let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
+
         let badness = |it: &Distribution| it.badness(Statistic::P99);
         let best = curves.iter().min_by_key(|(_, _, it)| badness(it))?;
         let worst = curves.iter().max_by_key(|(_, _, it)| badness(it))?;
         let own = curves.iter().find(|(index, ..)| Some(*index) == self.experiment().slider_curve());
         let subject = own.unwrap_or(best);
         let other = if badness(&subject.2) == badness(&worst.2) { best } else { worst };
+
         let metric = self.experiment().metric();
         let clause = |(_, curve, distribution): &(usize, &Curve, Distribution), is_short: bool| {
             let (label, trials) = (curve.label(), distribution.count());
@@ -74,6 +78,7 @@ impl Results {
                 None => say!("measure-no-p99", label, count = distribution.unfinished(), trials),
             }
         };
+
         let first = clause(subject, false);
         Some(match other.0 == subject.0 {
             true => say!("measure-finding", first),
@@ -84,7 +89,7 @@ impl Results {
         })
     }
 
-    /// A curve's trial of some rank: its setting, its value, and how it compares.
+    /// Describes one trial: its setting, value, rank and seed.
     #[must_use]
     pub fn describe(&self, curve: usize, distribution: &Distribution, rank: usize) -> Option<Said> {
         let (result, experiment) = (distribution.get(rank)?, self.experiment());
@@ -99,13 +104,13 @@ impl Results {
         ))
     }
 
-    /// A line for each trial. The value of an unfinished one is empty.
+    /// Returns CSV with a line for each trial. The value of an unfinished trial is empty.
     #[must_use]
     pub fn to_csv(&self) -> String {
         let (experiment, metric) = (self.experiment(), self.experiment().metric());
         let mut csv = format!("setting,seed,finished,{}_{}\n", metric.name(), metric.unit());
         for curve in self.curves() {
-            // It is written from the parsed setting, and so needs no quotes.
+            // The name is generated from the parsed setting, so it needs no CSV quoting.
             let name = curve.name();
             for (trial, value) in (0..).zip(curve.values()) {
                 let text = value.map(|value| metric.exact(value)).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The values of an experiment, as far as they are known.
+//! Runs the trials of an experiment, and stores their values.
 
 use super::distribution::Distribution;
 use super::experiment::Experiment;
@@ -10,7 +10,7 @@ use crate::i18n::Said;
 /// A thread takes this many trials at once, since one may take only microseconds.
 const BATCH: u32 = 32;
 
-/// One setting and the values of its first trials.
+/// One setting, and the values of the trials that have run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Curve {
     setting: TrialSetting,
@@ -19,13 +19,13 @@ pub struct Curve {
 }
 
 impl Curve {
-    /// What tells it from the other curves, in words.
+    /// Returns the curve's label: its value of the compared parameter.
     #[must_use]
     pub fn label(&self) -> Said {
         self.setting.label(self.compared)
     }
 
-    /// The same as it is typed, such as `election=150-300`.
+    /// Returns the compared parameter in the syntax of an experiment, such as `election=150-300`.
     #[must_use]
     pub fn name(&self) -> String {
         let name = if self.compared == "timeout" { "election" } else { self.compared };
@@ -38,7 +38,7 @@ impl Curve {
         &self.values
     }
 
-    /// The same by rank.
+    /// Returns the values sorted from best to worst.
     #[must_use]
     pub fn distribution(&self) -> Distribution {
         Distribution::new(self.setting.metric, &self.values)
@@ -53,7 +53,7 @@ pub struct Results {
 }
 
 impl Results {
-    /// Before the first trial.
+    /// Returns empty results, in which no trial has run.
     #[must_use]
     pub fn new(experiment: Experiment) -> Results {
         let compared = experiment.compared();
@@ -61,18 +61,21 @@ impl Results {
         Results { curves: experiment.settings().iter().map(curve).collect(), experiment }
     }
 
-    /// Runs the missing trials, the settings in turns, until `go_on` returns false. The values don't depend on the number of threads.
+    /// Runs the missing trials, alternating between the settings, until `go_on` returns false. The values
+    /// don't depend on the number of threads.
     #[must_use]
     pub fn complete(mut self, threads: usize, mut go_on: impl FnMut(&Results) -> bool + Send) -> Results {
         let experiment = self.experiment.clone();
         let known: Vec<u32> = self.curves.iter().map(|curve| curve.values.len() as u32).collect();
         let (count, trials) = (known.len() as u64, experiment.trials());
+
         let work = |batch: u64| {
             let curve = (batch % count) as usize;
             let first = known[curve] + (batch / count) as u32 * BATCH;
             let measure = |trial| experiment.settings()[curve].measure(experiment.seed(trial));
             (first..trials.min(first + BATCH)).map(measure).collect::<Vec<_>>()
         };
+
         for_seeds(0..count * u64::from(trials.div_ceil(BATCH)), threads, work, |batch, values| {
             self.curves[(batch % count) as usize].values.extend(values);
             go_on(&self)
@@ -80,7 +83,7 @@ impl Results {
         self
     }
 
-    /// The results of another experiment, with the values of the settings that both have.
+    /// Returns results for another experiment, which reuse the values of the settings that both have.
     #[must_use]
     pub fn reused_for(&self, experiment: Experiment) -> Results {
         let mut results = Results::new(experiment);
@@ -90,7 +93,8 @@ impl Results {
         results
     }
 
-    /// Takes the values of consecutive seeds for each curve that has this setting and needs this seed next.
+    /// Appends the values of consecutive seeds to each curve that has this setting and needs `first_seed`
+    /// next.
     pub fn add(&mut self, setting: &TrialSetting, first_seed: u64, values: &[Option<u32>]) {
         for curve in self.curves.iter_mut().filter(|curve| curve.setting == *setting) {
             if self.experiment.seed(curve.values.len() as u32) == first_seed {
@@ -100,19 +104,19 @@ impl Results {
         }
     }
 
-    /// What is measured.
+    /// Returns the experiment that these results belong to.
     #[must_use]
     pub fn experiment(&self) -> &Experiment {
         &self.experiment
     }
 
-    /// One for each setting.
+    /// Returns one curve for each setting.
     #[must_use]
     pub fn curves(&self) -> &[Curve] {
         &self.curves
     }
 
-    /// How many trials have been run, and how many there are.
+    /// Returns the number of trials that have run, and the total number.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         let done = self.curves.iter().map(|curve| curve.values.len()).sum();

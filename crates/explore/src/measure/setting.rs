@@ -1,4 +1,4 @@
-//! Everything but the seed that a trial depends on.
+//! The parameter values of one setting of an experiment. Together with a seed they determine a trial.
 
 use super::metric::Metric;
 use crate::i18n::{Said, all, say};
@@ -130,6 +130,7 @@ impl TrialSetting {
     pub(super) fn set(&mut self, name: &str, typed: &str) -> Result<(), Said> {
         self.read(name, typed.trim_end_matches("ms").trim())
             .map_err(|why| say!("measure-wrong-value", name, value = typed, why))?;
+
         self.is_heartbeat_set |= name == "heartbeat";
         if !self.is_heartbeat_set {
             self.options.heartbeat_us = self.options.election.min_us / 2;
@@ -158,13 +159,15 @@ impl TrialSetting {
         Ok(())
     }
 
-    /// Why no trial of it could measure anything, if none could.
+    /// Returns an error if no trial of this setting could measure anything.
     pub(super) fn check(&self) -> Result<(), Said> {
         self.setup(0).check_new().map_err(|why| say!("measure-sentence", why))?;
+
         let (servers, down) = (u32::from(self.servers), u32::from(self.down));
         if 2 * down >= servers {
             return Err(say!("measure-no-majority", servers, down));
         }
+
         let has_crash = self.metric == Metric::Failover && !self.has_fresh_timers;
         if has_crash && down == 0 {
             return Err(say!("measure-no-crash"));
@@ -172,6 +175,7 @@ impl TrialSetting {
         if has_crash && self.options.heartbeat_us >= self.options.election.min_us {
             return Err(say!("measure-no-stable-leader"));
         }
+
         let first_fault_us = self.fault.map_or(0, |_| self.every_us);
         if self.metric == Metric::Availability && self.duration_us <= first_fault_us.max(self.within_us) {
             return Err(say!("measure-too-short"));
@@ -179,7 +183,8 @@ impl TrialSetting {
         self.check_fault()
     }
 
-    /// A schedule that finds too few servers does nothing, which would pass for perfect availability.
+    /// Rejects a fault that needs more servers. It would never occur, which would look like perfect
+    /// availability.
     fn check_fault(&self) -> Result<(), Said> {
         let least = match self.fault.filter(|_| self.metric == Metric::Availability) {
             Some(Fault::Links(preset)) => preset.servers_min(),
@@ -193,12 +198,12 @@ impl TrialSetting {
         Setup { options: self.options.clone(), seed: Seed(seed), ..Setup::new(self.servers, 0) }
     }
 
-    /// A parameter's value as it is typed.
+    /// Formats a parameter's value in the syntax of an experiment.
     pub(super) fn value(&self, name: &str) -> String {
         match name {
             "servers" => self.servers.to_string(),
             "down" => self.down.to_string(),
-            // Both ends, even if they are equal, as in Figure 16.
+            // Show both ends of the range even if they are equal, as Figure 16 does.
             "timeout" | "election" => {
                 let TimerRange { min_us, max_us } = self.options.election;
                 format!("{}-{}", ms_text(min_us), ms_text(max_us))
@@ -215,7 +220,7 @@ impl TrialSetting {
         }
     }
 
-    /// A parameter's value in words that are short enough for a curve.
+    /// Describes a parameter's value briefly enough to label a curve.
     pub(super) fn label(&self, name: &str) -> Said {
         let value = self.value(name).replace('-', "–");
         let kind = match (name, find_option(name).map(|row| row.field)) {

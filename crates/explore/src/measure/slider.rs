@@ -1,4 +1,4 @@
-//! A parameter whose value has a number that the user can move.
+//! The slider with which the user changes one parameter of an experiment.
 
 use super::metric::Metric;
 use super::setting::find_parameter;
@@ -11,11 +11,11 @@ use std::ops::RangeInclusive;
 pub struct Slider {
     /// The parameter's name.
     pub name: &'static str,
-    /// The numbers that it can be at.
+    /// The slider's range.
     pub range: RangeInclusive<u32>,
-    /// The number that it is at.
+    /// The slider's current position.
     pub at: u32,
-    /// The parameter's value before and after the number.
+    /// The text of the parameter's value before and after the slider's number.
     around: (String, String),
 }
 

@@ -1,4 +1,5 @@
-//! The plot as SVG. Its own colours are for white paper, and the page's style sheet replaces them by class.
+//! Renders the plot as SVG. The built-in colours suit white paper; the page's style sheet overrides them by
+//! class.
 
 use super::distribution::Statistic;
 use super::experiment::SETTINGS_MAX;
@@ -38,7 +39,7 @@ fn wrap(text: &str, width: f64) -> Vec<String> {
 }
 
 impl Results {
-    /// A file with the title, the finding, the plot and the conditions.
+    /// Returns a standalone SVG file with the title, the summary sentence, the plot and the conditions.
     #[must_use]
     pub fn to_svg(&self) -> String {
         let (width, plot_height) = FILE_SIZE_PX;
@@ -47,6 +48,7 @@ impl Results {
         let above = self.finding().map(String::from).into_iter().chain(partial);
         let above: Vec<String> = above.flat_map(|text| wrap(&text, width)).collect();
         let below = wrap(&self.conditions(), width);
+
         let plot_top = 36.0 + LINE_PX * above.len() as f64;
         let draw_lines = |lines: &[String], top: f64| -> String {
             (0..)
@@ -54,6 +56,7 @@ impl Results {
                 .map(|(n, line)| draw_text((12.0, top + LINE_PX * f64::from(n)), "", line))
                 .collect()
         };
+
         let title = self.title().to_string();
         format!(
             r##"{}<title>{}</title><rect width="100%" height="100%" fill="#ffffff"/><g fill="#12202b">{}{}{}</g><g transform="translate(0 {plot_top})">{}</g></svg>{}"##,
@@ -69,7 +72,7 @@ impl Results {
 }
 
 impl Plot {
-    /// The axes and curves alone.
+    /// Returns an SVG with only the axes and the curves.
     #[must_use]
     pub fn to_svg(&self) -> String {
         format!("{}{}</svg>", open_svg(self.size), self.draw())
@@ -81,7 +84,8 @@ impl Plot {
         [self.draw_axes()].into_iter().chain(curves).chain(labels).collect()
     }
 
-    /// The slider's curve always has the last colour, which is the page's accent.
+    /// Returns the index of a curve's colour. The slider's curve always has the last one, which is the page's
+    /// accent.
     #[must_use]
     pub fn colour_index(&self, curve: usize) -> usize {
         if self.slider_curve == Some(curve) { SETTINGS_MAX - 1 } else { curve }
@@ -104,17 +108,20 @@ impl Plot {
                 &self.metric.rounded(value).to_string(),
             );
         }
+
         for (share, name) in [(0.0, "none"), (0.5, "median"), (0.99, "p99")] {
             let (y, text) = (self.y(share), say!("measure-share", name).to_string());
             grid += &format!("M{left} {y:.1}H{right:.1}");
             texts += &draw_text((left - 7.0, y + 4.0), r#"text-anchor="end""#, &text);
         }
+
         let heading = say!("measure-y-axis", metric = self.metric.name()).to_string();
         texts += &draw_text((left, top - 9.0), "", &heading);
         if self.distributions().iter().any(|it| it.unfinished() > 0) {
             let text = say!("measure-unfinished").to_string();
             texts += &draw_text((self.size.0, top - 9.0), r#"text-anchor="end""#, &text);
         }
+
         format!(
             r##"<path class="plot-grid" d="{grid}" stroke="#d5dee4"/><g class="plot-axes" fill="#445867">{texts}</g>"##
         )
@@ -124,12 +131,14 @@ impl Plot {
         let width = if self.slider_curve == Some(curve) { 3.5 } else { 2.0 };
         let stroke =
             format!(r#"fill="none" stroke="currentColor" stroke-width="{width}" stroke-linejoin="round""#);
+
         let vertices: Vec<(f64, f64)> = self.list_vertices(curve).collect();
         let mut shapes = String::new();
         if let Some((first_x, _)) = vertices.first() {
             let steps: String = vertices.iter().map(|(x, y)| format!("H{x:.1}V{y:.1}")).collect();
             shapes += &format!(r#"<path d="M{first_x:.1} {:.1}{steps}" {stroke}/>"#, self.bottom);
         }
+
         if self.distributions()[curve].unfinished() > 0 {
             let column_x = self.column_x(curve);
             let (x, y) = vertices.last().copied().unwrap_or((column_x, self.bottom));
@@ -137,13 +146,14 @@ impl Plot {
             shapes +=
                 &format!(r#"<path class="plot-unfinished" d="{path}" {stroke} stroke-dasharray="3 4"/>"#);
         }
+
         let marked = [Statistic::Median, Statistic::P99].map(|it| self.locate(self.find(curve, it)?));
         shapes.extend(marked.into_iter().flatten().map(|place| draw_dot(place, 4.0)));
         shapes
     }
 }
 
-/// The text with a halo, and a short line to its curve.
+/// Draws a label with a halo, and a short line to its curve.
 fn draw_label(CurveLabel { text, anchor: (x, y), is_left, .. }: &CurveLabel) -> String {
     let (gap, anchor) = if *is_left { (-LABEL_GAP_PX, "end") } else { (LABEL_GAP_PX, "start") };
     let attributes = format!(

@@ -1,4 +1,4 @@
-//! One run of a setting, and the value that it gives.
+//! Simulates one trial of an experiment, and measures its value.
 
 use super::metric::{MILLION, Metric};
 use super::setting::TrialSetting;
@@ -8,25 +8,25 @@ use crate::sim::notation::Shorthand;
 use crate::sim::{Action, BACKGROUND_MAX, Outcome, Purpose, Workload, World, draw, within};
 use crate::timeline::{Document, NAME_MAX, Recording, Stamped, Start, moment};
 
-/// A trial that needs more events is unfinished.
+/// A trial is stopped after this many events, and counts as unfinished.
 pub const TRIAL_EVENTS_MAX: u64 = 200_000;
 
 /// A trial as an ordinary recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TrialRun {
-    /// It ends when the value is known, or at the trial's limit.
+    /// The run. It ends when the value is known, or at the trial's limit.
     pub recording: Recording,
     /// The number of events before the crash, the write, or the longest series of late writes.
     pub from: u64,
-    /// For how long it is worth watching from there, in microseconds.
+    /// The duration of the interesting part that starts at `from`, in microseconds.
     pub lasts_us: u64,
     /// `None` if the trial did not finish.
     pub value: Option<u32>,
 }
 
 impl TrialRun {
-    /// A document with this name, which opens just before the moment that matters.
+    /// Returns a named document that opens just before the crash, the write or the outage.
     #[must_use]
     pub fn to_document(&self, name: &str) -> Document {
         let mut document = Document::of(self.recording.clone());
@@ -46,6 +46,7 @@ impl TrialSetting {
     pub(super) fn record(&self, seed: u64) -> Option<TrialRun> {
         let mut trial = Trial::begin(self, seed)?;
         let value = trial.run();
+
         let states: Vec<String> = self.list_states().iter().map(Shorthand::to_string).collect();
         let begun = Recording::new(self.setup(seed), Start::State(states.join(" / ")));
         let recording = Recording { actions: trial.actions, end: moment(&trial.world), ..begun };
@@ -53,13 +54,15 @@ impl TrialSetting {
         Some(TrialRun { recording, from: trial.from, lasts_us, value })
     }
 
-    /// S1 leads, unless the timers are fresh. The servers that are down follow it.
+    /// Returns the servers' start states. S1 leads, unless the timers are fresh. The servers that are down
+    /// have the next ids.
     fn list_states(&self) -> Vec<Shorthand> {
         let has_leader = !self.has_fresh_timers;
         let last_down = if self.metric == Metric::Failover { self.down } else { self.down + 1 };
         let state = |server: ServerId| {
             let number = server.number();
-            // A leader would repair shorter logs than its own. So the majority that elected it has its log, and the others more.
+            // A leader would repair logs that are shorter than its own. So the majority that elected it has
+            // the same log, and the other servers have longer ones.
             let entries = match (self.has_uneven_logs, has_leader) {
                 (false, _) => 0,
                 (true, false) => number,
@@ -79,6 +82,7 @@ impl TrialSetting {
                 commit: Index(0),
             }
         };
+
         ServerId::first(self.servers).map(state).collect()
     }
 }
@@ -87,10 +91,10 @@ struct Trial<'a> {
     setting: &'a TrialSetting,
     world: World,
     actions: Vec<Stamped>,
-    /// The moment that matters, in events and in time.
+    /// The start of the interesting part of the run, as a number of events and as a time.
     from: u64,
     from_us: u64,
-    /// How long it matters, if not until the end.
+    /// The duration of the interesting part, or `None` if it lasts until the end.
     lasts_us: Option<u64>,
 }
 
@@ -108,7 +112,8 @@ impl Trial<'_> {
         }
     }
 
-    /// The leader's heartbeats leave together at time 0, and it crashes before the next ones (§9.3).
+    /// Measures a failover. The leader sends all heartbeats at time 0, and crashes before the next ones
+    /// (§9.3).
     fn time_failover(&mut self) -> Option<u32> {
         if !self.setting.has_fresh_timers {
             self.advance_to(self.draw_phase_us())?;
@@ -121,13 +126,15 @@ impl Trial<'_> {
     fn time_commit(&mut self) -> Option<u32> {
         // After two heartbeats, a leader that pipelines knows where the logs agree.
         self.advance_to(2 * self.setting.options.heartbeat_us + self.draw_phase_us())?;
+
         (self.from, self.from_us) = (self.world.events(), self.world.now_us());
         self.act(Action::submit(Op::put("x", "1")))?;
         let time_us = self.time_until(|world| world.clients()[0].call.is_none())?;
         matches!(self.world.clients()[0].finished.back()?.outcome, Outcome::Done(_)).then_some(time_us)
     }
 
-    /// Five clients take turns, and each writes once per deadline. A turn that a client misses because it still waits counts as late.
+    /// Measures availability. Five clients take turns, and each writes once per deadline. A turn that a
+    /// client misses because it is still waiting counts as late.
     fn count_punctual_writes(&mut self) -> Option<u32> {
         let TrialSetting { fault, every_us, for_us, within_us, duration_us, .. } = *self.setting;
         self.act(Action::Workload(Workload {
@@ -138,10 +145,11 @@ impl Trial<'_> {
         if let Some(fault) = fault {
             self.act(Action::Schedule { fault, every_us, for_us: fault.ends().then_some(for_us) })?;
         }
+
         let clients = u64::from(BACKGROUND_MAX);
         let turns = clients * (duration_us / within_us);
         let mut tally = WriteTally::default();
-        // The number of events before each of the last turns, by client.
+        // For each client, the number of events before its latest turn.
         let mut events_before = [0; BACKGROUND_MAX as usize];
         for turn in 1..=turns + clients {
             let due_us = within_us * turn / clients;
@@ -158,10 +166,12 @@ impl Trial<'_> {
             }
             events_before[slot] = self.world.events();
         }
+
         u32::try_from(tally.punctual * u64::from(MILLION) / turns).ok()
     }
 
-    /// A random time within one heartbeat interval. No schedule draws with subject 0.
+    /// Samples a time within one heartbeat interval. No fault schedule uses subject 0, so the sample is
+    /// independent of theirs.
     fn draw_phase_us(&self) -> u64 {
         within(
             draw(self.world.setup().seed, Purpose::Schedule, 0, 0, 0),
@@ -177,7 +187,8 @@ impl Trial<'_> {
         Some(())
     }
 
-    /// Runs until a condition holds or the time has come, and says whether it holds. Returns `None` at the limit of events.
+    /// Runs until `holds` is true or until `until_us`, and returns whether it holds. Returns `None` at the
+    /// limit of events.
     fn run_until(&mut self, until_us: u64, holds: impl Fn(&World) -> bool) -> Option<bool> {
         while !holds(&self.world) {
             if self.world.events() >= TRIAL_EVENTS_MAX {
@@ -209,7 +220,8 @@ fn is_leader_known(world: &World) -> bool {
     running.all(|server| (server.node.leader(), server.node.term()) == (Some(leader.id()), leader.term()))
 }
 
-/// An outage is the number of events before the last punctual write, and the number of late ones after it.
+/// Counts punctual writes and finds the longest outage. An outage is a pair: the number of events before the
+/// last punctual write, and the number of late writes after it.
 #[derive(Default)]
 struct WriteTally {
     punctual: u64,

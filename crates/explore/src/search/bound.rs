@@ -1,8 +1,8 @@
-//! The bounds of a search by name, and which of them it has met.
+//! Names for the bounds of a search, and the set of those that a search has reached.
 
 use super::model::Bounds;
 
-/// A bound of a search.
+/// One of the bounds that keep a search finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bound {
     /// [`Bounds::term_max`].
@@ -16,10 +16,10 @@ pub enum Bound {
 }
 
 impl Bound {
-    /// All of them.
+    /// Every kind of bound.
     pub const ALL: [Bound; 4] = [Bound::Terms, Bound::Logs, Bound::Restarts, Bound::Messages];
 
-    /// Its name at the command line and in programs.
+    /// Returns the bound's name on the command line and in the JavaScript API.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -30,7 +30,7 @@ impl Bound {
         }
     }
 
-    /// What it is among these bounds.
+    /// Returns the value of this bound in `bounds`.
     pub(super) fn of(self, bounds: &Bounds) -> u64 {
         match self {
             Bound::Terms => bounds.term_max,
@@ -54,13 +54,13 @@ impl BoundSet {
         self.0 |= other.0;
     }
 
-    /// Whether it is among them.
+    /// Returns whether the set contains `bound`.
     #[must_use]
     pub fn has(self, bound: Bound) -> bool {
         self.0 >> (bound as u8) & 1 == 1
     }
 
-    /// Those that are in it.
+    /// Iterates over the bounds in the set.
     pub fn iter(self) -> impl Iterator<Item = Bound> {
         Bound::ALL.into_iter().filter(move |&bound| self.has(bound))
     }

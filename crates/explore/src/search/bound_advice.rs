@@ -1,13 +1,14 @@
-//! What to loosen or to tighten after a search that found nothing.
+//! Suggests which bounds to raise or lower after a search that found nothing.
 
 use super::bound::Bound;
 use super::breadth_first::{Ended, Found, Search};
 use super::step::Grain;
 
-/// What to do about a search that found nothing: bounds with the values to try instead. Looser ones where all
-/// within the bounds was seen, as far as they kept anything back: where none did, the goal is nowhere at all.
-/// Tighter ones where memory or states ran out, since the same search goes deeper then: a run that exists mostly
-/// needs one term more than there is at the start, and entries that are one longer than the longest log.
+/// Returns the bounds to change after a search that found nothing, each with the value to try.
+///
+/// If the search was exhaustive, the bounds that excluded steps are raised; if none did, the goal is
+/// unreachable. If it ran out of memory or states, bounds are lowered, so that it gets deeper: most runs need
+/// only one more term and one more entry than the start state has.
 #[must_use]
 pub fn advice(search: &Search, found: &Found) -> Vec<(Bound, u64)> {
     match found.ended {
@@ -26,14 +27,14 @@ pub fn advice(search: &Search, found: &Found) -> Vec<(Bound, u64)> {
     }
 }
 
-/// The tightest that is worth a try.
+/// Returns the lowest value of `bound` that is worth trying, or `None` if it should not be lowered.
 fn least(search: &Search, bound: Bound) -> Option<u64> {
     let nodes = || search.from.servers.iter().map(|server| &server.node);
     match bound {
         Bound::Terms => Some(nodes().map(|node| node.term().0).max().unwrap_or(0) + 1),
         Bound::Logs => Some(nodes().map(|node| node.log().last_index().0).max().unwrap_or(0) + 1),
         Bound::Restarts => Some(0),
-        // Where steps are messages, nothing happens without them.
+        // When each step is a single message, a bound of zero messages would allow no progress.
         Bound::Messages => (search.grain == Grain::Gesture).then_some(0),
     }
 }

@@ -1,9 +1,8 @@
 //! Breadth-first search: exact within its bounds, and the first run found is a shortest one.
 //!
-//! All states at one distance from the start are explored before any state that is a step further. Workers
-//! share a level: they take pieces of it, work out what comes after, and then put what is new among the
-//! states that were seen, each worker into other shards. The order in which states are seen does not
-//! depend on how many workers there are, so neither does the run that is found.
+//! All states at one depth are expanded before any deeper state. Workers take chunks of the frontier and
+//! compute their successors. Then each worker inserts the new states into its own shards of the visited set.
+//! The order of the states does not depend on the number of workers, so neither does the run that is found.
 
 use super::bound::BoundSet;
 use super::compact_step::Move;
@@ -17,36 +16,36 @@ use crate::raft::Rules;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
-/// What to search, and how far.
+/// The settings of a search: its start state, goal, rules and limits.
 #[derive(Clone, Debug)]
 pub struct Search {
-    /// Where to begin.
+    /// The start state.
     pub from: Model,
-    /// What to look for.
+    /// The condition to reach.
     pub goal: Goal,
     /// The rules in force.
     pub rules: Rules,
-    /// How fine the steps are.
+    /// Whether a step is a whole RPC or a single message.
     pub grain: Grain,
-    /// How far the model goes.
+    /// The limits on terms, logs, restarts and messages.
     pub bounds: Bounds,
-    /// The most steps in a run.
+    /// The maximum number of steps in a run.
     pub steps_max: u32,
-    /// The most distinct states to keep.
+    /// The maximum number of distinct states to store.
     pub states_max: u64,
-    /// The most memory to take, in bytes.
+    /// The memory limit, in bytes.
     pub bytes_max: u64,
-    /// How many threads work. In a browser it is always one.
+    /// The number of worker threads. A browser always uses one.
     pub threads: usize,
-    /// Set, it calls the search off, in the middle of a level too.
+    /// Set this flag to cancel the search, even in the middle of a depth.
     pub stop: Arc<AtomicBool>,
-    /// Whether states that differ only in the servers' names may count as one. It is done only where it is
-    /// sound: the goal tells no servers apart, and no names stand in logs.
+    /// Whether states that differ only in server ids may count as one. This is applied only where it is
+    /// sound: if neither the goal nor a log names particular servers.
     pub symmetry: bool,
 }
 
 impl Search {
-    /// A search from servers that have never run, within the bounds of its grain.
+    /// Returns a search from a new cluster, with the default bounds of `grain`.
     #[must_use]
     pub fn new(servers: u8, grain: Grain, goal: Goal) -> Search {
         Search {
@@ -77,25 +76,25 @@ impl Search {
     }
 }
 
-/// Where there are no threads, the code for them is left out.
+/// WebAssembly has no threads here, and this constant lets the compiler drop the code for them.
 const ALONE: bool = cfg!(target_family = "wasm");
 
-/// How many threads there can be.
+/// Returns the number of threads that can run in parallel.
 #[must_use]
 pub fn threads() -> usize {
     if ALONE { 1 } else { std::thread::available_parallelism().map_or(1, usize::from) }
 }
 
-/// What a search came to.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The shortest run to the goal.
+    /// A shortest run to the goal, if one was found.
     pub run: Option<Vec<Gesture>>,
-    /// Why it ended.
+    /// Why the search stopped.
     pub ended: Ended,
-    /// How far it came.
+    /// The statistics at the end of the search.
     pub progress: Progress,
-    /// The bounds that kept steps back: beyond them there may be more.
+    /// The bounds that excluded some step. Raising them may make more states reachable.
     pub met: BoundSet,
 }
 
@@ -104,56 +103,56 @@ pub struct Found {
 pub enum Ended {
     /// The goal was found.
     Found,
-    /// There was nothing left to look at within the bounds: the goal is nowhere there.
+    /// All states within the bounds were visited, and the goal holds in none.
     Exhausted,
-    /// All runs of that many steps were looked at: the goal needs more, or is nowhere.
+    /// The limit of steps was reached: the goal needs a longer run, or is unreachable.
     Steps,
-    /// As many states were seen as were allowed.
+    /// The limit of states was reached.
     States,
-    /// As much memory was taken as was allowed.
+    /// The memory limit was reached.
     Memory,
-    /// Somebody wanted no more of it.
+    /// The caller cancelled the search.
     Cancelled,
 }
 
-/// How far a search has come.
+/// The statistics of a search so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// How many distinct states were seen.
     pub states: u64,
-    /// How many steps were made to find them.
+    /// How many transitions were computed.
     pub steps: u64,
-    /// The length of the longest runs that were all looked at.
+    /// The length up to which all runs have been explored.
     pub depth: u32,
-    /// How many states wait to be looked at.
+    /// The number of states at the current depth.
     pub frontier: u64,
     /// How much memory the states take, in bytes.
     pub bytes: u64,
 }
 
-/// How many states of a level one worker takes at a time, and how many such pieces all workers take before their
-/// results join the states seen.
+/// The number of frontier states that a worker takes at a time.
 const PIECE: usize = 512;
+/// The number of chunks that are expanded before their successors are inserted into the visited set.
 const PIECES: usize = 64;
-/// How many new states there may be for each that is looked at, as memory is reckoned.
+/// The number of new successors per state that the memory estimate assumes.
 const NEW_MAX: usize = 6;
 
-/// What a worker has found in a piece: rows one after the other, by shard.
+/// The unvisited successors of one chunk of the frontier.
 #[derive(Debug, Default)]
 struct Harvest {
+    /// For each shard, the successors' rows, concatenated.
     rows: [Vec<u32>; SHARDS],
-    /// By shard: fingerprint, where from, and the length of the row.
+    /// For each shard, the hash, the parent and the length of each row.
     heads: [Vec<(u64, Place, u32)>; SHARDS],
     steps: u64,
-    /// The first state in which the goal holds, with where it was reached from.
+    /// The parent and the row of the first successor in which the goal holds.
     goal: Option<(Place, Vec<u32>)>,
-    /// Where violations are told: for each property the first state after a violation, with where it was
-    /// reached from.
+    /// For [`first_violations`]: the parent and the row of the first successor that violates each property.
     told: Vec<(Property, Place, Vec<u32>)>,
 }
 
-/// Looks for a shortest run to a state in which the goal holds. `watch` is told now and then how far it
-/// is, and whether to go on is for it to say.
+/// Searches for a shortest run to a state in which the goal holds. `watch` periodically receives the
+/// progress, and returns whether to continue.
 pub fn search(search: &Search, mut watch: impl FnMut(&Progress) -> bool) -> Found {
     let frame = search.frame();
     let parts = Parts::default();
@@ -161,9 +160,11 @@ pub fn search(search: &Search, mut watch: impl FnMut(&Progress) -> bool) -> Foun
     Level::new(search, workers).run(&parts, &mut watch)
 }
 
-/// For each of these properties of Figure 3 a shortest run that violates it, as far as there is one within the
-/// bounds, and how the search ended: [`Ended::Found`] once there is one for each. The goal of `search` is not
-/// looked for. A violated property does not end a run: others may be violated later.
+/// Searches for a shortest violation of each of these properties of Figure 3, and ignores the goal of
+/// `search`.
+///
+/// Returns the runs found within the bounds, and a result that says [`Ended::Found`] if there is one for
+/// every property. A run continues after a violation, since it may violate other properties later.
 pub fn first_violations(
     search: &Search,
     properties: &[Property],
@@ -177,12 +178,13 @@ pub fn first_violations(
     (level.told, found)
 }
 
-/// The states after each of these steps, as far as they are possible.
+/// Returns the state after each step of `run`. Stops at the first step that is not possible.
 #[must_use]
 pub fn states(search: &Search, run: &[Gesture]) -> Vec<Model> {
     let parts = Parts::default();
     let mut here = Space::new(&parts, search.frame());
     let mut row = here.row(&search.from);
+
     let (mut moves, mut after, mut states) = (Vec::new(), Vec::new(), Vec::new());
     for gesture in run {
         here.moves(&row, &mut moves);
@@ -198,13 +200,13 @@ pub fn states(search: &Search, run: &[Gesture]) -> Vec<Model> {
     states
 }
 
-/// A search under way.
+/// The workers and the visited states of a search in progress.
 struct Level<'a> {
     search: &'a Search,
     workers: Vec<Space<'a>>,
     shards: [Shard; SHARDS],
     progress: Progress,
-    /// Where violations are told: those that are looked for, and a shortest run to each.
+    /// For [`first_violations`]: the properties to violate, and the runs found so far.
     wanted: &'a [Property],
     told: Vec<(Property, Vec<Gesture>)>,
 }
@@ -222,6 +224,7 @@ impl<'a> Level<'a> {
         if here.holds(&start, &self.search.goal) {
             return self.end(Ended::Found, Some(Vec::new()));
         }
+
         here.told(&mut start);
         here.canonical(&mut start);
         let print = here.print(&start);
@@ -230,6 +233,7 @@ impl<'a> Level<'a> {
         let first = self.shards[shard].add(print, &start, nowhere);
         let mut frontier: Vec<Place> = first.map(|at| Place { shard: shard as u8, at }).into_iter().collect();
         self.progress.states = 1;
+
         for depth in 0..self.search.steps_max {
             self.progress.depth = depth;
             let ends: Vec<Option<u32>> = self.shards.iter().map(Shard::last).collect();
@@ -238,6 +242,7 @@ impl<'a> Level<'a> {
                 if let Some(ended) = self.limit(parts, round.len(), watch) {
                     return self.end(ended, None);
                 }
+
                 let harvests = self.expand(round);
                 if let Some((from, row)) = harvests.iter().find_map(|harvest| harvest.goal.clone()) {
                     self.progress.depth = depth + 1;
@@ -247,6 +252,7 @@ impl<'a> Level<'a> {
                 if self.search.stop.load(Ordering::Relaxed) {
                     return self.end(Ended::Cancelled, None);
                 }
+
                 self.hear(&harvests);
                 if !self.wanted.is_empty() && self.told.len() == self.wanted.len() {
                     self.progress.depth = depth + 1;
@@ -254,16 +260,18 @@ impl<'a> Level<'a> {
                 }
                 self.gather(&harvests);
             }
+
             frontier = self.newer_than(&ends);
             if frontier.is_empty() {
                 return self.end(Ended::Exhausted, None);
             }
         }
+
         self.progress.depth = self.search.steps_max;
         self.end(Ended::Steps, None)
     }
 
-    /// Takes in the violations that were told.
+    /// Stores the run to each wanted property that these successors violate for the first time.
     fn hear(&mut self, harvests: &[Harvest]) {
         for (property, from, row) in harvests.iter().flat_map(|harvest| &harvest.told) {
             let is_new = self.told.iter().all(|(known, _)| known != property);
@@ -280,21 +288,22 @@ impl<'a> Level<'a> {
         Found { run, ended, progress: self.progress, met }
     }
 
-    /// Whether the search must end before it explores the next batch of states.
+    /// Reports progress, and returns a reason to stop if the search must not expand `more` further states.
     fn limit(
         &mut self,
         parts: &Parts,
         more: usize,
         watch: &mut impl FnMut(&Progress) -> bool,
     ) -> Option<Ended> {
-        // Of each state that is looked at, few of those that follow are new.
+        // Estimate the memory after this round. Only a few successors of each state are new.
         let row = self.search.from.servers.len() + 1 + usize::from(self.search.bounds.messages_max);
         let new = more * NEW_MAX / SHARDS;
         let remembered = parts.bytes() + self.workers.iter().map(Space::bytes).sum::<u64>();
         let taken = |new| self.shards.iter().map(|shard| shard.bytes(new, row)).sum::<u64>() + remembered;
-        // What is found in a round stands in lists first.
+        // The successors are buffered in vectors first, whose capacity may be twice their length.
         let round = (more * NEW_MAX * (row * size_of::<u32>() + size_of::<(u64, Place, u32)>()) * 2) as u64;
         self.progress.bytes = taken(0);
+
         if !watch(&self.progress) || self.search.stop.load(Ordering::Relaxed) {
             return Some(Ended::Cancelled);
         }
@@ -304,8 +313,8 @@ impl<'a> Level<'a> {
         (taken(new) + round > self.search.bytes_max).then_some(Ended::Memory)
     }
 
-    /// Works out what comes after these states. What was seen is left out. Where the search is called off
-    /// meanwhile, not all of it is there.
+    /// Returns the unvisited successors of `states`, in the order of the chunks. The result is incomplete if
+    /// the search is cancelled meanwhile.
     fn expand(&mut self, states: &[Place]) -> Vec<Harvest> {
         let pieces: Vec<&[Place]> = states.chunks(PIECE).collect();
         let (goal, shards) = (&self.search.goal, &self.shards);
@@ -315,6 +324,7 @@ impl<'a> Level<'a> {
             let pieces = pieces.iter().take_while(|_| go_on());
             return pieces.map(|piece| expand_piece(here, shards, piece, goal)).collect();
         }
+
         let next = AtomicUsize::new(0);
         let work = |here: &mut Space| {
             let mut mine = Vec::new();
@@ -330,11 +340,12 @@ impl<'a> Level<'a> {
                 self.workers.iter_mut().map(|here| scope.spawn(move || work(here))).collect();
             workers.into_iter().flat_map(joined).collect()
         });
+
         crate::collections::sort_by_key(&mut harvests, |(piece, _)| *piece);
         harvests.into_iter().map(|(_, harvest)| harvest).collect()
     }
 
-    /// Puts what was found among the states that were seen.
+    /// Inserts successors into the visited set. Each thread fills its own shards.
     fn gather(&mut self, harvests: &[Harvest]) {
         let gather = |number: usize, shard: &mut Shard| -> u64 {
             let mut new = 0;
@@ -348,6 +359,7 @@ impl<'a> Level<'a> {
             }
             new
         };
+
         self.progress.steps += harvests.iter().map(|harvest| harvest.steps).sum::<u64>();
         let threads = self.workers.len();
         if ALONE || threads == 1 {
@@ -355,6 +367,7 @@ impl<'a> Level<'a> {
             self.progress.states += new.sum::<u64>();
             return;
         }
+
         let gather = &gather;
         let mut numbered: Vec<(usize, &mut Shard)> = self.shards.iter_mut().enumerate().collect();
         let share = SHARDS.div_ceil(threads);
@@ -371,7 +384,7 @@ impl<'a> Level<'a> {
         });
     }
 
-    /// The states that were added since the shards ended there.
+    /// Returns the states that were added after `ends`, which holds an earlier last offset of each shard.
     fn newer_than(&self, ends: &[Option<u32>]) -> Vec<Place> {
         let mut newer = Vec::new();
         for (number, (shard, end)) in self.shards.iter().zip(ends).enumerate() {
@@ -387,9 +400,10 @@ impl<'a> Level<'a> {
         newer
     }
 
-    /// The steps from the start to a state that is one step after another. The states that were kept may
-    /// have other names; the run has the names of the start throughout.
+    /// Returns the steps from the start to the state `last`, whose parent is `from`. Stored states may have
+    /// permuted server ids, but the steps use the ids of the start state throughout.
     fn way_to(&mut self, from: Place, last: &[u32]) -> Vec<Gesture> {
+        // Follow the parents back to the start.
         let mut way = vec![last.to_vec()];
         let mut place = from;
         while place.at != u32::MAX {
@@ -398,6 +412,8 @@ impl<'a> Level<'a> {
             place = shard.from(place.at);
         }
         way.reverse();
+
+        // Walk forward again, and find the step that leads to each stored state.
         let here = &mut self.workers[0];
         let goal = &self.search.goal;
         let mut row = here.row(&self.search.from);
@@ -415,34 +431,39 @@ impl<'a> Level<'a> {
                 possible && canonical == *next
             });
             let Some(step) = step else { break };
+
             run.push(here.gesture(&row, step));
             here.make(&row, step, &mut after);
             here.remember(&mut after, goal);
             here.told(&mut after);
             std::mem::swap(&mut row, &mut after);
         }
+
         assert_eq!(run.len() + 1, way.len(), "what was reached can be reached again");
         run
     }
 }
 
-/// What a thread has come to. Where it panicked, so do we.
+/// Joins a worker thread, and propagates its panic.
 fn joined<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
     thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
+/// Computes the successors of `states` that are not in `shards`, and checks the goal in each.
 fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], goal: &Goal) -> Harvest {
     let mut harvest = Harvest::default();
     let (mut row, mut moves, mut after): (Vec<u32>, Vec<Move>, Vec<u32>) = Default::default();
-    // What comes after a state: fingerprints, and the rows one behind the other.
+    // The successors of one state: their hashes and lengths, and their rows, concatenated.
     let (mut prints, mut rows): (Vec<(u64, usize)>, Vec<u32>) = Default::default();
     let mut likely: Vec<Option<(&Shard, u32)>> = Vec::new();
     let mut known: Vec<Option<&[u32]>> = Vec::new();
+
     for &place in states {
         row.clear();
         row.extend_from_slice(shards[usize::from(place.shard)].row(place.at));
         here.know(&row);
         here.moves(&row, &mut moves);
+
         prints.clear();
         rows.clear();
         for &step in &moves {
@@ -456,6 +477,7 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
             if violated.is_empty() && after.iter().eq(&row) {
                 continue;
             }
+
             here.canonical(&mut after);
             for property in violated {
                 if harvest.told.iter().all(|(known, ..)| *known != property) {
@@ -465,7 +487,9 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
             prints.push((here.print(&after), after.len()));
             rows.extend_from_slice(&after);
         }
-        // Tables and rows are larger than any cache. Looked up together, they are waited for once each.
+
+        // The tables and rows exceed the CPU's caches. Looking up all successors together lets the cache
+        // misses overlap.
         likely.clear();
         likely.extend(prints.iter().map(|&(print, _)| {
             let shard = &shards[shard_of(print)];
@@ -473,6 +497,7 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
         }));
         known.clear();
         known.extend(likely.iter().map(|likely| likely.map(|(shard, at)| shard.row(at))));
+
         let mut rest = rows.as_slice();
         for (&(print, length), known) in prints.iter().zip(&known) {
             let (after, later) = rest.split_at(length);
@@ -481,6 +506,7 @@ fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], go
             if known.is_some_and(|known| known == after || shards[shard].contains(print, after)) {
                 continue;
             }
+
             if harvest.goal.is_none() && here.holds(after, goal) {
                 harvest.goal = Some((place, after.to_vec()));
             }

@@ -1,6 +1,6 @@
-//! The steps of a search, as it writes them: by positions in a row.
+//! The search's internal form of a step, which is small and cheap to copy.
 
-/// A step, by positions in the row.
+/// A [`Gesture`](crate::Gesture) that refers to servers and messages by their positions in the encoded state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Move {
     Timeout(u8),
@@ -17,11 +17,11 @@ pub(super) enum Move {
     Drop(u8),
 }
 
-/// What a request carries.
+/// Whether a request carries log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Load {
-    /// Everything from nextIndex, or the question of a candidate.
+    /// All entries from nextIndex, or a candidate's RequestVote.
     All,
-    /// No entries, though some wait.
+    /// An empty heartbeat, although the follower lacks entries.
     Nothing,
 }

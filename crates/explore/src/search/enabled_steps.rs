@@ -1,4 +1,4 @@
-//! What may happen in a state, within the bounds.
+//! Lists the steps that are possible in a state, within the bounds of the search.
 
 use super::bound::Bound;
 use super::compact_step::{Load, Move};
@@ -8,7 +8,8 @@ use super::step::{Ask, Gesture, Grain};
 use crate::raft::Index;
 
 impl Space<'_> {
-    /// What may happen in a state, within the bounds.
+    /// Fills `out` with the steps that are possible in the state `row`, and records the bounds that exclude a
+    /// step.
     pub(super) fn moves(&mut self, row: &[u32], out: &mut Vec<Move>) {
         out.clear();
         let Frame { servers, bounds, grain, .. } = self.frame;
@@ -16,6 +17,7 @@ impl Space<'_> {
         if restarts >= bounds.restarts_max {
             self.met.add(Bound::Restarts);
         }
+
         let on_their_way = row.len() - servers - 1;
         let room = on_their_way < usize::from(bounds.messages_max);
         for at in 0..servers as u8 {
@@ -26,6 +28,7 @@ impl Space<'_> {
             if !traits.up {
                 continue;
             }
+
             match traits.leads {
                 true if traits.last < bounds.log_max => out.push(Move::Request(at)),
                 true => self.met.add(Bound::Logs),
@@ -38,6 +41,7 @@ impl Space<'_> {
             if traits.leads && grain == Grain::Message {
                 out.push(Move::Beat(at));
             }
+
             for to in (0..servers as u8).filter(|&to| traits.asks && to != at) {
                 let beats = bounds.heartbeats && traits.waits >> to & 1 == 1;
                 let loads = if beats { [Load::All, Load::Nothing].as_slice() } else { &[Load::All] };
@@ -59,6 +63,7 @@ impl Space<'_> {
                 }
             }
         }
+
         for message in 0..on_their_way as u8 {
             out.push(match grain {
                 Grain::Gesture => Move::Release(message),
@@ -70,11 +75,12 @@ impl Space<'_> {
         }
     }
 
-    /// A step in words of the outside.
+    /// Converts a step from positions in `row` to its public form, with server ids and messages.
     pub(super) fn gesture(&self, row: &[u32], step: Move) -> Gesture {
         let id = |at: u8| self.locals.get(row[usize::from(at)]).node.id();
         let ask = |from, to, load| Ask { from: id(from), to: id(to), heartbeat: load == Load::Nothing };
         let message = |at: u8| (**self.messages.get(row[self.frame.servers + 1 + usize::from(at)])).clone();
+
         match step {
             Move::Timeout(at) => Gesture::Timeout(id(at)),
             Move::Request(at) => Gesture::Request(id(at), self.which_leader(row, at)),

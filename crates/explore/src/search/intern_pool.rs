@@ -1,17 +1,15 @@
-//! Things that are equal are kept once, and known by a number.
+//! Interning: equal values are stored once, and identified by a `u32`.
 //!
-//! A state of a cluster is made of few parts, and the parts come again and again: millions of states are
-//! made of some thousands of states of single servers. So a state is a row of numbers, and what a step
-//! does to a server has to be worked out only once.
+//! Millions of cluster states consist of only some thousands of distinct server states. So a cluster state is
+//! a row of ids, and the effect of a step on a server needs to be computed only once.
 
 use crate::sim::Digest;
 use hashbrown::HashTable;
 use std::hash::{Hash, Hasher};
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// A fingerprint of the content, the same everywhere: unlike the hashes of the standard library, it does
-/// not know how wide a `usize` is. The order in which a search sees states comes from it, so a search
-/// finds the same run natively and in the browser, on however many cores.
+/// A hasher that, unlike those of the standard library, does not depend on the width of `usize`. Hashes
+/// decide the order in which states are visited, so a search finds the same run natively and in the browser.
 #[derive(Default)]
 struct Print(Digest);
 
@@ -41,14 +39,14 @@ impl Hasher for Print {
     }
 }
 
-/// The fingerprint of something.
+/// Returns a hash of `item` that is the same on every platform.
 pub(super) fn print_of(item: &impl Hash) -> u64 {
     let mut print = Print::default();
     item.hash(&mut print);
     print.finish()
 }
 
-/// Things by number, shared by all who search.
+/// The interned values of one type, shared by all worker threads.
 #[derive(Debug)]
 pub(super) struct Pool<T> {
     kept: Mutex<Kept<T>>,
@@ -56,7 +54,7 @@ pub(super) struct Pool<T> {
 
 #[derive(Debug)]
 struct Kept<T> {
-    /// By fingerprint. Equal fingerprints are looked into.
+    /// The ids, looked up by hash. Values with equal hashes are compared in full.
     numbers: HashTable<u32>,
     items: Vec<(Arc<T>, u64)>,
 }
@@ -68,11 +66,12 @@ impl<T> Default for Pool<T> {
 }
 
 impl<T: Eq + Hash> Pool<T> {
-    /// The number of this.
+    /// Returns the id of `item`, and adds the item if it is new.
     pub(super) fn number(&self, item: T) -> u32 {
         let print = print_of(&item);
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         let Kept { numbers, items } = &mut *kept;
+
         let same = |&number: &u32| {
             let (kept, other) = &items[number as usize];
             *other == print && **kept == item
@@ -80,19 +79,19 @@ impl<T: Eq + Hash> Pool<T> {
         if let Some(&number) = numbers.find(print, same) {
             return number;
         }
+
         let number = items.len() as u32;
         items.push((Arc::new(item), print));
         numbers.insert_unique(print, number, |&number| items[number as usize].1);
         number
     }
 
-    /// How many there are.
     pub(super) fn len(&self) -> usize {
         self.kept.lock().unwrap_or_else(PoisonError::into_inner).items.len()
     }
 }
 
-/// One worker's own list of what is in a pool, so that it need not ask for it.
+/// One worker's copy of a pool's contents, which it can read without locking.
 #[derive(Debug)]
 pub(super) struct Known<T> {
     items: Vec<(Arc<T>, u64)>,
@@ -105,11 +104,12 @@ impl<T> Default for Known<T> {
 }
 
 impl<T> Known<T> {
-    /// Learns of everything up to this number. What is new is given to `new`.
+    /// Copies the pool's new values if the id `number` is not cached yet, and calls `new` on each.
     pub(super) fn learn(&mut self, pool: &Pool<T>, number: u32, mut new: impl FnMut(&T)) {
         if (number as usize) < self.items.len() {
             return;
         }
+
         let kept = pool.kept.lock().unwrap_or_else(PoisonError::into_inner);
         for item in &kept.items[self.items.len()..] {
             new(&item.0);
@@ -117,13 +117,13 @@ impl<T> Known<T> {
         }
     }
 
-    /// What has this number.
+    /// Returns the value with this id.
     #[inline]
     pub(super) fn get(&self, number: u32) -> &Arc<T> {
         &self.items[number as usize].0
     }
 
-    /// The fingerprint of what has this number.
+    /// Returns the hash of the value with this id.
     #[inline]
     pub(super) fn print(&self, number: u32) -> u64 {
         self.items[number as usize].1

@@ -1,4 +1,4 @@
-//! The small model that is searched: servers, messages on their way, and a memory of the past.
+//! The model that the search explores: servers, messages in flight, and the history needed to check safety.
 
 use super::model_server::Local;
 use super::safety_history::Past;
@@ -7,38 +7,38 @@ use crate::check::Checker;
 use crate::raft::{Configuration, Durable, Index, Message, Node, Options, Rules, ServerId, Unobserved};
 use crate::sim::World;
 
-/// How far a search goes.
+/// The limits that keep the state space finite, and the optional kinds of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
     /// The highest term.
     pub term_max: u64,
     /// The longest log.
     pub log_max: u64,
-    /// The most restarts in a run.
+    /// The maximum number of restarts in a run.
     pub restarts_max: u8,
-    /// The most messages that are held at once (gestures), or that are on their way at once (messages). The
-    /// answer to a request of a term that the asker has left is dropped when it comes, so it counts no more:
-    /// a run may begin to hold another one beside it.
+    /// The maximum number of messages that are held or in flight at once. A reply to a request from a term
+    /// that the requester has left does not count, since it would be ignored on arrival.
     pub messages_max: u8,
-    /// Whether messages are lost. Without it they may stay on their way for ever, which is the same but for
-    /// the bound on their number. Only where steps are messages: of gestures, none loses a message.
+    /// Whether a step can drop a message. Otherwise a message can stay in flight for ever, which is
+    /// equivalent except that it counts towards `messages_max`. Applies only to [`Grain::Message`].
     pub drops: bool,
-    /// Whether a leader may send heartbeats where entries wait: an AppendEntries carries everything from
-    /// nextIndex, or nothing.
+    /// Whether a leader may send an empty heartbeat to a follower that lacks entries. Any other AppendEntries
+    /// carries all entries from nextIndex.
     pub heartbeats: bool,
-    /// How often in a run some nextIndex may be set by hand to any value from 1 to the end of the log and
-    /// one: what the leader then believes is wrong, and is said to do no harm.
+    /// How often in a run a leader's nextIndex may be overwritten with any value from 1 to one past the end
+    /// of its log. This tests the claim that a wrong nextIndex cannot harm safety.
     pub misled_max: u8,
 }
 
 impl Bounds {
-    /// The bounds that a search has where nobody says otherwise.
+    /// Returns the default bounds for a granularity.
     #[must_use]
     pub fn of(grain: Grain) -> Bounds {
         let messages_max = match grain {
             Grain::Gesture => 1,
             Grain::Message => 8,
         };
+
         Bounds {
             term_max: 4,
             log_max: 3,
@@ -56,21 +56,21 @@ impl Bounds {
 pub struct Model {
     /// The servers, S1 first.
     pub servers: Vec<Local>,
-    /// The messages on their way.
+    /// The messages in flight.
     pub messages: Vec<Message>,
-    /// The past.
+    /// The earlier leaders, commits and violations.
     pub past: Past,
 }
 
-/// The options of the small model: no no-op, nextIndex back by one, everything in one message. Times
-/// are not used.
+/// Returns the model's protocol options: no no-op entry, nextIndex goes back by one, and all entries fit in
+/// one message. The model ignores times.
 #[must_use]
 pub fn options() -> Options {
     Options { max_entries: 100_000, ..Options::default() }
 }
 
 impl Model {
-    /// Servers that have never run.
+    /// Returns the initial state of a new cluster.
     #[must_use]
     pub fn new(servers: u8) -> Model {
         let disk = Durable::new(Configuration::of_first(servers));
@@ -91,6 +91,7 @@ impl Model {
             node.set_options(options());
             Local { retired: server.retired, ..Local::with_disk(node, server.up, &server.disk) }
         });
+
         let mut past = Past::default();
         for (term, first) in checker.leaders() {
             past.leaders.insert(term, vec![first]);
@@ -101,15 +102,18 @@ impl Model {
                 leaders.push(leader.id());
             }
         }
+
         let committed = (1..=checker.committed().0).map(Index);
         past.committed = committed.map_while(|index| checker.entry_committed_at(index)).collect();
         past.violated = crate::collections::Set::from_iter(
             checker.violations().iter().map(|violation| violation.property),
         );
+
         Model { servers: servers.collect(), messages: Vec::new(), past }
     }
 
-    /// Whether servers can change their names: where no log and no snapshot holds a name.
+    /// Returns whether the servers are interchangeable: every configuration contains all of them, and none
+    /// has a snapshot.
     #[must_use]
     pub(super) fn is_symmetric(&self) -> bool {
         let all = Configuration::of_first(self.servers.len() as u8);

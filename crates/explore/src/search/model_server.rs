@@ -1,4 +1,4 @@
-//! One server of the model: Raft, and what a crash would leave of it.
+//! One server of the searched model: a Raft node and its disk.
 
 use crate::kv::{Command, Op};
 use crate::raft::{
@@ -7,52 +7,52 @@ use crate::raft::{
 };
 use crate::sim::Disk;
 
-/// The rules of the disk. Only where one of them is off does it matter when a write is done; else it is
-/// done at once.
+/// The rules about disk writes. The timing of a write matters only if one of them is off; otherwise the model
+/// completes writes at once.
 const OF_THE_DISK: [Rule; 3] =
     [Rule::ReplyAfterFsync, Rule::LeaderCountsSelfWhenDurable, Rule::TermAndVoteTogether];
 
-/// One server.
+/// A server in the searched model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Local {
-    /// Raft, in canonical form ([`Node::canonical`]).
+    /// The Raft node, in canonical form ([`Node::canonical`]).
     pub node: Node,
-    /// Whether it runs.
+    /// Whether the server is running.
     pub up: bool,
-    /// Whether it never will again: its disk is gone.
+    /// Whether the server has lost its disk, and so can never restart.
     pub retired: bool,
-    /// What is on its disk, where that is not what the server has in memory.
+    /// The state of the disk, if it differs from the server's memory.
     pub dirty: Option<Box<Dirty>>,
 }
 
-/// A disk that is behind.
+/// A disk that lags behind its server's memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dirty {
-    /// What a crash would leave.
+    /// The state that would survive a crash.
     pub durable: Durable,
-    /// Writes that nothing has waited for yet.
+    /// The pending writes, for which nothing has waited yet.
     pub writes: Vec<Write>,
 }
 
 impl Local {
-    /// A server that runs, with nothing on its way to the disk.
+    /// Returns a running server without pending writes.
     #[must_use]
     pub fn new(node: Node) -> Local {
         Local { node: node.canonical(), up: true, retired: false, dirty: None }
     }
 
-    /// A server of the timed world.
+    /// Converts a server of the simulator, including its pending writes.
     #[must_use]
     pub fn with_disk(node: Node, up: bool, disk: &Disk) -> Local {
         let writes: Vec<Write> = disk.queue.iter().map(|pending| pending.write.clone()).collect();
         let dirty = Dirty { durable: disk.durable.clone(), writes };
-        // What a crash tore is found when the server comes up.
+        // Keep a torn write, since the server detects it only when it restarts.
         let behind = !dirty.writes.is_empty() || dirty.durable.torn.is_some();
         let dirty = behind.then(|| Box::new(dirty));
         Local { up, dirty, ..Local::new(node) }.renumbered()
     }
 
-    /// The writes under way are numbered from 1.
+    /// Renumbers the pending writes from 1, so that equivalent states compare equal.
     fn renumbered(mut self) -> Local {
         if let Some(dirty) = &mut self.dirty {
             let by = self.node.renumber_writes();
@@ -61,11 +61,11 @@ impl Local {
         self
     }
 
-    /// What comes of one input, and the messages that leave.
+    /// Applies one input, and returns the new state and the messages sent.
     ///
-    /// A write is done within the step where something waits for it: a message, or the server itself,
-    /// which counts its own copy and its own vote only when they are on disk. Where no rule of the disk
-    /// is off, every write is done at once: nobody could tell the difference.
+    /// A write completes within the step if something waits for it: a message, or the server itself, which
+    /// counts its own copy and its own vote only when they are on disk. If all disk rules are on, every write
+    /// completes at once, since the difference cannot be observed.
     #[must_use]
     pub fn step(&self, input: Input, rules: Rules) -> (Local, Vec<Message>) {
         let disk_matters = disk_matters(rules);
@@ -74,6 +74,7 @@ impl Local {
         if disk_matters && dirty.is_none() {
             dirty = Some(Dirty { durable: self.durable(), writes: Vec::new() });
         }
+
         let (mut sent, mut effects, mut awaited) = (Vec::new(), Vec::new(), Token(0));
         after.node.step(input, rules, &mut Unobserved, &mut effects);
         loop {
@@ -89,6 +90,7 @@ impl Local {
                     _ => {}
                 }
             }
+
             let all = !disk_matters || counts_itself(&after.node, rules);
             let done = writes.iter().take_while(|write| all || write.token <= awaited).count();
             let pending = writes.split_off(done);
@@ -106,16 +108,18 @@ impl Local {
             if let Some(dirty) = &mut dirty {
                 dirty.writes = pending;
             }
+
             if effects.is_empty() {
                 break;
             }
         }
+
         after.node = after.node.canonical();
         after.dirty = dirty.filter(|dirty| !dirty.writes.is_empty()).map(Box::new);
         (after.renumbered(), sent)
     }
 
-    /// What a crash would leave.
+    /// Returns the state that would survive a crash.
     fn durable(&self) -> Durable {
         let node = &self.node;
         match &self.dirty {
@@ -129,13 +133,13 @@ impl Local {
         }
     }
 
-    /// The term that a crash would leave.
+    /// Returns the term that would survive a crash.
     #[must_use]
     pub fn term_on_disk(&self) -> Term {
         self.dirty.as_ref().map_or(self.node.term(), |dirty| dirty.durable.hard.term)
     }
 
-    /// It crashes, if it runs, and comes up again with what is on its disk, if it still has one.
+    /// Returns the server after a crash and a restart from its disk. A server without a disk is unchanged.
     #[must_use]
     pub fn restart(&self, rules: Rules) -> Local {
         if self.retired {
@@ -145,19 +149,19 @@ impl Local {
         Local::new(node)
     }
 
-    /// Its election timer fires.
+    /// Fires the election timer.
     #[must_use]
     pub fn time_out(&self, rules: Rules) -> (Local, Vec<Message>) {
         self.step(Input::Fired(Timer::Election), rules)
     }
 
-    /// Its heartbeat timer fires.
+    /// Fires the heartbeat timer.
     #[must_use]
     pub fn beat(&self, rules: Rules) -> (Local, Vec<Message>) {
         self.step(Input::Fired(Timer::Heartbeat), rules)
     }
 
-    /// A client asks it for something. `which` says which of its term's leaders it is, from 0.
+    /// Proposes a client command. `which` counts the leaders of the current term, from 0.
     #[must_use]
     pub fn request(&self, which: u8, rules: Rules) -> (Local, Vec<Message>) {
         let op = command(self.node.term(), self.node.log().last_index().next(), which);
@@ -165,13 +169,13 @@ impl Local {
         self.step(Input::Proposed(vec![Payload::Command(bytes)]), rules)
     }
 
-    /// A message arrives.
+    /// Delivers a message to the server.
     #[must_use]
     pub fn receive(&self, message: Message, rules: Rules) -> (Local, Vec<Message>) {
         self.step(Input::Received(message), rules)
     }
 
-    /// See [`Node::renamed`].
+    /// Returns a copy with all server ids mapped by `names`, as [`Node::renamed`] does.
     #[must_use]
     pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Local {
         let dirty = self.dirty.as_ref().map(|dirty| {
@@ -182,9 +186,9 @@ impl Local {
     }
 }
 
-/// The command that a leader is given for an index. Its name tells it from any other: term, index, and which
-/// of that term's leaders takes it. The first leader's has the name that the shorthand gives to an entry;
-/// with every rule on there is no other.
+/// Returns the unique command for a term, an index, and the `which`-th leader of that term. The first
+/// leader's command has the text that the state shorthand gives to an entry; with all rules on, a term has no
+/// other leader.
 pub(super) fn command(term: Term, index: Index, which: u8) -> Op {
     let text = match which {
         0 => format!("{term}.{index}"),
@@ -193,7 +197,7 @@ pub(super) fn command(term: Term, index: Index, which: u8) -> Op {
     Op::Submit { text }
 }
 
-/// Whether it can be told when a write is done.
+/// Returns whether the timing of disk writes is observable under these rules.
 pub(super) fn disk_matters(rules: Rules) -> bool {
     OF_THE_DISK.iter().any(|&rule| !rules.is_on(rule))
 }

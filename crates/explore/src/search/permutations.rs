@@ -1,13 +1,13 @@
-//! What stays the same when servers exchange their names, and all the ways to exchange them.
+//! Helpers for symmetry reduction: the permutations of server ids, and a hash that they leave unchanged.
 
 use super::intern_pool::print_of;
 use super::model_server::Local;
 use crate::raft::Role;
 
-/// More servers have too many names: 720 ways to exchange those of six.
+/// The largest cluster for which symmetry reduction is used. Six servers already have 720 permutations.
 pub(super) const RENAMED_MAX: usize = 5;
 
-/// A fingerprint of what stays the same when servers exchange their names.
+/// Hashes the parts of a server's state that do not change when server ids are permuted.
 pub(super) fn nameless(local: &Local) -> u64 {
     let node = &local.node;
     let voted = node.voted_for().map(|id| id == node.id());
@@ -17,13 +17,14 @@ pub(super) fn nameless(local: &Local) -> u64 {
         Role::Candidate { granted, refused, .. } => (2, granted.len(), refused.len()),
         Role::Leader(_) => (3, 0, 0),
     };
+
     let peers = node.leadership().into_iter().flat_map(|leading| &leading.progress);
     let progress = crate::collections::by_key(peers.map(|peer| (peer.next, peer.matched)), |far| *far);
     let whole = (local.up, node.term(), node.commit(), node.log(), voted, role, progress);
     print_of(&whole)
 }
 
-/// All the ways to exchange the names of `servers` servers: what each becomes.
+/// Returns all permutations of `0..servers`.
 pub(super) fn permutations(servers: usize) -> Vec<Vec<u8>> {
     let mut all = vec![Vec::new()];
     for _ in 0..servers {

@@ -1,4 +1,4 @@
-//! A run that was found, done again in the timed world by hand: same nodes, same rules, same states.
+//! Replays the steps of a search in the simulator's manual mode, where they lead to the same states.
 
 use super::model;
 use super::model_server::{command, counts_itself, disk_matters};
@@ -8,7 +8,7 @@ use crate::raft::{Body, Message, Rules, ServerId, Timer, TimerRange};
 use crate::sim::{Action, Content, Endpoint, Options, PacketName, Refusal, Server, Setup};
 use crate::timeline::{RecordingError, Run};
 
-/// The options of the small model, in the timed world.
+/// Returns the simulator's options that match the searched model.
 fn options() -> Options {
     let options = model::options();
     Options {
@@ -22,30 +22,31 @@ fn options() -> Options {
     }
 }
 
-/// A timed world of servers that have never run, at rest.
+/// Returns the run of a new cluster in manual mode, with the options of the searched model.
 ///
 /// # Errors
 /// When `servers` is not a valid cluster size.
 pub fn fresh(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
     let setup = Setup { rules_off: rules, options: options(), ..Setup::new(servers, 1) };
     let mut run = Run::new(&setup)?;
-    // Nothing has happened yet, and nobody has asked for anything: this is not refused.
+    // A new run never refuses this action.
     let _ = run.act(Action::Manual { on: true });
     Ok(run)
 }
 
-/// A run at rest, so that it can be searched from here: time stands still, every write is done, what was on
-/// its way is lost, all hear each other, and the options are those of the small model.
+/// Returns a copy of `run` from which a search can start: the clock is stopped, all writes are complete,
+/// messages in flight are dropped, all links work, and the options are those of the searched model.
 ///
 /// # Errors
-/// When the run has options that it can't leave.
+/// If the run is restricted to the paper's features, or its servers run other code than ours.
 pub fn at_rest(run: &Run) -> Result<Run, String> {
     run.world().check_own_code()?;
     if run.world().options().paper {
         return Err(say!("goal-not-from-paper").into());
     }
+
     let mut hand = Hand { run: run.clone(), held: Vec::new(), grain: Grain::Gesture };
-    // What is as it should be already is refused, and that is as well.
+    // An action that would change nothing is refused, so refusals are ignored here.
     let _ = hand.run.act(Action::Manual { on: true });
     while hand.run.step().is_some() {}
     let _ = hand.run.act(Action::SetOptions { options: options().into() });
@@ -53,6 +54,7 @@ pub fn at_rest(run: &Run) -> Result<Run, String> {
         let _ = hand.run.act(Action::Resume { server });
     }
     while hand.run.step().is_some() {}
+
     let _ = hand.run.act(Action::Heal);
     let plain = options().link;
     let world = hand.run.world();
@@ -63,14 +65,15 @@ pub fn at_rest(run: &Run) -> Result<Run, String> {
     for (from, to) in others {
         let _ = hand.run.act(Action::SetLink { from: Some(from), to: Some(to), link: plain });
     }
+
     let _ = hand.clear();
     Ok(hand.run)
 }
 
-/// Does these steps in a run at rest ([`fresh`], [`at_rest`]). After each of them `then` sees the run.
+/// Replays steps on a run at rest ([`fresh`], [`at_rest`]), and calls `then` after each.
 ///
 /// # Errors
-/// When a step is not possible: then it was not found by a search from there.
+/// If a step is not possible, which means that no search from this run has found it.
 pub fn replay(
     run: Run,
     grain: Grain,
@@ -86,12 +89,12 @@ pub fn replay(
     Ok(hand.run)
 }
 
-/// Why steps could not be made.
+/// Why a step of a search could not be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReplayError {
     /// The world refused an action.
     Refused(Refusal),
-    /// A request had no reply, or no such message was on its way.
+    /// A message that the step needs is not in flight.
     NothingThere,
 }
 
@@ -104,7 +107,7 @@ impl std::fmt::Display for ReplayError {
     }
 }
 
-/// A hand in the world, with the messages that it holds.
+/// Translates the steps of a search into actions on a run, and tracks the held messages.
 struct Hand {
     run: Run,
     held: Vec<PacketName>,
@@ -126,6 +129,7 @@ impl Hand {
             let Some(next) = servers.iter().position(|server| finishes_write(server, rules)) else {
                 return Ok(());
             };
+
             let writes = |server: &&Server| server.is_active() && !server.disk.queue.is_empty();
             let before: Vec<ServerId> = servers[..next].iter().filter(writes).map(|s| s.node.id()).collect();
             for &server in &before {
@@ -199,7 +203,7 @@ impl Hand {
         }
     }
 
-    /// The name of a message of that content which is on its way: the first sent, of several.
+    /// Finds a message in flight by its content. If several are equal, returns the oldest.
     fn find(&self, message: &Message) -> Result<PacketName, ReplayError> {
         let packets = self.run.world().network().packets();
         let same = packets.filter(|packet| matches!(&packet.content, Content::Raft(it) if it == message));
@@ -211,18 +215,19 @@ impl Hand {
         self.grain == Grain::Message || self.held.contains(name)
     }
 
-    /// Sends the request of the moment. Its name.
+    /// Sends an RPC, and returns the name of its packet.
     fn request(&mut self, ask: Ask) -> Result<PacketName, ReplayError> {
         let Ask { from, to, heartbeat } = ask;
         let events = self.run.world().events();
         self.act(Action::Send { from, to, empty: heartbeat })?;
+
         let new = self.run.events().iter().filter(|event| event.id.0 >= events);
         let mut sent = new.flat_map(|event| event.sent.iter().copied());
         let way = (Endpoint::Server(from), Endpoint::Server(to));
         sent.find(|name| (name.from, name.to) == way).ok_or(ReplayError::NothingThere)
     }
 
-    /// Delivers a message, and the reply to it, if it is a request that was answered.
+    /// Delivers a message, and then its reply if there is one.
     fn deliver_both(&mut self, message: PacketName) -> Result<(), ReplayError> {
         match self.deliver(message)? {
             Some(reply) => self.act(Action::Deliver { message: reply }),
@@ -230,10 +235,11 @@ impl Hand {
         }
     }
 
-    /// Delivers a message. The name of the reply to it.
+    /// Delivers a message, and returns the name of its reply if there is one.
     fn deliver(&mut self, message: PacketName) -> Result<Option<PacketName>, ReplayError> {
         let from = self.run.world().events();
         self.act(Action::Deliver { message })?;
+
         let network = self.run.world().network();
         let is_reply = |name: &PacketName| {
             let content = network.packet(*name).map(|packet| &packet.content);
@@ -249,11 +255,12 @@ impl Hand {
         self.act(Action::Hold { message })
     }
 
-    /// Where requests are steps of their own, what servers have sent by themselves is taken away.
+    /// Drops the messages that servers sent on their own. Does nothing if each message is a step.
     fn clear(&mut self) -> Result<(), ReplayError> {
         if self.grain == Grain::Message {
             return Ok(());
         }
+
         let packets = self.run.world().network().packets();
         let mut others: Vec<PacketName> = packets.map(|packet| packet.name).collect();
         others.retain(|name| !self.held.contains(name));
@@ -262,7 +269,8 @@ impl Hand {
     }
 }
 
-/// Whether a server's next write is done now, because something waits for it or because nobody could tell.
+/// Returns whether a server's next write completes now: either something waits for it, or its timing cannot
+/// be observed.
 fn finishes_write(server: &Server, rules: Rules) -> bool {
     let Some(next) = server.disk.queue.front().filter(|_| server.is_active()) else { return false };
     let awaited = server.waiting.iter().any(|waiting| waiting.after >= next.write.token);

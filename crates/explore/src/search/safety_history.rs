@@ -1,4 +1,5 @@
-//! What has to be remembered of the past to see a promise broken: Figure 3 speaks of all of history.
+//! The history that a searched state carries, because the safety properties of Figure 3 refer to earlier
+//! leaders and commits.
 
 use super::model_server::Local;
 use crate::check::Property;
@@ -6,28 +7,28 @@ use crate::check::goal::Memory;
 use crate::collections::{Map, Set};
 use crate::raft::{Entry, Index, Log, ServerId, Term};
 
-/// What is remembered of the past.
+/// The facts about earlier states that are needed to check safety properties and goals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Past {
-    /// By term: its leaders, in the order of their elections.
+    /// The leaders of each term, in the order of their elections.
     pub leaders: Map<Term, Vec<ServerId>>,
-    /// By index, from 1: the entry that was committed there first, and in which term it was.
+    /// For each index from 1, the first entry that was committed there, and the term in which that happened.
     pub committed: Vec<(Entry, Term)>,
-    /// The promises that were broken.
+    /// The properties that have been violated.
     pub violated: Set<Property>,
     /// How many restarts there were.
     pub restarts: u8,
-    /// How often a nextIndex was set to something else by hand.
+    /// How often a step has overwritten a leader's nextIndex.
     pub misled: u8,
-    /// What the goal remembers.
+    /// The goal's record of conditions that held in earlier states.
     pub memory: Memory,
 }
 
-/// What a step may have changed that the past has to know of, a bit each.
+/// Bit flags for the changes to one server that the history must record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct News(u8);
 
-/// One change of the past. It names a server's state by its number in the search.
+/// One update of the history. A `u32` is the id of an interned server state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Note {
     Violated(Property),
@@ -35,11 +36,11 @@ pub(super) enum Note {
     Elected(u32),
     /// This server's commitIndex has advanced.
     Committed(u32),
-    /// This server leads while something is committed.
+    /// This server is a leader while some entry becomes committed, so Leader Completeness must be checked.
     Leads(u32),
     Restarted,
     Misled,
-    /// The violations were told, and need not be remembered.
+    /// The violations have been reported, and can be cleared.
     Told,
     Remembers(Memory),
     /// All servers have reached this term.
@@ -52,11 +53,12 @@ impl News {
     pub(super) const LOG: u8 = 4;
     pub(super) const OVERWRITTEN: u8 = 8;
 
-    /// What is new on a server.
+    /// Compares a server's state before and after a step.
     pub(super) fn of(before: &Local, after: &Local) -> News {
         let (was, is) = (&before.node, &after.node);
         let led = before.up && was.is_leader() && was.term() == is.term();
         let leads = after.up && is.is_leader();
+
         let mut news = 0;
         if leads && !led {
             news |= News::LEADS;
@@ -82,13 +84,13 @@ impl News {
     }
 }
 
-/// Whether a log has, from where both are there to be seen, all that another has.
+/// Returns whether `start` is a prefix of `log`, ignoring entries that either has compacted.
 fn begins_with(log: &Log, start: &Log) -> bool {
     let from = log.first_index().max(start.first_index());
     (from.0..=start.last_index().0).all(|index| log.term_at(Index(index)) == start.term_at(Index(index)))
 }
 
-/// Log Matching (§5.3) between two logs: below the last index where their terms agree, they agree.
+/// Checks Log Matching (§5.3): two logs must be equal up to the last index at which their terms are.
 pub(super) fn match_up(a: &Log, b: &Log) -> bool {
     let (first, last) = (a.first_index().max(b.first_index()), a.last_index().min(b.last_index()));
     let agree = |index: u64| a.get(Index(index)) == b.get(Index(index));
@@ -98,7 +100,7 @@ pub(super) fn match_up(a: &Log, b: &Log) -> bool {
 }
 
 impl Past {
-    /// Makes a change. `state` looks up the server that it names.
+    /// Applies an update. `state` looks up a server state by its id.
     pub(super) fn note<'a>(&mut self, note: Note, state: impl Fn(u32) -> &'a Local) {
         match note {
             Note::Violated(property) => drop(self.violated.insert(property)),
@@ -136,7 +138,7 @@ impl Past {
         }
     }
 
-    /// A leader has everything that was committed in earlier terms (§5.4).
+    /// Checks that a leader has every entry that was committed in an earlier term (§5.4).
     fn require(&mut self, leader: &Local) {
         let log = leader.node.log();
         let has = |(index, (entry, in_term)): (u64, &(Entry, Term))| {
@@ -149,13 +151,14 @@ impl Past {
         }
     }
 
-    /// Which of its term's leaders a leader is, from 0.
+    /// Returns the position of `leader` among the leaders of `term`, from 0.
     pub(super) fn which_leader(&self, leader: ServerId, term: Term) -> u8 {
         let leaders = self.leaders.get(&term);
         leaders.and_then(|leaders| leaders.iter().rposition(|&id| id == leader)).unwrap_or(0) as u8
     }
 
-    /// Forgets in which earlier terms things happened: who leads from now on leads this one or a later one.
+    /// Erases the leaders and commit terms before `oldest`. They no longer matter, since every future leader
+    /// has at least that term.
     fn forget_before(&mut self, oldest: Term) {
         self.leaders.begin_at(&oldest);
         for (_, in_term) in self.committed.iter_mut().filter(|(_, in_term)| *in_term < oldest) {
@@ -163,7 +166,7 @@ impl Past {
         }
     }
 
-    /// The same past of servers of other names.
+    /// Returns a copy with all server ids mapped by `names`.
     #[must_use]
     pub(super) fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Past {
         let name = |leaders: &Vec<ServerId>| leaders.iter().map(|&leader| names(leader)).collect();

@@ -1,8 +1,8 @@
-//! States as rows of numbers, and steps from one to the next.
+//! The state space: a compact encoding of states, and the transitions between them.
 //!
-//! A state is a row: a number for each server, one for the past, and one for each message on its way. What
-//! a step does to the few parts that it touches is worked out once, by [`Local`]'s rules, and remembered.
-//! Each worker remembers for itself; the numbers are shared.
+//! A state is a *row* of ids of interned values: one for each server, one for the history, and one for each
+//! message in flight. The effect of a step on a server is computed once by [`Local`], and cached. Each worker
+//! has its own caches; the ids are shared.
 
 use super::bound::{Bound, BoundSet};
 use super::compact_step::{Load, Move};
@@ -20,10 +20,10 @@ use rustc_hash::FxBuildHasher;
 
 type Memo<K, V> = HashMap<K, V, FxBuildHasher>;
 
-/// No number.
+/// Marks a missing id. An `Option<u32>` would double its size in the caches.
 pub(super) const NONE: u32 = u32::MAX;
 
-/// The parts of which states are made, shared by all workers.
+/// The interned servers, messages and histories, shared by all workers.
 #[derive(Debug, Default)]
 pub(super) struct Parts {
     pub(super) locals: Pool<Local>,
@@ -32,7 +32,7 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    /// About how many bytes they take. What most of them share is not counted for each.
+    /// Estimates the size of the pools in bytes. Data that many values share is not counted for each.
     pub(super) fn bytes(&self) -> u64 {
         let local = size_of::<Local>() + size_of::<Leadership>() + 1500;
         let (message, past) = (size_of::<Message>() + 300, size_of::<Past>() + 500);
@@ -41,52 +41,52 @@ impl Parts {
     }
 }
 
-/// What does not change during a search.
+/// The settings that determine the states and transitions of a search.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Frame {
     pub(super) servers: usize,
     pub(super) rules: Rules,
     pub(super) bounds: Bounds,
     pub(super) grain: Grain,
-    /// Whether states that differ only in the servers' names count as one.
+    /// Whether states that differ only in server ids count as one.
     pub(super) symmetric: bool,
-    /// Whether it may be forgotten what happened in terms that all servers have left.
+    /// Whether the history of terms that all servers have left may be dropped.
     pub(super) forgets: bool,
-    /// Whether a violation is told where it happens, and not remembered.
+    /// Whether a violation is reported at once, instead of being stored in the state.
     pub(super) tells: bool,
 }
 
-/// What comes of something that happens to one server.
+/// The cached result of one input to one server.
 #[derive(Clone, Copy, Debug)]
 struct Done {
     after: u32,
     news: News,
-    /// Where the messages that leave stand in [`Space::sent`].
+    /// The range of [`Space::sent`] that holds the messages sent.
     sent: (u32, u32),
 }
 
-/// A request and its reply.
+/// The cached result of delivering a request and its reply.
 #[derive(Clone, Copy, Debug)]
 struct Exchange {
     request: u32,
-    /// The one who was asked.
+    /// The receiver's state after the request, and what changed.
     asked: (u32, News),
     reply: u32,
-    /// The one who has asked, after the reply.
+    /// The sender's state after the reply, and what changed.
     asker: (u32, News),
 }
 
-/// What happens to a server: part of what a memo is kept by.
+/// Codes for a server's inputs, used as cache keys. Any value below `REQUEST` is the id of a message.
 const TIMEOUT: u32 = u32::MAX;
 const RESTART: u32 = u32::MAX - 1;
 const BEAT: u32 = u32::MAX - 2;
-/// A command for the first of a term's leaders; those for its later leaders come after it.
+/// The code of a command for a term's first leader. The following codes are for further leaders of that term.
 const REQUEST: u32 = u32::MAX - 1000;
 
-/// Marks a peer in the memos, where a leader sends it nothing though entries wait.
+/// A bit that is set on the peer in a cache key if the request is an empty heartbeat.
 const NOTHING: u8 = 1 << 7;
 
-/// One worker's view of the states.
+/// One worker's access to the state space, with its caches of transitions.
 #[derive(Debug)]
 pub(super) struct Space<'a> {
     pub(super) parts: &'a Parts,
@@ -103,12 +103,13 @@ pub(super) struct Space<'a> {
     requests: Memo<(u32, u8), u32>,
     misleads: Memo<(u32, u8, u32), u32>,
     notes: Memo<(u32, Note), u32>,
-    /// All the ways to exchange names: what server becomes which.
+    /// All permutations of server ids. Empty without symmetry reduction.
     pub(super) names: Vec<Vec<u8>>,
-    /// What has which number under other names, by the number of the exchange.
+    /// For servers, messages and histories: a cache from an id and a permutation to the id of the permuted
+    /// value.
     pub(super) renamed: [Vec<u32>; 3],
     pub(super) scratch: Vec<u32>,
-    /// The bounds that kept a step back.
+    /// The bounds that have excluded a step.
     pub(super) met: BoundSet,
 }
 
@@ -116,6 +117,7 @@ impl<'a> Space<'a> {
     pub(super) fn new(parts: &'a Parts, frame: Frame) -> Space<'a> {
         let servers = frame.servers;
         let symmetric = frame.symmetric && servers <= RENAMED_MAX;
+
         Space {
             parts,
             frame: Frame { symmetric, ..frame },
@@ -138,12 +140,14 @@ impl<'a> Space<'a> {
         }
     }
 
-    /// How many bytes it takes to remember what was worked out.
+    /// Estimates the size of this worker's caches in bytes.
     pub(super) fn bytes(&self) -> u64 {
         fn of<K, V>(memo: &Memo<K, V>) -> usize {
-            // While a table grows, there is the old one as well.
+            // A table is at most 7/8 full and has a control byte per slot. While it grows, the old half-sized
+            // table exists too.
             memo.capacity() * 8 / 7 * (size_of::<(K, V)>() + 1) * 3 / 2
         }
+
         let memos =
             of(&self.steps) + of(&self.exchanges) + of(&self.requests) + of(&self.misleads) + of(&self.notes);
         let renamed: usize = self.renamed.iter().map(Vec::capacity).sum();
@@ -157,12 +161,13 @@ impl<'a> Space<'a> {
         &self.frame
     }
 
-    /// The row of a state.
+    /// Encodes a state as a row of ids.
     pub(super) fn row(&mut self, model: &Model) -> Vec<u32> {
         let mut row: Vec<u32> =
             model.servers.iter().map(|local| self.parts.locals.number(local.clone())).collect();
         row.push(self.parts.pasts.number(model.past.clone()));
         self.know(&row);
+
         for message in &model.messages {
             let number = self.message(message.clone());
             self.add(&mut row, number);
@@ -170,7 +175,7 @@ impl<'a> Space<'a> {
         row
     }
 
-    /// The state of a row.
+    /// Decodes a row of ids into a state.
     pub(super) fn model(&mut self, row: &[u32]) -> Model {
         self.know(row);
         Model {
@@ -195,7 +200,7 @@ impl<'a> Space<'a> {
         self.gists[row[self.frame.servers] as usize]
     }
 
-    /// Learns of all the parts of a row, which another worker may have found.
+    /// Caches the values that `row` refers to, since another worker may have interned them.
     pub(super) fn know(&mut self, row: &[u32]) {
         let (servers, rest) = row.split_at(self.frame.servers);
         servers.iter().for_each(|&local| self.know_local(local));
@@ -232,7 +237,7 @@ impl<'a> Space<'a> {
         number
     }
 
-    /// A fingerprint of a row, the same everywhere.
+    /// Returns a hash of a state that is the same for every worker and platform.
     pub(super) fn print(&self, row: &[u32]) -> u64 {
         let servers = self.frame.servers;
         let mix = |print: u64, part: u64| (print.rotate_left(5) ^ part).wrapping_mul(0x517c_c1b7_2722_0a95);
@@ -242,12 +247,11 @@ impl<'a> Space<'a> {
         print ^ (print >> 32)
     }
 
-    // The steps.
-
-    /// Makes a step: the row after it. Whether it was possible, and is worth it.
+    /// Writes the state after `step` to `out`. Returns `false` if the step is impossible or pointless.
     pub(super) fn make(&mut self, row: &[u32], step: Move, out: &mut Vec<u32>) -> bool {
         out.clear();
         out.extend_from_slice(row);
+
         let possible = self.take_step(out, step);
         if possible && self.frame.rules.is_on(Rule::TermSurvivesCrash) {
             self.forget(out);
@@ -267,7 +271,7 @@ impl<'a> Space<'a> {
                 let before = out[usize::from(at)];
                 self.happens(out, at, RESTART);
                 self.note(out, Note::Restarted);
-                // Who loses nothing in a crash might as well not have crashed.
+                // Skip restarts that lose no state.
                 out[usize::from(at)] != before
             }
             Move::Rpc(from, to, load) => match self.exchange(out, from, to, load) {
@@ -307,12 +311,13 @@ impl<'a> Space<'a> {
         }
     }
 
-    /// Something happens to one server: a message (by its number), or something else. Whether there is room
-    /// for the messages that leave.
+    /// Applies an input, given as a message id or a code such as `TIMEOUT`, to the server at position `at`.
+    /// Returns `false` if the messages sent exceed the bound.
     fn happens(&mut self, row: &mut Vec<u32>, at: u8, what: u32) -> bool {
         let done = self.step(row[usize::from(at)], what);
         self.put(row, at, (done.after, done.news));
-        // What a server sends by itself is on its way only where messages are steps of their own.
+
+        // Messages that a server sends on its own are kept only if each message is a step.
         if self.frame.grain == Grain::Message {
             for sent in done.sent.0..done.sent.1 {
                 let message = self.sent[sent as usize];
@@ -324,11 +329,12 @@ impl<'a> Space<'a> {
         true
     }
 
-    /// What comes of something that happens to a server in that state.
+    /// Returns the result of an input to a server state, from the cache if possible.
     fn step(&mut self, local: u32, what: u32) -> Done {
         if let Some(&done) = self.steps.get(&(local, what)) {
             return done;
         }
+
         let (before, rules) = (self.locals.get(local).clone(), self.frame.rules);
         let (after, messages) = match what {
             TIMEOUT => before.time_out(rules),
@@ -338,28 +344,31 @@ impl<'a> Space<'a> {
             message => before.receive((**self.messages.get(message)).clone(), rules),
         };
         let news = News::of(&before, &after);
+
         let first = self.sent.len() as u32;
         for message in messages {
             let message = self.message(message);
             self.sent.push(message);
         }
+
         let done = Done { after: self.local(after), news, sent: (first, self.sent.len() as u32) };
         self.steps.insert((local, what), done);
         done
     }
 
-    /// Which of its term's leaders the server at that position is, from 0.
+    /// Returns the position, from 0, of the server `at` among the leaders of its term.
     pub(super) fn which_leader(&self, row: &[u32], at: u8) -> u8 {
         let node = &self.locals.get(row[usize::from(at)]).node;
         self.past(row).which_leader(node.id(), node.term())
     }
 
-    /// The request that a server in that state would send to that peer.
+    /// Returns the id of the request that a server would send to the peer `to`, or `NONE`.
     fn request(&mut self, local: u32, to: u8, load: Load) -> u32 {
         let key = (local, if load == Load::Nothing { to | NOTHING } else { to });
         if let Some(&request) = self.requests.get(&key) {
             return request;
         }
+
         let node = &self.locals.get(local).node;
         let request = ServerId::new(to + 1).and_then(|peer| match load {
             Load::All => node.rpc_for(peer),
@@ -370,13 +379,14 @@ impl<'a> Space<'a> {
         request
     }
 
-    /// A request, what comes of it, and what comes of its reply.
+    /// Returns the result of a whole RPC, or `None` if the sender has no request or the receiver is down.
     fn exchange(&mut self, row: &[u32], from: u8, to: u8, load: Load) -> Option<Exchange> {
         let (asker, asked) = (row[usize::from(from)], row[usize::from(to)]);
         let key = (asker, asked, load == Load::Nothing);
         if let Some(done) = self.exchanges.get(&key) {
             return (done.request != NONE).then_some(*done);
         }
+
         let request = match self.traits[asked as usize].up {
             true => self.request(asker, to, load),
             false => NONE,
@@ -392,11 +402,12 @@ impl<'a> Space<'a> {
                 done.asker = (heard.after, heard.news);
             }
         }
+
         self.exchanges.insert(key, done);
         (request != NONE).then_some(done)
     }
 
-    /// The reply among the messages that left.
+    /// Returns the id of the reply to the server `to` among a transition's messages, or `NONE`.
     fn reply_in(&self, done: Done, to: u8) -> u32 {
         let is_reply = |&&message: &&u32| {
             let way = self.ways[message as usize];
@@ -405,15 +416,17 @@ impl<'a> Space<'a> {
         self.sent[done.sent.0 as usize..done.sent.1 as usize].iter().find(is_reply).copied().unwrap_or(NONE)
     }
 
-    /// A message that was held arrives, and so does the reply to it.
+    /// Delivers a held message and its reply. Returns `false` if the receiver is down.
     fn release(&mut self, row: &mut Vec<u32>, at: u8) -> bool {
         let message = self.take(row, at);
         let Way { from, to, is_request, .. } = self.ways[message as usize];
         if !self.traits[row[usize::from(to)] as usize].up {
             return false;
         }
+
         let heard = self.step(row[usize::from(to)], message);
         self.put(row, to, (heard.after, heard.news));
+
         let reply = if is_request { self.reply_in(heard, from) } else { NONE };
         if reply != NONE && self.traits[row[usize::from(from)] as usize].up {
             let heard = self.step(row[usize::from(from)], reply);
@@ -422,6 +435,7 @@ impl<'a> Space<'a> {
         true
     }
 
+    /// Overwrites the nextIndex that the leader `at` has for `to`. Returns `false` if that changes nothing.
     fn mislead(&mut self, row: &mut [u32], at: u8, to: u8, next: u32) -> bool {
         let local = row[usize::from(at)];
         let key = (local, to, next);
@@ -436,6 +450,7 @@ impl<'a> Space<'a> {
                 after
             }
         };
+
         if after == local {
             return false;
         }
@@ -444,21 +459,25 @@ impl<'a> Space<'a> {
         true
     }
 
-    /// The server has this state now; the past takes in what is new.
+    /// Sets a server's new state, checks the safety properties that its changes affect, and updates the
+    /// history.
     fn put(&mut self, row: &mut [u32], at: u8, (after, news): (u32, News)) {
         row[usize::from(at)] = after;
         if news.is_none() {
             return;
         }
+
         let servers = 0..self.frame.servers;
         if news.has(News::OVERWRITTEN) {
             self.note(row, Note::Violated(Property::LeaderAppendOnly));
         }
+
         let log = self.locals.get(after).node.log();
         let matches = |&other: &u32| other == after || match_up(log, self.locals.get(other).node.log());
         if news.has(News::LOG) && !row[servers.clone()].iter().all(matches) {
             self.note(row, Note::Violated(Property::LogMatching));
         }
+
         if news.has(News::LEADS) {
             self.note(row, Note::Elected(after));
         }
@@ -472,7 +491,7 @@ impl<'a> Space<'a> {
         }
     }
 
-    /// Writes something down in the past.
+    /// Applies an update to the history of the state `row`, from the cache if possible.
     pub(super) fn note(&mut self, row: &mut [u32], note: Note) {
         let past = &mut row[self.frame.servers];
         *past = match self.notes.get(&(*past, note)) {
@@ -491,9 +510,11 @@ impl<'a> Space<'a> {
         after
     }
 
-    /// Forgets what can make no difference any more. Terms on disks only grow (with the rule that they survive
-    /// a crash), so nobody will lead a term again that all servers have left, and who leads at all leads a
-    /// later one than it; and the answer to a request of a term that the asker has left is dropped.
+    /// Drops data that can no longer matter, so that more states are equal. Requires that terms survive
+    /// crashes.
+    ///
+    /// Terms on disk then only grow, so no server can lead a term again that all servers have left, and its
+    /// history can go. So can a reply to a request from a term that the requester has left.
     fn forget(&mut self, row: &mut Vec<u32>) {
         let servers = self.frame.servers;
         if self.frame.forgets {
@@ -503,6 +524,7 @@ impl<'a> Space<'a> {
                 self.note(row, Note::Reached(Term(oldest)));
             }
         }
+
         if self.frame.rules.is_on(Rule::DropStaleReplies) {
             let is_past = |way: Way, term: u64| !way.is_request && way.asked < term && way.term <= term;
             for at in (servers + 1..row.len()).rev() {
@@ -514,13 +536,15 @@ impl<'a> Space<'a> {
         }
     }
 
-    /// A message leaves. Whether there was room for it.
+    /// Adds a message to those in flight, which are sorted by hash. Returns `false` if their bound is
+    /// reached.
     pub(super) fn add(&mut self, row: &mut Vec<u32>, message: u32) -> bool {
         let first = self.frame.servers + 1;
         if row.len() - first >= usize::from(self.frame.bounds.messages_max) {
             self.met.add(Bound::Messages);
             return false;
         }
+
         let print = self.messages.print(message);
         let at = row[first..].partition_point(|&other| self.messages.print(other) <= print);
         row.insert(first + at, message);

@@ -1,4 +1,5 @@
-//! What there is to know of servers, messages and the past before a step is chosen, read off each of them once.
+//! Small summaries of interned servers, messages and histories. They are computed once, and read in the
+//! search's inner loop.
 
 use super::model_server::Local;
 use super::permutations::nameless;
@@ -6,41 +7,41 @@ use super::safety_history::Past;
 use crate::check::goal::Memory;
 use crate::raft::{Body, Message, Node, Progress, Role};
 
-/// What there is to know of a server before a step is chosen.
+/// The facts about a server that decide which steps are possible.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Traits {
     pub(super) up: bool,
     pub(super) leads: bool,
-    /// Whether it sends requests.
+    /// Whether the server is a running leader or candidate.
     pub(super) asks: bool,
     pub(super) term: u64,
-    /// The term that a crash would leave.
+    /// The term that would survive a crash.
     pub(super) on_disk: u64,
     pub(super) last: u64,
-    /// The peers for which entries wait, a bit each.
+    /// The peers to which this leader has entries to send, one bit each.
     pub(super) waits: u16,
-    /// A fingerprint of what does not change with names.
+    /// A hash that does not change when server ids are permuted.
     pub(super) nameless: u64,
 }
 
-/// What there is to know of a message on its way.
+/// The endpoints and terms of a message in flight.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Way {
     pub(super) from: u8,
     pub(super) to: u8,
     pub(super) is_request: bool,
     pub(super) term: u64,
-    /// The term of the request that it answers, if it answers one.
+    /// For a reply, the term of its request. Otherwise `u64::MAX`.
     pub(super) asked: u64,
 }
 
-/// What every step asks of the past.
+/// The parts of the history that every step reads.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gist {
     pub(super) restarts: u8,
     pub(super) misled: u8,
     pub(super) memory: Memory,
-    /// The earliest term of which anything is remembered.
+    /// The earliest term that the history mentions.
     pub(super) earliest: u64,
 }
 
@@ -56,7 +57,7 @@ impl Way {
     pub(super) fn of(message: &Message) -> Way {
         let asked = match message.body {
             Body::RequestVoteReply { asked, .. } | Body::AppendEntriesReply { asked, .. } => asked.0,
-            // Of any other nothing is known: it is never past.
+            // Other messages never count as stale.
             _ => u64::MAX,
         };
         let (from, to) = (message.from.slot() as u8, message.to.slot() as u8);
@@ -80,7 +81,7 @@ impl Traits {
     }
 }
 
-/// The peers for which a leader has entries, a bit each.
+/// Returns the peers to which a leader has entries to send, one bit each.
 fn waits(node: &Node) -> u16 {
     let Some(leading) = node.leadership() else { return 0 };
     let behind = |peer: &Progress| peer.next <= node.log().last_index();

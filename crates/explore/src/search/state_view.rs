@@ -1,4 +1,4 @@
-//! A state of the search, to look at: what a goal says of it, and what was violated.
+//! Evaluates goals and reads violations on the encoded states of a search.
 
 use super::model_server::Local;
 use super::safety_history::{Note, Past};
@@ -8,7 +8,7 @@ use crate::check::goal::{Goal, Scene};
 use crate::collections::Set;
 use crate::raft::{Index, Node, Rules, ServerId, Term};
 
-/// A state of the search, to look at.
+/// A read-only view of an encoded state, on which a goal can be evaluated.
 #[derive(Clone, Copy)]
 pub struct View<'a> {
     space: &'a Space<'a>,
@@ -25,7 +25,7 @@ impl<'a> View<'a> {
         self.space.servers(self.row)
     }
 
-    /// What is remembered of the past.
+    /// Returns the earlier leaders, commits and violations.
     #[must_use]
     pub fn past(&self) -> &'a Past {
         self.space.past(self.row)
@@ -64,7 +64,7 @@ impl Scene for View<'_> {
 }
 
 impl Space<'_> {
-    /// Takes a state into what a goal remembers.
+    /// Records in the state's history which of the goal's conditions on earlier states have held.
     pub(super) fn remember(&mut self, row: &mut [u32], goal: &Goal) {
         let memory = self.gist(row).memory;
         let more = goal.remember(&View::new(self, row), memory);
@@ -73,7 +73,8 @@ impl Space<'_> {
         }
     }
 
-    /// The properties that a step has violated, where they are told; then they are not part of the state.
+    /// Removes the violated properties from the state and returns them. Does nothing unless the search
+    /// reports violations.
     pub(super) fn told(&mut self, row: &mut [u32]) -> Set<Property> {
         if !self.frame.tells || self.past(row).violated.is_empty() {
             return Set::new();
@@ -83,7 +84,8 @@ impl Space<'_> {
         violated
     }
 
-    /// Whether a goal holds in a state that was taken in. Where violations are told, nothing else is looked for.
+    /// Returns whether `goal` holds in a state whose goal memory is up to date. Always `false` in a search
+    /// that reports violations.
     pub(super) fn holds(&self, row: &[u32], goal: &Goal) -> bool {
         !self.frame.tells && goal.holds(&View::new(self, row), self.gist(row).memory)
     }

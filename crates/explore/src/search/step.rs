@@ -1,79 +1,78 @@
-//! The steps of a search.
+//! The steps of which a run found by the search consists, and their descriptions.
 
 use crate::i18n::{Said, say};
 use crate::raft::{Body, Index, Message, ServerId};
 use std::fmt;
 
-/// How fine the steps of a search are.
+/// How much happens in one step of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Grain {
-    /// What is done with one hand: a request and its reply are one step, and messages are on their way
-    /// only where they are held.
+    /// A request and its reply are one step. A message stays in flight only if a step holds it back.
     #[default]
     Gesture,
     /// Every message leaves in one step and arrives in another, in any order.
     Message,
 }
 
-/// A request that a server sends to another.
+/// An RPC to send: its sender, its receiver, and whether it is an empty heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ask {
-    /// A candidate or a leader.
+    /// The sender: a candidate or a leader.
     pub from: ServerId,
-    /// A voter or a follower.
+    /// The receiver: a voter or a follower.
     pub to: ServerId,
-    /// Whether a leader sends AppendEntries without entries though some wait: an AppendEntries carries
-    /// everything from nextIndex, or nothing.
+    /// Whether a leader sends an empty AppendEntries although the follower lacks entries. Otherwise it sends
+    /// all entries from nextIndex.
     pub heartbeat: bool,
 }
 
 impl Ask {
-    /// The request of the moment: a vote is asked for, or everything from nextIndex is sent.
+    /// Returns the sender's usual RPC: RequestVote, or AppendEntries with all entries from nextIndex.
     #[must_use]
     pub fn all(from: ServerId, to: ServerId) -> Ask {
         Ask { from, to, heartbeat: false }
     }
 
-    /// A heartbeat, though entries wait.
+    /// Returns an AppendEntries without entries, even if the follower lacks some.
     #[must_use]
     pub fn heartbeat(from: ServerId, to: ServerId) -> Ask {
         Ask { from, to, heartbeat: true }
     }
 }
 
-/// One step.
+/// One transition of the searched model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Gesture {
-    /// A server that does not lead times out.
+    /// The election timer of a follower or candidate fires.
     Timeout(ServerId),
     /// A candidate asks a voter, or a leader sends to a follower; the reply comes back at once.
     Rpc(Ask),
-    /// A leader takes a command. The number says which of its term's leaders it is, from 0: the commands of
-    /// two leaders of one term are two commands.
+    /// A leader accepts a client command. The number counts the leaders of that term from 0, so that two
+    /// leaders of one term get different commands.
     Request(ServerId, u8),
-    /// A server crashes, and comes up with what is on its disk. One that is down comes up.
+    /// A server crashes, unless it is down already, and restarts from its disk.
     Restart(ServerId),
-    /// A request is kept on its way.
+    /// A request is sent and held in flight.
     HoldRequest(Ask),
-    /// A request arrives, and its reply is kept on its way.
+    /// A request arrives, and its reply is held in flight.
     HoldReply(Ask),
-    /// A message that was kept arrives; if it is a request, so does its reply.
+    /// A held message arrives. If it is a request, its reply arrives too.
     Release(Message),
-    /// A leader's nextIndex for a follower is set to some value within its log, or just behind it.
+    /// A leader's nextIndex for a follower is overwritten with a value from 1 to one past the end of its log.
     Mislead(ServerId, ServerId, Index),
     /// A leader's heartbeat timer fires.
     Beat(ServerId),
-    /// A leader's heartbeat leaves, though entries wait. Only where steps are messages.
+    /// A leader sends an empty heartbeat although the follower lacks entries. Only with [`Grain::Message`].
     Send(Ask),
-    /// A message arrives. Where steps are gestures, it is an AppendEntries with only some of the entries that wait, which the leader
-    /// sends in the same step. Its reply is lost.
+    /// A message arrives. With [`Grain::Gesture`], it is an AppendEntries with only some of the missing
+    /// entries, which the leader sends in the same step. Its reply is lost.
     Deliver(Message),
     /// A message is lost.
     Drop(Message),
 }
 
 impl Gesture {
-    /// A clause without a full stop.
+    /// Describes the step in a clause without a full stop.
     #[must_use]
     pub fn said(&self) -> Said {
         match self {
@@ -111,7 +110,7 @@ impl fmt::Display for Gesture {
     }
 }
 
-/// A message, in few words.
+/// Describes a message in a few words.
 fn told(message: &Message) -> Said {
     let Message { from, to, term, body } = message;
     let kind = match body {

@@ -1,30 +1,33 @@
-//! Servers are alike: states that differ only in their names are one.
+//! Symmetry reduction: states that differ only by a permutation of server ids count as one.
 
 use super::permutations::RENAMED_MAX;
 use super::state_space::{NONE, Space};
 use crate::raft::ServerId;
 
-/// The kinds of parts, in `Space::renamed`.
+/// Indexes into `Space::renamed`, one for each kind of interned value.
 const LOCALS: usize = 0;
 const MESSAGES: usize = 1;
 const PASTS: usize = 2;
 
 impl Space<'_> {
-    /// Exchanges names so that of all the states that differ only in names one stands for all.
+    /// Replaces `row` by the canonical representative of all states that differ from it only in server ids.
     pub(super) fn canonical(&mut self, row: &mut Vec<u32>) {
         if !self.frame.symmetric {
             return;
         }
+
         let servers = self.frame.servers;
         let mut nameless = [0; RENAMED_MAX];
         for (print, &local) in nameless.iter_mut().zip(&row[..servers]) {
             *print = self.traits[local as usize].nameless;
         }
-        // Servers stand in the order of what does not change with names. Only those that are alike in
-        // that leave a choice.
+
+        // Servers are sorted by a hash that ignores ids. Only servers with equal hashes leave a choice of
+        // order.
         if nameless[..servers].is_sorted_by(|one, next| one < next) {
             return;
         }
+
         let mut best: Option<Vec<u32>> = None;
         for exchange in 0..self.names.len() {
             let mut order = [0; RENAMED_MAX];
@@ -34,6 +37,7 @@ impl Space<'_> {
             if !order[..servers].is_sorted() {
                 continue;
             }
+
             let mut other = std::mem::take(&mut self.scratch);
             self.rename(row, exchange, &mut other);
             match &mut best {
@@ -42,6 +46,7 @@ impl Space<'_> {
                 None => best = Some(other),
             }
         }
+
         if let Some(best) = best {
             self.scratch = std::mem::replace(row, best);
         }
@@ -51,7 +56,7 @@ impl Space<'_> {
         self.prints(a).lt(self.prints(b))
     }
 
-    /// The fingerprints of the parts of a row.
+    /// Returns the hashes of the servers, the history and the messages of a state.
     fn prints<'r>(&'r self, row: &'r [u32]) -> impl Iterator<Item = u64> + 'r {
         let servers = self.frame.servers;
         let locals = row[..servers].iter().map(|&local| self.locals.print(local));
@@ -59,7 +64,7 @@ impl Space<'_> {
         locals.chain([self.pasts.print(row[servers])]).chain(messages)
     }
 
-    /// The row under other names.
+    /// Writes `row` to `out`, with server ids mapped by the permutation of the given index.
     fn rename(&mut self, row: &[u32], exchange: usize, out: &mut Vec<u32>) {
         let servers = self.frame.servers;
         out.clear();
@@ -75,12 +80,13 @@ impl Space<'_> {
         }
     }
 
-    /// The number of a part under other names.
+    /// Returns the id of an interned value after a permutation of server ids. The result is cached.
     fn renamed(&mut self, kind: usize, number: u32, exchange: usize) -> u32 {
         let slot = number as usize * self.names.len() + exchange;
         if let Some(&known) = self.renamed[kind].get(slot).filter(|&&known| known != NONE) {
             return known;
         }
+
         let names = self.names[exchange].clone();
         let name =
             |id: ServerId| names.get(id.slot()).and_then(|&name| ServerId::new(name + 1)).unwrap_or(id);
@@ -99,6 +105,7 @@ impl Space<'_> {
                 number
             }
         };
+
         let memo = &mut self.renamed[kind];
         memo.resize(memo.len().max(slot + 1), NONE);
         memo[slot] = renamed;

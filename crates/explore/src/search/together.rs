@@ -1,8 +1,8 @@
 //! Which rules need each other: pairs of rules that violate a property only while both are off, and rules
 //! that matter only where another one is off.
 //!
-//! What was looked at are facts ([`Fact`]): all runs within bounds, with one rule off or two, and for each
-//! property of Figure 3 the fewest gestures that violate it. The rows ([`Row`]) follow from them.
+//! Each exhaustive search, with one or two rules off, gives a [`Fact`]: the fewest steps that violate each
+//! property of Figure 3. The interacting pairs ([`Row`]) are derived from these results.
 
 use super::breadth_first::{Ended, Progress, Search, first_violations};
 use super::model::Bounds;
@@ -13,11 +13,11 @@ use crate::raft::{Rule, Rules};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How many servers there are.
+/// The size of the searched cluster.
 pub const SERVERS: u8 = 3;
 
-/// The rules of Figure 2 that the small model can tell on from off. There are no clocks in it, no configurations,
-/// snapshots, sessions or reads, and what is written is on disk at once.
+/// The rules of Figure 2 that make a difference in the searched model. It has no clocks, membership changes,
+/// snapshots, sessions or reads, and its disk writes complete at once.
 pub const RULES: [Rule; 25] = [
     Rule::StepDownOnHigherTerm,
     Rule::DropStaleReplies,
@@ -46,8 +46,8 @@ pub const RULES: [Rule; 25] = [
     Rule::LogSurvivesCrash,
 ];
 
-/// The properties that are looked at. The fifth of Figure 3, Leader Append-Only, no rule can violate here: a
-/// leader takes no AppendEntries.
+/// The properties that are checked. The fifth of Figure 3, Leader Append-Only, cannot be violated here, since
+/// a leader accepts no AppendEntries.
 pub const PROPERTIES: [Property; 4] = [
     Property::ElectionSafety,
     Property::LogMatching,
@@ -55,29 +55,29 @@ pub const PROPERTIES: [Property; 4] = [
     Property::StateMachineSafety,
 ];
 
-/// How far all runs are looked at.
+/// The bounds of one exhaustive search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Extent {
     /// The highest term.
     pub terms: u64,
     /// The longest log.
     pub logs: u64,
-    /// The most restarts.
+    /// The maximum number of restarts.
     pub restarts: u8,
-    /// The most messages held at once.
+    /// The maximum number of messages held at once.
     pub held: u8,
 }
 
-/// The bounds within which all runs are looked at, one after the other: some with a message held, some with a
-/// restart, some with later terms. All three at once are too many states for hundreds of pairs; the last is for
-/// single rules and for pairs of which one violates nothing alone ([`extents`]).
+/// The bounds that are searched in turn. Each allows two of these: a held message, a restart, higher terms.
+/// Allowing all three would give too many states for hundreds of pairs. The last bounds are used only for
+/// single rules, and for pairs with a rule that violates nothing alone ([`extents`]).
 pub const EXTENTS: [Extent; 3] = [
     Extent { terms: 2, logs: 2, restarts: 1, held: 1 },
     Extent { terms: 4, logs: 2, restarts: 1, held: 0 },
     Extent { terms: 3, logs: 2, restarts: 0, held: 1 },
 ];
 
-/// The bounds within which all runs with these rules off are looked at.
+/// Returns the bounds to search with the rules in `off` switched off.
 #[must_use]
 pub fn extents(facts: &[Fact], off: &[Rule]) -> Vec<Extent> {
     let all = off.len() == 1 || off.iter().any(|&rule| is_harmless(facts, rule));
@@ -85,7 +85,7 @@ pub fn extents(facts: &[Fact], off: &[Rule]) -> Vec<Extent> {
 }
 
 impl Extent {
-    /// As bounds of a search.
+    /// Converts to the bounds that a search takes.
     #[must_use]
     pub fn bounds(self) -> Bounds {
         let Extent { terms, logs, restarts, held } = self;
@@ -102,28 +102,28 @@ impl std::fmt::Display for Extent {
     }
 }
 
-/// What a search over all runs within bounds has come to.
+/// The result of an exhaustive search with one or two rules off.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fact {
     /// The rules that were off: one, or two in the order of [`RULES`].
     pub off: Vec<Rule>,
-    /// The bounds.
+    /// The bounds of the search.
     pub within: Extent,
-    /// The properties that were looked for: once each was violated, the search was over.
+    /// The properties to violate. The search stopped once it had violated each.
     pub wanted: Vec<Property>,
-    /// The most gestures in a run, where longer ones could not make a row ([`worth`]).
+    /// The limit of steps, if longer runs could not have shown an interaction ([`worth`]).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub steps: Option<u32>,
-    /// Whether all runs within them were looked at; else memory ended it.
+    /// Whether the search was complete, rather than stopped by its limit of memory or states.
     pub whole: bool,
     /// How many distinct states there were.
     pub states: u64,
-    /// For each property that was violated the fewest gestures.
+    /// For each violated property, the length of the shortest run.
     pub violated: BTreeMap<Property, u32>,
 }
 
-/// Looks at all runs within bounds, or at those of a given number of gestures, until each of these properties is
-/// violated. None where that was cancelled.
+/// Searches with the rules in `off` switched off, until each `wanted` property is violated or the bounds are
+/// exhausted. Returns `None` if the search was cancelled.
 #[must_use]
 pub fn look(
     off: &[Rule],
@@ -135,6 +135,7 @@ pub fn look(
     let (rules, bounds) = (Rules::without(off), within.bounds());
     let search = &Search { rules, bounds, steps_max, ..search.clone() };
     let (told, found) = first_violations(search, wanted, watch);
+
     let fact = Fact {
         off: off.to_vec(),
         within,
@@ -147,8 +148,8 @@ pub fn look(
     (found.ended != Ended::Cancelled).then_some(fact)
 }
 
-/// The sets of rules to look at: each alone, then the pairs that hold a rule which violates nothing alone, then
-/// all other pairs.
+/// Returns the sets of rules to switch off: each rule alone, then the pairs with a rule that violates nothing
+/// alone, then all other pairs.
 #[must_use]
 pub fn sets(facts: &[Fact]) -> Vec<Vec<Rule>> {
     let alone = RULES.iter().map(|&rule| vec![rule]);
@@ -161,27 +162,30 @@ pub fn sets(facts: &[Fact]) -> Vec<Vec<Rule>> {
     alone.chain(first).chain(rest).collect()
 }
 
-/// The fewest gestures that violate a property while these rules are off, within all the bounds looked at.
+/// Returns the length of the shortest known run that violates `property` with these rules off.
 #[must_use]
 pub fn fewest(facts: &[Fact], off: &[Rule], property: Property) -> Option<u32> {
     let of_set = facts.iter().filter(|fact| fact.off == off);
     of_set.filter_map(|fact| fact.violated.get(&property).copied()).min()
 }
 
-/// Whether a rule alone was seen to violate nothing within any of the bounds.
+/// Returns whether no search found a violation with only this rule off.
 #[must_use]
 pub fn is_harmless(facts: &[Fact], rule: Rule) -> bool {
     PROPERTIES.iter().all(|&property| fewest(facts, &[rule], property).is_none())
 }
 
-/// What is worth to look for with a set of rules off, and in how many gestures; None where nothing is. A rule
-/// alone: every property. Two rules that violate something each: the properties that neither violates alone. Two
-/// of which one violates nothing alone: those as well, and shorter runs to the others.
+/// Returns the properties worth searching for with these rules off, and a limit of steps; `None` if there are
+/// none.
+///
+/// For one rule these are all properties. For a pair they are those that neither rule violates alone. If one
+/// of the two violates nothing alone, shorter runs to the other properties are of interest too.
 #[must_use]
 pub fn worth(facts: &[Fact], off: &[Rule]) -> Option<(Vec<Property>, u32)> {
     let alone = |property| off.iter().filter_map(|&rule| fewest(facts, &[rule], property)).min();
     let (new, old): (Vec<_>, Vec<_>) =
         PROPERTIES.into_iter().partition(|&property| alone(property).is_none());
+
     if off.len() == 1 {
         Some((PROPERTIES.to_vec(), u32::MAX))
     } else if !new.is_empty() {
@@ -201,32 +205,32 @@ pub fn worth(facts: &[Fact], off: &[Rule]) -> Option<(Vec<Property>, u32)> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Kind {
-    /// Neither violates anything alone; together they violate the property.
+    /// Neither rule violates anything when it is off alone; with both off, the property is violated.
     Together,
-    /// One of them violates nothing alone, the other has been masking it: with that one off, the property is
-    /// violated, or is in fewer gestures.
+    /// One rule violates nothing when it is off alone, because the other masks it. With both off, the
+    /// property is newly violated, or in fewer steps.
     Masked,
-    /// Each violates something alone, but not this property; together they do.
+    /// Each rule violates some property when it is off alone, but this property needs both off.
     Besides,
 }
 
 /// Two rules that need each other.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// How.
+    /// How the rules interact.
     pub kind: Kind,
     /// The rules, in the order of [`RULES`].
     pub off: [Rule; 2],
     /// The property that is violated with both off.
     pub property: Property,
-    /// In how few gestures.
+    /// The length of the shortest violating run with both rules off.
     pub gestures: u32,
-    /// In how few gestures the one of them that does violate it alone does so.
+    /// The length of the shortest violating run with only one of them off, if there is one.
     pub alone: Option<u32>,
 }
 
 impl Row {
-    /// The row's name, and that of its recording.
+    /// Returns the pair's name, which is also the name of its recording.
     #[must_use]
     pub fn name(&self) -> String {
         let [one, other] = self.off;
@@ -234,14 +238,15 @@ impl Row {
     }
 }
 
-/// What follows from the facts: for each pair the property that is violated in the fewest gestures, of those
-/// in which the pair is more than its parts.
+/// Returns the pairs that do more harm together than alone, each with the property that shows this in the
+/// fewest steps.
 #[must_use]
 pub fn rows(facts: &[Fact]) -> Vec<Row> {
     let mut pairs: Vec<[Rule; 2]> =
         facts.iter().filter_map(|fact| fact.off.as_slice().try_into().ok()).collect();
     pairs.sort_by_key(|pair| pair.map(|rule| RULES.iter().position(|&it| it == rule)));
     pairs.dedup();
+
     let mut rows: Vec<Row> = pairs.into_iter().filter_map(|off| row(facts, off)).collect();
     rows.sort_by_key(|row| row.kind);
     rows
@@ -264,7 +269,7 @@ fn row(facts: &[Fact], off: [Rule; 2]) -> Option<Row> {
     PROPERTIES.into_iter().filter_map(more).min_by_key(|row| (row.alone.is_some(), row.gestures))
 }
 
-/// A shortest run of a row.
+/// Searches again for a shortest violating run of a pair.
 #[must_use]
 pub fn run_of(row: &Row, facts: &[Fact], search: &Search) -> Option<Vec<Gesture>> {
     let shows = |fact: &&Fact| fact.off == row.off && fact.violated.get(&row.property) == Some(&row.gestures);
@@ -275,6 +280,7 @@ pub fn run_of(row: &Row, facts: &[Fact], search: &Search) -> Option<Vec<Gesture>
         steps_max: row.gestures,
         ..search.clone()
     };
+
     let (told, _) = first_violations(&search, &[row.property], |_| true);
     told.into_iter().find(|(property, _)| *property == row.property).map(|(_, run)| run)
 }

@@ -1,33 +1,32 @@
-//! The states that were seen, each with the one that it was reached from.
+//! The set of visited states, each with its parent.
 
 use hashbrown::HashTable;
 
-/// Into how many parts the states are divided, by their fingerprints: workers add to different ones.
+/// The number of shards. States are assigned to them by hash, so that workers can insert in parallel.
 pub(super) const SHARDS: usize = 16;
-/// Rows are kept in blocks of this many numbers, so that no memory moves when there are more.
+/// Rows are stored in blocks of this many words, so that growing never moves them.
 const BLOCK: usize = 1 << 18;
-/// What stands before a row: where the state came from, and its length.
+/// The words before each row, which hold the address of its parent and its length.
 const HEAD: usize = 2;
 
-/// The name of a state: its shard, and where it stands there.
+/// The address of a visited state: its shard, and its offset there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Place {
     pub(super) shard: u8,
     pub(super) at: u32,
 }
 
-/// States by fingerprint. Equal fingerprints are looked into: two states are the same only if their rows
-/// are.
+/// One shard of the visited set. Rows with equal hashes are compared in full, so a collision loses no state.
 #[derive(Debug, Default)]
 pub(super) struct Shard {
     blocks: Vec<Vec<u32>>,
-    /// Where a state stands, and some bits of its fingerprint.
+    /// The offset of each state, and the low 32 bits of its hash.
     table: HashTable<(u32, u32)>,
-    /// Where the last one stands.
+    /// The offset of the state that was added last.
     last: Option<u32>,
 }
 
-/// The shard of a fingerprint.
+/// Returns the index of the shard for a hash.
 pub(super) fn shard_of(print: u64) -> usize {
     (print >> 60) as usize % SHARDS
 }
@@ -41,7 +40,8 @@ fn spread(tag: u32) -> u64 {
 }
 
 impl Shard {
-    /// Where a state stands that is likely to be the one of this fingerprint. None: that one was not seen.
+    /// Returns the offset of a state with a matching hash, without comparing rows. `None` proves that the
+    /// state is new.
     pub(super) fn likely(&self, print: u64) -> Option<u32> {
         let tag = tag(print);
         self.table.find(spread(tag), |&(_, other)| other == tag).map(|&(at, _)| at)
@@ -54,11 +54,12 @@ impl Shard {
         self.table.find(spread(tag), same).is_some()
     }
 
-    /// Adds a state, if it was not seen. Where it stands then.
+    /// Adds a state and returns its offset, or `None` if it was already visited.
     pub(super) fn add(&mut self, print: u64, row: &[u32], from: Place) -> Option<u32> {
         if self.contains(print, row) {
             return None;
         }
+
         let length = HEAD + row.len();
         if self.blocks.last().is_none_or(|block| block.len() + length > BLOCK) {
             self.blocks.push(Vec::with_capacity(BLOCK));
@@ -68,18 +69,19 @@ impl Shard {
         let at = (number * BLOCK + block.len()) as u32;
         block.extend([from.at, u32::from(from.shard) << 16 | row.len() as u32]);
         block.extend_from_slice(row);
+
         let tag = tag(print);
         self.table.insert_unique(spread(tag), (at, tag), |&(_, tag)| spread(tag));
         self.last = Some(at);
         self.last
     }
 
-    /// Where the last state stands.
+    /// Returns the offset of the state that was added last.
     pub(super) fn last(&self) -> Option<u32> {
         self.last
     }
 
-    /// The row of a state.
+    /// Returns the state at an offset.
     pub(super) fn row(&self, at: u32) -> &[u32] {
         let block = &self.blocks[at as usize / BLOCK];
         let at = at as usize % BLOCK;
@@ -87,14 +89,14 @@ impl Shard {
         &block[at + HEAD..at + HEAD + length]
     }
 
-    /// Where a state was reached from.
+    /// Returns the address of the state from which the one at this offset was reached.
     pub(super) fn from(&self, at: u32) -> Place {
         let block = &self.blocks[at as usize / BLOCK];
         let at = at as usize % BLOCK;
         Place { shard: (block[at + 1] >> 16) as u8, at: block[at] }
     }
 
-    /// Where the state after this one stands, if there is one.
+    /// Returns the offset of the next state in insertion order, if any.
     pub(super) fn after(&self, at: u32) -> Option<u32> {
         let next = at as usize + HEAD + self.row(at).len();
         let (block, within) = (at as usize / BLOCK, next % BLOCK);
@@ -105,12 +107,12 @@ impl Shard {
         }
     }
 
-    /// Where the first state stands.
+    /// Returns the offset of the first state, if any.
     pub(super) fn first(&self) -> Option<u32> {
         (!self.blocks.is_empty()).then_some(0)
     }
 
-    /// How many bytes they take, if `more` states of about `length` numbers are added.
+    /// Estimates the shard's size in bytes after `more` rows of about `length` words are added.
     pub(super) fn bytes(&self, more: usize, length: usize) -> u64 {
         let blocks = self.blocks.len() + more * (HEAD + length) / BLOCK;
         let full = self.table.len() + more > self.table.capacity();

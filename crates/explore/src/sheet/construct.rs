@@ -1,10 +1,11 @@
-//! A run to a state in shorthand, put together instead of searched for.
+//! Constructs a run to a complete cluster state directly, without a search over messages.
 //!
-//! Everything that happens can be put in the order of terms: a server only ever goes to higher ones, and
-//! what an old term's message does, it does in that term. So the run is made term by term: for each term
-//! that somebody must have led, its leader is elected, makes its entries one by one, and gives each server
-//! what that server needs of them. Who led is tried out. What comes out is held against the state, so a
-//! way that is found is one; where none is found there may be one all the same.
+//! Any run can be reordered by term, since a server's term only grows and a message takes effect in its own
+//! term. So the run is built term by term: a leader is elected, appends its entries one by one, and sends
+//! each server the entries that it needs. The leaders are chosen by backtracking.
+//!
+//! The result is compared with the target, so a returned run is correct. A run may exist even if none is
+//! found.
 
 use super::run_builder::Steps;
 use crate::collections::Map;
@@ -12,13 +13,13 @@ use crate::raft::{RoleName, ServerId, Term, quorum};
 use crate::search::step::Gesture;
 use crate::sim::notation::{Shorthand, objections};
 
-/// How many ways to share out the leaderships are tried.
+/// The maximum number of assignments of leaders to terms that are tried.
 const TRIES: usize = 500;
-/// The longest log for which a way is put together: each entry is a step or more.
+/// The longest log, and the highest term, for which a run is constructed. Each takes at least one step.
 const ENTRIES_MAX: usize = 60;
 
-/// A run from servers that have never run to this state, if one can be put together. Servers that are down
-/// are still up at its end.
+/// Constructs a run from a new cluster to this state, or returns `None`. Servers that are down in the state
+/// are still running at the end of the steps.
 #[must_use]
 pub fn way(states: &[Shorthand]) -> Option<Vec<Gesture>> {
     let asks = |state: &Shorthand| state.role == Some(RoleName::PreCandidate);
@@ -26,19 +27,20 @@ pub fn way(states: &[Shorthand]) -> Option<Vec<Gesture>> {
     if states.iter().any(|state| asks(state) || long(state)) || !objections(states).is_empty() {
         return None;
     }
+
     let reigns = reigns(states);
     let mut leaders = Vec::new();
     let mut tries = TRIES;
     share_out(states, &reigns, &mut leaders, &mut tries)
 }
 
-/// A term that somebody led.
+/// A term that must have had a leader, with that leader's logs.
 struct Reign {
     term: Term,
-    /// The log with which its leader was elected, and the longest with entries of the term.
+    /// The leader's log when it was elected, and after it appended the term's entries.
     before: Vec<Term>,
     whole: Vec<Term>,
-    /// Who may have led it, the likeliest first.
+    /// The possible leaders, the likeliest first.
     may_lead: Vec<ServerId>,
 }
 
@@ -55,6 +57,7 @@ fn reigns(states: &[Shorthand]) -> Vec<Reign> {
     for leader in states.iter().filter(|state| state.role == Some(RoleName::Leader)) {
         whole.insert(leader.term, &leader.entries);
     }
+
     let reign = |(term, whole): (Term, &[Term])| Reign {
         term,
         before: whole.iter().copied().filter(|entry| *entry < term).collect(),
@@ -69,17 +72,19 @@ fn may_lead(states: &[Shorthand], term: Term, whole: &[Term]) -> Vec<ServerId> {
     if let Some(leader) = states.iter().find(leads) {
         return vec![leader.server];
     }
+
     let stands = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == term;
     let may: Vec<&Shorthand> = states.iter().filter(|state| state.term >= term && !stands(state)).collect();
     let mut servers: Vec<&Shorthand> = may.clone();
-    // Who has all entries of the term, and has to remember no commitIndex over a restart.
+    // Prefer servers that end with all entries of the term, and with no commitIndex that a restart would
+    // lose.
     crate::collections::sort_by_key(&mut servers, |state| {
         (!state.entries.starts_with(whole), state.commit.0 > 0)
     });
     servers.into_iter().map(|state| state.server).collect()
 }
 
-/// Tries out who led which term, from the first term on.
+/// Assigns a leader to each remaining term by backtracking, and returns the first run that reaches the state.
 fn share_out(
     states: &[Shorthand],
     reigns: &[Reign],
@@ -91,6 +96,7 @@ fn share_out(
         let make = |late| Maker::new(states, reigns, leaders, late).make();
         return make(false).or_else(|| make(true));
     };
+
     for &leader in &reign.may_lead {
         leaders.push(leader);
         let way = share_out(states, reigns, leaders, tries);
@@ -102,12 +108,13 @@ fn share_out(
     None
 }
 
-/// Makes the run where it is settled who led which term.
+/// Constructs the run for one assignment of leaders to terms.
 struct Maker<'a> {
     states: &'a [Shorthand],
     reigns: &'a [Reign],
     leaders: &'a [ServerId],
-    /// Whether servers get their logs as late as they can: who has less may vote for more.
+    /// Whether servers receive their final logs as late as possible. A server with a shorter log can vote for
+    /// more candidates.
     late: bool,
     steps: Steps,
 }
@@ -135,27 +142,31 @@ impl<'a> Maker<'a> {
     }
 }
 
-// Terms.
+// The steps within one term.
 impl Maker<'_> {
     fn elect(&mut self, reign: &Reign, leader: ServerId) -> Option<()> {
         if self.steps.log(leader) != reign.before || self.steps.term(leader) >= reign.term {
             return None;
         }
+
         let target = &self.states[leader.slot()];
-        // Who leads cannot stand; and what it is not to know at the end it forgets now.
+        // Restart first if the server leads, since a leader has no election timer, or if its commitIndex is
+        // above the target's.
         let knows_much = target.term == reign.term && self.steps.commit(leader) > target.commit.0;
         if self.steps.role(leader) == RoleName::Leader || knows_much {
             self.steps.restart(leader);
         }
         self.steps.stand(leader, reign.term);
+
         let stood = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == reign.term;
         let others = self.states.iter().filter(|state| state.server != leader && state.term >= reign.term);
         let mut voters: Vec<ServerId> =
             others.filter(|state| !stood(state)).map(|state| state.server).collect();
-        // Who led before steps down when it is asked, and keeps its commitIndex; a restart forgets it.
+        // Ask old leaders first. They then step down and keep their commitIndex, which a restart would lose.
         let steps_down =
             |id: &ServerId| self.steps.role(*id) == RoleName::Leader && self.states[id.slot()].commit.0 > 0;
         crate::collections::sort_by_key(&mut voters, |id| !steps_down(id));
+
         for voter in voters {
             if self.steps.role(leader) == RoleName::Leader {
                 break;
@@ -167,12 +178,13 @@ impl Maker<'_> {
         (self.steps.role(leader) == RoleName::Leader).then_some(())
     }
 
-    /// The leader makes its entries one by one, and gives each server what it needs.
+    /// Appends the term's entries one by one, and replicates each prefix to the servers that need it.
     fn rule(&mut self, reign: &Reign, leader: ServerId) -> Option<()> {
         for length in reign.before.len()..=reign.whole.len() {
             if length > reign.before.len() {
                 self.steps.request(leader);
             }
+
             let learners = self.learners(reign, length);
             if !learners.is_empty() {
                 self.commit_on_majority(reign, leader, length)?;
@@ -188,7 +200,8 @@ impl Maker<'_> {
         Some(())
     }
 
-    /// Those who need the leader's log as long as that: because they end with it, or are elected with it.
+    /// Returns the servers that need the leader's first `length` entries, as their final log or for a later
+    /// election.
     fn needing(&self, reign: &Reign, length: usize) -> Vec<ServerId> {
         let is_last = |log: &[Term]| log.len() == length && log.last() == Some(&reign.term);
         let elected = |id: ServerId| {
@@ -199,13 +212,14 @@ impl Maker<'_> {
         let ends =
             |state: &Shorthand| state.entries.len() == length && self.ends_in(state) == Some(reign.term);
         let needs = |state: &&Shorthand| ends(state) || elected(state.server);
+
         let leads =
             |id: ServerId| self.steps.role(id) == RoleName::Leader && self.steps.term(id) == reign.term;
         let needing = self.states.iter().filter(needs).map(|state| state.server);
         needing.filter(|id| !leads(*id)).collect()
     }
 
-    /// The term in which a server gets the log with which it ends.
+    /// Returns the term in which a server receives its final log.
     fn ends_in(&self, state: &Shorthand) -> Option<Term> {
         let has = |reign: &&Reign| {
             let length = state.entries.len();
@@ -227,21 +241,23 @@ impl Maker<'_> {
         self.states.iter().filter(learns).map(|state| state.server).collect()
     }
 
-    /// In which term what a server has committed was committed: that of the entry itself.
+    /// Returns the term and index of a server's last committed entry. The run commits it in that term.
     fn committer(&self, state: &Shorthand) -> Option<(Term, usize)> {
         let commit = state.commit.0 as usize;
         Some((*state.entries.get(commit.checked_sub(1)?)?, commit))
     }
 
-    /// Gives so much to a majority of those who have it at the end, and hears of it.
+    /// Commits the first `length` entries, by replicating them to a majority of servers that have them in the
+    /// final state.
     fn commit_on_majority(&mut self, reign: &Reign, leader: ServerId, length: usize) -> Option<()> {
         let part = &reign.whole[..length];
         let has = |state: &&Shorthand| state.entries.starts_with(part) && state.term >= reign.term;
         let mut holders: Vec<&Shorthand> = self.states.iter().filter(has).collect();
-        // Who needs no more than that goes first: later it would learn too much.
+        // Prefer servers whose final commitIndex is exactly `length`: later they would learn a higher one.
         crate::collections::sort_by_key(&mut holders, |state| {
             (state.commit.0 as usize != length, state.entries.len())
         });
+
         let majority = quorum::majority_of(self.states.len() as u32) as usize;
         let others: Vec<ServerId> =
             holders.iter().map(|state| state.server).filter(|id| *id != leader).collect();
@@ -251,7 +267,7 @@ impl Maker<'_> {
         (self.steps.commit(leader) == length as u64).then_some(())
     }
 
-    /// A server comes to its last term, and to what it is there.
+    /// Brings a server to its final term and role.
     fn settle(&mut self, state: &Shorthand) -> Option<()> {
         let (id, role) = (state.server, state.role.unwrap_or(RoleName::Follower));
         let forgets = state.role.is_some() && self.steps.commit(id) > state.commit.0;
@@ -260,27 +276,31 @@ impl Maker<'_> {
         {
             self.steps.restart(id);
         }
+
         if self.steps.term(id) < state.term && role == RoleName::Follower {
             self.be_told(id, state.term);
         }
         if self.steps.term(id) < state.term {
             self.steps.stand(id, state.term);
         }
+
         if role == RoleName::Follower && self.steps.role(id) != RoleName::Follower && state.role.is_some() {
             self.steps.restart(id);
         }
         Some(())
     }
 
-    /// Hears of a term from somebody who stands in it, as far as there is one: so it keeps its commitIndex.
+    /// Raises a server's term through a RequestVote from a candidate of that term, if there is one. Unlike a
+    /// timeout and restart, this keeps its commitIndex.
     fn be_told(&mut self, id: ServerId, term: Term) {
         let tells = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == term;
         let Some(candidate) = self.states.iter().find(tells).map(|state| state.server) else { return };
         self.steps.stand(candidate, term);
+
         let others = self.steps.servers.clone();
         self.steps.ask(candidate, id);
         if self.steps.role(candidate) != RoleName::Candidate {
-            // That vote would be one too many.
+            // Undo the request: this vote would make the candidate win.
             self.steps.servers = others;
             self.steps.done.pop();
         }

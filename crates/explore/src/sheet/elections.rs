@@ -1,4 +1,4 @@
-//! Who can win an election in a new term, and with whose votes (§5.4.1).
+//! Computes which servers can win an election in a new term, and with whose votes (§5.4.1).
 
 use crate::check::outlook::recency;
 use crate::i18n::{Said, say};
@@ -6,18 +6,18 @@ use crate::raft::{ServerId, ServerSet, quorum};
 use crate::sim::notation::{Pattern, ServerPattern};
 use serde::Serialize;
 
-/// A server as a candidate.
+/// Whether one server could win an election, and with whose votes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Candidacy {
-    /// Which server.
+    /// The candidate.
     pub server: ServerId,
-    /// Whether it can win; `None` if that depends on a log that was not typed.
+    /// Whether the candidate can win; `None` if that depends on a log that the user omitted.
     pub can_win: Option<bool>,
-    /// The servers whose logs let them vote for it. It is one of them.
+    /// The servers whose logs allow them to vote for the candidate, including itself.
     pub votes: ServerSet,
-    /// Those of them that are down, if it cannot win before some of them restart.
+    /// The voters that are down, if the candidate cannot win until some of them restart.
     pub restarts: ServerSet,
 }
 
@@ -35,9 +35,11 @@ fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy 
         servers.iter().filter(|server| is(server)).map(|server| server.server).collect()
     };
     let is_majority = |set: ServerSet| set.len() >= quorum::majority_of(servers.len() as u32);
+
     let (votes, possible) = (those(&|it| grants(it) == Some(true)), those(&|it| grants(it) != Some(false)));
     let running = votes.minus(those(&|it| it.role.is_none()));
     let must_wait = is_majority(votes) && (!is_majority(running) || candidate.role.is_none());
+
     Candidacy {
         server: candidate.server,
         can_win: (is_majority(votes) == is_majority(possible)).then(|| is_majority(votes)),

@@ -1,4 +1,4 @@
-//! Whether each entry is safe, open or doomed.
+//! Computes whether each log entry is sure to survive, may be overwritten, or can never be committed.
 
 use super::Candidacy;
 use crate::check::outlook::{EntryFate, Outlook};
@@ -8,20 +8,20 @@ use crate::raft::{Index, ServerSet, Term};
 use crate::sim::notation::{Pattern, Shorthand};
 use serde::Serialize;
 
-/// The most choices of the leaders' terms that are looked at.
+/// The maximum number of combinations that are tried for the leaders' omitted terms.
 const CHOICES_MAX: usize = 16;
 
-/// An entry, and what can become of it.
+/// A log entry, and whether it can still be committed or overwritten.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct EntryOutlook {
-    /// Its index.
+    /// The entry's index.
     pub index: Index,
-    /// Its term.
+    /// The entry's term.
     pub term: Term,
-    /// The servers that have it.
+    /// The servers that have the entry.
     pub servers: ServerSet,
-    /// What can become of it.
+    /// Whether the entry can still be committed or overwritten.
     pub fate: EntryFate,
 }
 
@@ -31,6 +31,7 @@ pub(super) fn all(pattern: &Pattern) -> Vec<EntryOutlook> {
         let fates = outlooks.iter().map(|outlook| outlook.fate(index, term));
         fates.reduce(|one, other| if one == other { one } else { EntryFate::Unknown })
     };
+
     let mut entries: Vec<EntryOutlook> = Vec::new();
     for server in &pattern.servers {
         for (index, &term) in (1..).map(Index).zip(server.entries.iter().flatten()) {
@@ -43,6 +44,7 @@ pub(super) fn all(pattern: &Pattern) -> Vec<EntryOutlook> {
             entries[at].servers.insert(server.server);
         }
     }
+
     for entry in entries.iter_mut().filter(|entry| entry.servers.len() as usize == pattern.servers.len()) {
         entry.fate = EntryFate::Safe;
     }
@@ -50,7 +52,8 @@ pub(super) fn all(pattern: &Pattern) -> Vec<EntryOutlook> {
     entries
 }
 
-/// The outlook for each choice of the terms that were left out. There is none if a log is unknown, or there are too many choices.
+/// Returns the entries' outlook for each choice of the omitted terms. Empty if a log is unknown, or if there
+/// are too many choices.
 fn outlooks(pattern: &Pattern) -> Vec<Outlook> {
     let (mut patterns, are_all) = pattern.with_leader_terms();
     if patterns.len() > 1 && pattern.objections().is_empty() {
@@ -59,6 +62,7 @@ fn outlooks(pattern: &Pattern) -> Vec<Outlook> {
     if !are_all || patterns.len() > CHOICES_MAX || pattern.servers.iter().any(|it| it.entries.is_none()) {
         return Vec::new();
     }
+
     // The lower a follower's term, the more leaders can repair it, so the two extremes bound all other choices.
     let extremes = |pattern: &Pattern| {
         let later = |(state, typed): (Shorthand, _)| match typed {
@@ -72,13 +76,14 @@ fn outlooks(pattern: &Pattern) -> Vec<Outlook> {
     patterns.iter().flat_map(extremes).collect()
 }
 
-/// A sentence for each stretch of entries that have the same term, servers and fate.
+/// Returns a sentence for each range of entries with the same term, servers and fate.
 pub(super) fn said(entries: &[EntryOutlook], elections: &[Candidacy]) -> Vec<Said> {
     let winners: ServerSet =
         elections.iter().filter(|it| it.can_win == Some(true)).map(|it| it.server).collect();
     let alike = |one: &EntryOutlook, other: &EntryOutlook| {
         (one.term, one.servers, one.fate) == (other.term, other.servers, other.fate)
     };
+
     let sentence = |first: &EntryOutlook| {
         let last = entries.iter().rfind(|other| alike(first, other)).unwrap_or(first);
         let against = winners.minus(first.servers);
@@ -93,13 +98,14 @@ pub(super) fn said(entries: &[EntryOutlook], elections: &[Candidacy]) -> Vec<Sai
         let entries = range(first.index, last.index);
         say!("sheet-entry", entries, term = first.term, servers = first.servers, fate, with, against)
     };
+
     let firsts =
         entries.iter().enumerate().filter(|(at, one)| !entries[..*at].iter().any(|it| alike(one, it)));
     let sentences: Vec<Said> = firsts.map(|(_, first)| sentence(first)).collect();
     if sentences.is_empty() { vec![say!("sheet-no-entries")] } else { sentences }
 }
 
-/// “entry 3”, or “entries 3–5”.
+/// Formats a range as “entry 3” or “entries 3–5”.
 pub(super) fn range(first: Index, last: Index) -> Said {
     say!("sheet-range", first, last, several = first != last)
 }

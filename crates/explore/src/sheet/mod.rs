@@ -1,4 +1,5 @@
-//! An answer sheet: what exams ask about a state. No verdict rests on a term or a log that was not typed.
+//! The answer sheet: answers to the usual exam questions about a cluster state that the user typed. No answer
+//! depends on a term or a log that the user omitted.
 
 pub(crate) mod construct;
 mod decide_logs;
@@ -23,25 +24,26 @@ use reachability::{Answer, answer};
 use serde::Serialize;
 use state_goal::{arrive, search_for};
 
-/// The most states that are searched for a run that could not be constructed: a few seconds.
+/// The limit of states for the search that is tried if no run can be constructed. It takes a few seconds.
 const STATES_MAX: u64 = 200_000;
 
-/// The answers about a state.
+/// The answers about a state: whether it can occur, who can be elected, which entries are safe, and how logs
+/// are repaired.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct AnswerSheet {
     /// Whether a run of Raft leads to the state; `None` if that is not known.
     pub can_occur: Option<bool>,
-    /// The steps of such a run, in words.
+    /// Descriptions of the steps that lead to the state.
     pub steps: Vec<String>,
-    /// Why there is none.
+    /// The reasons why no run leads to the state.
     pub objections: Vec<String>,
-    /// What was chosen for that run, and which server has which name.
+    /// Sentences about the values chosen for omitted ones, and about the servers' names.
     pub choices: Vec<String>,
-    /// Each server as a candidate.
+    /// Whether each server could win an election.
     pub elections: Vec<Candidacy>,
-    /// Each entry, by term and then by index.
+    /// Whether each entry is safe, sorted by term and then by index.
     pub entries: Vec<EntryOutlook>,
     /// What the leader of the latest term sends to each follower.
     pub repairs: Vec<Repair>,
@@ -57,23 +59,24 @@ pub struct AnswerSheet {
 pub struct Section {
     /// The question.
     pub question: Said,
-    /// The sentences.
+    /// The sentences of the answer.
     pub answers: Vec<String>,
 }
 
 impl AnswerSheet {
-    /// The sheet of a typed state.
+    /// Computes the answers for a state that the user typed.
     #[must_use]
     pub fn of(pattern: &Pattern) -> AnswerSheet {
         AnswerSheet::within(pattern, STATES_MAX)
     }
 
-    /// The same, with another limit on the states that are searched for a run.
+    /// Like [`AnswerSheet::of`], with another limit on the states that are searched for a run.
     #[must_use]
     pub fn within(pattern: &Pattern, states_max: u64) -> AnswerSheet {
         let Answer { state, steps, objections, choices, .. } = answer(pattern);
         let steps = steps.or_else(|| objections.is_empty().then(|| searched(&state, states_max))?);
         let steps = steps.and_then(|steps| in_words(&state, &steps));
+
         // The state may only be possible in a larger cluster.
         let pattern = &pattern.of_size(state.len() as u8).unwrap_or_else(|| pattern.clone());
         let is_well_formed = pattern.is_well_formed();
@@ -90,12 +93,14 @@ impl AnswerSheet {
         }
     }
 
-    /// The four questions with their answers, in the typed names. The steps of the run are not among them.
+    /// Returns the four questions with their answers, using the user's names for the servers. The run's steps
+    /// are not included.
     #[must_use]
     pub fn sections(&self) -> [Section; 4] {
         let verdict = say!("sheet-occurs", verdict = verdict(self.can_occur), steps = self.steps.len());
         let reasons = self.objections.iter().map(|reason| self.pattern.with_labels(reason));
         let occurs = [verdict.into()].into_iter().chain(reasons).chain(self.choices.clone()).collect();
+
         let section = |question: &str, answers: Vec<Said>| {
             let answers =
                 if self.pattern.is_well_formed() { answers } else { vec![say!("sheet-no-such-log")] };
@@ -104,6 +109,7 @@ impl AnswerSheet {
                 answers: answers.iter().map(|answer| self.pattern.with_labels(&answer.to_string())).collect(),
             }
         };
+
         [
             Section { answers: occurs, ..section("occurs", Vec::new()) },
             section("elections", self.elections.iter().map(|one| one.said(self.elections.len())).collect()),
@@ -112,14 +118,14 @@ impl AnswerSheet {
         ]
     }
 
-    /// What the answers take for granted.
+    /// Returns a sentence with the assumptions behind the answers.
     #[must_use]
     pub fn assumptions(&self) -> Said {
         say!("sheet-assumptions", servers = self.elections.len())
     }
 }
 
-/// As the catalogue selects by it.
+/// Returns the selector of a yes, no or unknown answer in the message catalogue.
 fn verdict(known: Option<bool>) -> &'static str {
     known.map_or("unknown", |yes| if yes { "yes" } else { "no" })
 }
@@ -129,7 +135,7 @@ fn searched(state: &[Shorthand], states_max: u64) -> Option<Vec<Gesture>> {
     search(&within, |_| true).run
 }
 
-/// The steps in words, if they replay in the simulator.
+/// Describes each step. Returns `None` if the steps do not replay in the simulator.
 fn in_words(state: &[Shorthand], steps: &[Gesture]) -> Option<Vec<String>> {
     let (start, mut words) = (fresh(state.len() as u8, Rules::ALL_ON).ok()?, Vec::new());
     let say = |_: &_, step: &str| words.push(format!("{step}{}", say!("full-stop")));

@@ -1,4 +1,5 @@
-//! Can this happen? The one function that the page, the package and the command line ask about a typed state.
+//! Answers whether Raft can reach a state that the user typed. The page, the npm package and the command line
+//! all use it.
 
 use super::construct::way;
 use super::decide_logs::{Decision, decide};
@@ -7,25 +8,27 @@ use crate::raft::{MAX_SERVERS, RoleName, Term};
 use crate::search::step::Gesture;
 use crate::sim::notation::{Objection, Pattern, Shorthand, objections};
 
-/// The most ways to fill in a state that are tried, where its logs alone do not decide it.
+/// The maximum number of completions of a partial state that are tried, if its logs alone do not decide it.
 const CHOICES_MAX: usize = 12;
 
 /// Whether Raft can reach a typed state, with all rules on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Answer {
-    /// A state that has all that was typed: the one that `steps` lead to, or else the one to search for.
+    /// A complete state that matches the user's input: the one that `steps` lead to, or else the one to
+    /// search for.
     pub state: Vec<Shorthand>,
-    /// A run from servers that have never run, if one could be put together.
+    /// The steps from a new cluster to `state`, if they could be constructed.
     pub steps: Option<Vec<Gesture>>,
-    /// What speaks against the state, whatever is chosen for what was left out. If there are neither steps nor objections, only a
-    /// search can tell.
+    /// Reasons why the state is unreachable, whatever the omitted values are. If there are neither steps nor
+    /// objections, only a search can decide.
     pub objections: Vec<Objection>,
-    /// What was chosen for what was left out, in whole sentences.
+    /// Sentences that say which values were chosen for the omitted ones.
     pub choices: Vec<Said>,
 }
 
-/// Answers without a search over messages. Chooses the terms, commit indexes and further servers that were left out.
+/// Checks whether `pattern` is reachable, without a search over messages. Chooses values for the terms,
+/// commit indexes and servers that the user omitted.
 #[must_use]
 pub fn answer(pattern: &Pattern) -> Answer {
     let mut choices: Vec<Said> = pattern.notes().iter().cloned().chain(names(pattern)).collect();
@@ -41,6 +44,7 @@ pub fn answer(pattern: &Pattern) -> Answer {
             }
         },
     };
+
     let is_chosen = state != pattern.filled()
         || pattern.servers.iter().any(|server| server.term.is_none()) && pattern.highest_term() > Term(0);
     let written = state.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ");
@@ -49,10 +53,11 @@ pub fn answer(pattern: &Pattern) -> Answer {
         let why = pattern.with_labels(&why.to_string());
         say!("state-part", servers = state.len(), typed = pattern.servers.len(), why)
     }));
+
     Answer { state, steps, objections: Vec::new(), choices }
 }
 
-/// Which server is which, if they were typed with other names.
+/// Returns a sentence that maps S1, S2 and so on to the user's names for the servers, if those differ.
 fn names(pattern: &Pattern) -> Option<Said> {
     let renamed: Vec<String> = pattern
         .servers
@@ -63,7 +68,7 @@ fn names(pattern: &Pattern) -> Option<Said> {
     (!renamed.is_empty()).then(|| say!("state-names", names = all(renamed)))
 }
 
-/// A state that fits with the steps to it, or else the state to search for.
+/// A complete state that matches the pattern, and the steps to it if they could be constructed.
 type Construction = (Vec<Shorthand>, Option<Vec<Gesture>>);
 
 fn construct(pattern: &Pattern) -> Result<Construction, Vec<Objection>> {
@@ -71,11 +76,13 @@ fn construct(pattern: &Pattern) -> Result<Construction, Vec<Objection>> {
     if !objections.is_empty() {
         return Err(objections);
     }
-    // Only `way` commits entries.
+
+    // Try [`way`] first: unlike `decide`, it can commit entries.
     let by_way = |state: Vec<Shorthand>| way(&state).map(|steps| (state, Some(steps)));
     if let Some(found) = by_way(pattern.filled()) {
         return Ok(found);
     }
+
     match decide(pattern) {
         Decision::Reached(state, steps) => Ok((state, Some(steps))),
         Decision::Impossible(objection) => Err(vec![objection]),
@@ -86,18 +93,20 @@ fn construct(pattern: &Pattern) -> Result<Construction, Vec<Objection>> {
     }
 }
 
-/// A run in the smallest odd cluster that has these servers and others. A state with all terms is a whole cluster.
+/// Constructs a run in the smallest odd-sized cluster that has these servers and more. Returns `None` if
+/// every server's term was given, since such a state describes the whole cluster.
 fn in_larger_cluster(pattern: &Pattern) -> Option<(Vec<Shorthand>, Vec<Gesture>)> {
     let is_whole = pattern.servers.iter().all(|server| server.term.is_some());
     let sizes = (pattern.servers.len() as u8 + 1..=MAX_SERVERS).filter(|size| !is_whole && size % 2 == 1);
-    // A remark is not worth searches in the largest clusters.
+    // If the result only feeds a remark, try one size: large clusters are slow to search.
     sizes.take(if pattern.may_be_part { usize::MAX } else { 1 }).find_map(|size| {
         let (state, steps) = construct(&pattern.of_size(size)?).ok()?;
         Some((state, steps?))
     })
 }
 
-/// Whole states that fit and that nothing speaks against: with the least terms, and then with all servers in the latest one.
+/// Returns complete states that match `pattern` and have no objection: first with the lowest possible terms,
+/// then with all servers in the latest term.
 fn completions(pattern: &Pattern) -> impl Iterator<Item = Vec<Shorthand>> {
     let committed = pattern.servers.iter().filter_map(|server| server.commit).max().unwrap_or_default();
     let complete = move |pattern: &Pattern, later: u64| {
@@ -111,6 +120,7 @@ fn completions(pattern: &Pattern) -> impl Iterator<Item = Vec<Shorthand>> {
         }
         states
     };
+
     let chosen = pattern
         .with_leader_terms()
         .0

@@ -1,4 +1,4 @@
-//! What a new leader sends to each follower until that has its log (§5.3). The simulator plays it.
+//! Simulates the AppendEntries with which a new leader repairs each follower's log (§5.3).
 
 use super::entries::range;
 use crate::i18n::{Said, say};
@@ -8,10 +8,10 @@ use crate::sim::{Action, Content, Endpoint, Setup};
 use crate::timeline::{Run, Start};
 use serde::Serialize;
 
-/// The most rejected requests that a sentence lists.
+/// The maximum number of rejected requests that a sentence lists.
 const LISTED_MAX: usize = 12;
 
-/// The repair of one follower.
+/// The requests that repair one follower's log, and their effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -26,38 +26,41 @@ pub struct Repair {
     pub deposes_leader: bool,
     /// How many entries the follower deletes.
     pub deleted: u64,
-    /// How many entries it still has beyond the leader's last one.
+    /// How many entries the follower still has beyond the leader's last one.
     pub surplus: u64,
 }
 
-/// An AppendEntries.
+/// One AppendEntries of a log repair, and its result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Request {
-    /// prevLogIndex.
+    /// The index of the entry before the new ones.
     pub prev_log_index: Index,
-    /// prevLogTerm.
+    /// The term of the entry before the new ones.
     pub prev_log_term: Term,
-    /// The terms of its entries.
+    /// The terms of the entries that the request carries.
     pub entries: Vec<Term>,
-    /// Whether the follower accepts it.
+    /// Whether the follower accepts the request.
     pub success: bool,
 }
 
-/// The repairs of the followers whose logs were typed. `chosen` has a term for each leader.
+/// Returns the repair of each follower whose log the user gave. `chosen` is a complete state, with a term for
+/// each leader.
 pub(super) fn all(pattern: &Pattern, chosen: &[Shorthand]) -> Vec<Repair> {
     let is_typed = |state: &Shorthand| pattern.servers[state.server.slot()].entries.is_some();
     let leaders = chosen.iter().filter(|state| state.role == Some(RoleName::Leader));
     let Some(leader) = leaders.max_by_key(|state| state.term).filter(|it| is_typed(it)) else {
         return Vec::new();
     };
+
     let follower = |state: Shorthand| Shorthand { role: Some(RoleName::Follower), ..state };
     let mut states: Vec<Shorthand> = pattern.filled().into_iter().map(follower).collect();
-    // A leader without a term has just been elected, so no follower is ahead of it.
+    // If the leader's term was omitted, assume that it has just been elected, so no follower is ahead of it.
     let term = pattern.servers[leader.server.slot()].term.unwrap_or(pattern.highest_term().next());
     states[leader.server.slot()] = Shorthand { term, ..leader.clone() };
     let text = states.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ");
+
     let followers = states.iter().filter(|state| state.server != leader.server && is_typed(state));
     followers.filter_map(|follower| play(&text, states.len() as u8, leader, follower)).collect()
 }
@@ -68,6 +71,7 @@ fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> O
     setup.options.max_entries = setup.options.max_entries.max(leader.entries.len() as u32);
     let mut run = Run::from_start(&setup, Start::State(state.into())).ok()?;
     run.act(Action::Manual { on: true }).ok()?;
+
     let mut requests: Vec<Request> = Vec::new();
     let is_done = |last: &Request| last.success && last.end() == leader.entries.len() as u64;
     let leads = |run: &Run| run.world().server(from).is_some_and(|it| it.node.is_leader());
@@ -77,6 +81,7 @@ fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> O
         }
         requests.push(exchange(&mut run, from, to)?);
     }
+
     let log = run.world().server(to)?.node.log();
     let kept =
         (1..).zip(&follower.entries).take_while(|(index, term)| log.term_at(Index(*index)) == Some(**term));
@@ -90,7 +95,7 @@ fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> O
     })
 }
 
-/// The leader's next request, and its reply.
+/// Delivers the leader's next request and its reply.
 fn exchange(run: &mut Run, from: ServerId, to: ServerId) -> Option<Request> {
     let request = deliver(run, from, to).or_else(|| {
         run.act(Action::Send { from, to, empty: false }).ok()?;
@@ -116,7 +121,7 @@ fn deliver(run: &mut Run, from: ServerId, to: ServerId) -> Option<Body> {
 }
 
 impl Request {
-    /// The index of its last entry.
+    /// Returns the index of the request's last entry.
     fn end(&self) -> u64 {
         self.prev_log_index.0 + self.entries.len() as u64
     }
@@ -141,12 +146,14 @@ impl Repair {
         else {
             return say!("sheet-deposed", leader, follower);
         };
+
         let mut rejected: Vec<String> =
             self.requests.iter().filter(|it| !it.success).map(Request::previous).collect();
         let rejections = rejected.len();
         if rejections > LISTED_MAX {
             rejected.splice(LISTED_MAX / 2..rejections - 2, ["…".to_owned()]);
         }
+
         let (has_entries, rejected) = (!accepted.entries.is_empty(), rejected.join(", "));
         let (entries, accepted) =
             (range(accepted.prev_log_index.next(), Index(last.end())), accepted.previous());

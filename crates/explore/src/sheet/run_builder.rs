@@ -1,4 +1,4 @@
-//! The servers of the model while a run is put together, and the gestures so far.
+//! Builds a run step by step on the servers of the searched model, and records the steps.
 
 use crate::raft::{Body, Index, Message, RoleName, Rules, ServerId, Term};
 use crate::search::model::Model;
@@ -14,7 +14,7 @@ pub(super) struct Steps {
 }
 
 impl Steps {
-    /// Servers that have never run.
+    /// Starts with a new cluster of that many servers.
     pub(super) fn new(servers: usize) -> Steps {
         Steps { servers: Model::new(servers as u8).servers, done: Vec::new() }
     }
@@ -45,7 +45,7 @@ impl Steps {
         self.done.push(Gesture::Restart(id));
     }
 
-    /// Times out until it is in that term.
+    /// Fires a server's election timer until it reaches `term` or becomes the leader.
     pub(super) fn stand(&mut self, id: ServerId, term: Term) {
         while self.term(id) < term && self.role(id) != RoleName::Leader {
             self.servers[id.slot()] = self.servers[id.slot()].time_out(RULES).0;
@@ -65,7 +65,7 @@ impl Steps {
         sent.into_iter().find(|reply| reply.to == from && !reply.is_request())
     }
 
-    /// A request and its reply.
+    /// Delivers the next request from `from` to `to`, and its reply.
     pub(super) fn ask(&mut self, from: ServerId, to: ServerId) {
         let Some(request) = self.servers[from.slot()].node.rpc_for(to) else { return };
         if let Some(reply) = self.arrives(request) {
@@ -74,15 +74,17 @@ impl Steps {
         self.done.push(Gesture::Rpc(Ask::all(from, to)));
     }
 
-    /// Gives a server the leader's first entries, which it lacks. The leader does not hear of it.
+    /// Replicates the leader's first `length` entries to a follower. The leader does not get the final reply.
     pub(super) fn give_part(&mut self, leader: ServerId, to: ServerId, length: usize) -> Option<()> {
         let log = self.log(leader);
         if length == log.len() {
             return self.give(leader, to, false);
         }
+
         let common = log.iter().zip(self.log(to)).take_while(|(own, other)| *own == other).count();
-        // Each refusal brings nextIndex back by one.
+        // Each rejection lowers nextIndex by one.
         (common..log.len()).for_each(|_| self.ask(leader, to));
+
         let mut request = self.servers[leader.slot()].node.rpc_for(to)?;
         let Body::AppendEntries { entries, .. } = &mut request.body else { return None };
         *entries = entries.iter().take(length.checked_sub(common)?).cloned().collect();
@@ -91,14 +93,16 @@ impl Steps {
         Some(())
     }
 
-    /// Gives a server the leader's log. Where the leader is not to hear of it, the last reply stays on its way.
+    /// Replicates the leader's whole log to a follower. Unless `hears` is set, the final reply is held in
+    /// flight.
     pub(super) fn give(&mut self, leader: ServerId, to: ServerId, hears: bool) -> Option<()> {
         let log = self.log(leader);
-        // Each refusal brings nextIndex back by one.
+        // Each rejection lowers nextIndex by one.
         for _ in 0..=log.len() + 1 {
             if self.log(to) == log && !hears {
                 return Some(());
             }
+
             let before = self.servers.clone();
             let request = self.servers[leader.slot()].node.rpc_for(to)?;
             let reply = self.arrives(request)?;
@@ -107,6 +111,7 @@ impl Steps {
                 self.done.push(Gesture::HoldReply(Ask::all(leader, to)));
                 return Some(());
             }
+
             self.servers = before;
             self.ask(leader, to);
             if has && reply.term == self.term(leader) {

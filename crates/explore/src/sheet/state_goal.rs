@@ -1,4 +1,4 @@
-//! The way to a state that is written in shorthand.
+//! Turns a cluster state into the goal of a search, and replays the steps to it.
 
 use crate::check::goal::{GOAL_MAX, Goal};
 use crate::i18n::say;
@@ -11,8 +11,8 @@ use crate::sim::Action;
 use crate::sim::notation::{Shorthand, write_terms};
 use crate::timeline::Run;
 
-/// The goal that is reached where a cluster is in this state. A server that has crashed may still be up: it
-/// is to have the term and the log that its crash would leave.
+/// Returns a goal that holds when the cluster is in the given state. For a crashed server it requires only
+/// the term and the log, since the crash can come last.
 ///
 /// # Errors
 /// A sentence that says why a search can't look for it.
@@ -25,6 +25,7 @@ pub fn goal_of(states: &[Shorthand]) -> Result<Goal, String> {
         let server = compacted.server;
         return Err(say!("goal-no-snapshot", server).into());
     }
+
     let text = states.iter().map(condition).collect::<Vec<_>>().join(" and ");
     if text.len() > GOAL_MAX {
         return Err(say!("goal-logs-too-long").into());
@@ -53,12 +54,12 @@ fn role_word(role: RoleName) -> &'static str {
     }
 }
 
-/// Those that have crashed.
+/// Returns the servers that are down in this state.
 pub fn crashed(states: &[Shorthand]) -> impl Iterator<Item = ServerId> {
     states.iter().filter(|state| state.role.is_none()).map(|state| state.server)
 }
 
-/// The highest term, and the longest log.
+/// Returns the highest term, and the length of the longest log.
 #[must_use]
 pub fn extent(states: &[Shorthand]) -> (u64, u64) {
     let term = states.iter().map(|state| state.term.0).max().unwrap_or(0);
@@ -66,8 +67,7 @@ pub fn extent(states: &[Shorthand]) -> (u64, u64) {
     (term, index.0)
 }
 
-/// The search for a run from servers that have never run to this state: terms and logs go as far as those of
-/// the state, and no further.
+/// Returns a search from a new cluster to this state, bounded by the state's highest term and longest log.
 ///
 /// # Errors
 /// A sentence that says why a search can't look for it.
@@ -77,11 +77,11 @@ pub fn search_for(states: &[Shorthand], grain: Grain) -> Result<Search, String> 
     Ok(Search { bounds, ..Search::new(states.len() as u8, grain, goal_of(states)?) })
 }
 
-/// Does the steps to a state again in the timed world, from `start`. Servers that are down in the state crash
-/// when all the rest is done. After each step `then` sees the run, and hears the step in words.
+/// Replays `steps` in the simulator from `start`, and then crashes the servers that are down in `states`.
+/// After each step, `then` receives the run and a description of the step.
 ///
 /// # Errors
-/// When a step is not possible: then it does not lead there from `start`.
+/// If a step is not possible from `start`.
 pub fn arrive(
     start: Run,
     states: &[Shorthand],

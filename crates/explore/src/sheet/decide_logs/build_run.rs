@@ -8,10 +8,11 @@ use crate::search::step::Gesture;
 use crate::sheet::run_builder::Steps;
 use crate::sim::notation::{Pattern, ServerPattern, Shorthand};
 
-/// The highest term for which a run is made: each term is a step or more.
+/// The highest term for which a run is built, since each term takes at least one step.
 const TERM_MAX: u64 = 1000;
 
-/// The state at the end and the steps to it, if that state fits the pattern. So a run that is returned is right.
+/// Plays the elections on the model, and returns the final state and the steps. Returns `None` unless that
+/// state matches `pattern`, so a returned run is always correct.
 pub(super) fn perform(
     pattern: &Pattern,
     problem: &Problem,
@@ -20,12 +21,14 @@ pub(super) fn perform(
     if pattern.highest_term().0 > TERM_MAX {
         return None;
     }
+
     let ids: Vec<ServerId> = pattern.servers.iter().map(|server| server.server).collect();
     let mut steps = Steps::new(ids.len());
     for ((election, _), received) in elections.iter().zip(choose_deliveries(problem, elections, last_logs)?) {
         let leader = ids[election.leader];
         time_out_until(&mut steps, leader, election.term);
         members(election.voters.into()).for_each(|voter| steps.ask(leader, ids[voter]));
+
         let length = |log: usize| problem.tree.logs[log].len();
         let followers = |length_sent: usize| {
             received
@@ -40,6 +43,7 @@ pub(super) fn perform(
             followers(sent).try_for_each(|follower| steps.give_part(leader, follower, sent))?;
         }
     }
+
     pattern.servers.iter().for_each(|server| settle(&mut steps, server));
     let state = |server: &ServerPattern| match server.role {
         Some(_) => steps.state(server.server),
@@ -49,7 +53,8 @@ pub(super) fn perform(
     pattern.fits(&states).then_some((states, steps.done))
 }
 
-/// For each election, which server receives which log in that term. Goes back from the end, so each log arrives as early as it can.
+/// Chooses, for each election, which server receives which log in that term. Works backwards from the final
+/// logs, so each log arrives as early as possible.
 fn choose_deliveries(
     problem: &Problem,
     elections: &[(Election, Vec<LogSet>)],
@@ -72,7 +77,8 @@ fn choose_deliveries(
     Some(deliveries)
 }
 
-/// A leader has no election timer, so it restarts first. A single server becomes the leader at each timeout.
+/// Fires election timeouts until `server` is in `term`. A leader has no election timer, so it restarts first;
+/// in a cluster of one that is needed after each timeout.
 fn time_out_until(steps: &mut Steps, server: ServerId, term: Term) {
     while steps.term(server) < term {
         if steps.role(server) == RoleName::Leader {
@@ -82,7 +88,7 @@ fn time_out_until(steps: &mut Steps, server: ServerId, term: Term) {
     }
 }
 
-/// A server comes to its last term, and to what it is there.
+/// Brings a server to the term and role that the user typed.
 fn settle(steps: &mut Steps, typed: &ServerPattern) {
     let server = typed.server;
     let stands = typed.role == Some(RoleName::Candidate) && steps.role(server) != RoleName::Candidate;

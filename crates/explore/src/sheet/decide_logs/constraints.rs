@@ -1,4 +1,4 @@
-//! What a typed state demands of a run.
+//! The constraints that a run must satisfy to end in the state that the user typed.
 
 use super::log_tree::{LogSet, LogTree, at_most, only};
 use crate::collections::Map;
@@ -8,17 +8,17 @@ use crate::sim::notation::{Pattern, ServerPattern};
 pub(super) struct Problem<'a> {
     pub(super) tree: LogTree<'a>,
     pub(super) servers: Vec<Demand>,
-    /// In ascending order.
+    /// The terms that must have had a leader, in ascending order.
     pub(super) terms: Vec<LedTerm>,
     pub(super) majority: usize,
 }
 
-/// How one server has to end.
+/// The constraints on one server's final state.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Demand {
-    /// The logs with which it may end.
+    /// The logs that the server may end with.
     pub(super) logs: LogSet,
-    /// The last term in which it may vote or receive entries.
+    /// The last term in which the server may vote or receive entries.
     pub(super) last_term: Term,
     pub(super) leads: Leadership,
 }
@@ -26,9 +26,9 @@ pub(super) struct Demand {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Leadership {
     None,
-    /// It leads [`Demand::last_term`].
+    /// The server must end as the leader of [`Demand::last_term`].
     InLastTerm,
-    /// It leads a term that was not typed.
+    /// The server must end as a leader, but the user did not say of which term.
     InAnyTerm,
 }
 
@@ -36,9 +36,9 @@ pub(super) enum Leadership {
 #[derive(Clone, Copy)]
 pub(super) struct LedTerm {
     pub(super) term: Term,
-    /// Its leader, if that still leads.
+    /// The term's leader, if it still leads in the final state.
     pub(super) leader: Option<usize>,
-    /// If it has entries: the leader's log at its election, and with all of them.
+    /// If the term has entries: the leader's log when it was elected, and after it appended all of them.
     pub(super) logs: Option<(usize, usize)>,
 }
 
@@ -46,6 +46,7 @@ impl<'a> Problem<'a> {
     /// Returns `None` if the logs have too many terms.
     pub(super) fn new(pattern: &'a Pattern) -> Option<Problem<'a>> {
         let tree = LogTree::new(pattern.servers.iter().filter_map(|server| server.entries.as_deref()))?;
+
         let mut terms: Map<Term, LedTerm> = Map::new();
         // The longest log of each term comes last.
         for (whole, log) in tree.logs.iter().enumerate() {
@@ -53,11 +54,13 @@ impl<'a> Problem<'a> {
             let before = tree.place(&log[..log.partition_point(|entry| *entry < term)]);
             terms.insert(term, LedTerm { term, leader: None, logs: Some((before, whole)) });
         }
+
         for (leader, server) in pattern.servers.iter().enumerate().filter(|(_, server)| server.leads()) {
             if let Some(term) = server.term {
                 terms.get_or_insert(term, LedTerm { term, leader: None, logs: None }).leader = Some(leader);
             }
         }
+
         Some(Problem {
             servers: pattern.servers.iter().map(|server| Demand::new(server, &tree)).collect(),
             terms: terms.into_iter().map(|(_, term)| term).collect(),
@@ -71,7 +74,7 @@ impl Demand {
     fn new(server: &ServerPattern, tree: &LogTree) -> Demand {
         let any_log = at_most(tree.logs.len() - 1);
         let last_term = match server.term {
-            // It has voted for itself in its own term.
+            // A candidate has voted for itself, so it cannot have helped a leader of its own term.
             Some(term) if server.role == Some(RoleName::Candidate) => Term(term.0.saturating_sub(1)),
             term => term.unwrap_or(Term(u64::MAX)),
         };
@@ -80,6 +83,7 @@ impl Demand {
             (true, Some(_)) => Leadership::InLastTerm,
             (true, None) => Leadership::InAnyTerm,
         };
+
         Demand {
             logs: server.entries.as_ref().map_or(any_log, |log| only(tree.place(log))),
             last_term,

@@ -1,34 +1,36 @@
-//! The search over elections: runs with the fewest terms without entries come first.
+//! Searches for a series of elections that leads to given logs. It tries runs with the fewest empty terms
+//! first.
 
 use super::constraints::{Leadership, LedTerm, Problem};
 use super::log_tree::{LogSet, at_most, members, only};
 use crate::raft::Term;
 
-/// The most comparisons of two positions in one search: about half a second.
+/// The budget of one search, in comparisons of two states: about half a second.
 const COMPARISONS_MAX: u64 = 100_000_000;
-/// What making a position costs, in comparisons.
+/// The cost of creating a state, in comparisons.
 const POSITION_COST: u64 = 100;
 
-/// How entries that no typed log has are treated.
+/// How the search treats entries that were overwritten on all servers, and so appear in no final log.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Precision {
-    /// There are none, so every result is a run of Raft.
+    /// Assumes that there were no overwritten entries, so every result is a run of Raft.
     Strict,
-    /// Whatever they could achieve is granted, so every run of Raft is a result. By being overwritten they can shorten a log, and
-    /// while they last they make a log more up to date ([`Position::ranks`]). A leader may also lose entries that it sent before
-    /// its own disk had them (§10.2.1 of the dissertation).
+    /// Allows every effect that overwritten entries could have had, so every run of Raft is a result. They
+    /// can shorten a log, and while they exist they make a log more up to date ([`Position::ranks`]). A
+    /// leader may also lose entries that it sent before they were on its own disk (§10.2.1 of the
+    /// dissertation).
     Lenient,
 }
 
 /// A set of servers, a bit for each.
 pub(super) type Servers = u16;
 
-/// A term with a leader.
+/// A successful election, and the entries that its winner appends.
 #[derive(Clone, Copy)]
 pub(super) struct Election {
     pub(super) term: Term,
     pub(super) leader: usize,
-    /// The other servers of its majority.
+    /// The other servers that vote for the leader.
     pub(super) voters: Servers,
     /// The leader's log at its election, and at the end of the term.
     pub(super) before: usize,
@@ -43,24 +45,25 @@ pub(super) struct Position {
     pub(super) passed: usize,
     /// The logs that each server may have.
     pub(super) logs: Vec<LogSet>,
-    /// The leaders without a typed term that stay in the term they have won.
+    /// The servers that must end as leaders of an unspecified term, and have won their final election.
     pub(super) settled: Servers,
-    /// For each log, the most up-to-date log whose vote it can get, thanks to entries on top of it that are gone in the end. Empty
-    /// in a strict search.
+    /// For each log, the most up-to-date log whose holder may vote for it, thanks to later entries that were
+    /// since overwritten. Empty in a strict search.
     ranks: Vec<u8>,
 }
 
 pub(super) enum Outcome {
-    /// The elections in order, each with the logs that the servers may have before it; and those they may have in the end.
+    /// The elections in order, each with the servers' possible logs before it; and their possible logs at the
+    /// end.
     Found((Vec<(Election, Vec<LogSet>)>, Vec<LogSet>)),
-    /// No run leads there. This position came closest.
+    /// The target is unreachable. Holds the state that came closest.
     Exhausted(Position),
     OverBudget,
 }
 
 struct Visit {
     position: Position,
-    /// The visit before it, and the election between them.
+    /// The index of the previous state, and the election that led from it to this one.
     origin: Option<(usize, Election)>,
 }
 
@@ -68,7 +71,7 @@ struct Explorer<'a> {
     problem: &'a Problem<'a>,
     precision: Precision,
     visits: Vec<Visit>,
-    /// By [`Position::passed`]: the visits than which no other is better.
+    /// For each value of [`Position::passed`], the indexes of the states that no other state covers.
     best: Vec<Vec<usize>>,
     spent: u64,
 }
@@ -80,7 +83,8 @@ pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
     let best = vec![Vec::new(); problem.terms.len() + 1];
     let mut explorer = Explorer { problem, precision, visits: Vec::new(), best, spent: 0 };
     let mut stack: Vec<usize> = explorer.record(position, None).into_iter().collect();
-    // Each round takes the positions of the round before, and adds one term without entries.
+
+    // Each round takes the states of the previous round, and adds one term without entries.
     let mut round = Vec::new();
     while !stack.is_empty() {
         while let Some(visit) = stack.pop() {
@@ -93,6 +97,7 @@ pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
                 return Outcome::OverBudget;
             }
         }
+
         for visit in std::mem::take(&mut round) {
             stack.extend(explorer.expand(visit, false));
             if explorer.spent > COMPARISONS_MAX {
@@ -101,13 +106,14 @@ pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
         }
         crate::collections::sort_by_key(&mut stack, |visit| explorer.visits[*visit].position.passed);
     }
+
     let positions = explorer.visits.iter().map(|visit| &visit.position);
     let closest = positions.min_by_key(|position| explorer.shortfall(position));
     closest.cloned().map_or(Outcome::OverBudget, Outcome::Exhausted)
 }
 
 impl Position {
-    /// Whether all that can follow the other position can follow this one.
+    /// Returns whether every state that is reachable from `other` is also reachable from `self`.
     fn covers(&self, other: &Position) -> bool {
         self.logs.iter().zip(&other.logs).all(|(own, other)| other & !own == 0)
             && self.term <= other.term
@@ -115,7 +121,7 @@ impl Position {
             && self.ranks.iter().zip(&other.ranks).all(|(own, other)| own >= other)
     }
 
-    /// Whether a server has all that is demanded of it.
+    /// Returns whether `server` meets the constraints on its final state.
     pub(super) fn satisfies(&self, problem: &Problem, server: usize) -> bool {
         let demand = problem.servers[server];
         self.logs[server] & demand.logs != 0
@@ -128,7 +134,8 @@ impl Explorer<'_> {
         0..self.problem.servers.len()
     }
 
-    /// How many terms are still to be led, and how many servers are not yet as demanded.
+    /// Returns how many required terms still need a leader, and how many servers do not yet meet their
+    /// constraints.
     fn shortfall(&self, position: &Position) -> (usize, usize) {
         let unsatisfied = self.servers().filter(|server| !position.satisfies(self.problem, *server));
         (self.problem.terms.len() - position.passed, unsatisfied.count())
@@ -142,7 +149,7 @@ impl Explorer<'_> {
         Outcome::Found((path, self.visits[visit].position.logs.clone()))
     }
 
-    /// Remembers a position, unless a better one is known.
+    /// Stores a state and returns its index, or `None` if a known state covers it.
     fn record(&mut self, position: Position, origin: Option<(usize, Election)>) -> Option<usize> {
         let (visits, best) = (&self.visits, &mut self.best[position.passed]);
         let known = best.iter().rev().position(|known| visits[*known].position.covers(&position));
@@ -150,13 +157,15 @@ impl Explorer<'_> {
         if known.is_some() {
             return None;
         }
+
         best.retain(|known| !position.covers(&visits[*known].position));
         best.push(visits.len());
         self.visits.push(Visit { position, origin });
         Some(self.visits.len() - 1)
     }
 
-    /// The new visits after the next term that must be led, or else after one more term without entries.
+    /// Returns the new states after one more term: the next required term if `is_required`, or else a term
+    /// without entries.
     fn expand(&mut self, visit: usize, is_required: bool) -> Vec<usize> {
         let from = self.visits[visit].position.clone();
         let required = self.problem.terms.get(from.passed).copied();
@@ -166,6 +175,7 @@ impl Explorer<'_> {
                 .filter(|free| required.is_none_or(|required| free.term < required.term)),
         };
         let Some(led) = led else { return Vec::new() };
+
         let mut found = Vec::new();
         for election in self.elections(&from, led) {
             self.spent += POSITION_COST;
@@ -184,13 +194,15 @@ impl Explorer<'_> {
         term <= self.problem.servers[server].last_term && position.settled & 1 << server == 0
     }
 
-    /// The logs whose holders vote for this one. Entries that are gone in the end help no leader that has entries of its own.
+    /// Returns the logs whose holders would vote for a candidate with the log `before`. Overwritten entries
+    /// help only a leader that leaves no entries of its own.
     fn supporters(&self, position: &Position, before: usize, whole: usize) -> LogSet {
         let rank = position.ranks.get(before).filter(|_| before == whole);
         at_most(rank.map_or(before, |rank| usize::from(*rank)))
     }
 
-    /// Every way to elect a leader of this term. Leaders that keep their log come first, as they make the plainest runs.
+    /// Returns every possible election for a term. Leaders that keep their log come first, as they give the
+    /// simplest runs.
     fn elections(&self, position: &Position, led: LedTerm) -> Vec<Election> {
         let LedTerm { term, leader, logs } = led;
         let mut all = Vec::new();
@@ -204,14 +216,15 @@ impl Explorer<'_> {
                 all.extend(self.majorities(position, election).map(|voters| Election { voters, ..election }));
             }
         }
+
         crate::collections::sort_by_key(&mut all, |it| {
             self.problem.servers[it.leader].logs & self.problem.tree.extensions[it.whole] == 0
         });
         all
     }
 
-    /// The sets of voters that can elect this leader. A vote that rules out none of the voter's logs is always taken, and of
-    /// servers that are alike the first ones vote.
+    /// Returns the sets of voters that can elect this leader. A vote that rules out none of the voter's
+    /// possible logs is always taken, and among interchangeable servers the first ones vote.
     fn majorities(&self, position: &Position, election: Election) -> impl Iterator<Item = Servers> {
         let supporters = self.supporters(position, election.before, election.whole);
         let able: Vec<usize> = self
@@ -221,6 +234,7 @@ impl Explorer<'_> {
             .collect();
         let (free, costly): (Vec<usize>, Vec<usize>) =
             able.into_iter().partition(|server| position.logs[*server] & !supporters == 0);
+
         let needed = self.problem.majority - 1;
         let mut sets: Vec<Servers> = vec![free.iter().take(needed).map(|server| 1 << server).sum()];
         for (at, &server) in costly.iter().enumerate() {
@@ -232,6 +246,7 @@ impl Explorer<'_> {
                 }
             }
         }
+
         sets.into_iter().filter(move |set| set.count_ones() as usize == needed)
     }
 
@@ -239,6 +254,7 @@ impl Explorer<'_> {
         let Election { term, leader, voters, before, whole } = election;
         let (tree, is_lenient) = (&self.problem.tree, self.precision == Precision::Lenient);
         let supporters = self.supporters(from, before, whole);
+
         let logs_of = |server: usize| {
             let own = from.logs[server] & if voters & 1 << server != 0 { supporters } else { LogSet::MAX };
             match (server == leader, is_lenient) {
@@ -249,6 +265,7 @@ impl Explorer<'_> {
                 (false, true) => own | tree.prefixes[whole],
             }
         };
+
         let mut ranks = from.ranks.clone();
         if let Some(rank) = ranks.get_mut(before).filter(|_| before == whole) {
             *rank = tree.until(term).ilog2() as u8;
@@ -256,14 +273,15 @@ impl Explorer<'_> {
         Position { term, logs: self.servers().map(logs_of).collect(), ranks, ..*from }
     }
 
-    /// The position in which this leader leads for good, if it is to lead a term that was not typed.
+    /// Returns the state in which the winner stays the leader until the end, if it must lead an unspecified
+    /// term.
     fn settle(&self, position: &Position, election: Election) -> Option<Position> {
         let demand = self.problem.servers[election.leader];
         (demand.leads == Leadership::InAnyTerm && demand.logs & only(election.whole) != 0)
             .then(|| Position { settled: position.settled | 1 << election.leader, ..position.clone() })
     }
 
-    /// False if a server can no longer get its log, or entries that are needed are gone.
+    /// Returns `false` if a server can no longer get its final log, or if required entries are lost.
     fn has_future(&self, position: &Position) -> bool {
         let is_stuck = |server: usize| {
             !self.takes_part(position, server, position.term.next())
@@ -274,7 +292,7 @@ impl Explorer<'_> {
         !self.servers().any(is_stuck) && self.has_keepers(position, &leaves, 0)
     }
 
-    /// Whether each of these logs can be on a server of its own, other than those that are taken.
+    /// Returns whether each log in `leaves` can be assigned to a different server that is not in `taken`.
     fn has_keepers(&self, position: &Position, leaves: &[usize], taken: Servers) -> bool {
         let [leaf, rest @ ..] = leaves else { return true };
         let has = |server: &usize| taken & 1 << server == 0 && position.logs[*server] & only(*leaf) != 0;

@@ -1,4 +1,5 @@
-//! The logs that matter for a typed state: the typed ones, and those with which the leaders of their terms were elected.
+//! The prefix tree of the logs that the search over elections considers: the final logs, and the logs with
+//! which the leaders of their terms were elected.
 //!
 //! Any other prefix behaves like the next longer one of these, so a state with a thousand entries is as easy as one with ten.
 
@@ -8,7 +9,7 @@ use crate::raft::Term;
 /// A set of the tree's logs, a bit for each.
 pub(super) type LogSet = u128;
 
-/// Distinct logs, the least up to date first. A log is known by its place.
+/// Distinct logs, the least up to date first. A log is identified by its index in `logs`.
 pub(super) struct LogTree<'a> {
     pub(super) logs: Vec<&'a [Term]>,
     /// For each log, the logs that it starts with, and those that start with it. Both include itself.
@@ -24,12 +25,14 @@ impl<'a> LogTree<'a> {
             let ends = (1..=log.len()).filter(|end| log.get(*end) != Some(&log[end - 1]));
             logs.extend(ends.map(|end| &log[..end]));
         }
+
         // A term's leader was elected with all entries before that term's first, which is where an earlier term ends in that log.
         sort_by_key(&mut logs, |log| (log.last().copied(), log.len()));
         logs.dedup();
         if logs.len() > LogSet::BITS as usize {
             return None;
         }
+
         let related = |is_related: fn(&[Term], &[Term]) -> bool| -> Vec<LogSet> {
             let of = |log| set_of((0..logs.len()).filter(|other| is_related(log, logs[*other])));
             logs.iter().copied().map(of).collect()
@@ -39,7 +42,7 @@ impl<'a> LogTree<'a> {
         Some(LogTree { logs, prefixes, extensions })
     }
 
-    /// The place of a log that is in the tree.
+    /// Returns the index of a log that is in the tree.
     pub(super) fn place(&self, log: &[Term]) -> usize {
         self.logs.iter().position(|known| *known == log).unwrap_or_default()
     }
@@ -49,13 +52,13 @@ impl<'a> LogTree<'a> {
         at_most(self.logs.partition_point(|log| log.last().is_none_or(|last| *last <= term)) - 1)
     }
 
-    /// The logs of a set that no other log of the set starts with.
+    /// Returns the logs in `set` that are not a prefix of another log in `set`.
     pub(super) fn leaves(&self, set: LogSet) -> impl Iterator<Item = usize> {
         members(set).filter(move |log| self.extensions[*log] & set == only(*log))
     }
 
-    /// What a follower with one of these logs may have after it gets a part of the leader's log. It never drops entries that
-    /// match (Figure 2, AppendEntries, rule 3).
+    /// Returns the logs that a follower with a log in `own` may have after it receives a prefix of the
+    /// leader's log. It never drops entries that match (Figure 2, AppendEntries, rule 3).
     pub(super) fn receive(&self, own: LogSet, leaders: usize) -> LogSet {
         own | set_of(members(self.prefixes[leaders]).filter(|sent| own & !self.extensions[*sent] != 0))
     }

@@ -1,4 +1,4 @@
-//! Why no series of elections leads to the typed logs.
+//! Explains why no series of elections leads to the logs that the user typed.
 
 use super::constraints::{LedTerm, Problem};
 use super::election_search::Position;
@@ -12,7 +12,7 @@ fn majority(problem: &Problem) -> Said {
     say!("error-majority", majority = problem.majority, servers = problem.servers.len())
 }
 
-/// Why the search failed. `closest` is the position that came closest.
+/// Explains a failed search from `closest`, the state that came nearest to the target.
 pub(super) fn explain(pattern: &Pattern, problem: &Problem, closest: &Position) -> Objection {
     let most = majority(problem);
     let why = match problem.terms.get(closest.passed) {
@@ -34,8 +34,9 @@ pub(super) fn explain(pattern: &Pattern, problem: &Problem, closest: &Position) 
     Objection { why, section: ELECTION_RESTRICTION }
 }
 
-/// The usual reason, which needs no search: too many servers must have kept a log that beats the one with which some term's leader
-/// was elected. Entries are only copied, so a log that exists in the end was on some server all along.
+/// Checks the most common objection, which needs no search: too many servers had a more up-to-date log than
+/// some term's leader, so it cannot have won. Entries are only copied, so a log that exists at the end was on
+/// some server ever since it was written.
 pub(super) fn too_few_voters(problem: &Problem) -> Option<Objection> {
     let why = problem.terms.iter().find_map(|led| count_voters(problem, *led))?;
     Some(Objection { why, section: ELECTION_RESTRICTION })
