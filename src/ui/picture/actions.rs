@@ -1,4 +1,4 @@
-//! The actions of the selected server, message or entry, in a row right beside it.
+//! The floating toolbar next to the selected server, message or log entry.
 
 use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, Kind, On};
@@ -12,9 +12,9 @@ use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// By then a server has reached its new place (`--move` in the style sheet), in real milliseconds.
+/// The time after which a server has finished moving (`--move` in the style sheet), in real milliseconds.
 const MOVED_MS: u32 = 350;
-/// The space between the row and the edge of the stage, in CSS pixels.
+/// The space between the toolbar and the edge of the picture, in CSS pixels.
 const MARGIN: f64 = 4.0;
 
 /// A rectangle in the window, in CSS pixels.
@@ -32,7 +32,7 @@ impl Rect {
         Rect { left: rect.left(), top: rect.top(), right: rect.right(), bottom: rect.bottom() }
     }
 
-    /// The area that it shares with another one.
+    /// Returns the area of the intersection with `other`.
     fn overlap(self, other: Rect) -> f64 {
         let across = self.right.min(other.right) - self.left.max(other.left);
         let down = self.bottom.min(other.bottom) - self.top.max(other.top);
@@ -40,29 +40,32 @@ impl Rect {
     }
 }
 
-/// Where a row of that size goes: on the stage and next to its server, where it covers the least of what is `taken`.
+/// Chooses a position next to `server` and inside the picture, where the toolbar covers the least of `taken`.
 fn place((width, height): (f64, f64), server: Rect, stage: Rect, taken: &[Rect]) -> Option<Rect> {
     let at = |left: f64, top: f64| {
         let left = left.min(stage.right - MARGIN - width).max(stage.left + MARGIN);
         let top = top.min(stage.bottom - MARGIN - height).max(stage.top + MARGIN);
         Rect { left, top, right: left + width, bottom: top + height }
     };
-    // Messages pass inside the ring, so the outside comes first.
+
+    // Messages travel inside the ring of servers, so try the outside first.
     let is_high = server.top + server.bottom < stage.top + stage.bottom;
     let (above, below) = (server.top - height, server.bottom);
     let (first, last) = if is_high { (above, below) } else { (below, above) };
-    // At the middle of each side, and then at its ends.
+    // Try the middle of each side of the server, and then the ends of each side.
     let places = [0.5, 0.0, 1.0].into_iter().flat_map(|part| {
         let left = server.left + part * (server.right - server.left - width);
         let top = server.top + part * (server.bottom - server.top - height);
         [at(left, first), at(server.left - width, top), at(server.right, top), at(left, last)]
     });
-    // In whole pixels, so that touching does not count.
+
+    // Round down to whole pixels, so that rectangles which only touch do not count.
     let covers = |row: &Rect, all: &[Rect]| all.iter().map(|other| row.overlap(*other)).sum::<f64>() as u32;
     places.min_by_key(|row| (covers(row, &[server]), covers(row, taken)))
 }
 
-/// Moves the row to what is selected. A message that moves is no element, and then the row stands in a corner.
+/// Moves the toolbar next to the selected element. A moving message has no DOM element, so its toolbar goes
+/// to a corner.
 fn put(row: &HtmlElement) -> Option<()> {
     let picture = row.parent_element()?;
     let rects = |selector| dom::find_all(&picture, selector).iter().map(Rect::of).collect::<Vec<_>>();
@@ -70,47 +73,52 @@ fn put(row: &HtmlElement) -> Option<()> {
     let corner = Rect { right: stage.left, top: stage.bottom, ..stage };
     let selected =
         rects(":is(.server, .packet, .mail, .mail-more, .cell).selected").first().copied().unwrap_or(corner);
+
     let taken = rects(".server, .packet, .mail, .cell, .client > g, .log-note");
     let at = place((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
     let (x, y) = (at.left - stage.left, at.top - stage.top);
     row.style().set_property("translate", &format!("{x:.0}px {y:.0}px")).ok()
 }
 
-/// What the row needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ActionsProps {
-    /// Whether a panel shows the details, with the same actions. Keys and screen readers then use those.
+    /// Whether the details panel is open. It has the same actions, so the keyboard and screen readers skip
+    /// the toolbar.
     pub has_details: bool,
-    /// Whether it may lead to that panel.
+    /// Whether the toolbar may have a button that opens the details panel.
     pub offers_details: bool,
 }
 
-/// The row, inside the picture.
+/// The toolbar with the actions for the current selection.
 #[component]
 pub fn Actions(props: &ActionsProps) -> Html {
     let (tank, page, row) = (use_tank(), use_page(), use_node_ref());
     let has_details = props.has_details;
-    // Whatever happens may move what is selected.
+    // Render again after each change of the run, since the selected element may have moved.
     let view = use_view(|tank| tank.selected().map(|selected| (selected, tank.revision())));
     let selected = view.map(|(selected, _)| selected);
+
     let used = use_state_eq(|| None::<Selected>);
     use_effect_with((row.clone(), used.setter(), selected), move |(row, used, _)| {
         used.set(None);
         focus_if_chosen_by_key(row.cast().filter(|_| !has_details));
     });
+
     let follow = clone!([row], move || _ = row.cast().and_then(|row| put(&row)));
     use_effect(move || {
         follow();
         let again = selected.map(|_| Timeout::new(MOVED_MS, follow));
         move || drop(again)
     });
+
     let (kind, on) = match selected.filter(|_| page.partition.is_none() && *used != selected) {
         Some(Selected::Server(id)) => (Kind::Server, On::Server(id)),
         Some(Selected::Message(name)) => (Kind::Message, On::Message(name)),
         Some(Selected::Entry(..)) if !has_details && props.offers_details => (Kind::All, On::All),
         _ => return html! {},
     };
-    // The row goes once it is used, since it covers a part of what happens next.
+
+    // Hide the toolbar after use, since it would cover the action's effect.
     let onclick = move |_: MouseEvent| if has_details { used.set(selected) } else { tank.select(None) };
     let details = move |event: MouseEvent| {
         event.stop_propagation();
@@ -118,6 +126,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
     };
     let more = if kind == Kind::All { say!("stage-why-entry") } else { say!("stage-details") };
     let onmousedown = |event: MouseEvent| event.prevent_default();
+
     html! {
         <div ref={row} class="beside-actions" role="toolbar" aria-label={say!("stage-actions").to_string()} aria-hidden={has_details.then_some("true")} {onclick} {onmousedown}>
             { for acts::all().filter(|act| act.beside && act.on == kind).map(|act| html! {
@@ -128,7 +137,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
     }
 }
 
-/// What was chosen by keys is acted on by keys: the focus comes along.
+/// Moves the focus to the toolbar if the server was selected with the keyboard.
 fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
     let row = row?;
     row.parent_element()?.query_selector(".server:focus-visible").ok()??;

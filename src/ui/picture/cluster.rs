@@ -1,4 +1,4 @@
-//! The picture of the cluster: the stage and the logs, beside each other or as rows.
+//! The page's main picture: the cluster view together with the servers' logs.
 
 use super::actions::Actions;
 use super::division::{Division, divide};
@@ -17,7 +17,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The size of the picture that was measured last. A new one begins with it, so that nothing jumps.
+/// The picture's last measured size. A new picture starts with it, so that the layout does not jump.
 struct PictureSize(Room);
 
 impl ScreenStore for PictureSize {
@@ -26,7 +26,7 @@ impl ScreenStore for PictureSize {
     }
 }
 
-/// Measures a picture, such as the one that `index.html` shows until the page takes its place.
+/// Stores the size of a picture element, such as the placeholder in `index.html`.
 pub fn measure(page: &Page, picture: &Element) {
     let rect = picture.get_bounding_client_rect();
     let room = Room { width: rect.width().floor(), height: rect.height().floor() };
@@ -37,20 +37,19 @@ pub fn measure(page: &Page, picture: &Element) {
     }
 }
 
-/// What the picture needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PictureProps {
-    /// Whether it also shows disk writes, nextIndex and matchIndex.
+    /// Whether to also show disk writes, nextIndex and matchIndex.
     pub detailed: bool,
-    /// Whether a panel shows the details of what is selected.
+    /// Whether the details panel is open.
     #[prop_or(true)]
     pub has_details: bool,
-    /// What a lesson wants of it, if the lesson has the screen to itself.
+    /// The lesson's display settings, if a lesson fills the screen.
     #[prop_or_default]
     pub layers: Option<Rc<Layers>>,
 }
 
-/// The picture. It fills its place, whatever it shows.
+/// The cluster and its logs. Its size is that of its container, whatever it shows.
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let tank = use_tank();
@@ -58,6 +57,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     let room = use_store(page.store::<PictureSize>()).read().0;
     let watch = clone!([page], |root: Element| Resized::watch(&root.clone(), move || measure(&page, &root)));
     let root = use_element((), watch);
+
     let generation = *use_view(|tank| tank.generation());
     let given = *use_memo(generation, |_| logs::source::begins_with_entries(&tank));
     let PictureProps { detailed, has_details, ref layers } = *props;
@@ -65,6 +65,7 @@ pub fn Picture(props: &PictureProps) -> Html {
         divide(room, *chosen, logs::source::contents(tank, given), layers.as_deref())
     });
     let Division { stage, logs, has_band } = *division;
+
     let arrangement = stage.arrangement;
     let class = classes!(
         "picture",

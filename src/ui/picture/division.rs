@@ -1,43 +1,45 @@
-//! Divides the picture's room between the stage, the logs and the band below them.
+//! Divides the picture's area between the cluster view, the logs, and the band of decisions below them. Sizes
+//! are in CSS pixels.
 
 use super::geometry::{ROWS_HEAD, Room, RowSize, StageLayout};
 use super::layers::Layers;
 use crate::ui::pieces::page_state::Arrangement;
 
-/// A narrower picture has no room for the logs beside a ring, and a lower one none for a ring.
+/// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
 const LEAST: Room = Room { width: 640.0, height: 250.0 };
-/// The ring's share of the width. `static/wavetank.css` has the same for the picture in `index.html`.
+/// The ring's share of the width. The style sheet uses the same value for the placeholder in `index.html`.
 const RING_SHARE: f64 = 0.47;
-/// The least room of a ring with inboxes, and its share beside the logs.
+/// The minimum size of a ring with inboxes, and its share of the width beside the logs.
 pub const INBOX_RING: Room = Room { width: 700.0, height: 480.0 };
 const INBOX_RING_SHARE: f64 = 0.56;
-/// The height of the band for comparisons and tallies that have no row.
+/// The height of the band for comparisons and vote counts that are not drawn in a log's row.
 pub const BAND: f64 = 56.0;
 
-/// What the logs are to the run.
+/// Whether the logs have entries, and where those came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entries {
     None,
+    /// The entries were appended during the run.
     Written,
-    /// The run began with them, as figures, examples and lessons about logs do.
+    /// The run started with entries, as figures, examples and lessons about logs do.
     Given,
 }
 
-/// What the picture has to find room for.
+/// The facts about a run that affect the picture's layout.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PictureContents {
     pub servers: usize,
     pub entries: Entries,
-    /// Whether messages wait for the user, since time stands still.
+    /// Whether the run is in manual mode, in which messages wait for the user to deliver them.
     pub is_manual: bool,
     pub has_cuts: bool,
-    /// Whether a client has asked for something.
+    /// Whether a client has sent a request.
     pub has_requests: bool,
     /// Whether a server is in joint consensus.
     pub is_joint: bool,
 }
 
-/// How the room is divided.
+/// The areas of the cluster view and the logs, and whether there is a band of decisions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Division {
     pub stage: StageLayout,
@@ -45,7 +47,7 @@ pub struct Division {
     pub has_band: bool,
 }
 
-/// The division of Explore while time can run.
+/// Computes the layout outside lessons and manual mode.
 fn divide_plainly(room: Room, chosen: Option<Arrangement>, contents: PictureContents) -> Division {
     let (narrow, entries) = (room.width < LEAST.width, contents.entries);
     let rows =
@@ -64,6 +66,7 @@ fn divide_plainly(room: Room, chosen: Option<Arrangement>, contents: PictureCont
     Division { stage: StageLayout { arrangement, rows, ..StageLayout::ring(stage) }, logs, has_band: false }
 }
 
+/// Computes the layout of a picture of size `room`. `chosen` is the user's arrangement, if any.
 pub fn divide(
     room: Room,
     chosen: Option<Arrangement>,
@@ -76,7 +79,7 @@ pub fn divide(
     }
 }
 
-/// The division of lessons and of manual mode, which draw inboxes and decisions.
+/// Computes the layout for lessons and manual mode, which need room for inboxes and decisions.
 fn divide_with_gaps(
     room: Room,
     chosen: Option<Arrangement>,
@@ -124,7 +127,8 @@ fn divide_with_gaps(
     Division { stage, logs, has_band }
 }
 
-/// The width of the stage beside rows of logs. What the logs will not need is shared out, so that the picture is centred.
+/// Returns the cluster view's width when servers are drawn in rows. Half of any spare width is added, which
+/// centres the picture.
 fn size_rows_stage(width: f64, rows: RowSize, contents: PictureContents, layers: Option<&Layers>) -> f64 {
     let acts_on_messages = layers.is_none_or(|layers| layers.offers_messages);
     let columns = layers.map_or(6, |layers| layers.columns.max(2)) as f64;

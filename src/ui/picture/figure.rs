@@ -1,4 +1,4 @@
-//! Logs and decisions as figures that stand by themselves, under *Why?* and in verdicts.
+//! Standalone figures of a log or a server's decision, for the *Why?* panel and for test verdicts.
 
 use super::geometry::RowSize;
 use super::logs::columns::Columns;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 const SIZE: RowSize = RowSize { head: 18.0, pitch: 128.0, cell: 44.0 };
 
-/// The row of a log of which only these cells are known.
+/// Returns the view of a log of which only these entries are known.
 pub fn make_row(id: ServerId, cells: Vec<Cell>) -> Rc<Row> {
     let last = cells.last().map(|cell| cell.index).unwrap_or_default();
     Rc::new(Row { up: true, last, cells, ..Row::unknown(id) })
@@ -28,7 +28,7 @@ pub fn fit_columns(rows: &[Rc<Row>], indexes: RangeInclusive<u64>, width: f64) -
     Rc::new(Columns::fit(rows, indexes, SIZE, 0.0, width))
 }
 
-/// One log, and below it a message or the entries that it has lost.
+/// Draws one log, and below it an AppendEntries or the entries that were deleted from it.
 pub fn draw_log(row: &Rc<Row>, columns: &Rc<Columns>, piece: Option<&LogPiece>, ghosts: Vec<Ghost>) -> Html {
     let (top, height) = below_cells(SIZE);
     let bottom = match piece {
@@ -49,10 +49,12 @@ pub fn draw_log(row: &Rc<Row>, columns: &Rc<Columns>, piece: Option<&LogPiece>, 
     }
 }
 
-/// What was compared in an event, from the values that it has recorded. The logs may have changed since.
+/// Draws the comparison that a server made in an event. It uses the event's recorded values, since the logs
+/// may have changed.
 pub fn draw_decision(tank: &Tank, event: EventId) -> Option<Html> {
     let (server, decision) = source::find_decision(tank, event)?;
     let DrawnDecision::Append(piece) = &decision else { return draw_line(&decision) };
+
     let own = piece
         .own_term
         .filter(|_| piece.prev_index.0 > 0)
@@ -61,7 +63,8 @@ pub fn draw_decision(tank: &Tank, event: EventId) -> Option<Html> {
     let row = make_row(server, own.into_iter().chain(stored).collect());
     let deletion = source::find_deletion(tank, event).map(|from| (server, from, event));
     let ghosts = logs::source::ghosts(tank, deletion.as_slice(), None);
-    // The condition comes first, so a long message is cut at its end.
+
+    // Show prevLogIndex and at most two entries, since the consistency check matters most.
     let last = piece.prev_index.0 + piece.entries.len().min(2) as u64;
     let rows = [Rc::clone(&row), make_row(server, piece.entries.clone())];
     Some(draw_log(&row, &fit_columns(&rows, piece.prev_index.0.max(1)..=last, 320.0), Some(piece), ghosts))

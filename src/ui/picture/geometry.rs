@@ -1,4 +1,4 @@
-//! Where servers, clients and messages are drawn. Nothing here knows a browser.
+//! Computes where servers, clients and messages are drawn, without using the DOM.
 
 mod sides;
 #[cfg(test)]
@@ -12,29 +12,28 @@ use crate::timeline::tape::Cuts;
 use crate::ui::browser::math;
 use crate::ui::pieces::page_state::Arrangement;
 
-/// A point on the stage.
+/// A point in the cluster view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// The distance from the left edge.
     pub x: f64,
-    /// Down.
+    /// The distance from the top edge.
     pub y: f64,
 }
 
 impl Point {
-    /// How far it is to another point.
     #[must_use]
     pub fn distance(self, other: Point) -> f64 {
         math::hypot(self.x - other.x, self.y - other.y)
     }
 
-    /// The point so far to the right and down.
+    /// Returns this point shifted right by `x` and down by `y`.
     #[must_use]
     pub fn moved(self, x: f64, y: f64) -> Point {
         Point { x: self.x + x, y: self.y + y }
     }
 
-    /// The point at a fraction of the way to another one.
+    /// Interpolates linearly between this point and `other`.
     #[must_use]
     pub fn towards(self, other: Point, fraction: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
@@ -62,19 +61,19 @@ impl Way {
         Way { from, via: from.towards(to, 0.5), to }
     }
 
-    /// The point at a fraction of the way.
+    /// Returns the point at `fraction` of the path, from 0 to 1.
     #[must_use]
     pub fn at(self, fraction: f64) -> Point {
         self.from.towards(self.via, fraction).towards(self.via.towards(self.to, fraction), fraction)
     }
 
-    /// The direction from its start to its end, in radians.
+    /// Returns the direction from the path's start to its end, in radians.
     #[must_use]
     pub fn angle(self) -> f64 {
         math::atan2(self.to.y - self.from.y, self.to.x - self.from.x)
     }
 
-    /// As SVG writes it.
+    /// Formats the path as SVG path data.
     #[must_use]
     pub fn path(self) -> String {
         let Way { from, via, to } = self;
@@ -82,62 +81,65 @@ impl Way {
     }
 }
 
-/// The radius for which servers are drawn. In rows they are scaled.
+/// The radius at which a server's shapes are defined. They are scaled when servers are drawn in rows.
 pub const RADIUS: f64 = 36.0;
 /// The radius of the mark on a cut link.
 pub const CUT_MARK: f64 = 10.0;
-/// The widest text on a message, in letter heights.
+/// The maximum width of a message's label, in em.
 pub const LABEL_WIDTH: f64 = 8.0;
-/// Above the rows of the logs, for their title and the indexes, in CSS pixels.
+/// The space above the logs for their title and indexes, in CSS pixels.
 pub const ROWS_HEAD: f64 = 58.0;
 
-/// Above the highest server's middle, for its votes; below the lowest one's, for its term and role.
+/// The space above the top server's centre, for its votes.
 const HEAD: f64 = 72.0;
+/// The space below the bottom server's centre, for its term and role.
 const FOOT: f64 = 98.0;
-/// Between the edge of the stage and a server's middle.
+/// The minimum distance from the left or right edge to a server's centre.
 const EDGE: f64 = 70.0;
-/// The most CSS pixels for a unit of the ring.
+/// The ring's maximum scale, in CSS pixels per SVG unit.
 const SCALE_MAX: f64 = 1.8;
-/// The height of letters, in CSS pixels.
+/// The font size of labels, in CSS pixels.
 const LETTERS: f64 = 14.0;
-/// In rows, the room for role and term beside a server, and the least width of a stage that has it.
+/// The space for role and term beside a server that is drawn in a row.
 const LABELS: f64 = 104.0;
+/// The minimum width of a cluster view that has labels beside its servers.
 const LABELS_FROM: f64 = 240.0;
 /// The room on each side of a ring for its inboxes, in CSS pixels.
 const INBOX_MARGIN: f64 = 104.0;
-/// From one client to the next in their row, in CSS pixels.
+/// The horizontal distance between clients that are drawn in a row, in CSS pixels.
 const CLIENT_PITCH: f64 = 184.0;
 
-/// An area, in CSS pixels.
+/// The size of a rectangle, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
     pub width: f64,
     pub height: f64,
 }
 
-/// The rows of the logs, in CSS pixels. The stage has the same ones when its servers stand in rows.
+/// The vertical dimensions of the logs' rows, in CSS pixels. Servers that are drawn in rows use them too.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RowSize {
     /// The room above the first row.
     pub head: f64,
-    /// From one row to the next.
+    /// The distance from the top of one row to the top of the next.
     pub pitch: f64,
     /// The height of a cell.
     pub cell: f64,
 }
 
 impl RowSize {
-    /// The rows of that many servers in an area of that height.
+    /// Fits a row for each server into `height`.
     #[must_use]
     pub fn new(servers: usize, height: f64) -> RowSize {
-        // A low area has room for the indexes only.
+        // A low area has room above the rows only for the indexes, not for a title.
         let head = if height < 330.0 { 30.0 } else { ROWS_HEAD };
         let pitch = ((height - head - 4.0) / servers.max(3) as f64).floor().clamp(12.0, 150.0);
         let cell = (pitch * 0.64).max(40.0).min(pitch - 4.0).min(88.0).floor();
         RowSize { head, pitch, cell }
     }
 
-    /// Rows in the middle of the area, with gaps that are large enough for a decision. Cells take `share` of a row.
+    /// Centres the rows in `height`, with gaps that are large enough to draw a decision. Cells take `share`
+    /// of a row.
     #[must_use]
     pub fn with_gaps(servers: usize, height: f64, head: f64, share: f64) -> RowSize {
         let pitch = ((height - head - 2.0) / servers as f64).floor().clamp(12.0, 184.0);
@@ -152,13 +154,13 @@ impl RowSize {
         self.pitch - self.cell
     }
 
-    /// The top of a row's cells. Most of the gap lies below them, for what an entry leaves behind.
+    /// Returns the top of a row's cells. Most of the gap lies below them, where deleted entries are drawn.
     #[must_use]
     pub fn top(self, row: usize) -> f64 {
         self.head + row as f64 * self.pitch + 2.0
     }
 
-    /// The height of a command's letters.
+    /// Returns the font size of the command in a cell.
     #[must_use]
     pub fn letters(self) -> f64 {
         (self.cell * 0.32).round().max(14.0)
@@ -170,27 +172,26 @@ impl RowSize {
 pub enum Labels {
     Below,
     Beside,
-    /// Only the term's number, on its rim.
+    /// Only the term's number is shown, on the server's rim.
     Corner,
 }
 
-/// The stage's measures.
+/// The dimensions of the cluster view, in SVG units.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Geometry {
     pub servers: u8,
     pub arrangement: Arrangement,
     pub width: f64,
     pub height: f64,
-    /// The height of letters.
     pub letters: f64,
     pub rows: RowSize,
-    /// Whether it leaves room for waiting messages beside the servers.
+    /// Whether there is room for undelivered messages beside the servers.
     pub has_inboxes: bool,
-    /// Whether the clients stand beside each other above the rows, with room for what they have asked.
+    /// Whether the clients are drawn side by side above the rows, with room for their requests.
     pub has_client_row: bool,
 }
 
-/// How the stage is arranged in its room.
+/// The size and arrangement of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct StageLayout {
     pub room: Room,
@@ -201,7 +202,7 @@ pub struct StageLayout {
 }
 
 impl StageLayout {
-    /// A ring by itself.
+    /// Returns the layout of a ring of servers without inboxes.
     #[must_use]
     pub fn ring(room: Room) -> StageLayout {
         let rows = RowSize::new(0, room.height);
@@ -209,10 +210,10 @@ impl StageLayout {
     }
 }
 
-/// Where everything stands.
+/// The positions of servers, clients and partition lines.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Places {
-    /// By their slots.
+    /// The servers' centres, S1 first.
     pub servers: Vec<Point>,
     pub clients: Vec<(ClientId, Point)>,
     /// The lines between the sides of a partition.
@@ -220,7 +221,7 @@ pub struct Places {
 }
 
 impl Places {
-    /// Where a server or client stands.
+    /// Returns the position of a server or client.
     #[must_use]
     pub fn of(&self, end: Endpoint) -> Point {
         let found = match end {
@@ -235,7 +236,8 @@ impl Places {
 }
 
 impl Geometry {
-    /// The measures for that many servers. A ring is drawn as large as its room allows; rows are drawn in CSS pixels.
+    /// Computes the dimensions for a cluster. A ring is scaled to fill its area; rows are drawn in CSS
+    /// pixels.
     #[must_use]
     pub fn new(servers: u8, layout: StageLayout) -> Geometry {
         let StageLayout { room, arrangement, rows, has_inboxes, has_client_row } = layout;
@@ -245,6 +247,7 @@ impl Geometry {
             Arrangement::Ring => (ring_width / width).min(room.height / height).clamp(0.2, SCALE_MAX),
             Arrangement::Rows => 1.0,
         };
+
         let letters = (LETTERS / scale).round().max(LETTERS);
         let (width, height) = ((room.width / scale).round(), (room.height / scale).round());
         Geometry { servers, arrangement, width, height, letters, rows, has_inboxes, has_client_row }
@@ -255,7 +258,7 @@ impl Geometry {
     pub fn radius(&self) -> f64 {
         match self.arrangement {
             Arrangement::Ring => RADIUS,
-            // On a phone, the cards need the room.
+            // On a phone, shrink the servers to leave room for the message cards.
             Arrangement::Rows if self.has_inboxes && self.width < LABELS_FROM => {
                 (self.rows.pitch * 0.4).min(22.0)
             }
@@ -274,13 +277,13 @@ impl Geometry {
         }
     }
 
-    /// How much larger messages are drawn, so that their words stay legible on a small stage.
+    /// Returns the factor by which messages are enlarged, so that their labels stay legible in a small view.
     #[must_use]
     pub fn message_scale(&self) -> f64 {
         self.letters / LETTERS
     }
 
-    /// The widest text that fits on a message here, in letter heights.
+    /// Returns the maximum width of a message's label, in em.
     #[must_use]
     pub fn label_width(&self) -> f64 {
         match self.arrangement {
@@ -289,7 +292,7 @@ impl Geometry {
         }
     }
 
-    /// In rows, the width of the space to the left of the servers.
+    /// Returns the width of the space to the left of the servers, when they are drawn in rows.
     fn margin(&self) -> f64 {
         self.in_row(0).x - self.radius()
     }
@@ -303,7 +306,7 @@ impl Geometry {
     /// The middle of the ring, and its radius.
     fn ring(&self) -> (Point, f64) {
         let count = usize::from(self.servers);
-        // With an odd number, no server stands right below the middle.
+        // With an odd number of servers, none is at the very bottom of the circle.
         let lowest = Geometry::on_circle(count / 2, count).y.max(0.5);
         let half_width = if self.has_inboxes { 252.0 } else { self.width / 2.0 };
         let radius = ((self.height - HEAD - FOOT) / (1.0 + lowest)).min(half_width - EDGE);
@@ -311,7 +314,7 @@ impl Geometry {
         (Point { x: self.width / 2.0, y: top + radius }, radius)
     }
 
-    /// Where a server stands when all are connected.
+    /// Returns a server's position when there is no partition.
     #[must_use]
     pub fn home(&self, id: ServerId) -> Point {
         if self.arrangement == Arrangement::Rows {
@@ -320,6 +323,7 @@ impl Geometry {
         if self.servers == 1 {
             return Point { x: self.width / 2.0 + 70.0, y: self.height / 2.0 };
         }
+
         let (middle, radius) = self.ring();
         let at = Geometry::on_circle(id.slot(), usize::from(self.servers));
         middle.moved(radius * at.x, radius * at.y)
@@ -330,7 +334,7 @@ impl Geometry {
         Point { x: self.width - labels - self.radius(), y: self.rows.top(row) + self.rows.cell / 2.0 }
     }
 
-    /// Where everything stands while these links are cut.
+    /// Returns all positions, given the links that are cut.
     #[must_use]
     pub fn places(&self, cuts: &Cuts, clients: &[ClientId]) -> Places {
         let homes = || (ServerId::first(self.servers).map(|id| self.home(id)).collect(), Vec::new());
@@ -339,7 +343,8 @@ impl Geometry {
         Places { clients: clients.collect(), servers, walls }
     }
 
-    /// Clients stand where their messages cross no server: inside the ring, on a wall, or in the margin of the rows.
+    /// Places a client where its messages cross no server: inside the ring, on a partition line, or left of
+    /// the rows.
     fn client(&self, n: usize, count: usize, walls: &[Way]) -> Point {
         if self.arrangement == Arrangement::Rows {
             let (n, y) = (n as f64, (self.rows.head - 42.0).max(16.0));
@@ -350,6 +355,7 @@ impl Geometry {
                 Point { x: 30.0, y: y + 34.0 * n }
             };
         }
+
         let (middle, radius) = self.ring();
         let middle = match walls.first() {
             Some(wall) => Point { x: wall.from.x, y: middle.y },
@@ -357,17 +363,20 @@ impl Geometry {
             None if self.servers == 2 => middle.moved(-radius * 0.7, 0.0),
             None => middle,
         };
+
         let pitch = self.letters * if count > 2 { 2.3 } else { 4.2 };
         middle.moved(0.0, pitch * (n as f64 - (count - 1) as f64 / 2.0))
     }
 
-    /// The link between two ends. In rows it bends into the margin, further for rows that are further apart.
+    /// Returns the path of a link. Between rows it curves to the left, further for rows that are further
+    /// apart.
     #[must_use]
     pub fn link(&self, places: &Places, from: Endpoint, to: Endpoint) -> Way {
         let (a, b) = (places.of(from), places.of(to));
         if self.arrangement == Arrangement::Ring {
             return Way::straight(a, b);
         }
+
         let edge = self.margin();
         let (a, b) = (Point { x: a.x.min(edge), ..a }, Point { x: b.x.min(edge), ..b });
         let apart = (a.y - b.y).abs() / (self.rows.pitch * f64::from(self.servers.max(2) - 1));
@@ -376,7 +385,7 @@ impl Geometry {
         Way { from: a, via: Point { x, y: (a.y + b.y) / 2.0 }, to: b }
     }
 
-    /// The way of a message. It keeps clear of both ends, and to the right of its link.
+    /// Returns the path of a message. It stops short of both ends, and runs to the right of its link.
     #[must_use]
     pub fn way(&self, places: &Places, from: Endpoint, to: Endpoint) -> Way {
         let link = self.link(places, from, to);
@@ -385,12 +394,14 @@ impl Geometry {
             Arrangement::Ring => (((RADIUS + 30.0) / length).min(0.38), 13.0 / length),
             Arrangement::Rows => (0.08, 7.0 / length),
         };
+
         let (x, y) = ((link.from.y - link.to.y) * aside, (link.to.x - link.from.x) * aside);
         let [from, via, to] = [link.at(gap), link.via, link.at(1.0 - gap)].map(|point| point.moved(x, y));
         if self.arrangement == Arrangement::Ring {
             return Way { from, via, to };
         }
-        // The words stay between the edge of the stage and the servers.
+
+        // Keep the label between the view's left edge and the servers.
         let half = (self.margin() / 2.0).min(LABEL_WIDTH * LETTERS / 2.0 + 4.0);
         let [from, to] = [from, to].map(|end| Point { x: end.x.max(half).min(self.margin() - half), ..end });
         Way { from, via: Point { x: via.x.max(2.0 * half - from.x.min(to.x)), ..via }, to }

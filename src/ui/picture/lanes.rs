@@ -1,4 +1,4 @@
-//! What clients asked, over time: one lane a client, one bar a request.
+//! A timeline of client requests, with a lane for each client and a bar for each request.
 
 mod source;
 
@@ -12,7 +12,7 @@ use crate::ui::tank::Selected;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What became of a request: a class, a sign.
+/// The outcome of a client's request so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum End {
     Waiting,
@@ -36,7 +36,7 @@ impl End {
 struct Bar {
     serial: u32,
     from_us: u64,
-    /// When it was over, if it is.
+    /// When the request ended, or `None` if it is pending.
     to_us: Option<u64>,
     end: End,
     text: String,
@@ -47,7 +47,7 @@ struct Lane {
     id: ClientId,
     session: bool,
     queued: usize,
-    /// Oldest first.
+    /// The client's latest requests, oldest first.
     bars: Vec<Bar>,
 }
 
@@ -60,7 +60,7 @@ struct View {
     to_us: u64,
 }
 
-/// The lanes.
+/// The timeline of all clients' requests.
 #[component]
 pub fn Lanes() -> Html {
     let tank = use_tank();
@@ -99,15 +99,16 @@ struct LaneProps {
     to_us: u64,
 }
 
-/// One client's bars. The arrows go from one to the next; what it is about stands below.
+/// One client's requests. The arrow keys select a bar, and the text below describes it.
 #[component]
 fn LaneBars(props: &LaneProps) -> Html {
     let LaneProps { lane, from_us, to_us } = props;
-    // By its number: bars come and go.
+    // Remember the request's serial number, since its index changes as old bars disappear.
     let chosen = use_state(|| None::<u32>);
     if lane.bars.is_empty() {
         return html! { <p class="faint">{ say!("stage-client-idle").into_html() }</p> };
     }
+
     let now = chosen.and_then(|serial| lane.bars.iter().position(|bar| bar.serial == serial));
     let now = now.unwrap_or(lane.bars.len() - 1);
     let onkeydown = clone!([chosen, lane], move |event: KeyboardEvent| {
@@ -119,6 +120,7 @@ fn LaneBars(props: &LaneProps) -> Html {
         event.prevent_default();
         chosen.set(Some(lane.bars[to].serial));
     });
+
     let span = (*to_us - *from_us).max(1) as f64 / 100.0;
     let percent = |us: u64| us.saturating_sub(*from_us) as f64 / span;
     let shown = &lane.bars[now];
@@ -127,6 +129,7 @@ fn LaneBars(props: &LaneProps) -> Html {
         Some(to_us) => say!("stage-request-over", number, text, time = Arg::Time(to_us - shown.from_us)),
         None => say!("stage-request", number, text),
     };
+
     html! {
         <>
             <svg class="lane-bars" tabindex="0" role="img" aria-label={say!("stage-lane-bars", count = lane.bars.len()).to_string()} {onkeydown}>

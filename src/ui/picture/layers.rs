@@ -1,16 +1,17 @@
-//! What a lesson wants of the picture.
+//! A lesson's settings for the picture: which parts are hidden, and which entries are marked.
 
 use crate::raft::{Index, ServerId, Term};
 use crate::ui::pieces::page_state::Arrangement;
 
+/// The display settings of a lesson's current step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layers {
     pub arrangement: Option<Arrangement>,
-    /// Those of [`Layers::OPTIONAL`] that are left out.
+    /// The parts of the picture that the lesson hides.
     pub hidden: Vec<&'static str>,
-    /// The cells that are marked.
+    /// The log entries that are highlighted.
     pub cells: Vec<(ServerId, Index)>,
-    /// The commands that are drawn in entries which have none.
+    /// The commands to show in entries that have none of their own.
     pub values: Vec<(Index, Term, String)>,
     /// Whether the learner acts on messages, which then wait in inboxes whenever time stops.
     pub offers_messages: bool,

@@ -1,4 +1,5 @@
-//! The logs: a row for each server, a column for each index, and each server's values at the end of its row.
+//! Draws the logs as a grid: a row for each server, a column for each index, and the state machine's values
+//! at the end of each row.
 
 pub mod columns;
 pub mod decision;
@@ -28,37 +29,38 @@ use view::{Row, Wanted};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The most columns that are drawn. Older ones are folded.
+/// The maximum number of columns. Older entries are folded into one block.
 const COLUMNS_MAX: u64 = 24;
 /// The space at the sides, in CSS pixels.
 const PADDING: f64 = 16.0;
-/// The height of the values' letters, and of their lines.
+/// The font size and the line height of the state machine's values.
 const VALUE_LETTERS: f64 = 16.0;
 const VALUE_LINE: f64 = 18.0;
 
-/// What the logs need.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogsProps {
-    /// Their size.
+    /// The size of the whole grid.
     pub room: Room,
     pub size: RowSize,
-    /// In rows, the stage draws the servers at their heads.
+    /// If servers are arranged in rows, the cluster view draws them, and the grid needs no row headers.
     pub arrangement: Arrangement,
-    /// Whether they show nextIndex and matchIndex, and what is not on disk yet.
+    /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.
     pub detailed: bool,
     pub layers: Option<Rc<Layers>>,
 }
 
-/// The logs.
+/// The logs of all servers.
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
     let &LogsProps { room, size, arrangement, detailed, ref layers } = props;
     let (tank, extent) = (use_tank(), use_view(source::extent));
-    // The last column, while the person looks at older entries of this run.
+
+    // The run's generation and the last visible index, if the user has paged back to older entries.
     let paged = use_state_eq(|| None::<(u64, u64)>);
     let own = paged.filter(|(generation, _)| *generation == tank.generation()).map(|(_, end)| end);
     let end = own.or(extent.accused.map(|index| index + 2)).unwrap_or(u64::MAX).min(extent.last);
     let first = end.saturating_sub(COLUMNS_MAX).max(extent.compacted.min(end)) + 1;
+
     let in_rows = arrangement == Arrangement::Rows;
     let wanted = Wanted { first, last: end, by_sides: in_rows, detailed };
     let rows = use_view_of(tank.clone(), layers.clone(), move |tank, layers| {
@@ -67,7 +69,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         rows
     });
     let deletions = use_view(source::deletions);
-    // What the deleted entries were is looked for once.
+    // Memoised, since looking up deleted entries is costly.
     let ghosts = use_memo((tank.generation(), deletions, layers.clone()), |(_, deletions, layers)| {
         source::ghosts(&tank, deletions, layers.as_deref())
     });
@@ -83,6 +85,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     // nextIndex may point beyond the last entry.
     let beyond = if detailed && layers.is_some() { 12.0 } else { 0.0 };
     let columns = Rc::new(Columns::fit(&rows, first..=end, size, left, right - beyond));
+
     let page = |name, label: Said, sign: &str, to: Option<u64>| {
         let (paged, to) = (paged.setter(), to.map(|end| (tank.generation(), end)));
         let label = label.to_string();
@@ -94,14 +97,17 @@ pub fn Logs(props: &LogsProps) -> Html {
         let next = 2 * end + 1 - columns.first;
         page("newer-entries", say!("log-newer"), "›", Some(if next < extent.last { next } else { u64::MAX }))
     });
+
     let choose = use_callback(tank, |selected: Selected, tank| tank.select(Some(selected)));
     let titled = size.head >= ROWS_HEAD;
     let head = use_element(size, move |head: Element| {
         dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(0.0)))
     });
+
     let find_decision =
         |row: &Row| decisions.iter().find(|(id, _)| *id == row.id).map(|(_, decision)| decision);
-    // The gap below a row has room for deleted entries only beside the piece of log that has deleted them.
+    // The gap below a row can show deleted entries together with an AppendEntries, but not with any other
+    // decision.
     let list_ghosts = |row: &Row| match find_decision(row) {
         None | Some(DrawnDecision::Append(_)) => row.haunted_by(&ghosts),
         Some(_) => Vec::new(),
@@ -140,7 +146,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     }
 }
 
-/// The indexes above the columns, on this baseline. Where columns are too narrow, some have none.
+/// Draws the indexes above the columns, on the baseline `y`. Narrow columns show only every fifth.
 pub fn indexes(columns: &Columns, y: f64) -> Html {
     let numbers = columns.all().filter_map(|(index, left, width)| {
         let fits = width >= text::width(&index.to_string()) * 12.0 + 4.0 || index % 5 == 0;
@@ -149,14 +155,14 @@ pub fn indexes(columns: &Columns, y: f64) -> Html {
     html! { <g key="indexes" class="log-head" aria-hidden="true">{ for numbers }</g> }
 }
 
-/// A frame around the place of a cell.
+/// Draws a highlight around the cell at `index`.
 fn mark(columns: &Columns, index: Index, size: RowSize) -> Option<Html> {
     let (left, width) = columns.span(index.0)?;
     let [x, width, height] = [left - 1.0, width + 2.0, size.cell + 8.0].map(|number| number.to_string());
     Some(html! { <rect class="cell-mark" {x} y="-4" {width} {height} rx="11" /> })
 }
 
-/// The server at the head of its row.
+/// Draws a server's icon at the start of its row.
 fn name(row: &Row, size: RowSize, choose: &Callback<Selected>) -> Html {
     let (id, radius) = (row.id, size.cell / 2.0);
     let scale = radius / RADIUS;
@@ -169,7 +175,7 @@ fn name(row: &Row, size: RowSize, choose: &Callback<Selected>) -> Html {
     }
 }
 
-/// As many of a server's values as fit beside its cells, ending at `right`.
+/// Draws as many of a server's key-value pairs as fit beside its log, right-aligned at `right`.
 fn values_of(row: &Row, size: RowSize, right: f64, width: f64) -> Html {
     let room = ((size.pitch - 6.0).min(size.cell + 14.0) / VALUE_LINE).max(1.0) as usize;
     let lines = &row.values[..row.values.len().min(room)];

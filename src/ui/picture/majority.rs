@@ -3,7 +3,7 @@
 use crate::raft::quorum::majority_of;
 use crate::raft::{Configuration, ServerSet};
 
-/// How many of some voters there are.
+/// A count of voters, such as 2 of 5.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Count {
     pub have: u32,
@@ -16,7 +16,8 @@ impl Count {
         Count { have: voters.len() - voters.minus(servers).len(), of: voters.len() }
     }
 
-    /// The count that keeps these servers from being a quorum, if any. Joint consensus needs two majorities (§6).
+    /// Returns the count by which `servers` fall short of a quorum, or `None` if they are one. Joint
+    /// consensus needs two majorities (§6).
     #[must_use]
     pub fn short(servers: ServerSet, configuration: &Configuration) -> Option<Count> {
         let counts = [configuration.voters, configuration.outgoing].map(|voters| Count::new(servers, voters));

@@ -1,4 +1,5 @@
-//! What is drawn, and how: the stage, the logs, the clients' lanes, the term tape, the space-time diagram.
+//! The visualisations of a run: the cluster, the logs, the clients' requests, the term history and the
+//! space-time diagram.
 
 mod actions;
 pub mod cluster;
@@ -18,7 +19,7 @@ pub mod time_bar;
 use crate::i18n::{Said, say};
 use crate::raft::RoleName;
 
-/// The name of a role, by which messages select.
+/// Returns a role's selector in the message catalogue.
 pub fn role_key(role: RoleName) -> &'static str {
     match role {
         RoleName::Follower => "follower",
@@ -28,7 +29,7 @@ pub fn role_key(role: RoleName) -> &'static str {
     }
 }
 
-/// Several short descriptions, one after the other.
+/// Joins clauses with the current language's separator.
 pub fn in_a_row(first: String, others: impl IntoIterator<Item = Said>) -> String {
     others.into_iter().fold(first, |some, next| say!("clause-next", some, next).to_string())
 }

@@ -1,4 +1,5 @@
-//! The term tape: what a whole run looked like, under everything else; the moment can be moved on it.
+//! The term history: a chart of each server's role and term over the whole run. It is also the slider for
+//! moving in time.
 
 mod colours;
 mod frame;
@@ -35,12 +36,13 @@ use yew::prelude::*;
 
 /// By how much a press of a button or key zooms.
 const ZOOM: f64 = 2.0;
-/// How far a key moves the tape, in pixels.
+/// How far a key scrolls the chart, in pixels.
 const PAN: f64 = 120.0;
-/// Windows in which the tape is folded to one lane, unless the user unfolds it. The style sheets have the same query.
+/// The media query for windows in which the chart is folded to one lane by default. It must match the style
+/// sheets.
 const LAPTOP: &str = "(max-height: 51.25em) and (width > 56.25em)";
 
-/// What the tape's handlers share. No borrow of the scope is held while the tank is called to act.
+/// The state that the event handlers share. `scope` must not be borrowed while the run is changed.
 #[derive(Clone)]
 struct TapeHandle {
     tank: Tank,
@@ -48,7 +50,7 @@ struct TapeHandle {
     follows: UseStateSetter<bool>,
 }
 
-/// The tape.
+/// The term history, with the button that hides it.
 #[component]
 pub fn TermTape() -> Html {
     let open = use_state(|| prefs::read("tape").as_deref() != Some("hidden"));
@@ -67,7 +69,7 @@ pub fn TermTape() -> Html {
     }
 }
 
-/// Changes the scope, paints, and renders anew only what stands in the bar.
+/// Applies a change to the viewport, and repaints.
 fn change(tape: &TapeHandle, change: impl FnOnce(&mut Scope, &Tank)) {
     change(&mut tape.scope.borrow_mut(), &tape.tank);
     refresh(tape);
@@ -75,7 +77,7 @@ fn change(tape: &TapeHandle, change: impl FnOnce(&mut Scope, &Tank)) {
 
 fn refresh(TapeHandle { tank, scope, follows }: &TapeHandle) {
     scope.borrow_mut().paint(tank, 0.0);
-    // The same again renders nothing.
+    // Setting an unchanged value causes no rendering.
     let is_following = scope.borrow().follows;
     follows.set(is_following);
 }
@@ -86,10 +88,12 @@ fn OpenTape() -> Html {
     let theme = use_page().theme;
     let scope = use_mut_ref(Scope::default);
     let follows = use_state_eq(|| true);
-    // Where time stands still only events pass.
+
+    // Time does not advance in manual mode, so the axis counts events by default.
     let still = use_view(source::is_manual);
     let wish = use_state(|| None::<Measure>);
     let measure = wish.unwrap_or(if *still { Measure::Events } else { Measure::Time });
+
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
     let laptop = use_media(LAPTOP);
@@ -97,13 +101,14 @@ fn OpenTape() -> Html {
     let folded = laptop && !*unfolded;
 
     let tape = TapeHandle { tank: tank.clone(), scope, follows: follows.setter() };
-    // Attaching again after a change of theme asks for a frame, which has the new colours.
+    // Attaching again after a change of theme triggers a frame in the new colours.
     let root = use_element((tank, theme), clone!([tape], move |root| attach(tape, root)));
     let configure = move |scope: &mut Scope, tank: &Tank| {
         (scope.low, scope.folded, scope.dark) = (low, folded, dark);
         scope.set_measure(measure, tank);
     };
     use_effect_with((measure, low, folded, dark), clone!([tape], move |_| change(&tape, configure)));
+
     let act = |act: fn(&mut Scope, &Tank)| clone!([tape], move |_: MouseEvent| change(&tape, act));
     let other = if measure == Measure::Time { Measure::Events } else { Measure::Time };
     let set_measure = move |_: MouseEvent| wish.set(Some(other));
@@ -111,6 +116,7 @@ fn OpenTape() -> Html {
         prefs::write("lanes", if folded { "all" } else { "one" });
         unfolded.set(folded);
     };
+
     html! {
         <>
             <div class="tape-bar">
@@ -136,9 +142,9 @@ fn OpenTape() -> Html {
     }
 }
 
-/// The tape itself: a slider whose value is the moment, counted in events.
+/// Renders the chart as an ARIA slider, whose value is the number of events up to the current moment.
 fn slider(tape: &TapeHandle, root: &NodeRef) -> Html {
-    // What all of them do: something with the scope, then perhaps a journey, then a picture of it.
+    // Every pointer handler updates the viewport, seeks if that returns a target, and repaints.
     let handle = |act: fn(&mut Scope, Pointer, &Tank) -> Option<Target>| {
         clone!([tape, root], move |event: PointerEvent| {
             let Some(root) = root.cast::<Element>() else { return };
@@ -149,13 +155,14 @@ fn slider(tape: &TapeHandle, root: &NodeRef) -> Html {
             refresh(&tape);
         })
     };
+
     let press = handle(|scope, pointer, tank| scope.press(pointer, tank));
     let onpointerdown = clone!([root], move |event: PointerEvent| {
         if event.button() != 0 {
             return;
         }
         if let Some(root) = root.cast::<Element>() {
-            // Without capture a drag ends at the edge.
+            // If capturing fails, the drag merely ends at the chart's edge.
             let _ = root.set_pointer_capture(event.pointer_id());
         }
         press(event);
@@ -176,6 +183,7 @@ fn slider(tape: &TapeHandle, root: &NodeRef) -> Html {
             refresh(&tape);
         }
     });
+
     html! {
         <div ref={root.clone()} class="tape-scope" role="slider" tabindex="0" aria-label={say!("tape-moment").to_string()} aria-description={say!("tape-keys").to_string()}
             aria-valuemin="0" aria-valuemax="0" aria-valuenow="0" aria-orientation="horizontal"
@@ -199,7 +207,7 @@ fn pointer(event: &PointerEvent, root: &Element) -> Pointer {
     }
 }
 
-/// Whether the key meant anything here.
+/// Handles a key press, and returns whether the term history uses that key.
 fn press_key(event: &KeyboardEvent, scope: &RefCell<Scope>, tank: &Tank) -> bool {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return false;
@@ -230,12 +238,13 @@ fn seek(scope: &RefCell<Scope>, tank: &Tank, target: Target) {
     tank.seek(target);
 }
 
-/// Paints in each frame and after a change of size, and follows the wheel, until the result is dropped.
+/// Subscribes to frames, resizes and the mouse wheel, until the result is dropped.
 fn attach(tape: TapeHandle, root: Element) -> impl Sized {
     let TapeHandle { tank, scope, .. } = tape.clone();
     let measure = clone!([root], move |scope: &mut Scope| scope
         .take(Elements::find(&root), root.get_bounding_client_rect().width()));
     measure(&mut scope.borrow_mut());
+
     let waited_ms = Cell::new(0.0);
     let frames = tank.on_frame(clone!([scope, tank], move |moment| {
         waited_ms.set(waited_ms.get() + moment.passed_ms);
@@ -243,6 +252,7 @@ fn attach(tape: TapeHandle, root: Element) -> impl Sized {
             scope.paint(&tank, waited_ms.take());
         }
     }));
+
     let resized = Resized::watch(&root, move || {
         if let Ok(mut scope) = scope.try_borrow_mut() {
             measure(&mut scope);
@@ -252,13 +262,14 @@ fn attach(tape: TapeHandle, root: Element) -> impl Sized {
     (frames, resized, listen(&root.clone(), "wheel", move |event| turn_wheel(&tape, &root, event)))
 }
 
-/// The wheel zooms around the pointer; with Shift, or sideways, it moves the tape. Yew listens passively to
-/// wheels, and then the page would scroll as well.
+/// Zooms around the pointer, or pans with Shift or a sideways wheel. It needs a listener outside Yew, whose
+/// passive listeners cannot keep the page from scrolling.
 fn turn_wheel(tape: &TapeHandle, root: &Element, event: &WheelEvent) {
     event.prevent_default();
     let lines = if event.delta_mode() == 0 { 1.0 } else { 16.0 };
     let (dx, dy) = (event.delta_x() * lines, event.delta_y() * lines);
     let x = f64::from(event.client_x()) - root.get_bounding_client_rect().left() - frame::GUTTER;
+
     if event.shift_key() || dx.abs() > dy.abs() {
         change(tape, |scope, tank| scope.pan(if dx == 0.0 { dy } else { dx }, tank));
     } else {

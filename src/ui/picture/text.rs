@@ -1,6 +1,6 @@
 //! Estimates of how wide a text is drawn. Asking the browser would make it lay out the page.
 
-/// The width of a text in bold, as a multiple of its height.
+/// Estimates the width of a bold text, in em.
 #[must_use]
 pub fn width(text: &str) -> f64 {
     text.chars().map(letter_width).sum()
@@ -17,7 +17,8 @@ fn letter_width(letter: char) -> f64 {
     }
 }
 
-/// As much of a text as is at most that wide. Both ends remain: the key and the value of a write.
+/// Shortens a text to `most` em with an ellipsis in the middle, so that both the key and the value of a write
+/// remain.
 #[must_use]
 pub fn shortened(text: &str, most: f64) -> String {
     if width(text) <= most + 0.01 {

@@ -10,7 +10,7 @@ use crate::ui::words::term_class;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The bar. It counts events, since time stands still in manual mode.
+/// A slider over the run. It counts events, since time does not advance in manual mode.
 #[component]
 pub fn TimeBar() -> Html {
     let tank = use_tank();

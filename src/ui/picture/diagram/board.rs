@@ -1,5 +1,5 @@
-//! What the diagram's panel knows: the stretch, what is in sight, what was chosen, what is lit. It is kept
-//! beside the components, since pan and zoom concern the canvas alone.
+//! The state of the space-time diagram: the loaded events, the visible range, the cursor and the highlight.
+//! It lives outside Yew's components, since panning and zooming only repaint the canvas.
 
 use super::source;
 use crate::collections::Set;
@@ -17,28 +17,28 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// While time passes, the stretch has this many of the latest events. It is rebuilt twice a second.
+/// The number of latest events that are loaded while the run is playing.
 const LIVE_EVENTS: usize = 2000;
-/// How often, in milliseconds.
+/// The minimum time between two reloads of the events, in milliseconds.
 const LIVE_MS: f64 = 500.0;
-/// How many of the last events are in sight when the diagram opens.
+/// The number of events that are visible when the diagram opens.
 const FIRST_SIGHT: usize = 60;
 
-/// Where the keyboard is.
+/// The position of the keyboard cursor in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cursor {
-    /// At an event.
+    /// The cursor is on an event.
     Event(EventId),
-    /// At a folded stretch, which begins with that event; on that row.
+    /// The cursor is on a folded range of events, given by its first event and a row.
     Band(EventId, usize),
 }
 
-/// The way to go on a row, or from row to row.
+/// A movement of the keyboard cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Walk {
     /// To the next event of the row.
     Later,
-    /// To the one before.
+    /// To the previous event of the row.
     Earlier,
     /// To the row above.
     Up,
@@ -46,50 +46,50 @@ pub enum Walk {
     Down,
     /// To the row's first event.
     First,
-    /// To its last one.
+    /// To the row's last event.
     Last,
 }
 
-/// What the panel knows.
+/// The state of the space-time diagram.
 pub struct Board {
-    /// The sheet.
+    /// The layout of the loaded events, and the visible range.
     pub sheet: Sheet,
-    /// Whether the sheet's times stand for steps.
+    /// Whether the horizontal axis counts steps instead of time.
     pub is_by_steps: bool,
-    /// The same events with their real times, for sentences.
+    /// The loaded events with their real times, from which descriptions are made.
     scene: VecDeque<Arc<Event>>,
     servers: u8,
-    /// Where the keyboard is.
+    /// The keyboard cursor.
     pub cursor: Option<Cursor>,
-    /// The event whose past and future are lit.
+    /// The event whose causal past and future are highlighted.
     pub chosen: Option<EventId>,
-    /// By which relation.
+    /// The relation that defines the highlighted past and future.
     pub relation: Relation,
-    /// The entry that is followed.
+    /// The log entry whose replication is highlighted.
     pub following: Option<(Index, Term)>,
-    /// Its way.
+    /// The events that involve the followed entry.
     pub follow: Option<Rc<Follow>>,
-    /// The lit event's past and future.
+    /// The chosen event's causal past and future.
     pub cone: Option<Cone>,
-    /// What is lit.
+    /// The highlighted events and messages.
     pub light: Option<Light>,
-    /// Whether quiet stretches are folded.
+    /// Whether uneventful ranges are folded by default.
     pub fold: bool,
-    /// The first events of those stretches that are otherwise.
+    /// The first event of each range that the user has toggled away from the default of `fold`.
     apart: Set<EventId>,
-    /// Around which event the stretch is; none: around the moment.
+    /// The event around which events are loaded, or `None` for the current moment.
     pub around: Option<u64>,
-    /// How many events are known in all.
+    /// The total number of known events in the run.
     pub known: u64,
     /// The virtual time of the picture, in microseconds.
     now_us: f64,
-    /// How many events have happened by then.
+    /// The number of events up to the current moment.
     happened: u64,
     generation: u64,
     loaded: Option<Loaded>,
 }
 
-/// What was loaded, so as to see whether it is still that.
+/// The state of the run when events were last loaded, to detect that they are out of date.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Loaded {
     known: u64,
@@ -99,7 +99,7 @@ struct Loaded {
 }
 
 impl Board {
-    /// A board without events.
+    /// Returns an empty diagram.
     pub fn new() -> Board {
         let empty = Rc::new(Diagram::new(Vec::new(), 1));
         Board {
@@ -125,13 +125,14 @@ impl Board {
         }
     }
 
-    /// Takes in what has happened since. Whether anything changed; and whether to look again a little later,
-    /// since something has, but not long ago.
+    /// Reloads the events if the run has changed. Returns whether it reloaded, and whether the caller should
+    /// retry later because the last reload was too recent.
     pub fn keep_up(&mut self, tank: &Tank, now_ms: f64) -> (bool, bool) {
         self.now_us = tank.view_us();
         let other = self.loaded.is_none() || self.generation != tank.generation();
         let (events, known, branch) = source::extent(tank);
         self.happened = events;
+
         let live = tank.is_playing() && self.around.is_none();
         if let Some(loaded) = self.loaded.filter(|_| !other) {
             let moved = self.around.is_none()
@@ -143,22 +144,24 @@ impl Board {
                 return (false, true);
             }
         }
+
         if other {
             (self.cursor, self.chosen, self.following, self.around) = (None, None, None, None);
             self.generation = tank.generation();
         }
+
         self.loaded = Some(Loaded { known, branch, live, at_ms: now_ms });
         self.known = known;
         self.load(tank, if live { LIVE_EVENTS } else { EVENTS_MAX }, events, other);
         (true, false)
     }
 
-    /// When the event at a place happened.
+    /// Returns the time of the loaded event with this index.
     pub fn time_us(&self, place: usize) -> u64 {
         self.scene.get(place).map_or(0, |event| event.at_us)
     }
 
-    /// Where the moment is on the sheet.
+    /// Returns the x coordinate of the current moment.
     pub fn now_x(&self) -> f64 {
         if !self.is_by_steps {
             return self.sheet.x(self.now_us.max(0.0) as u64);
@@ -167,14 +170,14 @@ impl Board {
         self.sheet.at(past.saturating_sub(1)).map_or(0.0, |(x, _)| x)
     }
 
-    /// Whether the moment after `events` events lies in the stretch.
+    /// Returns whether the moment after `events` events lies in the loaded range.
     fn holds(&self, events: u64) -> bool {
         let stretch = self.sheet.diagram.events();
         let ends = stretch.first().zip(stretch.last());
         ends.is_some_and(|(first, last)| (first.id.0..=last.id.0 + 1).contains(&events))
     }
 
-    /// Loads the stretch around that event, or around the moment.
+    /// Loads the events around the given one, or around the current moment.
     pub fn go_around(&mut self, tank: &Tank, around: Option<u64>) {
         let (events, known, branch) = source::extent(tank);
         self.around = around.map(|around| around.min(known));
@@ -186,17 +189,19 @@ impl Board {
     fn load(&mut self, tank: &Tank, most: usize, now: u64, anew: bool) {
         let middle = self.around.unwrap_or(now);
         let half = most as u64 / 2;
-        // What is there of the future counts as well; where there is none, the past has all the room.
+        // Load up to half of the events from the known future, and fill the rest from the past.
         let to = (middle + half).min(self.known).max(most as u64).min(self.known);
         let (events, servers) = source::stretch(tank, to, most);
         self.servers = servers;
         self.scene = VecDeque::from(events.clone());
+
         let is_by_steps = !tank.has_guests() && (is_manual(tank) || ends_in_a_stack(&events));
         let has_other_axis = std::mem::replace(&mut self.is_by_steps, is_by_steps) != is_by_steps;
         let diagram =
             if is_by_steps { Diagram::by_steps(&events, servers) } else { Diagram::new(events, servers) };
+
         let (width, height) = self.sheet.size();
-        // A fold names its duration, and steps have none.
+        // A folded range is labelled with its duration, so nothing is folded on an axis of steps.
         let mut sheet = Sheet::new(Rc::new(diagram), width, height, self.fold && !is_by_steps);
         let saw_end = self.sheet.sees_end();
         for band in 0..sheet.bands().len() {
@@ -204,6 +209,7 @@ impl Board {
                 sheet.fold(band, !self.fold);
             }
         }
+
         let before = std::mem::replace(&mut self.sheet, sheet);
         if anew || has_other_axis || is_by_steps && saw_end || before.diagram.events().is_empty() {
             self.first_sight();
@@ -216,7 +222,7 @@ impl Board {
         self.relight();
     }
 
-    /// Shows the last events that are not hidden, or those around the middle.
+    /// Scrolls to the last unfolded events, or to those near `around` if that is set.
     fn first_sight(&mut self) {
         let diagram = Rc::clone(&self.sheet.diagram);
         let middle = self.around.and_then(|around| diagram.place(EventId(around)));
@@ -230,9 +236,9 @@ impl Board {
         }
     }
 
-    // What is chosen.
+    // Highlighting and folding.
 
-    /// Lights the past and the future of an event.
+    /// Highlights the causal past and future of an event.
     pub fn choose(&mut self, id: EventId) {
         self.cursor = Some(Cursor::Event(id));
         self.chosen = Some(id);
@@ -240,7 +246,7 @@ impl Board {
         self.relight();
     }
 
-    /// Lights the way of an entry.
+    /// Highlights the events that involve a log entry, and scrolls to them.
     pub fn follow(&mut self, index: Index, term: Term) {
         self.following = Some((index, term));
         self.chosen = None;
@@ -252,13 +258,13 @@ impl Board {
         }
     }
 
-    /// Lights everything.
+    /// Removes the highlight.
     pub fn clear(&mut self) {
         (self.chosen, self.following) = (None, None);
         self.relight();
     }
 
-    /// Another relation.
+    /// Changes the relation that defines an event's past and future.
     pub fn relate(&mut self, relation: Relation) {
         self.relation = relation;
         self.relight();
@@ -276,7 +282,7 @@ impl Board {
         };
     }
 
-    /// The place of the event at which the keyboard is.
+    /// Returns the index of the event under the keyboard cursor.
     pub fn at_cursor(&self) -> Option<usize> {
         match self.cursor? {
             Cursor::Event(id) => self.sheet.diagram.place(id),
@@ -284,14 +290,14 @@ impl Board {
         }
     }
 
-    /// The number of the folded stretch at which the keyboard is.
+    /// Returns the index of the folded range under the keyboard cursor.
     pub fn band_at_cursor(&self) -> Option<usize> {
         let Cursor::Band(id, _) = self.cursor? else { return None };
         let place = self.sheet.diagram.place(id)?;
         self.sheet.bands().iter().position(|band| band.first == place)
     }
 
-    /// Folds or unfolds all quiet stretches.
+    /// Folds or unfolds all uneventful ranges.
     pub fn fold_all(&mut self, fold: bool) {
         self.fold = fold;
         self.apart.clear();
@@ -299,10 +305,11 @@ impl Board {
         self.leave_hidden();
     }
 
-    /// Unfolds a quiet stretch, or folds it again.
+    /// Folds or unfolds one uneventful range.
     pub fn toggle(&mut self, band: usize) {
         let folded = !self.sheet.is_folded(band);
         self.sheet.fold(band, folded);
+
         let Some(first) = self.sheet.bands().get(band).map(|band| band.first) else { return };
         let Some(id) = self.sheet.diagram.events().get(first).map(|event| event.id) else { return };
         if folded == self.fold {
@@ -310,13 +317,14 @@ impl Board {
         } else {
             self.apart.insert(id);
         }
+
         if let (false, Some(Cursor::Band(..))) = (folded, self.cursor) {
             self.cursor = Some(Cursor::Event(id));
         }
         self.leave_hidden();
     }
 
-    /// The keyboard is at no event that is hidden.
+    /// If the event under the cursor is now folded away, moves the cursor to its folded range.
     fn leave_hidden(&mut self) {
         let Some(place) = self.at_cursor() else { return };
         if let Some(band) = self.sheet.hidden_in(place) {
@@ -330,9 +338,9 @@ impl Board {
         Cursor::Band(self.sheet.diagram.events()[first].id, row)
     }
 
-    // The keyboard.
+    // Keyboard navigation.
 
-    /// Goes from event to event. Whether there was anywhere to go.
+    /// Moves the keyboard cursor, and scrolls to it. Returns `false` if there is no event in that direction.
     pub fn walk(&mut self, walk: Walk) -> bool {
         let to = match self.where_it_is() {
             None => self.entrance(),
@@ -350,6 +358,7 @@ impl Board {
             },
         };
         let Some(to) = to else { return false };
+
         self.cursor = Some(to);
         let id = match to {
             Cursor::Event(id) | Cursor::Band(id, _) => id,
@@ -360,7 +369,7 @@ impl Board {
         true
     }
 
-    /// The row and the place at which the keyboard is.
+    /// Returns the cursor's row and event index.
     fn where_it_is(&self) -> Option<(usize, usize)> {
         match self.cursor? {
             Cursor::Event(id) => {
@@ -371,7 +380,7 @@ impl Board {
         }
     }
 
-    /// Where the keyboard comes in: at the last event in sight.
+    /// Returns the cursor's first position: the last visible event.
     fn entrance(&self) -> Option<Cursor> {
         let (width, _) = self.sheet.size();
         let seen = |&place: &usize| {
@@ -387,7 +396,7 @@ impl Board {
         Some(self.cursor_on(self.sheet.diagram.points()[place].row, place))
     }
 
-    /// The event at that place, or the folded stretch that hides it.
+    /// Returns a cursor on an event, or on the folded range that hides it.
     fn cursor_on(&self, row: usize, place: usize) -> Cursor {
         match self.sheet.hidden_in(place) {
             Some(band) => self.band_cursor(band, row),
@@ -395,7 +404,7 @@ impl Board {
         }
     }
 
-    /// The next or the last event of a row, as seen from a place. A folded stretch counts as one.
+    /// Returns the next or previous event of a row. A folded range counts as one event.
     fn beside(&self, row: usize, place: usize, later: bool) -> Option<Cursor> {
         let on_row = self.sheet.diagram.on_row(row);
         let band = self.band_at_cursor().map(|band| self.sheet.bands()[band]);
@@ -409,7 +418,7 @@ impl Board {
         next.map(|&next| self.cursor_on(row, next as usize))
     }
 
-    /// The event of a row that is nearest in time.
+    /// Returns the event of `row` that is nearest in time to the event at index `place`.
     fn nearest(&self, row: usize, place: usize) -> Option<Cursor> {
         let at = |place: u32| self.sheet.diagram.points()[place as usize].at_us;
         let here = self.sheet.diagram.points()[place].at_us;
@@ -420,7 +429,7 @@ impl Board {
         places.min_by_key(|&other| at(other).abs_diff(here)).map(|other| self.cursor_on(row, other as usize))
     }
 
-    /// What is under the pointer is chosen. The event, if it is one.
+    /// Handles a click: chooses an event and returns it, toggles a folded range, or clears the highlight.
     pub fn touch(&mut self, x: f64, y: f64) -> Option<EventId> {
         let place = match self.sheet.hit(x, y) {
             Some(Hit::Event(place)) => place,
@@ -440,21 +449,22 @@ impl Board {
                 return None;
             }
         };
+
         let id = self.sheet.diagram.events()[place].id;
         self.choose(id);
         Some(id)
     }
 
-    // Words.
+    // Descriptions.
 
-    /// An event in words.
+    /// Describes a loaded event.
     pub fn sentence(&self, id: EventId) -> Option<Sentence> {
         let place = self.sheet.diagram.place(id)?;
         let scene = Scene { servers: self.servers, trace: &self.scene };
         Some(sentence(&self.scene[place], scene))
     }
 
-    /// What stands at the cursor, and where.
+    /// Describes the event or folded range under the keyboard cursor.
     pub fn told(&self) -> Option<Said> {
         match self.cursor? {
             Cursor::Event(id) => {
@@ -482,7 +492,8 @@ fn row_name(row: Row) -> String {
     }
 }
 
-/// Whether many of the last events are actions that took no time, as in a recording that was made by hand.
+/// Returns whether over a sixth of the last events are actions that took no time, as in a run made in manual
+/// mode.
 fn ends_in_a_stack(events: &[Arc<Event>]) -> bool {
     let last = &events[events.len().saturating_sub(FIRST_SIGHT)..];
     let is_stacked =

@@ -1,4 +1,5 @@
-//! The board with its canvas: it is painted at most once a frame, and only when something changed.
+//! Connects the diagram's state to its canvas, which is repainted at most once per frame, and only after a
+//! change.
 
 use super::board::Board;
 use super::paint::{Palette, paint};
@@ -15,11 +16,11 @@ struct Inner {
     board: RefCell<Board>,
     canvas: NodeRef,
     frames: FrameLoop,
-    /// Renders the words around the canvas anew.
+    /// Re-renders the HTML around the canvas.
     update: UseForceUpdateHandle,
 }
 
-/// A handle on the board and its canvas. All clones are the same.
+/// A shared handle to the diagram's state and canvas.
 #[derive(Clone)]
 pub struct Easel(Rc<Inner>);
 
@@ -30,7 +31,7 @@ impl PartialEq for Easel {
 }
 
 impl Easel {
-    /// An empty board for that canvas.
+    /// Creates an empty diagram that paints on `canvas`.
     pub fn new(canvas: NodeRef, update: UseForceUpdateHandle) -> Easel {
         Easel(Rc::new_cyclic(|weak: &Weak<Inner>| {
             let frames = FrameLoop::new(clone!([weak], move |_| {
@@ -43,36 +44,36 @@ impl Easel {
         }))
     }
 
-    /// The canvas, once it is there.
+    /// Returns the canvas element, once it is mounted.
     pub fn canvas(&self) -> Option<HtmlCanvasElement> {
         self.0.canvas.cast()
     }
 
-    /// Looks at the board.
+    /// Calls a function with the diagram's state.
     pub fn look<T>(&self, look: impl FnOnce(&Board) -> T) -> T {
         look(&self.0.board.borrow())
     }
 
-    /// Moves what is in sight: only the canvas has to know.
+    /// Changes the state and repaints only the canvas, as panning and zooming need.
     pub fn shift<T>(&self, shift: impl FnOnce(&mut Board) -> T) -> T {
         let result = shift(&mut self.0.board.borrow_mut());
         self.repaint();
         result
     }
 
-    /// Changes what is shown or said.
+    /// Changes the state, repaints the canvas, and re-renders the HTML around it.
     pub fn change<T>(&self, change: impl FnOnce(&mut Board) -> T) -> T {
         let result = self.shift(change);
         self.0.update.force_update();
         result
     }
 
-    /// Asks for a frame.
+    /// Schedules a repaint in the next animation frame.
     pub fn repaint(&self) {
         self.0.frames.wake();
     }
 
-    /// Takes over the size that the canvas has on the page.
+    /// Resizes the canvas's buffer and the layout to the element's size on the page.
     pub fn measure(&self) {
         let Some(canvas) = self.canvas() else { return };
         let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
@@ -83,22 +84,24 @@ impl Easel {
     fn paint(&self) {
         let Some(canvas) = self.canvas() else { return };
         let Some(context) = canvas::context(&canvas) else { return };
+
         let board = self.0.board.borrow();
         let chosen = board.at_cursor();
         let picture = picture(&board.sheet, board.light.as_ref(), chosen);
-        // The style sheet gives the canvas its colour by theme.
+        // The style sheet sets the canvas's text colour, which reveals the theme.
         let palette = Palette::for_words(&dom::computed_style(&canvas)("color"));
         paint(&context, &board.sheet, &picture, palette, ratio(), board.now_x());
         say_where(&canvas, chosen.and_then(|place| board.sheet.at(place)));
     }
 }
 
-/// How many pixels of the screen one pixel has. More than two are not worth their time.
+/// Returns the device pixel ratio, capped at 2 because more would cost too much painting time.
 fn ratio() -> f64 {
     web_sys::window().map_or(1.0, |window| window.device_pixel_ratio().clamp(1.0, 2.0))
 }
 
-/// Where the event at the keyboard stands, for whoever can't read a canvas.
+/// Writes the cursor's position to the attribute `data-at`, since scripts and tests cannot read it from the
+/// canvas.
 fn say_where(canvas: &HtmlCanvasElement, at: Option<(f64, f64)>) {
     let text = at.map_or(String::new(), |(x, y)| format!("{x:.0} {y:.0}"));
     if canvas.get_attribute("data-at").unwrap_or_default() != text {

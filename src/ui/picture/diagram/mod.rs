@@ -1,5 +1,5 @@
-//! The space-time diagram: on demand, above the tape. A canvas for thousands of marks; all that it shows can
-//! be walked through with the arrow keys, and stands in words below it.
+//! The panel with the space-time diagram. It uses a canvas, since there are thousands of marks. For
+//! accessibility, the arrow keys visit every event, and a text below describes it.
 
 mod board;
 mod easel;
@@ -31,17 +31,19 @@ use pointer::use_fingers;
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// How much a key or a button zooms, and how far it moves, in parts of the width.
+/// The factor by which a key or a button zooms.
 const ZOOM: f64 = 1.5;
+/// How far Page Up and Page Down scroll, as a fraction of the width.
 const PAGE: f64 = 0.8;
-/// What came too soon after the last look is looked at after this many milliseconds.
+/// The delay before a throttled reload of the events is retried, in milliseconds.
 const SOON_MS: u32 = 500;
 
-/// The diagram while it is open, for exports.
+/// The currently open diagram, stored so that it can be exported.
 #[derive(Default)]
 struct OpenDiagram(Option<Easel>);
 
-/// What is in sight of the diagram as an SVG for print, its width and its height; nothing while it is closed.
+/// Returns the visible part of the diagram as a printable SVG, with its width and height. `None` if the
+/// diagram is closed.
 pub fn exported(tank: &Tank) -> Option<(String, f64, f64)> {
     let easel = tank.store::<OpenDiagram>().read().0.clone()?;
     Some(easel.look(|board| {
@@ -50,7 +52,7 @@ pub fn exported(tank: &Tank) -> Option<(String, f64, f64)> {
     }))
 }
 
-/// The diagram, while it is open.
+/// The space-time diagram with its toolbar and descriptions.
 #[component]
 pub fn Diagram() -> Html {
     let tank = use_tank();
@@ -60,12 +62,14 @@ pub fn Diagram() -> Html {
     let easel = (*use_memo((), |()| Easel::new(canvas.clone(), update))).clone();
     use_events(&easel, &tank);
     let selected = use_view(source::selected_entry);
+
     let fingers = use_fingers(&easel, &tank);
     let onkeydown = keys(&easel, &tank);
-    // A change of theme ends as a transition of the canvas's colour (see the style sheet): time to paint anew.
+    // A change of theme triggers a CSS transition of the canvas's colour. Repaint when it ends.
     let ontransitionend = clone!([easel], move |_: TransitionEvent| easel.repaint());
     let ondblclick = clone!([easel, tank], move |_: MouseEvent| go_there(&easel, &tank));
     let close = move |_: MouseEvent| page.dispatch(Change::Diagram(false));
+
     let (events, first, lines, folded) = easel.look(|board| {
         let diagram = &board.sheet.diagram;
         let folded = (0..board.sheet.bands().len()).filter(|&band| board.sheet.is_folded(band)).count();
@@ -76,6 +80,7 @@ pub fn Diagram() -> Html {
             folded,
         )
     });
+
     html! {
         <section class="panel diagram" aria-label={say!("diagram-name").to_string()} data-events={events.to_string()}
             data-first={first.to_string()} data-lines={lines.to_string()} data-folded={folded.to_string()}>
@@ -96,7 +101,7 @@ pub fn Diagram() -> Html {
     }
 }
 
-/// Keeps up with the run, the size of the canvas and the wheel.
+/// Subscribes the diagram to changes of the run, of the canvas's size, and to the mouse wheel.
 #[hook]
 fn use_events(easel: &Easel, tank: &Tank) {
     use_effect_with((easel.clone(), tank.clone()), |(easel, tank)| {
@@ -110,10 +115,12 @@ fn use_events(easel: &Easel, tank: &Tank) {
         let pending = Cell::new(None);
         let watch =
             move || pending.set(look().then(|| Timeout::new(SOON_MS, clone!([look], move || _ = look()))));
+
         let open = tank.store::<OpenDiagram>();
         open.update(|open| open.0 = Some(easel.clone()));
         easel.measure();
         watch();
+
         let subscription = tank.subscribe(watch);
         let listeners = easel.canvas().map(|canvas| {
             let wheel =
@@ -129,14 +136,14 @@ fn keys(easel: &Easel, tank: &Tank) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
         if plain && press(&easel, &tank, &event.key()) {
-            // The page's own keys do not hear of it.
+            // Keep the key from triggering the page's global shortcuts.
             event.prevent_default();
             event.stop_propagation();
         }
     })
 }
 
-/// Whether the key means something here.
+/// Handles a key press, and returns whether the diagram uses that key.
 fn press(easel: &Easel, tank: &Tank, key: &str) -> bool {
     let walk = |walk| _ = easel.change(|board| board.walk(walk));
     match key {
@@ -176,7 +183,7 @@ fn choose(easel: &Easel, tank: &Tank, id: EventId) {
     tank.select(Some(Selected::Event(id)));
 }
 
-/// Brings the run to the moment just after the event at the keyboard.
+/// Moves the run to the moment just after the event under the keyboard cursor.
 fn go_there(easel: &Easel, tank: &Tank) {
     if let Some(Cursor::Event(id)) = easel.look(|board| board.cursor) {
         tank.seek(Target::Events(id.0 + 1));
@@ -189,7 +196,7 @@ fn pan(easel: &Easel, widths: f64) {
 
 fn zoom(easel: &Easel, factor: f64) {
     easel.shift(|board| {
-        // Around what the keyboard is at, where that is in sight.
+        // Zoom around the cursor if it is visible, or else around the centre.
         let (width, _) = board.sheet.size();
         let at = board.at_cursor().and_then(|place| board.sheet.at(place)).map(|(x, _)| x);
         let x = at.filter(|x| (0.0..width).contains(x)).unwrap_or(width / 2.0);
@@ -197,7 +204,8 @@ fn zoom(easel: &Easel, factor: f64) {
     });
 }
 
-/// What stands at the keyboard's place, what is lit, and an entry's way, in words.
+/// Renders the text below the canvas: the event under the cursor, the highlight, and the followed entry's
+/// history.
 fn describe(easel: &Easel, tank: &Tank, selected: Option<(Index, Term)>) -> Html {
     let told = easel.look(board::Board::told);
     let lit = easel.look(|board| {
@@ -211,9 +219,11 @@ fn describe(easel: &Easel, tank: &Tank, selected: Option<(Index, Term)>) -> Html
         (change.after.last_index == index).then_some((index, change.after.last_term))
     });
     let offered = entry.or(selected);
+
     let at_event = easel.look(|board| board.at_cursor().is_some());
     let go = clone!([easel, tank], move |_: MouseEvent| go_there(&easel, &tank));
     let follow = |index, term| clone!([easel], move || easel.change(|board| board.follow(index, term)));
+
     html! {
             <div class="diagram-told">
                 <p id="diagram-now" class="diagram-now" role="status">
@@ -238,7 +248,7 @@ fn describe(easel: &Easel, tank: &Tank, selected: Option<(Index, Term)>) -> Html
         }
 }
 
-/// The way of the entry that is followed.
+/// Lists the events that involve the followed log entry.
 fn steps(easel: &Easel, tank: &Tank) -> Html {
     let Some(follow) = easel.look(|board| board.follow.clone()) else { return Html::default() };
     let title = say!("diagram-way", index = follow.index, term = follow.term).to_string();

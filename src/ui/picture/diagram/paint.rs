@@ -1,4 +1,4 @@
-//! The canvas: a picture's strokes and marks, those of one look at once.
+//! Paints the space-time diagram on a canvas. Lines and marks of the same style are drawn in one batch.
 
 use crate::layout::diagram::{Colour, GUTTER_PX, MarkLook, Picture, Shape, Sheet, StrokeLook, TOP_PX};
 use crate::ui::browser::canvas;
@@ -6,21 +6,22 @@ use crate::ui::browser::canvas::{line, polygon};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 
-/// Fills of the terms, as on the stage.
+/// The fill colours of the terms, as in the cluster view.
 const TERMS: [&str; 8] =
     ["#9aa9b4", "#56b4e9", "#e69f00", "#009e73", "#f0e442", "#0072b2", "#d55e00", "#cc79a7"];
-/// The same as lines on white, where pale ones would not be seen.
+/// Darker term colours for lines on a white background, where pale ones would be hard to see.
 const TERMS_ON_WHITE: [&str; 8] =
     ["#75848f", "#2e8cc0", "#a87200", "#00805d", "#8a8000", "#0072b2", "#b94e00", "#a85c86"];
 
-/// The colours of a theme. A canvas knows no style sheet; these are its tokens.
+/// The colours of the light or dark theme. They repeat the style sheet's values, since a canvas cannot use
+/// CSS.
 #[derive(Clone, Copy)]
 pub struct Palette {
     dark: bool,
 }
 
 impl Palette {
-    /// The colours that go with words of this colour, `rgb(232, 240, 245)`: on a dark page they are light.
+    /// Picks the theme from a CSS text colour such as `rgb(232, 240, 245)`: light text means the dark theme.
     pub fn for_words(css: &str) -> Palette {
         let red = css.split(|c: char| !c.is_ascii_digit()).find_map(|number| number.parse::<u16>().ok());
         Palette { dark: red.is_none_or(|red| red > 128) }
@@ -56,7 +57,7 @@ impl Palette {
     }
 }
 
-/// Draws a picture, and a line at the moment. `ratio` is how many of the screen's pixels one pixel has.
+/// Paints the diagram, with a line at the current moment. `ratio` is the device pixel ratio.
 pub fn paint(
     context: &CanvasRenderingContext2d,
     sheet: &Sheet,
@@ -66,9 +67,10 @@ pub fn paint(
     now_x: f64,
 ) {
     let (width, height) = sheet.size();
-    // A canvas that can't be drawn on stays empty; words beside it tell the same.
+    // A failure can be ignored: the text below the canvas gives the same information.
     let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
     context.clear_rect(0.0, 0.0, width, height);
+
     folds(context, picture, palette, height);
     context.set_line_cap("butt");
     for (look, strokes) in &picture.strokes {
@@ -78,6 +80,7 @@ pub fn paint(
     for (look, marks) in &picture.marks {
         mark(context, *look, marks, palette);
     }
+
     context.set_global_alpha(1.0);
     moment(context, now_x, palette, height);
     words(context, picture, palette);
@@ -98,7 +101,7 @@ fn folds(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette
 
 fn set_dash(context: &CanvasRenderingContext2d, dash: &[u8]) {
     let dash: js_sys::Array = dash.iter().map(|&part| JsValue::from(part)).collect();
-    // Without dashes, letters tell kinds apart.
+    // A failure can be ignored: letters also distinguish the kinds of messages.
     let _ = context.set_line_dash(&dash);
 }
 
@@ -121,6 +124,7 @@ fn mark(context: &CanvasRenderingContext2d, look: MarkLook, marks: &[[f64; 2]], 
     for &[x, y] in marks {
         outline(context, look.shape, x, y, r);
     }
+
     let (fill, colour, width) = match (look.shape, look.filled) {
         (Shape::Cross | Shape::Bars | Shape::Check, _) => (None, palette.stroke(look.colour), 2.0),
         (Shape::Ring, _) => (None, palette.stroke(look.colour), if look.layer == 9 { 3.0 } else { 1.5 }),
@@ -138,7 +142,7 @@ fn outline(context: &CanvasRenderingContext2d, shape: Shape, x: f64, y: f64, r: 
     match shape {
         Shape::Disc | Shape::Ring => {
             context.move_to(x + r, y);
-            // A circle of no size is no circle, and nothing is lost.
+            // `arc` fails only for a negative radius.
             let _ = context.arc(x, y, r, 0.0, std::f64::consts::TAU);
         }
         Shape::Square | Shape::Badge => context.rect(x - r, y - r, 2.0 * r, 2.0 * r),
@@ -159,6 +163,7 @@ fn words(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette
         context.set_font(&font(words.size, words.bold));
         canvas::text(context, palette.fill(words.colour), &words.text, words.x, words.y);
     }
+
     context.set_text_align("center");
     context.set_font(&font(12, false));
     for fold in &picture.folds {
@@ -173,7 +178,7 @@ fn font(size: u8, bold: bool) -> String {
     format!("{}{size}px system-ui, sans-serif", if bold { "bold " } else { "" })
 }
 
-/// The moment that the page shows.
+/// Draws the vertical line at the current moment.
 fn moment(context: &CanvasRenderingContext2d, x: f64, palette: Palette, height: f64) {
     context.begin_path();
     line(context, &[(x, TOP_PX - 4.0), (x, height)]);
@@ -181,7 +186,7 @@ fn moment(context: &CanvasRenderingContext2d, x: f64, palette: Palette, height: 
     canvas::stroke(context, palette.fill(Colour::Accent), 1.5);
 }
 
-/// The names of the rows stand on what has been scrolled behind them.
+/// Draws the rows' names on an opaque strip, which covers the events that have scrolled behind it.
 fn names(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette, height: f64) {
     canvas::fill_rect(context, palette.fill(Colour::Ground), 0.0, 0.0, GUTTER_PX, height);
     context.set_text_align("left");

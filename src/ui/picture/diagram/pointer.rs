@@ -1,4 +1,4 @@
-//! Wheel, drag, pinch and click on the canvas.
+//! Handles the wheel, drags, pinches and clicks on the space-time diagram.
 
 use super::easel::Easel;
 use crate::ui::browser::hooks::clone;
@@ -6,12 +6,12 @@ use crate::ui::browser::math;
 use crate::ui::tank::{Selected, Tank};
 use yew::prelude::*;
 
-/// Less than this is a click, in pixels.
+/// A pointer that moves less than this many pixels clicks rather than drags.
 const CLICK: f64 = 5.0;
 /// How much a wheel zooms for each pixel that it would have scrolled.
 const WHEEL_ZOOM: f64 = 0.0016;
 
-/// A finger, or the mouse.
+/// A finger or mouse button that is down.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Finger {
     id: i32,
@@ -19,11 +19,11 @@ struct Finger {
     y: f64,
 }
 
-/// What is down.
+/// All pointers that are down on the canvas.
 #[derive(Default)]
 pub struct Fingers {
     down: Vec<Finger>,
-    /// How far they have moved: a click has not.
+    /// The total distance moved, which distinguishes a drag from a click.
     moved: f64,
 }
 
@@ -32,7 +32,7 @@ impl Fingers {
         self.down.iter_mut().find(|finger| finger.id == event.pointer_id())
     }
 
-    /// How far two fingers are apart, and where their middle is.
+    /// Returns the distance between two fingers, and the x coordinate of their midpoint.
     fn span(&self) -> Option<(f64, f64)> {
         let [a, b] = self.down.as_slice() else { return None };
         let apart = math::hypot(a.x - b.x, a.y - b.y).max(8.0);
@@ -44,7 +44,7 @@ fn at(event: &PointerEvent) -> (f64, f64) {
     (f64::from(event.offset_x()), f64::from(event.offset_y()))
 }
 
-/// Handles the canvas's pointer events: drag moves, pinch zooms, and a click chooses.
+/// Returns the handler of the canvas's pointer events: a drag pans, a pinch zooms, and a click selects.
 #[hook]
 pub fn use_fingers(easel: &Easel, tank: &Tank) -> Callback<PointerEvent> {
     let fingers = use_mut_ref(Fingers::default);
@@ -60,7 +60,8 @@ fn press(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
     if event.button() != 0 {
         return;
     }
-    // Without a capture a drag ends at the canvas's edge, no more.
+
+    // If capturing fails, the drag merely ends at the canvas's edge.
     let _ = easel.canvas().map(|canvas| canvas.set_pointer_capture(event.pointer_id()));
     let (x, y) = at(event);
     if fingers.down.is_empty() {
@@ -87,6 +88,7 @@ fn moved(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
     let (dx, dy) = (x - finger.x, y - finger.y);
     (finger.x, finger.y) = (x, y);
     fingers.moved += dx.abs() + dy.abs();
+
     match (before, fingers.span()) {
         (Some((apart, middle)), Some((now_apart, now_middle))) => easel.shift(|board| {
             board.sheet.pan(middle - now_middle);
@@ -97,13 +99,14 @@ fn moved(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
     }
 }
 
-/// The wheel zooms around the pointer; with Shift, and sideways, it moves. It is listened to by hand: only so
-/// the page does not scroll as well.
+/// Zooms around the pointer, or pans with Shift or a sideways wheel. It needs a listener outside Yew, whose
+/// passive listeners cannot keep the page from scrolling.
 pub fn turn_wheel(easel: &Easel, event: &WheelEvent) {
     event.prevent_default();
     let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { 24.0 } else { 1.0 };
     let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
     let x = f64::from(event.offset_x());
+
     easel.shift(|board| {
         if event.shift_key() {
             board.sheet.pan(dx + dy);

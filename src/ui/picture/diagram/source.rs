@@ -6,12 +6,13 @@ use crate::timeline::BranchId;
 use crate::ui::tank::{Selected, Tank};
 use std::sync::Arc;
 
-/// How many events there have been up to the moment, how many are known, and on which branch.
+/// Returns the number of events up to the current moment, the number of all known events, and the current
+/// branch.
 pub fn extent(tank: &Tank) -> (u64, u64, BranchId) {
     tank.look(|timeline| (timeline.run().world().events(), timeline.events_known(), timeline.branch().id()))
 }
 
-/// At most `most` events, up to `to`; and the number of servers.
+/// Returns the last `most` events before event number `to`, and the number of servers.
 pub fn stretch(tank: &Tank, to: u64, most: usize) -> (Vec<Arc<Event>>, u8) {
     tank.look(|timeline| {
         let events = timeline.trace(to.saturating_sub(most as u64), to, most);
@@ -19,7 +20,7 @@ pub fn stretch(tank: &Tank, to: u64, most: usize) -> (Vec<Arc<Event>>, u8) {
     })
 }
 
-/// The entry that the details are about, with its term.
+/// Returns the index and term of the selected log entry, if one is selected.
 pub fn selected_entry(tank: &Tank) -> Option<(Index, Term)> {
     let Some(Selected::Entry(id, index)) = tank.selected() else { return None };
     let term = tank.with(|run| run.world().server(id).and_then(|server| server.node.log().term_at(index)));

@@ -1,5 +1,5 @@
-//! The bar above the canvas: zoom, fold, by which relation, which entry, which stretch; and what the shapes
-//! mean.
+//! The diagram's toolbar: zoom, folding, the causal relation, the entry to follow, the range of events, and
+//! the legend.
 
 use super::easel::Easel;
 use super::{ZOOM, pan, zoom};
@@ -15,10 +15,10 @@ use crate::ui::tank::{Tank, Tone};
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The relations that there are to choose from.
+/// The relations by which an event's past and future can be highlighted.
 const RELATIONS: [Relation; 2] = [Relation::HappenedBefore, Relation::Causes];
 
-/// The name of a relation, in the page and in the catalogue.
+/// Returns a relation's key in the drop-down list and in the message catalogue.
 pub fn relation_key(relation: Relation) -> &'static str {
     match relation {
         Relation::HappenedBefore => "before",
@@ -26,7 +26,6 @@ pub fn relation_key(relation: Relation) -> &'static str {
     }
 }
 
-/// The bar.
 pub fn tools(easel: &Easel, tank: &Tank) -> Html {
     let tool = |name: &'static str, label: &str, title: Said, does: fn(&Easel)| {
         let easel = easel.clone();
@@ -100,13 +99,13 @@ fn following(easel: &Easel, tank: &Tank) -> Html {
     }
 }
 
-/// The number in a field of that name, from 1 on.
+/// Reads a positive number from the form's field of that name.
 fn number(form: &HtmlFormElement, name: &str) -> Option<u64> {
     let text = dom::find::<HtmlInputElement>(form, &format!("[name={name}]"))?.value();
     text.trim().parse().ok().filter(|number| *number > 0)
 }
 
-/// Which stretch is shown, and how to get to another one.
+/// Shows which range of events is loaded, with buttons to load another.
 pub fn stretch(easel: &Easel, tank: &Tank) -> Html {
     let (first, last, known, around) = easel.look(|board| {
         let events = board.sheet.diagram.events();
@@ -116,6 +115,7 @@ pub fn stretch(easel: &Easel, tank: &Tank) -> Html {
     let (Some(first), Some(last)) = (first, last) else {
         return html! { <p class="diagram-stretch">{ say!("diagram-empty").into_html() }</p> };
     };
+
     let half = EVENTS_MAX as u64 / 2;
     let go = |around: Option<u64>| {
         clone!([easel, tank], move || easel.change(|board| board.go_around(&tank, around)))
@@ -136,7 +136,7 @@ pub fn stretch(easel: &Easel, tank: &Tank) -> Html {
     }
 }
 
-/// What the shapes mean.
+/// Draws the legend of the diagram's symbols.
 fn key() -> Html {
     let points = [
         ("△", "timer"),
@@ -152,6 +152,7 @@ fn key() -> Html {
     let points = points.map(|(sign, what)| (sign, say!("diagram-sign", what)));
     let letter = |kind: MessageKind| (kind.letter(), kind.name());
     let kinds = MessageKind::ALL.into_iter().filter(|kind| *kind != MessageKind::Unknown).map(letter);
+
     html! {
         <details class="diagram-key">
             <summary>{ say!("diagram-key").into_html() }</summary>

@@ -1,4 +1,5 @@
-//! Where servers stand in a partition: each side by itself, with a wall between the sides.
+//! Positions the servers during a network partition: each side in its own group, with a line (a wall) between
+//! the sides.
 
 use super::{EDGE, FOOT, Geometry, HEAD, Point, Way};
 use crate::collections::by_key;
@@ -6,9 +7,9 @@ use crate::raft::{ServerId, ServerSet};
 use crate::timeline::tape::Cuts;
 use crate::ui::pieces::page_state::Arrangement;
 
-/// The least distance between two servers' middles, so that neither covers the other's term.
+/// The minimum distance between two servers' centres, so that neither covers the other's term.
 pub(super) const CLOSEST: f64 = 104.0;
-/// Between a wall and the middle of the nearest server.
+/// The distance from a partition line to the centre of the nearest server.
 const CLEAR: f64 = 90.0;
 
 /// The groups of servers between which no message passes in either direction, in the order of their first servers.
@@ -30,13 +31,14 @@ pub fn groups(servers: u8, cuts: &Cuts) -> Vec<ServerSet> {
     groups
 }
 
-/// The servers from the top row down: those of one side stay together.
+/// Returns the order of the rows from the top, in which each side of a partition stays together.
 #[must_use]
 pub fn row_order(servers: u8, cuts: &Cuts) -> Vec<ServerId> {
     groups(servers, cuts).into_iter().flat_map(|group| group.iter()).collect()
 }
 
-/// The places of the servers and the walls. `None` without a partition, or if its sides don't fit beside each other.
+/// Returns the positions of the servers and the partition lines. `None` if there is no partition, or if its
+/// sides don't fit next to each other.
 pub(super) fn apart(geometry: &Geometry, cuts: &Cuts) -> Option<(Vec<Point>, Vec<Way>)> {
     let groups = groups(geometry.servers, cuts);
     match geometry.arrangement {
@@ -53,7 +55,8 @@ fn one_below_the_other(geometry: &Geometry, groups: &[ServerSet]) -> (Vec<Point>
         if row > 0 {
             let size = geometry.rows;
             let y = size.top(row) - ((size.pitch - size.cell) / 2.0).min(8.0);
-            // It goes on between the logs. The stage is over a quarter of the picture, which clips the rest.
+            // Extend the line across the logs. Four times this view's width exceeds the picture's, which
+            // clips the rest.
             walls.push(Way::straight(Point { x: 8.0, y }, Point { x: 4.0 * geometry.width, y }));
         }
         for id in group.iter() {
@@ -64,17 +67,20 @@ fn one_below_the_other(geometry: &Geometry, groups: &[ServerSet]) -> (Vec<Point>
     (places, walls)
 }
 
-/// Up to `column` servers stand in a column, and more on an ellipse. The sides keep their order from left to right.
+/// Places the sides of a partition next to each other, in their left-to-right order on the ring. A side of up
+/// to `column` servers forms a column, and a larger one an ellipse.
 fn side_by_side(geometry: &Geometry, groups: Vec<ServerSet>, column: u32) -> Option<(Vec<Point>, Vec<Way>)> {
     let mean_x = |group: &ServerSet| {
         (group.iter().map(|id| geometry.home(id).x).sum::<f64>() / f64::from(group.len())).round() as i64
     };
     let groups = by_key(groups, mean_x);
+
     let share = |group: &ServerSet| if group.len() > column { f64::from(group.len()) } else { 0.0 };
     let (shares, gaps) = (groups.iter().map(share).sum::<f64>(), (groups.len() - 1) as f64);
     let inner = (geometry.width - 2.0 * EDGE - 40.0).max(geometry.width.min(520.0) - 2.0 * EDGE);
     let per_share = ((inner - 2.0 * CLEAR * gaps) / shares.max(1.0)).min(70.0);
     let gap = ((inner - per_share * shares) / gaps).min(3.0 * CLEAR);
+
     let mut left = (geometry.width - per_share * shares - gap * gaps) / 2.0;
     let mut places = vec![Point::default(); usize::from(geometry.servers)];
     let mut walls = Vec::new();
@@ -91,16 +97,18 @@ fn side_by_side(geometry: &Geometry, groups: Vec<ServerSet>, column: u32) -> Opt
         }
         left += width + gap;
     }
+
     let is_clear = |n: usize| places[..n].iter().all(|other| other.distance(places[n]) >= CLOSEST);
     (per_share >= 0.0 && (0..places.len()).all(is_clear)).then_some((places, walls))
 }
 
-/// Points below each other, or the corners of a regular polygon, stretched to fill the square from 0 to 1.
+/// Returns `count` points in a column or on a regular polygon, stretched to fill the unit square.
 fn in_unit_square(count: usize, in_column: bool) -> Vec<Point> {
     if in_column {
         let y = |n: usize| if count == 1 { 0.5 } else { n as f64 / (count - 1) as f64 };
         return (0..count).map(|n| Point { x: 0.5, y: y(n) }).collect();
     }
+
     let corners: Vec<Point> = (0..count).map(|n| Geometry::on_circle(n, count)).collect();
     let (right, bottom) = corners.iter().fold((0.1, -1.0), |(x, y), at| (at.x.max(x), at.y.max(y)));
     let fit = |at: &Point| Point { x: 0.5 + at.x / right / 2.0, y: (at.y + 1.0) / (bottom + 1.0) };

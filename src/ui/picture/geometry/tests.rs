@@ -1,8 +1,11 @@
+//! Tests that servers, clients and messages stay inside the cluster view and clear of each other.
+
 use super::sides::CLOSEST;
 use super::*;
 use crate::raft::ServerSet;
 
-/// Rooms of the ring: on phones, beside the logs with and without the tools, and on a projector.
+/// Typical sizes of the cluster view: on phones, beside the logs with and without the tools, and on a
+/// projector.
 const ROOMS: [(f64, f64); 7] = [
     (320.0, 300.0),
     (390.0, 480.0),

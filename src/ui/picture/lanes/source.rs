@@ -6,11 +6,12 @@ use crate::sim::Outcome;
 use crate::ui::tank::Tank;
 use crate::ui::words::{self, clip, outcome_text};
 
-/// The most requests of a client that are drawn, and the most events that are looked through for them.
+/// The maximum number of finished requests that are drawn for a client.
 const BARS_MAX: usize = 16;
+/// The number of latest events that are searched for finished requests.
 const EVENTS_MAX: usize = 20_000;
 
-/// What the lanes show now.
+/// Reads each client's latest requests.
 pub(super) fn view(tank: &Tank) -> View {
     tank.with(|run| {
         let world = run.world();
@@ -33,6 +34,7 @@ pub(super) fn view(tank: &Tank) -> View {
                     text: text.into(),
                 });
             }
+
             let finished = run.events().iter().rev().take(EVENTS_MAX).filter_map(|e| e.finished.as_deref());
             bars.extend(finished.filter(|f| f.client == client.id).take(BARS_MAX).map(|f| {
                 let end = match f.outcome {
@@ -51,8 +53,9 @@ pub(super) fn view(tank: &Tank) -> View {
             bars.reverse();
             lanes.push(Lane { id: client.id, session: client.has_session, queued: client.queue.len(), bars });
         }
+
         let first = lanes.iter().filter_map(|lane| lane.bars.first()).map(|bar| bar.from_us).min();
-        // While a request waits, its bar grows; in steps, so that not every event draws anew.
+        // Round the end up to 5 ms, so that a pending request's bar does not re-render after every event.
         let to_us = (world.now_us() / 5000 + 1) * 5000;
         View { lanes, sessions: world.options().sessions, from_us: first.unwrap_or(0), to_us }
     })

@@ -1,4 +1,5 @@
-//! The widths of the logs' columns. Where they don't all fit, the oldest shrink to their terms, and then fold.
+//! Computes the widths of the logs' columns. If they don't all fit, the oldest show only their terms, and
+//! then are folded into one block.
 
 use super::view::{Cell, Row};
 use crate::ui::picture::geometry::RowSize;
@@ -8,13 +9,13 @@ use std::rc::Rc;
 
 /// The width of a column that shows only terms, with its gap, in CSS pixels.
 const NARROW: f64 = 22.0;
-/// The widest command, in letter heights.
+/// The maximum width of a command, in em.
 const COMMAND_MAX: f64 = 14.0;
-/// The share of the room in which the newest entries keep their commands.
+/// The share of the width in which the newest entries still show their commands.
 const READABLE: f64 = 0.5;
-/// Logs of at most this many entries keep only two commands rather than fold.
+/// A log of at most this many entries shows only its last two commands if that avoids folding.
 const SHORT: usize = 8;
-/// In a lower cell, the term stands before the command instead of above it.
+/// The minimum height of a cell that shows the term above the command rather than before it.
 pub const TWO_LINES: f64 = 38.0;
 /// A note below a row needs this gap. Otherwise the columns leave `NOTE` free for it.
 pub const NOTE_GAP: f64 = 18.0;
@@ -23,9 +24,9 @@ const NOTE: f64 = 170.0;
 /// Where the columns are.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Columns {
-    /// The index of the first column. What comes before it is folded.
+    /// The log index of the first column. Earlier entries are folded.
     pub first: u64,
-    /// Where a row begins, and the end of its room.
+    /// The left and right edges of the space for a row.
     pub left: f64,
     pub right: f64,
     /// The left edge of each column, and the right edge of the last.
@@ -38,7 +39,7 @@ pub fn term_room(cell: &Cell, size: RowSize) -> f64 {
     if size.cell < TWO_LINES { text::width(&cell.term.to_string()) * 12.0 + 6.0 } else { 0.0 }
 }
 
-/// The least width in which a column shows its whole commands, and the width that looks best.
+/// Returns the minimum width at which a column shows its commands in full, and its preferred width.
 fn widths(rows: &[Rc<Row>], index: u64, size: RowSize) -> (f64, f64) {
     let cells = rows.iter().filter_map(|row| row.cell(index)).filter(|cell| !cell.text.is_empty());
     let width = |cell| term_room(cell, size) + text::width(&cell.text).min(COMMAND_MAX) * size.letters();
@@ -49,7 +50,7 @@ fn widths(rows: &[Rc<Row>], index: u64, size: RowSize) -> (f64, f64) {
 }
 
 impl Columns {
-    /// As many of these columns as fit between `left` and `right`, from the last one back.
+    /// Lays out as many of these columns as fit between `left` and `right`, preferring the newest.
     #[must_use]
     pub fn fit(
         rows: &[Rc<Row>],
@@ -61,14 +62,17 @@ impl Columns {
         let mut first = *indexes.start();
         let mut columns: Vec<(f64, f64)> = indexes.map(|index| widths(rows, index, size)).collect();
         let least = |columns: &[(f64, f64)]| columns.iter().map(|(least, _)| least).sum::<f64>();
+
         let mut note = if size.pitch - size.cell < NOTE_GAP { NOTE.min((right - left) * 0.4) } else { 0.0 };
-        // Logs that were given as terms are there to be compared, which matters more than a note.
-        // So does a short log, unless its note is there to stay.
+        // The note gives way to logs without commands, which are there to be compared. It also gives way to a
+        // short log, unless the note will stay because the leader cannot reach a majority.
         let is_short = first == 1 && columns.len() <= SHORT;
         if columns.iter().all(|(least, _)| *least == NARROW) || is_short && !rows.iter().any(|row| row.stuck)
         {
             note = note.min(right - left - least(&columns)).max(0.0);
         }
+
+        // Shrink or fold the oldest columns until the rest fit.
         let room = (right - left - note).max(1.0);
         let fold = |first: u64| if first > 1 { (room * 0.2).clamp(52.0, 88.0).round() } else { 0.0 };
         let old = columns.len().saturating_sub(2);
@@ -83,6 +87,8 @@ impl Columns {
                 (first, shrunk) = (first + 1, shrunk.saturating_sub(1));
             }
         }
+
+        // Share out the spare width.
         let slack: f64 = columns.iter().map(|(least, best)| best - least).sum();
         let share = ((room - fold(first) - least(&columns)) / slack.max(1.0)).clamp(0.0, 1.0);
         let mut edges = vec![left + fold(first)];
@@ -106,7 +112,7 @@ impl Columns {
         (self.first..).zip(self.edges.windows(2)).map(|(index, edges)| (index, edges[0], edges[1] - edges[0]))
     }
 
-    /// Where a log ends whose last index is this, as far as it is drawn.
+    /// Returns the right edge of the column at `index`, clamped to the visible columns.
     #[must_use]
     pub fn end_of(&self, index: u64) -> f64 {
         if index == 0 {

@@ -1,4 +1,5 @@
-//! One server's log: its cells, what stands for older entries, and what has happened to its last ones.
+//! Draws one server's log: its entries, a block for older ones, deleted entries, and the leader's progress
+//! marks.
 
 use super::columns::{Columns, NOTE_GAP, TWO_LINES, term_room};
 use super::view::{Cell, Ghost, Row, Waiting};
@@ -13,9 +14,9 @@ use crate::ui::words::{entry_term_text, term_class};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The height of small letters, as the style sheet has it, in CSS pixels.
+/// The size of small text in CSS pixels. It must match the style sheet.
 pub const SMALL: f64 = 12.0;
-/// The least height of what stands below the cells.
+/// The minimum height of a box below the cells.
 const BELOW_MIN: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -24,7 +25,7 @@ pub struct LogRowProps {
     pub columns: Rc<Columns>,
     pub size: RowSize,
     pub choose: Callback<Selected>,
-    /// What stood in it.
+    /// The entries that were recently deleted from this log.
     #[prop_or_default]
     pub ghosts: Vec<Ghost>,
     /// Whether a decision is drawn below the cells.
@@ -48,7 +49,8 @@ pub fn LogRow(props: &LogRowProps) -> Html {
                 <text class="log-empty" x={(columns.left + 10.0).to_string()} y={(size.cell / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost").into_html() }</text>
             }
             if until > 0 { { older(props, until) } }
-            // Lists of their own, where keys count: a cell or ghost that is made anew would get its emphasis again.
+            // Use separate keyed lists, so that Yew reuses the elements. A recreated one would replay its
+            // animation.
             { row.cells.iter().filter_map(|it| cell(props, it)).collect::<Html>() }
             { ghosts.iter().filter_map(|it| ghost(props, it)).collect::<Html>() }
             { row.progress.map(|it| progress(props, it)).unwrap_or_default() }
@@ -57,7 +59,7 @@ pub fn LogRow(props: &LogRowProps) -> Html {
     }
 }
 
-/// The log for a screen reader.
+/// Describes the log for a screen reader.
 fn spoken(row: &Row) -> Said {
     let is_cut = row.cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
     let terms =
@@ -74,7 +76,8 @@ pub fn inset((left, width): (f64, f64)) -> (f64, f64) {
     (left + gap, width - 2.0 * gap)
 }
 
-/// The top and the height of what stands below the cells. Where rows are close, it covers their lower edge.
+/// Returns the top and the height of the boxes below the cells. If rows are close, they overlap the cells'
+/// lower edge.
 pub fn below_cells(size: RowSize) -> (f64, f64) {
     let (distance, clearance) = match size.gap() {
         76.0.. => (18.0, 28.0),
@@ -86,7 +89,7 @@ pub fn below_cells(size: RowSize) -> (f64, f64) {
     ((size.cell + distance).min(size.pitch - height - 2.0), height)
 }
 
-/// The height of the letters in a box below the cells.
+/// Returns the font size for a box of this height below the cells.
 pub fn fit_letters(height: f64) -> f64 {
     (height * 0.42).clamp(SMALL, 16.0).round()
 }
@@ -105,6 +108,7 @@ fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u6
     } else {
         format!("…{until}")
     };
+
     html! {
         <g class={if is_snapshot { "compacted" } else { "folded" }} onclick={choose.reform(move |_: MouseEvent| Selected::Server(id))}>
             if is_snapshot { <title>{ say!("log-snapshot-about", server = id, index = until).into_html() }</title> }
@@ -115,10 +119,12 @@ fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u6
     }
 }
 
-/// An entry, if it has a column: filled if its server knows that it is committed.
+/// Draws an entry, filled if its server knows that it is committed. Returns `None` if its column is not
+/// visible.
 fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cell) -> Option<Html> {
     let (id, index) = (row.id, cell.index);
     let (left, width) = inset(columns.span(index.0)?);
+
     let class = classes!(
         "cell",
         term_class(cell.term),
@@ -138,7 +144,8 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
     };
     let radius = width.min(size.cell) * if cell.configuration { 0.4 } else { 0.16 };
     let entry = if cell.text.is_empty() { say!("log-no-command").into() } else { cell.text.clone() };
-    // A transform on each cell would cost the browser time in every frame.
+
+    // Use plain coordinates: a transform on each cell would slow down every frame.
     Some(html! {
         <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| Selected::Entry(id, index))}>
             <title>{ say!("log-entry", server = row.server(), index, entry, term = entry_term_text(cell.term), state).into_html() }</title>
@@ -169,13 +176,14 @@ fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
     }
 }
 
-/// A deleted entry, struck out. It has dropped below its place, or onto the lower edge where rows are close.
+/// Draws a deleted entry, struck out, below its former cell.
 fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &Ghost) -> Option<Html> {
     let (server, index, term) = (row.id, ghost.index, ghost.term);
     let (left, width) = inset(columns.span(index.0)?);
     let onclick = choose.reform(move |_: MouseEvent| {
         Selected::Question(Question::Erased(Slot { index, log: Some(server) }).into())
     });
+
     let (top, height) = below_cells(*size);
     let letters = fit_letters(height);
     let named: String = say!("stage-term", term).into();
@@ -187,6 +195,7 @@ fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &G
         false if fits(&both) => both,
         false => text::shortened(&ghost.text, (width - 4.0) / letters),
     };
+
     Some(html! {
         <g key={format!("{index}-{term}")} class={classes!("ghost", term_class(term))} font-size={letters.to_string()} {onclick}>
             <title>{ say!("log-ghost", server, index, entry = ghost.text.as_str(), term).into_html() }</title>
@@ -206,6 +215,7 @@ fn progress(props: &LogRowProps, progress: Progress) -> Html {
     let Progress { next, matched, .. } = progress;
     let is_drawn = |index: u64| columns.span(index).is_some();
     let at = |index: u64, shift: f64| format!("translate({} {})", columns.end_of(index) + shift, size.cell);
+
     html! {
         <g class="progress">
             if !row.leads && (is_drawn(next.0) || is_drawn(next.prev().0)) {
@@ -225,7 +235,8 @@ fn progress(props: &LogRowProps, progress: Progress) -> Html {
     }
 }
 
-/// What the leader's last entry waits for: beside it, or else below it, or where rows are close beside it in two lines.
+/// Draws a note on why the leader's last entry is not committed: beside the log if it fits, or else below it,
+/// or else beside it in two lines.
 fn note(LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps, waiting: Waiting) -> Html {
     let words = String::from(match waiting {
         Waiting::Copies(count) if count.have < count.needs() => {
@@ -237,6 +248,7 @@ fn note(LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps, wait
         }
         Waiting::OwnEntry => say!("log-needs-term", term = row.term),
     });
+
     let (end, width) = (columns.end_of(row.last.0), text::width(&words) * 14.0);
     let class = if row.stuck { "log-note fault" } else { "log-note" };
     let (beside, middle) = (end + 8.0, size.cell / 2.0 + 5.0);
@@ -251,6 +263,7 @@ fn note(LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps, wait
             words,
         );
     }
+
     if beside + width * 0.6 > columns.right {
         return html! {};
     }

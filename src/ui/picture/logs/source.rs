@@ -17,14 +17,14 @@ use crate::ui::tank::{Selected, Tank};
 use crate::ui::words::command_text;
 use std::rc::Rc;
 
-/// How long a ghost stays, in virtual microseconds.
+/// How long a deleted entry stays visible, in virtual microseconds.
 const STAYS_US: u64 = 2_000_000;
-/// The most ghosts of one deletion.
+/// The limit on the entries that are shown for one deletion.
 const MOST: u64 = 50;
-/// The most values of a server that are read.
+/// The maximum number of key-value pairs that are read from a server.
 const VALUES_MAX: usize = 7;
 
-/// How many logs there are, and how long.
+/// Returns the range of indexes that the logs cover.
 pub fn extent(tank: &Tank) -> Extent {
     let accused = tank.accused().and_then(|(_, index)| index).map(|index| index.0);
     tank.with_shown(|run| {
@@ -37,7 +37,7 @@ pub fn extent(tank: &Tank) -> Extent {
     })
 }
 
-/// What the picture has to find room for. `is_given` says whether the run began with entries.
+/// Reads the facts that affect the picture's layout. `is_given` says whether the run began with entries.
 pub fn contents(tank: &Tank, is_given: bool) -> PictureContents {
     tank.with_shown(|run| {
         let world = run.world();
@@ -67,7 +67,8 @@ pub fn begins_with_entries(tank: &Tank) -> bool {
     })
 }
 
-/// What a leader's last entry waits for, if it is not committed. With a rule off, it may be something else.
+/// Returns why a leader's last entry is not committed yet. `None` if a rule is off, since the reason may then
+/// differ.
 fn waiting(world: &World, server: &Server) -> Option<Waiting> {
     let (node, log) = (&server.node, server.node.log());
     if !(server.up && node.is_leader() && log.last_index() > node.commit() && world.rules() == Rules::ALL_ON)
@@ -77,6 +78,7 @@ fn waiting(world: &World, server: &Server) -> Option<Waiting> {
     if log.last_term() != node.term() {
         return Some(Waiting::OwnEntry);
     }
+
     let has_it =
         |other: &&Server| !other.retired && other.node.log().term_at(log.last_index()) == Some(node.term());
     let copies: ServerSet = world.servers().iter().filter(has_it).map(|other| other.node.id()).collect();
@@ -111,7 +113,7 @@ fn leader(servers: &[Server], selected: Option<Selected>) -> Option<&Server> {
     leaders.max_by_key(|s| (selected == Some(Selected::Server(s.node.id())), s.node.term()))
 }
 
-/// The rows, with the entries of these columns.
+/// Returns a row for each server, with the entries from `first` to `last`.
 pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -> Vec<Rc<Row>> {
     let selected = tank.selected();
     let (accused, accused_index) = tank.accused().unwrap_or_default();
@@ -119,16 +121,18 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
         let (world, servers) = (run.world(), run.world().servers());
         let detailed = detailed && !world.is_black_box();
         let leader = leader(servers, selected).filter(|_| detailed);
+
         // Most logs have the same entries, and decoding a command is the costly part of a row.
         let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
         let mut row = |server: &Server| {
             let node = &server.node;
             let id = node.id();
             if server.retired {
-                // What it knew went with its disk.
+                // The server has lost its disk, and with it its log.
                 let chosen = selected == Some(Selected::Server(id));
                 return Rc::new(Row { retired: true, chosen, ..Row::unknown(id) });
             }
+
             let has_forgotten = node.log().last_index() > node.commit() && has_lost_commit(run, server);
             let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
                 let index = Index(index);
@@ -153,6 +157,7 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
                     selected: selected == Some(Selected::Entry(id, index)),
                 })
             });
+
             Rc::new(Row {
                 up: server.up,
                 leads: server.up && node.is_leader(),
@@ -170,6 +175,7 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
                 ..Row::unknown(id)
             })
         };
+
         let cuts = if by_sides { *world.network().cuts() } else { Default::default() };
         row_order(servers.len() as u8, &cuts).into_iter().map(|id| row(&servers[id.slot()])).collect()
     })
@@ -182,21 +188,22 @@ fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &
     above[column].get_or_insert_with(|| (payload.clone(), command_text(payload))).1.clone()
 }
 
-/// The configuration before an entry, from whoever has the entry and knows: a server that was added has
-/// never heard of the ones before.
+/// Returns the configuration before an entry, from any log that has both. A server that was added later may
+/// not know the earlier one.
 fn before(servers: &[Server], index: Index, term: Term) -> Configuration {
     let has = servers.iter().map(|s| s.node.log()).filter(|log| log.term_at(index) == Some(term));
     let known = has.map(|log| *log.configuration_at(index.prev())).find(|known| !known.members().is_empty());
     known.unwrap_or_default()
 }
 
-/// What a configuration changes, in so few letters that they stand in a cell.
+/// Describes a membership change briefly enough for a cell, such as `+S4`.
 fn change_text(old: &Configuration, new: &Configuration) -> String {
     match (old.is_joint(), new.is_joint()) {
         (false, true) => return say!("log-configuration", change = "joint").into(),
         (true, false) => return say!("log-configuration", change = "left").into(),
         _ => {}
     }
+
     let came = new.all_voters().minus(old.all_voters());
     let learns = new.learners.minus(old.learners);
     let went = old.members().minus(new.members());
@@ -205,7 +212,7 @@ fn change_text(old: &Configuration, new: &Configuration) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// Who has lost entries lately, from which index on, and in which event.
+/// Returns the recent truncations of logs: the server, the first deleted index, and the event.
 pub fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
     let shown = tank.with_shown(|run| run.world().events());
     tank.look(|timeline| {

@@ -1,5 +1,5 @@
-//! What the logs show: plain values. A run gives all of them (`source.rs`); the files of other systems give the entries
-//! that they have.
+//! The plain data from which the logs are drawn. It comes from a run (`source.rs`) or, with gaps, from
+//! another system's imported files.
 
 use crate::i18n::Arg;
 use crate::raft::{Index, Progress, ServerId, Term};
@@ -12,16 +12,16 @@ use std::rc::Rc;
 pub struct Cell {
     pub index: Index,
     pub term: Term,
-    /// Its command; empty if it has none.
+    /// The entry's command, or empty if it has none.
     pub text: String,
     pub committed: bool,
-    /// Whether it is committed, although its server has lost its commitIndex in a crash.
+    /// Whether the entry is committed, but this server lost its commitIndex in a crash.
     pub is_forgotten: bool,
     pub durable: bool,
     pub selected: bool,
-    /// Whether it is a configuration.
+    /// Whether the entry is a membership change.
     pub configuration: bool,
-    /// Whether it is part of what breaks a promise.
+    /// Whether the entry is involved in a violation of a property.
     pub accused: bool,
 }
 
@@ -43,38 +43,39 @@ impl Cell {
     }
 }
 
-/// What a leader's last entry waits for.
+/// The condition that a leader's last entry still needs in order to be committed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Waiting {
     /// A majority of copies, and their replies (§5.3).
     Copies(Count),
     /// A majority of the old and of the new voters (§6).
     Joint { old: Count, new: Count },
-    /// An entry of the leader's own term. Counting its copies would prove nothing (§5.4.2).
+    /// An entry of the leader's own term, since entries of earlier terms are not committed by counting copies
+    /// (§5.4.2).
     OwnEntry,
 }
 
-/// A server's row.
+/// One server's log, as it is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub id: ServerId,
-    /// What the server is called, if not by its number.
+    /// The server's name, if it is not S1, S2 and so on.
     pub name: Option<Rc<str>>,
     pub up: bool,
     pub retired: bool,
     pub leads: bool,
     pub term: Term,
     pub last: Index,
-    /// Up to here a snapshot stands in the place of the log (§7).
+    /// The last index that a snapshot has replaced (§7).
     pub compacted: Index,
     pub cells: Vec<Cell>,
-    /// What the leader in sight knows of it.
+    /// The nextIndex and matchIndex that the displayed leader has for this server.
     pub progress: Option<Progress>,
     pub chosen: bool,
     pub waiting: Option<Waiting>,
-    /// Whether it leads without reaching a majority.
+    /// Whether the server is a leader that cannot reach a majority.
     pub stuck: bool,
-    /// The first values of its state machine, as `x = 1`.
+    /// The first values of the server's state machine, as `x = 1`.
     pub values: Vec<String>,
 }
 
@@ -100,12 +101,12 @@ impl Row {
         }
     }
 
-    /// The server, for sentences.
+    /// Returns the server's name as an argument of a message.
     pub(super) fn server(&self) -> Arg {
         self.name.as_deref().map_or_else(|| self.id.into(), Arg::from)
     }
 
-    /// The ghosts in it. With a disk that is lost, everything is.
+    /// Returns the deleted entries to draw in this row. A server that has lost its disk shows none.
     pub fn haunted_by(&self, ghosts: &[Ghost]) -> Vec<Ghost> {
         if self.retired {
             Vec::new()
@@ -126,12 +127,12 @@ pub fn fill_values(rows: &mut [Rc<Row>], layers: &Layers) {
     cells.for_each(|cell| layers.fill(cell.index, cell.term, &mut cell.text));
 }
 
-/// How long the logs are.
+/// The range of indexes that the servers' logs cover.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Extent {
     /// The last index of the longest log.
     pub last: u64,
-    /// Up to here no log has entries any more.
+    /// The last index that all non-empty logs have compacted.
     pub compacted: u64,
     /// The index at which a property is violated.
     pub accused: Option<u64>,
@@ -146,28 +147,27 @@ pub struct Wanted {
     pub last: u64,
     /// Whether the rows of one side of a partition stay together.
     pub by_sides: bool,
-    /// Whether nextIndex, matchIndex and what is not on disk are shown.
+    /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.
     pub detailed: bool,
 }
 
-/// An entry that is gone. For a while it leaves a ghost in its place, which says what it was.
+/// An entry that was recently deleted from a log. It stays visible for a while, struck out.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ghost {
-    /// From whose log.
+    /// The server from whose log the entry was deleted.
     pub server: ServerId,
-    /// Where it was.
     pub index: Index,
-    /// From which term.
     pub term: Term,
-    /// What it said.
+    /// The entry's command.
     pub text: String,
 }
 
-/// The ghosts in a server's log whose entries are now of these terms: an entry that is back has none.
+/// Selects one server's deleted entries, except those that are back in its log. `now` returns the current
+/// term at an index.
 fn of_log(ghosts: &[Ghost], server: ServerId, now: impl Fn(Index) -> Option<Term>) -> Vec<Ghost> {
     let own = ghosts.iter().filter(|ghost| ghost.server == server && now(ghost.index) != Some(ghost.term));
     let mut shown: Vec<Ghost> = Vec::new();
-    // Of several in one place the last.
+    // Keep only the latest deletion at each index.
     for ghost in own {
         shown.retain(|other| other.index != ghost.index);
         shown.push(ghost.clone());

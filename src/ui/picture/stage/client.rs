@@ -1,4 +1,4 @@
-//! Clients on the stage: what each has asked, whom, and how long it will wait.
+//! Draws the clients, each with its request, the server that it asked, and its timeout.
 
 use super::view::{ClientView, StageView};
 use crate::i18n::say;
@@ -9,7 +9,6 @@ use crate::ui::picture::text;
 use crate::ui::pieces::page_state::Arrangement;
 use yew::prelude::*;
 
-/// All clients.
 pub fn all(view: &StageView, on_client: &Callback<ClientId>) -> Html {
     html! { <g class="clients">{ for view.clients.iter().map(|client| one(view, client, on_client)) }</g> }
 }
@@ -23,14 +22,17 @@ fn one(view: &StageView, client: &ClientView, on_client: &Callback<ClientId>) ->
             on_client.emit(id);
         }
     });
+
     let says = client.says.as_deref().map(|says| annotate(client, says));
     let spoken = says.clone().unwrap_or_else(|| say!("stage-client-idle").into());
     let label = say!("stage-client", client = id, leader = client.believes, says = spoken).to_string();
+
     let in_ring = view.geometry.arrangement == Arrangement::Ring;
     let name = if in_ring { say!("stage-client-name", client = id).into() } else { id.to_string() };
     let (half_width, half_height) = ((text::width(&name) * 0.47 + 0.7) * letters, 0.95 * letters);
     let number = |number: f64| format!("{number:.1}");
     let asked = view.geometry.link(&view.places, Endpoint::Client(id), Endpoint::Server(client.believes));
+
     html! {
         <g key={id.0} class={classes!("client", client.selected.then_some("selected"))}>
             if client.waits { <path class="belief" d={asked.path()} /> }
@@ -45,7 +47,7 @@ fn one(view: &StageView, client: &ClientView, on_client: &Callback<ClientId>) ->
     }
 }
 
-/// The painter fills in how far the timeout is.
+/// Draws a client's timeout. Its progress is animated separately, in each frame.
 fn draw_timer(x: f64) -> Html {
     html! {
         <g transform={format!("translate({x:.1} 0) rotate(-90)")}>
@@ -55,7 +57,8 @@ fn draw_timer(x: f64) -> Html {
     }
 }
 
-/// What a client has asked or heard, where there is room. A wrong answer is always shown.
+/// Draws a client's request or last reply if there is room. A reply that violates linearizability is always
+/// drawn.
 fn draw_note(view: &StageView, client: &ClientView, says: String, half_width: f64) -> Html {
     let in_ring = view.geometry.arrangement == Arrangement::Ring;
     let has_room = view.clients.len() <= 2 && (in_ring || view.geometry.has_client_row);

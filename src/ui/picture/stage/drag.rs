@@ -1,4 +1,4 @@
-//! Dragging servers apart: where a server is dropped decides whom it still hears.
+//! Creates and heals partitions by dragging: a dropped server leaves its group, or joins the nearest one.
 
 use super::view::StageView;
 use crate::i18n::{Said, say};
@@ -7,7 +7,7 @@ use crate::ui::picture::geometry::{Geometry, Point, groups};
 use web_sys::{Element, MouseEvent, PointerEvent};
 use yew::NodeRef;
 
-/// Less than this is a click.
+/// A pointer that moves less than this distance clicks rather than drags.
 const CLICK: f64 = 10.0;
 /// A server that is moved further than this from its place leaves its group.
 const LEAVES: f64 = 75.0;
@@ -17,23 +17,23 @@ const JOINS: f64 = 165.0;
 /// A server being dragged.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Drag {
-    /// Which.
     pub id: ServerId,
-    /// Where it is, on the stage.
+    /// The server's current position in the cluster view.
     pub at: Point,
     /// Where the pointer went down.
     from: Point,
-    /// Whether it has moved far enough not to be a click.
+    /// Whether the pointer has moved far enough to count as a drag.
     moved: bool,
 }
 
-/// The point on the stage under the pointer.
+/// Converts the pointer's position to the cluster view's coordinates.
 pub fn point(event: &MouseEvent, root: &NodeRef, geometry: Geometry) -> Option<Point> {
     let rect = root.cast::<Element>()?.get_bounding_client_rect();
     let scale = (rect.width() / geometry.width).min(rect.height() / geometry.height);
     if scale <= 0.0 {
         return None;
     }
+
     let left = rect.left() + (rect.width() - geometry.width * scale) / 2.0;
     let top = rect.top() + (rect.height() - geometry.height * scale) / 2.0;
     Some(Point {
@@ -43,32 +43,34 @@ pub fn point(event: &MouseEvent, root: &NodeRef, geometry: Geometry) -> Option<P
 }
 
 impl Drag {
-    /// The pointer went down on a server.
+    /// Starts a drag when the pointer is pressed on a server.
     pub fn begin(id: ServerId, event: &PointerEvent, root: &NodeRef, geometry: Geometry) -> Option<Drag> {
         let at = point(event, root, geometry)?;
-        // Without a capture a drag ends at the stage's edge, no more.
+        // If capturing fails, the drag merely ends at the view's edge.
         let _ = root.cast::<Element>()?.set_pointer_capture(event.pointer_id());
         Some(Drag { id, at, from: at, moved: false })
     }
 
-    /// The pointer moved.
+    /// Returns the drag after the pointer has moved.
     pub fn moved(self, event: &PointerEvent, root: &NodeRef, geometry: Geometry) -> Option<Drag> {
         let at = point(event, root, geometry)?;
         let at = Point { x: at.x.clamp(0.0, geometry.width), y: at.y.clamp(0.0, geometry.height) };
         Some(Drag { at, moved: self.moved || at.distance(self.from) > CLICK, ..self })
     }
 
-    /// Whether it is a drag, not a click.
+    /// Returns `false` as long as releasing the pointer would be a click.
     pub fn is_drag(&self) -> bool {
         self.moved
     }
 
-    /// The groups that come of dropping the server here; nothing when it would stay where it is.
+    /// Returns the partition that dropping the server here would create, or `None` if it has not moved far
+    /// enough.
     pub fn groups(&self, view: &StageView) -> Option<Vec<ServerSet>> {
         let place = view.places.servers.get(self.id.slot())?;
         if self.at.distance(*place) < LEAVES || view.servers.len() < 2 {
             return None;
         }
+
         let mut cuts = [ServerSet::EMPTY; 9];
         for link in &view.links {
             if link.cut_ab || link.cut_ba {
@@ -77,9 +79,11 @@ impl Drag {
             }
         }
         let before = groups(view.geometry.servers, &cuts);
+
         let myself: ServerSet = [self.id].into_iter().collect();
         let mut after: Vec<ServerSet> =
             before.iter().map(|group| group.minus(myself)).filter(|group| !group.is_empty()).collect();
+
         let distance = |id: ServerId| view.places.servers[id.slot()].distance(self.at);
         let others = view.servers.iter().map(|server| server.id).filter(|id| *id != self.id);
         let nearest = others.min_by(|a, b| distance(*a).total_cmp(&distance(*b)));
@@ -91,7 +95,7 @@ impl Drag {
         Some(after)
     }
 
-    /// What would happen if it were dropped here.
+    /// Describes the effect of dropping the server here.
     pub fn sentence(&self, view: &StageView) -> Said {
         let Some(groups) = self.groups(view) else {
             return say!("stage-drag-further", server = self.id);
@@ -100,6 +104,7 @@ impl Drag {
         if groups.len() == 1 {
             return say!("stage-drop-heals");
         }
+
         let rest = ServerSet::first(view.geometry.servers).minus(mine);
         if mine.len() == 1 {
             say!("stage-drop-cuts", server = self.id, others = rest)

@@ -1,4 +1,4 @@
-//! The shapes of a server. It is neutral, except that a leader is solid and wears a crown.
+//! The SVG shapes of a server: its disc, a leader's crown, a candidate's votes, and other marks.
 
 use super::view::{ServerView, Vote};
 use crate::i18n::say;
@@ -10,7 +10,7 @@ use crate::ui::tank::place::Place;
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
-/// A server's disc with its name, around the origin. `look` has the classes beyond running, crashed and leading.
+/// Draws a server's disc and name around the origin. `look` holds additional CSS classes.
 pub fn disc(name: String, up: bool, leads: bool, look: Classes) -> Html {
     let state = if leads { Some("leads") } else { (!up).then_some("down") };
     let long = (name.chars().count() > 3).then_some("long");
@@ -54,7 +54,7 @@ pub fn body(server: &ServerView) -> Html {
     }
 }
 
-/// A snapshot on its way in: a box that fills.
+/// Draws the progress of an incoming snapshot as a box that fills.
 fn snapshot(part: f64) -> Html {
     let full = 22.0 * part.clamp(0.0, 1.0);
     html! {

@@ -1,4 +1,4 @@
-//! The key to the pictures.
+//! The legend that explains the symbols of the logs, the cluster view and the term history.
 
 use super::glyphs;
 use super::message::{Heading, Picture};
@@ -24,13 +24,12 @@ fn cell(look: &str, radius: u8) -> Html {
     ))
 }
 
-/// A picture that never changes, as the browser reads it: elements would be twice the code.
+/// Wraps constant SVG markup in an icon. Building it with `html!` would take twice the code.
 fn icon(inner: &str) -> Html {
     let svg = format!(r#"<svg class="legend-icon" viewBox="-46 -46 92 92" aria-hidden="true">{inner}</svg>"#);
     Html::from_html_unchecked(svg.into())
 }
 
-/// The key to the pictures.
 pub fn legend() -> Html {
     html! {
         <>
@@ -41,7 +40,7 @@ pub fn legend() -> Html {
     }
 }
 
-/// Pictures, each with its name in the catalogue.
+/// Icons, each with the selector of its description in the message catalogue.
 type Signs = Vec<(Html, &'static str)>;
 
 fn list(signs: Signs) -> Html {

@@ -1,4 +1,4 @@
-//! The network: links between servers, and the walls of a partition.
+//! Draws the network: links between servers, partition lines, and leadership transfers.
 
 use super::view::{LinkView, StageView};
 use crate::i18n::say;
@@ -9,20 +9,16 @@ use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// What the links need.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LinkLayerProps {
-    /// The links.
     pub links: Vec<LinkView>,
-    /// Where everything stands.
     pub places: Places,
-    /// The stage's measures.
     pub geometry: Geometry,
-    /// A link was chosen.
+    /// Called when the user clicks a link.
     pub on_link: Callback<(ServerId, ServerId)>,
 }
 
-/// All links. A cut link has a mark, unless a wall shows that it is cut.
+/// All links. A cut link has a mark, unless a partition line already shows the cut.
 #[component]
 pub fn LinkLayer(props: &LinkLayerProps) -> Html {
     html! {
@@ -79,7 +75,7 @@ fn mark(way: Way, both: bool) -> Html {
     }
 }
 
-/// To whom a leader hands its leadership over: an arrow beside the link.
+/// Draws an arrow from each leader that is transferring its leadership to the target.
 pub fn handing(view: &StageView) -> Html {
     let arrows = view.servers.iter().filter_map(|server| Some((server.id, server.handing?)));
     html! {

@@ -1,4 +1,4 @@
-//! What can be done to a server, a link or a message, right where the pointer is: by a right click, or by a long tap.
+//! The context menu of a server, link or message. A right click or a long tap opens it.
 
 use crate::i18n::say;
 use crate::raft::ServerId;
@@ -13,16 +13,15 @@ use yew::prelude::*;
 /// The target of the context menu.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Thing {
-    /// A server.
     Server(ServerId),
     /// A link, in both directions.
     Link(ServerId, ServerId),
-    /// A message on its way.
+    /// A message in flight.
     Message(PacketName),
 }
 
 impl Thing {
-    /// The thing at which an event happened, if it is an element of the stage.
+    /// Returns the server or link under a mouse event, if any.
     pub fn at(event: &MouseEvent) -> Option<Thing> {
         let near = |what: &str| dom::closest(event, what);
         if let Some(server) = near("[data-server]") {
@@ -33,7 +32,7 @@ impl Thing {
         Some(Thing::Link(a.parse().ok()?, b.parse().ok()?))
     }
 
-    /// The acts that are offered for it, with what each of them acts on.
+    /// Returns the groups of commands to offer, each with the object that they apply to.
     fn offers(self) -> Vec<(Place, On)> {
         match self {
             Thing::Server(id) => vec![(Place::Server, On::Server(id)), (Place::Faults, On::Server(id))],
@@ -42,7 +41,7 @@ impl Thing {
         }
     }
 
-    /// What it is, in words.
+    /// Returns the target's name, for a screen reader.
     fn name(self) -> String {
         match self {
             Thing::Server(id) => id.to_string(),
@@ -54,20 +53,18 @@ impl Thing {
     }
 }
 
-/// What the menu needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
-    /// The thing, where the pointer was, and how often the menu was wanted so far.
+    /// The target, the pointer's position, and a counter that makes the menu reopen on a repeated click.
     pub wanted: (Thing, (i32, i32), u32),
 }
 
-/// The menu.
 #[component]
 pub fn ThingMenu(props: &MenuProps) -> Html {
     let (thing, (x, y), _) = props.wanted;
     let place = use_element(props.wanted, move |menu: HtmlElement| {
         popover::show_at(&menu, x.into(), y.into());
-        // The browser would close it itself as soon as the button that opened it is let go.
+        // Dismiss manually: an automatic popover would close as soon as the mouse button is released.
         popover::on_dismiss(menu.clone().into(), move || popover::hide(Some(menu.clone())))
     });
     let chosen = clone!([place], move |_| popover::hide(place.cast()));

@@ -1,5 +1,5 @@
-//! The picture of a message: its words, an arrowhead towards its receiver, and a tail. The stage writes it as SVG, and paints it
-//! onto its canvas while it moves.
+//! The drawing of a message: a label, an arrowhead towards its receiver, and a tail. It is rendered as SVG
+//! when stationary, and on a canvas while it moves.
 
 use super::view::{Glyph, Label, Shape};
 use crate::i18n::say;
@@ -12,14 +12,14 @@ use yew::prelude::*;
 
 /// How far below the origin a text's baseline lies.
 pub const BASELINE: f64 = 4.5;
-/// The height of the letters, as the style sheet has it.
+/// The label's font size. It must match the style sheet.
 const LETTERS: f64 = 13.0;
-/// Half the height of the box around the words.
+/// Half the height of the box around the label.
 const HALF_HEIGHT: f64 = 12.0;
 /// The length of the tail.
 const TAIL: f64 = 18.0;
 
-/// One of a few directions, so that messages share their pictures.
+/// A message's direction, rounded to one of 40 so that messages can share cached sprites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heading(i8);
 
@@ -38,26 +38,25 @@ impl Heading {
     }
 }
 
-/// A part of the picture.
+/// One shape or text of a message's drawing.
 pub struct Part {
-    /// The style sheet says what these classes look like.
+    /// The CSS classes that style this part.
     pub class: String,
     pub ink: Ink,
 }
 
-/// What a part is.
 pub enum Ink {
-    /// A path, as SVG writes it.
+    /// SVG path data.
     Path(String),
     /// A centred text.
     Text(String),
 }
 
-/// A message, around the origin.
+/// The shapes of a message, centred on the origin.
 pub struct Picture {
-    /// From the bottom up.
+    /// The parts in painting order.
     pub parts: Vec<Part>,
-    /// No part is further from the origin.
+    /// The maximum distance of any part from the origin.
     pub reach: f64,
 }
 
@@ -74,6 +73,7 @@ impl Picture {
         };
         let colour = glyph.term.map_or("tc", term_class);
         let part = |name: &str, ink| Part { class: format!("{name} {colour} {look}"), ink };
+
         let (dx, dy) = heading.unit_vector();
         // A triangle on the line of flight, by the distances of its base and its tip from the origin.
         let triangle = |base: f64, tip: f64, half: f64| {
@@ -81,6 +81,7 @@ impl Picture {
             let corners = [x + across_x, y + across_y, x - across_x, y - across_y, dx * tip, dy * tip];
             Ink::Path(format!("M{}z", corners.map(|number| format!("{number:.1}")).join(" ")))
         };
+
         let words: String = match &glyph.label {
             Label::None => {
                 return Picture { parts: vec![part("glyph", triangle(-5.0, 7.0, 5.0))], reach: 10.0 };
@@ -88,6 +89,7 @@ impl Picture {
             Label::Word(kind) => say!("stage-message-word", kind = *kind).into(),
             Label::Text(text) => text.to_string(),
         };
+
         let half_width = (text::width(&words) * LETTERS / 2.0 + 7.0).max(HALF_HEIGHT).round();
         let edge = (half_width / dx.abs()).min(HALF_HEIGHT / dy.abs());
         let parts = vec![
@@ -99,7 +101,7 @@ impl Picture {
         Picture { parts, reach: half_width + TAIL + 2.0 }
     }
 
-    /// Half the width of the box around its words.
+    /// Returns half the width of the box around the label.
     pub fn half_width(&self) -> f64 {
         self.reach - TAIL - 2.0
     }

@@ -1,4 +1,4 @@
-//! The stage: servers in a ring or in rows, their clients, and the messages between them.
+//! The cluster view: servers in a ring or in rows, their clients, and the messages between them.
 
 mod client;
 mod drag;
@@ -43,17 +43,16 @@ use view::{PacketView, StageView};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What the stage needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     pub layout: StageLayout,
-    /// Whether it shows every write to a disk.
+    /// Whether to show every disk write.
     pub detailed: bool,
     #[prop_or_default]
     pub layers: Option<Rc<Layers>>,
 }
 
-/// The stage.
+/// Draws the cluster, and lets the user select servers, links and messages, or drag servers into a partition.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let tank = use_tank();
@@ -64,7 +63,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let painter = use_mut_ref(Painter::default);
     let drag = use_state(|| None::<Drag>);
 
-    // Subscribing again after a change of theme asks for a frame, which has the new colours.
+    // Subscribing again after a change of theme triggers a frame in the new colours.
     let attach = clone!([painter, tank], move |root: Element| {
         painter.borrow_mut().fit();
         let frames = tank.on_frame(clone!([painter, tank], move |moment| {
@@ -81,7 +80,8 @@ pub fn Stage(props: &StageProps) -> Html {
         (frames, resized)
     });
     let root = use_element((tank.clone(), page.theme), attach);
-    // After each rendering: other elements may stand there now.
+
+    // Rendering may have replaced the animated elements, so find them again.
     let repaint = clone!([painter, tank, root, view], move |_: &_| {
         if let (Some(root), Ok(mut painter)) = (root.cast::<Element>(), painter.try_borrow_mut()) {
             painter.take(&root, view, reduced_motion());
@@ -89,13 +89,14 @@ pub fn Stage(props: &StageProps) -> Html {
         }
     });
     use_effect_with((Rc::clone(&view), *drag), repaint);
+
     let choose =
         use_callback((tank.clone(), page.clone()), |id: ServerId, (tank, page)| match page.partition {
             Some(_) => page.dispatch(Change::Toggle(id)),
             None => tank.select(Some(Selected::Server(id))),
         });
     let on_packet = use_callback((tank.clone(), page.tools), |name: PacketName, (tank, tools)| {
-        // Its actions stand beside it, and it would be gone before they are read.
+        // Pause, or the message would arrive before the user has read the toolbar beside it.
         if !tools {
             tank.pause();
         }
@@ -103,6 +104,7 @@ pub fn Stage(props: &StageProps) -> Html {
     });
     let on_link = use_select(&tank, |(a, b)| Selected::Link(a, b));
     let on_client = use_select(&tank, Selected::Client);
+
     let on_down = {
         let (drag, root) = (drag.setter(), root.clone());
         use_callback(geometry, move |(id, event): (ServerId, PointerEvent), geometry| {
@@ -129,14 +131,16 @@ pub fn Stage(props: &StageProps) -> Html {
         }
     });
     let onpointercancel = clone!([drag], move |_: PointerEvent| drag.set(None));
-    // Messages are chosen by position, since they may be painted, or lie on each other. A server is in front of what passes it.
+
+    // Find messages by position, since they may be on the canvas or overlap. A server takes precedence over a
+    // passing message.
     let onclick = clone!([painter, tank, root, on_packet, view], move |event: MouseEvent| {
         let server = dom::closest(&event, ".server");
         let at = drag::point(&event, &root, geometry);
-        // A click without a pointer has no position.
+        // A click from the keyboard or a screen reader has no position.
         let at = at.filter(|_| server.is_none() && event.detail() > 0);
         let picked = at.and_then(|at| painter.borrow().pile(at, tank.view_us()).pick(1));
-        // A click on a server ends here too, since the stage captures the pointer for a drag.
+        // A click on a server also targets the SVG itself, which captures the pointer for a drag.
         let is_blank = |at: Point| {
             !view.places.servers.iter().any(|server| server.distance(at) < geometry.radius() + 24.0)
         };
@@ -148,6 +152,7 @@ pub fn Stage(props: &StageProps) -> Html {
             None => {}
         }
     });
+
     let menu = use_state(|| None::<(Thing, (i32, i32), u32)>);
     let oncontextmenu = clone!([painter, tank, root, menu], move |event: MouseEvent| {
         let message = || {
@@ -159,6 +164,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let count = menu.map_or(0, |(_, _, count)| count + 1);
         menu.set(Some((thing, (event.client_x(), event.client_y()), count)));
     });
+
     let moving = (*drag).filter(Drag::is_drag);
     let hint = hint(&view, moving.as_ref(), page.partition);
     let classes = classes!("stage", view.flow.then_some("flowing"));
@@ -196,13 +202,13 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// A callback that chooses what the details are about.
+/// Returns a callback that selects its argument.
 #[hook]
 fn use_select<T: 'static>(tank: &Tank, selected: fn(T) -> Selected) -> Callback<T> {
     use_callback(tank.clone(), move |value: T, tank| tank.select(Some(selected(value))))
 }
 
-/// A key that is this message's alone, among those on their way.
+/// Returns a Yew key that is unique among the messages in flight.
 fn packet_key(name: PacketName) -> u64 {
     let link = u64::from(name.from.code()) << 4 | u64::from(name.to.code());
     name.sent_us << 20 ^ link << 12 ^ u64::from(name.k) << 4 ^ u64::from(name.copy)
@@ -217,16 +223,17 @@ struct PacketProps {
     on_packet: Callback<PacketName>,
 }
 
-/// One message that stands still.
+/// A stationary message, as an SVG element.
 #[component]
 fn PacketGlyph(props: &PacketProps) -> Html {
     let PacketProps { packet, way, tank, on_packet, .. } = props;
     let way::Pose { at, scale, opacity } = way::pose(packet, *way, packet.stands.unwrap_or_default(), false);
     let picture = Picture::new(&packet.glyph, Heading::of(*way));
-    // In a narrow margin, a long word would leave the stage.
+    // Keep a long label from crossing the view's left edge.
     let at = Point { x: at.x.max(picture.half_width() * props.scale), ..at };
+
     let name = packet.name;
-    // A click without a pointer: from a screen reader. The stage handles all others.
+    // Handle only a screen reader's clicks, which have no position. The cluster view handles all others.
     let onclick = clone!([on_packet], move |event: MouseEvent| {
         if event.detail() == 0 {
             on_packet.emit(name);
@@ -238,6 +245,7 @@ fn PacketGlyph(props: &PacketProps) -> Html {
         packet.held.then_some("held"),
         packet.doomed.then_some("doomed")
     );
+
     html! {
         <g {class} data-message={name.to_string()} role="button" tabindex="-1" opacity={format!("{opacity:.2}")}
             transform={format!("{} scale({:.2})", at.translate(), scale * props.scale)}
@@ -249,7 +257,7 @@ fn PacketGlyph(props: &PacketProps) -> Html {
     }
 }
 
-/// What is being done here, if it needs a word.
+/// Returns the hint for a drag, a partition being chosen, joint consensus or fast playback, if one applies.
 fn hint(view: &StageView, drag: Option<&Drag>, partition: Option<ServerSet>) -> Option<Said> {
     if let Some(drag) = drag.filter(|_| view.servers.len() > 1) {
         return Some(drag.sentence(view));
@@ -261,7 +269,8 @@ fn hint(view: &StageView, drag: Option<&Drag>, partition: Option<ServerSet>) -> 
             say!("stage-hint-side-b", servers = set)
         });
     }
-    // In a small picture, a lasting hint would cover the last row.
+
+    // In a small picture, a permanent hint would cover the last row.
     if view.geometry.labels() == Labels::Corner {
         return None;
     }

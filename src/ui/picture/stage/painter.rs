@@ -1,5 +1,6 @@
-//! Moves what moves. While time goes by, messages are painted onto a canvas in each frame; timers and writes are written into the
-//! stage, only where they have changed. While time stands still, messages are elements of the stage, to be chosen and read.
+//! Animates the cluster view outside Yew. In each frame it paints the moving messages on a canvas, and
+//! updates the arcs of timers and disk writes that have changed. Stationary messages are SVG elements
+//! instead, so that they can be selected and read.
 
 use super::easel::Easel;
 use super::message::Heading;
@@ -15,53 +16,53 @@ use crate::ui::tank::{Moment, Part, Tank};
 use std::rc::Rc;
 use web_sys::Element;
 
-/// How long the strength of a flow remembers, in real milliseconds.
+/// The time constant for smoothing the traffic lines, in real milliseconds.
 const FLOW_MS: f64 = 400.0;
-/// Above this speed timers would only flicker.
+/// Above this playback speed, timer arcs would only flicker.
 const FLICKER_SPEED: f64 = 1.0;
-/// In how many parts an arc drains: 100 with motion, 8 without.
+/// The number of steps in which an arc drains: normally, and with reduced motion.
 const ARC_PARTS: (f64, f64) = (100.0, 8.0);
 
-/// Messages in a crowd wait for their turn unless one has moved further than this, in units of the stage.
+/// In a busy view, repainting messages may be postponed until one has moved this far, in SVG units.
 const STEP_MAX: f64 = 1.5;
 
-/// What moves, as it was when the world last changed.
+/// Animates messages, timers and disk writes between two changes of the simulated world.
 #[derive(Default)]
 pub struct Painter {
     view: Option<Rc<StageView>>,
     easel: Option<Easel>,
     flying: Vec<Flying>,
     arcs: Vec<Arc>,
-    /// The speed of the fastest message, in units of the stage per virtual microsecond.
+    /// The speed of the fastest message, in SVG units per virtual microsecond.
     fastest: f64,
-    /// How strong the flow of each link is, and its colour.
+    /// The smoothed number of messages on each link.
     flows: Vec<f64>,
     flow_colour: String,
-    /// The revision of the tank that `flying` is of.
+    /// The run's revision from which `flying` was read.
     seen: Option<u64>,
     /// The virtual time that the canvas shows.
     painted_us: f64,
-    /// Steps in place of travel.
+    /// Whether messages jump in a few steps instead of moving smoothly.
     steps: bool,
 }
 
-/// A message on its way.
+/// A moving message with its path and sprite.
 struct Flying {
     packet: PacketView,
     way: Way,
     sprite: Sprite,
 }
 
-/// A timer or a write.
+/// The SVG arc that shows the progress of a timer or a disk write.
 struct Arc {
     element: Element,
     timed: Timed,
-    /// How much of it is hidden, in percent.
+    /// The hidden part of the arc in percent, as last written to the DOM.
     written: Option<u8>,
 }
 
 impl Painter {
-    /// The page was rendered: these are the elements now.
+    /// Adopts a newly rendered view, and finds its animated elements.
     pub fn take(&mut self, root: &Element, view: Rc<StageView>, steps: bool) {
         self.steps = steps;
         if self.easel.is_none() {
@@ -72,7 +73,8 @@ impl Painter {
         {
             easel.fit(view.geometry);
         }
-        // In the order of their elements.
+
+        // List what the arcs show, in the document order of their elements.
         let mut shown: Vec<Timed> =
             view.clients.iter().filter(|it| it.waits).map(|it| Timed::Client(it.id)).collect();
         for server in &view.servers {
@@ -80,9 +82,10 @@ impl Painter {
             shown.extend((server.writes > 0).then_some(Timed::Write(server.id)));
         }
         let arcs = dom::find_all(root, ".arc").into_iter().zip(shown);
-        // An arc that is still there need not be written again.
+        // Read each arc's current value, to avoid writing it again.
         let written = |element: &Element| element.get_attribute("stroke-dashoffset")?.parse().ok();
         self.arcs = arcs.map(|(element, timed)| Arc { written: written(&element), element, timed }).collect();
+
         let same = |old: &Rc<StageView>| {
             (old.geometry, &old.places, old.flow) == (view.geometry, &view.places, view.flow)
         };
@@ -92,7 +95,7 @@ impl Painter {
         self.view = Some(view);
     }
 
-    /// The stage has another size.
+    /// Adapts the canvas after the view was resized.
     pub fn fit(&mut self) {
         if let (Some(easel), Some(view)) = (&mut self.easel, &self.view) {
             easel.fit(view.geometry);
@@ -100,12 +103,13 @@ impl Painter {
         }
     }
 
-    /// Puts everything where it is at this moment.
+    /// Draws the frame for `moment`.
     pub fn paint(&mut self, tank: &Tank, moment: Moment) {
         let Some(view) = self.view.clone() else { return };
         if moment.is_for(Part::Arcs) {
             self.write_arcs(tank, moment.view_us);
         }
+
         let moved = self.fastest * (moment.view_us - self.painted_us).abs();
         if !moment.is_for(Part::Messages) && moved < STEP_MAX {
             return;
@@ -115,31 +119,33 @@ impl Painter {
         } else if self.painted_us == moment.view_us && !view.flow {
             return;
         }
+
         self.painted_us = moment.view_us;
         if let Some(easel) = &mut self.easel {
             easel.clear();
             let crowded = tank.is_crowded();
             for Flying { packet, way, sprite } in &self.flying {
                 let part = fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
-                // In a crowd, smoother motion than by whole pixels is not worth its cost.
+                // With many messages, sub-pixel motion is not worth its cost.
                 easel.put(sprite, pose(packet, *way, part, self.steps), crowded);
             }
         }
         self.paint_flows(tank, &view, moment);
     }
 
-    /// The messages at a point of the stage, whether they move or stand still.
+    /// Returns the moving and stationary messages near a point.
     pub fn pile(&self, at: Point, view_us: f64) -> Pile {
         let Some(view) = &self.view else { return Pile::default() };
         let moving = self.flying.iter().map(|Flying { packet, way, .. }| {
             let part = fraction(packet.name.sent_us, packet.arrives_us, view_us);
-            // A target that moves is harder to hit.
+            // Count a moving message as nearer, since it is harder to hit.
             (packet.clone(), pose(packet, *way, part, self.steps).at.distance(at) * 0.75)
         });
         let standing = view.packets.iter().map(|packet| {
             let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
             (packet.clone(), pose(packet, way, packet.stands.unwrap_or_default(), false).at.distance(at))
         });
+
         let reach = 22.0 * view.geometry.message_scale();
         Pile(moving.chain(standing).filter(|(_, distance)| *distance < reach).collect())
     }
@@ -152,6 +158,7 @@ impl Painter {
         if view.flow {
             self.flow_colour = easel.flow_colour();
         }
+
         for packet in source::flying(tank, view.geometry) {
             let way = view.geometry.way(&view.places, packet.name.from, packet.name.to);
             if let Some(sprite) = easel.sprite(&packet, Heading::of(way)) {
@@ -162,7 +169,8 @@ impl Painter {
         }
     }
 
-    /// A timer's arc drains, and a write's arc fills. At a speed at which they would flicker, they stay full.
+    /// Updates the arcs: a timer's drains, and a disk write's fills. They stay full at speeds at which they
+    /// would flicker.
     fn write_arcs(&mut self, tank: &Tank, view_us: f64) {
         let full = tank.is_flow() && tank.speed() > FLICKER_SPEED;
         let parts = if self.steps { ARC_PARTS.1 } else { ARC_PARTS.0 };
@@ -178,12 +186,13 @@ impl Painter {
         }
     }
 
-    /// Between two servers, a line that is as strong as there are messages.
+    /// Draws a line on each link whose thickness shows the amount of traffic.
     fn paint_flows(&mut self, tank: &Tank, view: &StageView, moment: Moment) {
         let Some(easel) = self.easel.as_mut().filter(|_| view.flow) else {
             self.flows.clear();
             return;
         };
+
         let counts = source::traffic(tank);
         let keep = math::exp(-moment.passed_ms / FLOW_MS);
         self.flows.resize(view.links.len(), 0.0);

@@ -1,4 +1,4 @@
-//! One server on the stage.
+//! Draws one server in the cluster view, with its labels, timer and disk.
 
 use super::glyphs;
 use super::message::{Heading, Picture};
@@ -13,28 +13,25 @@ use crate::ui::tank::place::Place;
 use crate::ui::words;
 use yew::prelude::*;
 
-/// What a server on the stage needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ServerGlyphProps {
-    /// The server.
     pub server: ServerView,
-    /// The stage's measures.
     pub geometry: Geometry,
-    /// Where it is dragged to, if it is.
+    /// The server's position while the user drags it.
     #[prop_or_default]
     pub dragged: Option<Point>,
-    /// The side it is on, while a partition is put together.
+    /// The server's side, `A` or `B`, while the user chooses a partition.
     #[prop_or_default]
     pub side: Option<char>,
-    /// Where the peers stand, for messages that wait.
+    /// The positions of all servers, towards which unsent messages point.
     pub places: Vec<Point>,
-    /// The pointer went down on it.
+    /// Called when a pointer is pressed on the server.
     pub on_down: Callback<(ServerId, PointerEvent)>,
-    /// It was chosen by key or click.
+    /// Called when the server is activated by the keyboard or a screen reader.
     pub on_choose: Callback<ServerId>,
 }
 
-/// One server on the stage.
+/// One server in the cluster view.
 #[component]
 pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     let ServerGlyphProps { server, geometry, dragged, side, places, on_down, on_choose } = props;
@@ -42,9 +39,10 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     let at = dragged.unwrap_or(server.place);
     let radius = geometry.radius();
     let scale = radius / RADIUS;
+
     let onpointerdown = on_down.reform(move |event: PointerEvent| (id, event));
     let onkeydown = {
-        // While a partition is put together, Enter cuts it, and Space chooses a side.
+        // While the user chooses a partition, Space toggles the side, since Enter applies the partition.
         let (on_choose, key) = (on_choose.clone(), if side.is_some() { " " } else { "Enter" });
         move |event: KeyboardEvent| {
             if event.key() == key {
@@ -54,12 +52,13 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
             }
         }
     };
-    // A click without a pointer: from a screen reader.
+    // Handle only a screen reader's clicks. A pointer's click is handled as the end of a drag.
     let onclick = clone!([on_choose], move |event: MouseEvent| {
         if event.detail() == 0 {
             on_choose.emit(id);
         }
     });
+
     let class = classes!(
         "server",
         server.selected.then_some("selected"),
@@ -77,7 +76,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
             // Text keeps its size on a smaller server.
             <g transform={format!("scale({scale:.3})")} font-size={format!("{:.3}em", 1.0 / scale.min(1.0))}>
                 { glyphs::body(server) }
-                // The painter fills in how far the timer is.
+                // The timer's progress is animated separately, in each frame.
                 if server.election {
                     <circle class="arc arc-election" r="36" pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
                 }
@@ -129,7 +128,7 @@ fn draw_short_vote(vote: ServerId, radius: f64) -> Html {
     html! { <text class="server-vote" y={format!("{:.0}", -radius - 3.0)}>{ say!("stage-voted-short", vote).into_html() }</text> }
 }
 
-/// Its term, its role, and what is wrong with it.
+/// Draws a server's term, role and remark.
 fn labels(server: &ServerView, geometry: Geometry) -> Html {
     let (radius, letters) = (geometry.radius(), geometry.letters);
     let term = server.term.filter(|_| server.member != Place::Retired);
@@ -144,6 +143,7 @@ fn labels(server: &ServerView, geometry: Geometry) -> Html {
         }
     };
     let named = |at: Point, left| term.map(|term| badge(at, say!("stage-term", term).into(), left));
+
     let role =
         classes!("server-name", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"));
     let remark = remark(server);
@@ -168,7 +168,7 @@ fn labels(server: &ServerView, geometry: Geometry) -> Html {
         Labels::Below => html! {
             <>
                 { for named(Point { x: 0.0, y: radius + 5.0 + 0.7 * letters }, 0.0) }
-                // Most servers follow, so the others stand out.
+                // Followers get no role label, so that the other roles stand out.
                 if word(server) != say!("stage-role", role = "follower") {
                     <text class={role} y={format!("{:.0}", radius + 6.0 + 2.4 * letters)}>{ word(server).into_html() }</text>
                 }
@@ -178,7 +178,7 @@ fn labels(server: &ServerView, geometry: Geometry) -> Html {
     }
 }
 
-/// What is unusual about a server, apart from its reach.
+/// Returns a remark on a server's faulty disk or clock, or else on its membership, or else on its vote.
 fn remark(server: &ServerView) -> Option<Said> {
     let place = match server.member {
         Place::Old => Some("old"),
@@ -194,11 +194,12 @@ fn remark(server: &ServerView) -> Option<Said> {
         .or(server.voted_for.map(|vote| say!("stage-voted", vote)))
 }
 
-/// The line above a server in the ring. It moves sideways to stay on the stage.
+/// Draws the remark above a server in the ring, shifted sideways if needed to stay inside the view.
 fn above(server: &ServerView, geometry: Geometry) -> Html {
     let reaches =
         server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
     let Some(line) = reaches.or_else(|| remark(server)).map(String::from) else { return html! {} };
+
     let half = text::width(&line) * geometry.letters * 0.47 + 4.0;
     let x = server.place.x.max(half).min(geometry.width - half) - server.place.x;
     let y = if server.votes.is_empty() { "-46" } else { "-58" };
@@ -206,7 +207,7 @@ fn above(server: &ServerView, geometry: Geometry) -> Html {
     html! { <text class={classes!("server-remark", is_fault.then_some("fault"))} x={format!("{x:.0}")} {y}>{ line }</text> }
 }
 
-/// Its role.
+/// Returns the label for a server's role, or for a state such as crashed or paused.
 fn word(server: &ServerView) -> Said {
     let role = match (server.member, server.role) {
         (Place::Retired, _) => "retired",
@@ -222,7 +223,7 @@ fn word(server: &ServerView) -> Said {
     }
 }
 
-/// All that the picture shows of it, in words.
+/// Describes a server for a screen reader.
 fn label(server: &ServerView) -> String {
     let role = match (server.member, server.up) {
         (Place::Retired, _) => "retired",
@@ -247,7 +248,7 @@ fn label(server: &ServerView) -> String {
     in_a_row(server.name(), parts.into_iter().flatten())
 }
 
-/// A write under way: a small disk that fills, with how many wait behind it.
+/// Draws a write in progress as a small disk that fills, with the number of writes queued behind it.
 fn disk(behind: usize) -> Html {
     html! {
         <g class="disk" transform="translate(36 22)">
@@ -263,7 +264,7 @@ fn disk(behind: usize) -> Html {
     }
 }
 
-/// A message that waits for the disk, at the edge towards its receiver.
+/// Draws a message that waits for a disk write, on the side of the server that faces its receiver.
 fn wait(server: &ServerView, n: usize, waiting: &WaitingView, places: &[Point], radius: f64) -> Html {
     let to = places.get(waiting.to.slot()).copied().unwrap_or_default();
     let at = Point::default().towards(

@@ -1,4 +1,4 @@
-//! Reads the view of the stage from the run.
+//! Reads the data of the cluster view from the run.
 
 use super::StageProps;
 use super::view::{
@@ -23,24 +23,27 @@ use crate::ui::picture::text::{self, shortened};
 use crate::ui::tank::{Movement, Selected, Tank, place};
 use crate::ui::words;
 
-/// The most messages that are drawn one by one.
+/// The maximum number of messages that are drawn.
 const PACKETS_MAX: usize = 400;
-/// The most messages that are drawn with their words.
+/// With more messages than this, they are drawn without labels.
 const LABELLED_MAX: usize = 40;
 
-/// What the stage shows now. Unless it is `detailed`, it shows writes only of unusual disks.
+/// Reads the cluster view at the current moment. Unless `detailed` is set, disk writes are shown only on
+/// servers with an unusual disk or clock.
 pub fn stage(tank: &Tank, &StageProps { layout, detailed, ref layers }: &StageProps) -> StageView {
     let selected = tank.selected();
     let accused = tank.accused().map(|(servers, _)| servers).unwrap_or_default();
     let flow = tank.is_flow();
     let shows_values = layers.as_ref().is_some_and(|layers| layers.shows("values") && !layers.shows("logs"));
     let shows_votes = layers.as_ref().map_or(layout.has_inboxes, |layers| layers.shows("terms"));
+
     tank.with_shown(|run| {
         let world = run.world();
         let clients = clients(run, selected);
         let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
         let geometry = Geometry::new(world.servers().len() as u8, layout);
         let places = geometry.places(world.network().cuts(), &ids);
+
         let members = place::in_sight(world);
         let view = |s: &Server| {
             let mut view = server(world, s, &members, &places, selected);
@@ -66,6 +69,7 @@ pub fn stage(tank: &Tank, &StageProps { layout, detailed, ref layers }: &StagePr
         let is_drawn = any_stands && !flow && !layout.has_inboxes;
         let packets =
             if is_drawn { list_standing(tank, run, geometry, &places, layers.is_some()) } else { Vec::new() };
+
         StageView {
             links: links(world, &servers, !places.walls.is_empty(), selected),
             servers,
@@ -80,7 +84,8 @@ pub fn stage(tank: &Tank, &StageProps { layout, detailed, ref layers }: &StagePr
     })
 }
 
-/// The messages that stand on their ways.
+/// Returns the messages that do not move: all while the run is paused or in manual mode, or else the held
+/// ones.
 fn list_standing(
     tank: &Tank,
     run: &Run,
@@ -98,14 +103,16 @@ fn list_standing(
         }
     }
     packets.retain(|packet| packet.stands.is_some());
-    // In a lesson's still, readable words matter more than the exact place.
+
+    // In manual mode and in a paused lesson, legible labels matter more than exact positions.
     if run.world().is_manual() || is_lesson && !tank.is_playing() {
         super::spread::spread(&mut packets, geometry, places);
     }
     packets
 }
 
-/// The messages that move: none while time stands still, or where they are too fast to be followed.
+/// Returns the messages to animate. There are none while the run is paused, or too fast to follow single
+/// messages.
 pub fn flying(tank: &Tank, geometry: Geometry) -> Vec<PacketView> {
     if !tank.is_playing() || tank.is_flow() {
         return Vec::new();
@@ -116,7 +123,7 @@ pub fn flying(tank: &Tank, geometry: Geometry) -> Vec<PacketView> {
     packets
 }
 
-/// What an arc on the stage shows.
+/// The timer or disk write whose progress an arc shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timed {
     Election(ServerId),
@@ -124,7 +131,8 @@ pub enum Timed {
     Client(ClientId),
 }
 
-/// When a timer or a write began and when it ends, in microseconds. `None` if it is over: the elements may lag behind the world.
+/// Returns the start and end of a timer or write, in microseconds. `None` if it is over, which happens
+/// because the DOM can lag behind the simulation.
 pub fn span(tank: &Tank, timed: Timed) -> Option<(u64, u64)> {
     tank.with_shown(|run| {
         let world = run.world();
@@ -141,11 +149,13 @@ pub fn span(tank: &Tank, timed: Timed) -> Option<(u64, u64)> {
     })
 }
 
-/// Of a leader without a majority: how many voters it can exchange messages with. With a rule off, it may need none.
+/// For a leader that cannot reach a majority, returns how many voters it reaches. `None` if a rule is off,
+/// since it may then need no majority.
 pub fn reaches(world: &World, server: &Server) -> Option<Count> {
     if !(server.up && server.node.is_leader() && world.rules() == Rules::ALL_ON) {
         return None;
     }
+
     let id = server.node.id();
     Count::short(crate::explain::reached(world, id).iter().chain([id]).collect(), server.node.configuration())
 }
@@ -163,7 +173,7 @@ pub fn traffic(tank: &Tank) -> [[u32; 9]; 9] {
     counts
 }
 
-/// What a message is, and its way. Its content is looked at here and not in the view, which is made often.
+/// Describes a message for a screen reader. This text is not part of the view, which is rebuilt often.
 pub fn packet_label(tank: &Tank, name: PacketName) -> String {
     let kind = tank.with_shown(|run| {
         let packet = run.world().network().packet(name)?;
@@ -174,7 +184,8 @@ pub fn packet_label(tank: &Tank, name: PacketName) -> String {
     })
 }
 
-/// How much of its leader's snapshot a server has, if it is receiving one.
+/// Returns the fraction of a snapshot that a server has received, or one half if the total is unknown. `None`
+/// if it is receiving none.
 fn received(world: &World, server: &Server) -> Option<f64> {
     let (_, bytes) = server.node.incoming()?;
     let id = server.node.id();
@@ -205,6 +216,7 @@ fn server(
         }
         _ => Vec::new(),
     };
+
     ServerView {
         id,
         place: places.servers[id.slot()],
@@ -237,7 +249,7 @@ fn waiting(server: &Server) -> Vec<WaitingView> {
     server.waiting.iter().map(|it| WaitingView { to: it.message.to, glyph: glyph(it.message.term) }).collect()
 }
 
-/// What is unusual about a server's machine; of several things the gravest.
+/// Returns the catalogue selector of the most serious fault of a server's disk or clock, if it has one.
 fn oddity(world: &World, server: &Server) -> Option<&'static str> {
     let (disk, common) = (&server.disk, world.options().fsync);
     let stalls = disk.stalls_until_us > world.now_us();
@@ -256,6 +268,7 @@ fn links(world: &World, servers: &[ServerView], walls: bool, selected: Option<Se
     let cuts = world.network().cuts();
     let sides: Vec<ServerSet> = if walls { groups(servers.len() as u8, cuts) } else { Vec::new() };
     let sends = |server: &ServerView| server.up && server.role != Some(RoleName::Follower);
+
     let mut links = Vec::new();
     for (n, one) in servers.iter().enumerate() {
         for other in &servers[n + 1..] {
@@ -274,7 +287,7 @@ fn links(world: &World, servers: &[ServerView], walls: bool, selected: Option<Se
     links
 }
 
-/// Whether a client has been given an answer that no order of the requests explains.
+/// Returns whether a finished read returned a value that violates linearizability.
 fn is_wrong(run: &Run, done: &Finished) -> bool {
     let violates = |it: &Violation| it.property == Property::Linearizability && it.at_us == done.returned_us;
     matches!(done.op, Op::Get { .. }) && run.violations().iter().any(violates)
@@ -317,14 +330,15 @@ fn clients(run: &Run, selected: Option<Selected>) -> Vec<ClientView> {
     world.clients().iter().filter(shown).map(view).collect()
 }
 
-/// The newest messages, in the order of their names so that keys stay in order.
+/// Returns the newest messages in flight, sorted by send time and name so that their keys keep their order.
 fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<PacketView> {
     let world = run.world();
     let mut packets: Vec<&Packet> = world.network().packets().collect();
     crate::collections::sort_by_key(&mut packets, |packet| (packet.name.sent_us, packet.name));
     let more = packets.len().saturating_sub(PACKETS_MAX);
     let labelled = packets.len() <= LABELLED_MAX;
-    // In manual mode nothing moves: messages of one link stand in a row.
+
+    // Nothing moves in manual mode, so the messages on one link are lined up along it.
     let mut on_link: Map<(Endpoint, Endpoint), f64> = Map::new();
     let view = |packet: &Packet| {
         let name = packet.name;
@@ -337,8 +351,9 @@ fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<Pac
         } else {
             None
         };
+
         let cut = world.network().is_cut(name.from, name.to);
-        // What will not arrive passes other servers on its way to the wall, and its words would cover them.
+        // Omit the label of a message on a cut link: it would cover the servers that it passes.
         let labelled = labelled && (!cut || world.is_manual()) || selected == Some(Selected::Message(name));
         PacketView {
             name,
@@ -353,7 +368,7 @@ fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<Pac
     packets.into_iter().skip(more).map(view).collect()
 }
 
-/// The fraction of its way at which a message was taken hold of.
+/// Returns the fraction of its path that a message had travelled when it was held.
 fn held_at(run: &Run, packet: &Packet) -> f64 {
     let is_it = |event: &&std::sync::Arc<crate::sim::Event>| {
         matches!(&event.what, What::Acted { action: Action::Hold { message }, refused: None }
@@ -363,10 +378,11 @@ fn held_at(run: &Run, packet: &Packet) -> f64 {
     fraction(packet.name.sent_us, packet.arrives_us, since_us as f64).clamp(0.08, 0.92)
 }
 
-/// How a message is drawn: with words of at most that width, or without.
+/// Returns a message's shape, with a label of at most `width` em. Without a width it is a bare arrow.
 pub(super) fn glyph(content: &Content, width: Option<f64>) -> Glyph {
     let term = if let Content::Raft(message) = content { Some(message.term) } else { None };
     let Some(width) = width else { return Glyph { shape: Shape::Arrow, label: Label::None, term } };
+
     let text = |text: String| Label::Text(shortened(&text, width).into());
     let (shape, label) = match content {
         Content::Raft(message) => return raft_glyph(&message.body, message.term, width),
@@ -392,6 +408,7 @@ fn raft_glyph(body: &Body, term: Term, width: f64) -> Glyph {
         term: None,
     };
     let heartbeat = |term| Glyph { shape: Shape::Heartbeat, label: Label::None, term };
+
     match body {
         Body::RequestVote { .. } => request("vote"),
         Body::PreVote { .. } => request("preVote"),
@@ -410,7 +427,8 @@ fn raft_glyph(body: &Body, term: Term, width: f64) -> Glyph {
     }
 }
 
-/// A copy of an entry's cell, and whether `more` entries follow it.
+/// Returns the glyph of an AppendEntries, which looks like the cell of its first entry. An ellipsis shows
+/// that there are `more`.
 fn entry_glyph(entry: &Entry, more: bool, width: f64) -> Glyph {
     let command = words::command_text(&entry.payload);
     let text = if command.is_empty() { entry.term.to_string() } else { shortened(&command, width) };

@@ -1,4 +1,4 @@
-//! Moves messages that stand still along their ways, so that their words do not cover each other.
+//! Shifts stationary messages along their paths, so that their labels do not overlap.
 
 use super::view::{Label, PacketView};
 use crate::ui::picture::geometry::{Geometry, Places, Point, Way};
@@ -6,10 +6,10 @@ use crate::ui::picture::geometry::{Geometry, Places, Point, Way};
 /// The room that a message needs, at scale 1.
 const WIDTH: f64 = 56.0;
 const HEIGHT: f64 = 27.0;
-/// How many places on a way are tried.
+/// The number of positions that are tried on a path.
 const PLACES: u8 = 13;
 
-/// Gives each message with words the free place that is nearest to its own.
+/// Moves each labelled message to the nearest free position on its path.
 pub fn spread(packets: &mut [PacketView], geometry: Geometry, places: &Places) {
     let mut taken = Vec::new();
     for packet in packets.iter_mut().filter(|packet| packet.glyph.label != Label::None) {

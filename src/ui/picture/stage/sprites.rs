@@ -1,47 +1,48 @@
-//! Pictures of messages, ready to be put onto a canvas. The style sheet alone says what a message looks like: each part is
-//! put into the page for a moment, and painted as the browser would have drawn it.
+//! Pre-rendered images of messages, for the canvas. Their appearance comes from the style sheet: each shape
+//! is briefly inserted into the page, and painted with its computed style.
 
 use super::message::{BASELINE, Heading, Ink, Part, Picture};
 use super::view::Glyph;
 use crate::ui::browser::{canvas, dom, math};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
 
-/// The most pictures that are kept. Each command that clients send makes new ones.
+/// The maximum number of cached sprites. A limit is needed because each new command creates more.
 const KEPT_MAX: usize = 300;
 
-/// A message's picture, with its middle in the middle.
+/// A square image with a message at its centre.
 #[derive(Clone)]
 pub struct Sprite {
-    /// The picture, in pixels of the screen.
+    /// The image, in device pixels.
     pub canvas: HtmlCanvasElement,
-    /// Half of its width and height.
+    /// Half of the image's side length.
     pub half: f64,
 }
 
-/// All pictures that were needed so far, in one size and one theme.
+/// The sprites rendered so far, for one scale and theme.
 #[derive(Default)]
 pub struct Sprites {
-    /// Pixels of the screen for a unit of the stage.
+    /// Device pixels per SVG unit.
     scale: f64,
-    /// The theme in which they were made.
+    /// The theme in which the sprites were rendered.
     theme: Option<String>,
     made: Vec<((Glyph, Heading, bool), Sprite)>,
 }
 
 impl Sprites {
-    /// What is made from now on is of this size and theme.
+    /// Sets the scale and theme, and empties the cache if either has changed.
     pub fn fit(&mut self, scale: f64, theme: Option<String>) {
         if self.scale != scale || self.theme != theme {
             *self = Sprites { scale, theme, made: Vec::new() };
         }
     }
 
-    /// The picture of a message. `samples` is a group inside of the stage, empty and unseen. Nothing if the browser has no
-    /// canvas.
+    /// Returns the sprite for a glyph, a direction and whether it is selected. `samples` is an empty, hidden
+    /// group in the cluster's SVG. `None` if the browser provides no canvas.
     pub fn of(&mut self, key: (Glyph, Heading, bool), samples: &Element) -> Option<Sprite> {
         if let Some((_, sprite)) = self.made.iter().find(|(made, _)| *made == key) {
             return Some(sprite.clone());
         }
+
         let sprite = self.make(Picture::new(&key.0, key.1), key.2, samples)?;
         if self.made.len() >= KEPT_MAX {
             self.made.clear();
@@ -55,8 +56,9 @@ impl Sprites {
         let canvas = canvas::create(2.0 * half, 2.0 * half)?;
         let context = canvas::context(&canvas)?;
         context.set_transform(self.scale, 0.0, 0.0, self.scale, half, half).ok()?;
+
         samples.set_attribute("class", if selected { "samples selected" } else { "samples" }).ok()?;
-        // All of them stand there together, so that the browser computes their styles once.
+        // Insert all parts before reading a style, so that the browser computes styles only once.
         let parts = picture.parts;
         let elements: Vec<Element> = parts.iter().filter_map(|part| sample(samples, part)).collect();
         for (part, element) in parts.iter().zip(&elements) {
@@ -67,7 +69,7 @@ impl Sprites {
     }
 }
 
-/// Puts a part into the page, to see what it looks like.
+/// Inserts a part into the page, so that its computed style can be read.
 fn sample(samples: &Element, part: &Part) -> Option<Element> {
     let tag = if matches!(part.ink, Ink::Path(_)) { "path" } else { "text" };
     let element = gloo_utils::document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag).ok()?;
@@ -88,6 +90,7 @@ fn paint(context: &CanvasRenderingContext2d, part: &Part, style: impl Fn(&str) -
             return canvas::text(context, &fill, text, 0.0, BASELINE);
         }
     };
+
     let Ok(path) = path else { return };
     if fill != "none" {
         context.fill_with_path_2d(&path);

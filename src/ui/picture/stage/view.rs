@@ -1,5 +1,5 @@
-//! What the stage shows: plain values, which are compared before anything is drawn anew. A run gives all of them
-//! (`source.rs`); the files of other systems give servers, with gaps.
+//! The plain data from which the cluster is drawn; it is compared to skip needless rendering. It comes from a
+//! run (`source.rs`) or, with gaps, from another system's imported files.
 
 use crate::raft::{Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, PacketName};
@@ -12,124 +12,114 @@ use yew::AttrValue;
 /// How a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// Tinted with the colour of its term.
+    /// A server's request, tinted with the colour of its term.
     Request,
-    /// Neutral.
+    /// A reply, in a neutral colour.
     Reply,
-    /// A copy of the first cell that it carries.
+    /// An AppendEntries, drawn like the cell of its first entry.
     Entry,
     /// A request of a client.
     Client,
-    /// An arrowhead without words, in a crowd.
+    /// An arrowhead without a label, used when there are many messages.
     Arrow,
     /// A faint arrowhead.
     Heartbeat,
 }
 
-/// What is written on a message.
+/// The text on a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Label {
     None,
-    /// A variant of `stage-message-word`.
+    /// A selector of the catalogue's message `stage-message-word`.
     Word(&'static str),
     /// A command, or a reply to one.
     Text(AttrValue),
 }
 
-/// What a message looks like.
+/// A message's shape, label and colour.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Glyph {
     pub shape: Shape,
     pub label: Label,
-    /// The term whose colour it has, if any.
+    /// The term whose colour the message has, if any.
     pub term: Option<Term>,
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PacketView {
-    /// Its name.
     pub name: PacketName,
-    /// How it is drawn.
     pub glyph: Glyph,
-    /// When it arrives.
     pub arrives_us: u64,
-    /// The fraction of its way at which it stands still, if it does. Then it is an element of the stage; what moves is painted.
+    /// The fraction of its path at which a stationary message is drawn, as SVG. `None` for a moving one,
+    /// which is painted on the canvas.
     pub stands: Option<f64>,
-    /// Whether it is held.
+    /// Whether the user is holding the message back.
     pub held: bool,
-    /// Whether it will fall off its way.
+    /// Whether the message will be lost, which is drawn as falling off its path.
     pub doomed: bool,
-    /// Whether it is selected.
     pub selected: bool,
 }
 
-/// A vote, inside a candidate.
+/// The status of one vote that a candidate has requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Vote {
-    /// Granted.
     Have,
-    /// Not answered yet.
     Coming,
-    /// Refused.
     No,
 }
 
-/// A message that waits for the disk.
+/// A message that will be sent once a disk write completes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WaitingView {
-    /// To whom it will go.
     pub to: ServerId,
-    /// How it is drawn.
     pub glyph: Glyph,
 }
 
-/// A server.
+/// A server, as the cluster view draws it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerView {
-    /// Which.
     pub id: ServerId,
-    /// Its name, if that is not its number.
+    /// The server's name, if it is not S1, S2 and so on.
     pub name: Option<AttrValue>,
-    /// Where it stands.
+    /// The position of the server's centre.
     pub place: Point,
-    /// Whether it runs.
+    /// Whether the server is running, rather than crashed.
     pub up: bool,
-    /// Whether it is paused.
     pub paused: bool,
-    /// What it is; logs of other systems may not say it.
+    /// The server's role, if known. Imported logs may not state it.
     pub role: Option<RoleName>,
     /// currentTerm, if it is known.
     pub term: Option<Term>,
-    /// commitIndex and the last index of its log, if they are known.
+    /// commitIndex and the last log index, if they are known.
     pub log: Option<(Index, Index)>,
-    /// What it is in the configuration in sight.
+    /// The server's membership in the displayed configuration.
     pub member: Place,
-    /// Its candidacy: one vote a voter.
+    /// For a candidate, the status of each voter's vote.
     pub votes: Vec<(ServerId, Vote)>,
-    /// The other server that it has voted for, while that matters.
+    /// The other server that this one has voted for, shown until it knows a leader.
     pub voted_for: Option<ServerId>,
-    /// Of a leader without a majority: how many voters it can exchange messages with.
+    /// For a leader that cannot reach a majority, how many voters it reaches.
     pub reaches: Option<Count>,
-    /// The part of a leader's snapshot that it has, of 1; where the whole is not known, a half.
+    /// The fraction of an incoming snapshot that has arrived, or one half if its size is unknown.
     pub snapshot: Option<f64>,
-    /// To whom it hands its leadership over.
+    /// The target of a leadership transfer in progress.
     pub handing: Option<ServerId>,
-    /// What is unusual about its machine, by its key in the catalogue.
+    /// The catalogue selector of a fault of the server's disk or clock.
     pub oddity: Option<&'static str>,
-    /// Whether the election timer runs. The painter reads how far it is, so a reset does not render the stage again.
+    /// Whether the election timer is running. Its progress is read in each frame instead, so a reset causes
+    /// no rendering.
     pub election: bool,
-    /// How many writes are under way.
+    /// The number of pending disk writes.
     pub writes: usize,
     /// Messages that wait for the disk.
     pub waiting: Vec<WaitingView>,
-    /// Messages that wait for the server to go on.
+    /// The number of messages that wait for a paused server to resume.
     pub inbox: usize,
-    /// Its first value, where a lesson shows values without logs.
+    /// The first key-value pair of the state machine, if a lesson shows values without logs.
     pub value: Option<String>,
-    /// Whether it is selected.
     pub selected: bool,
-    /// Whether it makes a promise broken.
+    /// Whether the server is involved in a violation of a property.
     pub accused: bool,
 }
 
@@ -163,7 +153,7 @@ impl ServerView {
         }
     }
 
-    /// Its name.
+    /// Returns the name to display, shortened if it is long.
     #[must_use]
     pub fn name(&self) -> String {
         self.name.as_ref().map_or_else(|| self.id.to_string(), |name| words::clip_name(name, 9))
@@ -173,65 +163,55 @@ impl ServerView {
 /// A link between two servers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkView {
-    /// One end.
     pub a: ServerId,
-    /// The other.
     pub b: ServerId,
     /// Whether messages from `a` to `b` are cut off.
     pub cut_ab: bool,
     /// Whether messages from `b` to `a` are cut off.
     pub cut_ba: bool,
-    /// Whether a wall stands between its ends.
+    /// Whether a partition line is drawn between the two servers.
     pub walled: bool,
     /// Whether a leader or a candidate is at one end.
     pub used: bool,
-    /// Whether it is selected.
     pub selected: bool,
 }
 
-/// A client.
+/// A client, as the cluster view draws it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientView {
-    /// Which.
     pub id: ClientId,
-    /// Whom it believes to lead.
+    /// The server to which the client sends its requests.
     pub believes: ServerId,
-    /// What it asks, or what it heard last; nothing before its first request.
+    /// The pending request, or the last request with its result. `None` before the first request.
     pub says: Option<String>,
-    /// Whether the answer that it heard last violates linearizability.
+    /// Whether the client's last result violates linearizability.
     pub is_misled: bool,
-    /// Whether it waits for a reply, with its timer running.
+    /// Whether the client is waiting for a reply, with its timer running.
     pub waits: bool,
-    /// How many requests wait behind that one.
+    /// The number of requests queued behind the current one.
     pub queue: usize,
-    /// Whether it is selected.
     pub selected: bool,
 }
 
-/// The whole stage.
+/// Everything that the cluster view draws.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StageView {
-    /// Its measures.
     pub geometry: Geometry,
-    /// Where everything stands.
     pub places: Places,
-    /// The servers.
     pub servers: Vec<ServerView>,
-    /// The links.
     pub links: Vec<LinkView>,
-    /// The clients.
     pub clients: Vec<ClientView>,
-    /// The messages that stand still, if they are drawn one by one: all of them while time does.
+    /// The stationary messages. While the run is paused, these are all messages in flight.
     pub packets: Vec<PacketView>,
-    /// How many more there are than are drawn.
+    /// The number of messages in flight beyond the limit of those drawn.
     pub more: usize,
-    /// Whether messages are drawn as flow.
+    /// Whether playback is so fast that lines of traffic replace single messages.
     pub flow: bool,
     /// Whether the configuration is joint.
     pub joint: bool,
 }
 
-/// How much of a span is over.
+/// Returns the fraction of a time span that has elapsed at `now_us`, from 0 to 1.
 pub fn fraction(from_us: u64, to_us: u64, now_us: f64) -> f64 {
     if to_us <= from_us {
         return 1.0;

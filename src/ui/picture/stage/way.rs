@@ -1,34 +1,34 @@
-//! Where a message is on its way, and how it looks there.
+//! Computes a message's position, size and opacity along its path, and which message a click selects.
 
 use super::view::PacketView;
 use crate::sim::PacketName;
 use crate::ui::picture::geometry::{Point, Way};
 
-/// From this fraction of its way on, a doomed message falls.
+/// The fraction of its path at which a message that will be lost starts to fall.
 const FALLS_FROM: f64 = 0.45;
-/// How far it gets while it falls, as a fraction of its way, and how deep.
+/// How far a falling message still travels, as a fraction of its path, and how far it drops.
 const FALL: (f64, f64) = (0.06, 70.0);
 
-/// A message at a moment.
+/// How a message is drawn in one frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pose {
-    /// Where.
     pub at: Point,
-    /// Its size, of 1.
+    /// The size, where 1 is normal.
     pub scale: f64,
-    /// How much of it is left to see, of 1.
     pub opacity: f64,
 }
 
-/// A message at a fraction of its way. With less motion it takes three steps.
+/// Returns a message's pose at the fraction `part` of its path. With `steps` (reduced motion), it jumps
+/// between three positions.
 pub fn pose(packet: &PacketView, way: Way, part: f64, steps: bool) -> Pose {
-    // Copies travel beside their original.
+    // Duplicates of a message travel beside the original.
     let beside = f64::from(packet.name.copy) * 20.0;
     let on_way = |part| way.at(part).moved(beside * 0.6, beside);
     let part = if steps && packet.stands.is_none() { (part * 3.0).floor().min(2.0) / 2.0 } else { part };
     if !packet.doomed || part <= FALLS_FROM {
         return Pose { at: on_way(part), scale: 1.0, opacity: 1.0 };
     }
+
     let fallen = ((part - FALLS_FROM) / (1.0 - FALLS_FROM)).powi(2);
     let at = on_way(FALLS_FROM + FALL.0 * fallen).moved(0.0, FALL.1 * fallen);
     Pose { at, scale: 1.0 - 0.55 * fallen, opacity: 1.0 - 0.95 * fallen }
@@ -39,12 +39,12 @@ pub fn pose(packet: &PacketView, way: Way, part: f64, steps: bool) -> Pose {
 pub struct Pile(pub Vec<(PacketView, f64)>);
 
 impl Pile {
-    /// The message `steps` after the selected one, so that one click after another reaches them all. If none of them is selected,
-    /// the nearest one.
+    /// Returns the message `steps` after the selected one, so that repeated clicks cycle through all. If none
+    /// is selected, returns the nearest.
     pub fn pick(&self, steps: usize) -> Option<PacketName> {
         let picked = match self.0.iter().position(|(packet, _)| packet.selected) {
             Some(selected) => self.0.get((selected + steps) % self.0.len()),
-            // The last one is drawn on top.
+            // On a tie prefer the last message, which is drawn on top.
             None => self.0.iter().rev().min_by(|a, b| a.1.total_cmp(&b.1)),
         };
         picked.map(|(packet, _)| packet.name)

@@ -1,54 +1,51 @@
-//! The colours of the page's tokens, for a canvas: it takes no variables.
+//! Reads the theme's colours from hidden elements, since a canvas cannot use CSS variables.
 
 use crate::ui::browser::dom;
 use crate::ui::words::{TERM_CLASSES, term_colour};
 use web_sys::Element;
 
-/// A fill and what is written on it.
+/// A background colour, and the colour of text on it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Pair {
-    /// The fill.
     pub fill: String,
-    /// What is written on it.
     pub ink: String,
 }
 
-/// The colours of a tape.
+/// The colours of the term history in the current theme.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Colours {
-    /// By term: 0, and then in turns.
+    /// The colours of term 0, followed by those that later terms cycle through.
     pub terms: Vec<Pair>,
-    /// What is written beside the lanes.
+    /// The colour of ordinary text.
     pub ink: String,
-    /// Less important.
+    /// The colour of secondary text.
     pub soft: String,
-    /// Fine lines.
+    /// The colour of grid lines.
     pub line: String,
-    /// What lies under everything.
+    /// The background colour.
     pub ground: String,
-    /// Outlines.
     pub outline: String,
-    /// Trouble.
+    /// The colour of crashes, cut links and violations.
     pub bad: String,
-    /// What is safe.
+    /// The colour of commits.
     pub good: String,
-    /// What a person did.
+    /// The colour of the user's actions and selection.
     pub accent: String,
-    /// What is uncertain.
+    /// The colour of pauses, deletions, snapshots and unanswered requests.
     pub warn: String,
 }
 
-/// The classes whose colours are read after those of terms, in the order in which they stand in the page.
+/// The CSS classes of the colours other than those of terms, in document order.
 const OTHERS: [&str; 9] =
     ["of-ink", "of-soft", "of-line", "of-ground", "of-outline", "of-bad", "of-good", "of-accent", "of-warn"];
 
-/// The classes whose colours are read, in the order in which they stand in the page.
+/// Returns the CSS class of each hidden element whose colours are read, in document order.
 pub fn swatches() -> impl Iterator<Item = &'static str> {
     TERM_CLASSES.into_iter().chain(OTHERS)
 }
 
 impl Colours {
-    /// Reads the colours from the elements of [`swatches`]; nothing when they are not in the page.
+    /// Reads the colours from the elements of [`swatches`]. Returns `None` if some are missing.
     #[must_use]
     pub fn read(swatches: &[Element]) -> Option<Colours> {
         let pairs: Vec<Pair> = swatches.iter().map(pair).collect();
@@ -58,7 +55,7 @@ impl Colours {
         Some(Colours { terms: terms.to_vec(), ink, soft, line, ground, outline, bad, good, accent, warn })
     }
 
-    /// The colours of a term, as `words::term_class` has them.
+    /// Returns the colours of a term, which match its CSS class elsewhere on the page.
     #[must_use]
     pub fn term(&self, term: u64) -> &Pair {
         &self.terms[term_colour(term)]

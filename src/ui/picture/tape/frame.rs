@@ -1,21 +1,22 @@
-//! Where the parts of the tape stand, in CSS pixels. Nothing here knows a browser.
+//! The sizes and positions of the term history's parts, in CSS pixels.
 
 use crate::raft::RoleName;
 
-/// The names of the servers stand left of the lanes.
+/// The space for the servers' names, left of the lanes.
 pub const GUTTER: f64 = 30.0;
-/// What is free at the right.
+/// The margin to the right of the lanes.
 const MARGIN: f64 = 6.0;
-/// The strip above the lanes: actions and violations.
+/// The height of the strip above the lanes, which shows actions and violations.
 pub const STRIP: f64 = 13.0;
-/// The strip below the lanes: commits and snapshots.
+/// The height of the strip below the lanes, which shows commits and snapshots.
 pub const COMMITS: f64 = 10.0;
-/// The scale below everything.
+/// The height of the time axis.
 pub const AXIS: f64 = 17.0;
-/// Between two lanes.
+/// The gap between two lanes.
 pub const GAP: f64 = 2.0;
 
-/// How much of a lane's height the bar of a role takes: roles are told apart without their colour.
+/// Returns the height of a role's bar as a fraction of its lane, so that roles can be distinguished without
+/// colour.
 #[must_use]
 pub fn share(role: RoleName) -> f64 {
     match role {
@@ -26,21 +27,20 @@ pub fn share(role: RoleName) -> f64 {
     }
 }
 
-/// The measures of a tape.
+/// The dimensions of the term history.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
-    /// How wide it is.
     pub width: f64,
-    /// How many lanes it has.
+    /// The number of lanes.
     pub lanes: usize,
-    /// How high a lane is.
+    /// The height of one lane.
     pub lane: f64,
     /// Whether all servers share one lane, which shows only candidates and leaders.
     pub folded: bool,
 }
 
 impl Frame {
-    /// The measures of a tape of that width; `low` where there is little room in height.
+    /// Returns the dimensions with a lane for each server. `low` asks for thin lanes, for a low window.
     #[must_use]
     pub fn new(width: f64, lanes: usize, low: bool) -> Frame {
         let lane = match (lanes, low) {
@@ -51,43 +51,43 @@ impl Frame {
         Frame { width, lanes, lane, folded: false }
     }
 
-    /// The measures of a folded tape of that width. The style sheets keep room for its height.
+    /// Returns the dimensions with one shared lane. The style sheets reserve the same height.
     #[must_use]
     pub fn folded(width: f64) -> Frame {
         Frame { width, lanes: 1, lane: 14.0, folded: true }
     }
 
-    /// How wide the run is drawn.
+    /// Returns the width of the lanes, without names and margin.
     #[must_use]
     pub fn plot(&self) -> f64 {
         (self.width - GUTTER - MARGIN).max(1.0)
     }
 
-    /// How high it is.
+    /// Returns the total height, including the axis.
     #[must_use]
     pub fn height(&self) -> f64 {
         self.axis() + AXIS
     }
 
-    /// Where a lane begins.
+    /// Returns the y coordinate of a lane's top.
     #[must_use]
     pub fn top(&self, lane: usize) -> f64 {
         STRIP + lane as f64 * (self.lane + GAP)
     }
 
-    /// Where the strip of commits begins.
+    /// Returns the y coordinate of the strip of commits.
     #[must_use]
     pub fn commits(&self) -> f64 {
         self.top(self.lanes)
     }
 
-    /// Where the scale begins.
+    /// Returns the y coordinate of the time axis.
     #[must_use]
     pub fn axis(&self) -> f64 {
         self.commits() + COMMITS
     }
 
-    /// The server's lane at that height. In a folded tape, no server has one.
+    /// Returns the index of the server whose lane is at `y`. Always `None` if the servers share one lane.
     #[must_use]
     pub fn lane_at(&self, y: f64) -> Option<usize> {
         let lane = (y - STRIP + GAP / 2.0) / (self.lane + GAP);

@@ -1,4 +1,4 @@
-//! Buttons that go from landmark to landmark, of the sort that was chosen.
+//! Buttons that jump to the previous or next event of a chosen kind, such as an election or a commit.
 
 use crate::i18n::say;
 use crate::timeline::Landmark;
@@ -8,7 +8,7 @@ use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
 use yew::prelude::*;
 
-/// What one goes to, and its name in the catalogue.
+/// The kinds of events to jump to, each with its selector in the message catalogue.
 const JUMPS: [(Landmark, &str); 8] = [
     (Landmark::Leader, "leader"),
     (Landmark::Commit, "commit"),
@@ -20,7 +20,7 @@ const JUMPS: [(Landmark, &str); 8] = [
     (Landmark::Event, "event"),
 ];
 
-/// One pair of buttons, and what they go to.
+/// The previous and next buttons, with a list to choose the kind of event.
 #[component]
 pub fn Jumps() -> Html {
     let tank = use_tank();

@@ -1,4 +1,4 @@
-//! Single events near the moment, where the tape is so close that each has its place.
+//! Shows single events near the current moment as dots, when the term history is zoomed in far enough.
 
 use super::frame::Frame;
 use super::view::TapeView;
@@ -10,12 +10,12 @@ use std::sync::Arc;
 /// How many events before and after the moment are examined.
 const REACH: u64 = 400;
 
-/// What a dot stands for.
+/// The kind of event that a dot shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A message has arrived.
     Delivered,
-    /// A message has not.
+    /// A message was dropped.
     Dropped,
     /// A timer has fired.
     Fired,
@@ -23,25 +23,23 @@ pub enum Kind {
     Synced,
 }
 
-/// An event on a lane.
+/// An event, drawn as a dot on its server's lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Where, in pixels.
+    /// The horizontal position, in pixels.
     pub x: f64,
-    /// On which lane.
     pub lane: usize,
-    /// What it stands for.
     pub kind: Kind,
 }
 
-/// The events around the moment, with the moment for which they were fetched.
+/// A cache of the events around the current moment.
 #[derive(Clone, Debug, Default)]
 pub struct Near {
     of: Option<(u64, u64, u64)>,
     events: Vec<Arc<Event>>,
 }
 
-/// Whether single events have room in a window.
+/// Returns whether the visible range is short enough to show single events.
 fn is_close(window: &Window) -> bool {
     match window.measure {
         Measure::Time => window.span <= 150_000.0,
@@ -67,8 +65,9 @@ fn kind(event: &Event) -> Option<(Kind, ServerId)> {
 }
 
 impl Near {
-    /// Fetches what is near, unless that is known. While time goes by, only what has happened: to bring
-    /// back what comes may take a replay. `events(from, to, limit)` returns at most `limit` events of that range.
+    /// Loads the events around the current moment, unless they are cached. During playback it loads only past
+    /// events, since later ones may need a replay. `events(from, to, limit)` returns at most `limit` events
+    /// of that range.
     pub fn fetch(
         &mut self,
         view: &TapeView,
@@ -79,6 +78,7 @@ impl Near {
             *self = Near::default();
             return;
         }
+
         let now = view.events;
         let to = if view.playing { now } else { now.saturating_add(REACH).min(view.events_known) };
         let of = Some((view.generation, now, to));
@@ -87,12 +87,12 @@ impl Near {
         }
     }
 
-    /// Tells one fetch from another.
+    /// Returns a value that changes when another range of events is loaded.
     pub fn stamp(&self) -> u64 {
         self.of.map_or(0, |(_, now, to)| now ^ to << 32)
     }
 
-    /// Their dots in a window.
+    /// Returns the dots that are visible in `window`.
     pub fn dots(&self, window: &Window) -> impl Iterator<Item = Dot> {
         self.events.iter().filter_map(|event| {
             let (kind, id) = kind(event)?;
@@ -101,7 +101,7 @@ impl Near {
         })
     }
 
-    /// The event that is pointed at, in a frame.
+    /// Returns the event whose dot is under the pointer, if any.
     pub fn pointed(&self, window: &Window, frame: Frame, x: f64, y: f64) -> Option<&Arc<Event>> {
         let lane = frame.lane_at(y)?;
         let distance = |event: &Event| (window.x(place(event, window.measure)) - x).abs();

@@ -1,5 +1,5 @@
-//! Paints a picture of a tape onto a canvas. A server's role is shown by height and pattern, its
-//! term by colour, and both by a label where there is room.
+//! Paints the term history on a canvas. A server's role is shown by a bar's height and pattern, its term by
+//! colour, and both by a label where there is room.
 
 use super::colours::Colours;
 use super::frame::{AXIS, COMMITS, Frame, GUTTER, STRIP, share};
@@ -15,37 +15,36 @@ use std::cell::Cell;
 use std::f64::consts::TAU;
 use web_sys::CanvasRenderingContext2d as Context;
 
-/// No label fits into a stretch that is shorter than this.
+/// The minimum width of a bar with a label.
 const LABEL_MIN: f64 = 22.0;
-/// From one line of a hatching to the next.
+/// The distance between the lines of a hatching.
 const HATCH: f64 = 6.0;
 /// How wide the tick of a commit is.
 const TICK: f64 = 1.5;
-/// A cross needs so much room.
+/// The minimum distance between two crosses that mark crashes.
 const CROSS: f64 = 8.0;
 /// The two fonts. Their capitals and digits fit into the lowest lane.
 const PLAIN: &str = "500 12px system-ui";
 const BOLD: &str = "700 12px system-ui";
 
-/// A canvas that is painted on, in CSS pixels.
+/// Paints one frame of the term history, in CSS pixels.
 pub struct Painter<'a> {
     context: &'a Context,
     colours: &'a Colours,
     frame: Frame,
-    /// What stands where the run is not known yet.
+    /// The label of the part of the run that has not been replayed yet.
     unknown: &'a str,
-    /// The font in force: to set one has the browser look at styles, even if it is the same.
+    /// The current font. It is cached because setting a font recomputes styles, even if it is unchanged.
     font: Cell<&'static str>,
 }
 
 impl<'a> Painter<'a> {
-    /// Paints on this canvas with these colours.
     #[must_use]
     pub fn new(context: &'a Context, colours: &'a Colours, frame: Frame, unknown: &'a str) -> Painter<'a> {
         Painter { context, colours, frame, unknown, font: Cell::new("") }
     }
 
-    /// Paints everything anew.
+    /// Clears the canvas and paints the whole chart.
     pub fn paint(
         &self,
         picture: &Picture,
@@ -59,11 +58,12 @@ impl<'a> Painter<'a> {
         if !frame.folded {
             self.names(places.selected);
         }
+
         c.save();
         c.begin_path();
         c.rect(GUTTER, 0.0, frame.plot(), frame.height());
         c.clip();
-        // What follows is painted where the window is.
+        // From here on, x is relative to the left edge of the lanes.
         if c.translate(GUTTER, 0.0).is_ok() {
             self.unknown(window, places);
             self.scale(window);
@@ -104,7 +104,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// What was not replayed yet.
+    /// Hatches the part of the run that has not been replayed yet.
     fn unknown(&self, window: &Window, places: &Places) {
         let from = window.x(places.known).max(0.0);
         let to = window.x(places.end).min(self.frame.plot());
@@ -132,9 +132,10 @@ impl<'a> Painter<'a> {
             canvas::line(c, &[(x, from), (x, to)]);
         }
         canvas::stroke(c, &self.colours.line, 1.0);
+
         for tick in ticks {
             if let Some(label) = tick.label {
-                // The first and the last stay inside.
+                // Keep the first and last labels inside the chart.
                 let half = label.len() as f64 * 4.0;
                 let x = tick.x.clamp(half, (self.frame.plot() - half).max(half));
                 canvas::text(c, &self.colours.soft, &label, x, y + AXIS - 6.0);
@@ -160,7 +161,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// The only lane of a folded tape. Leaders cover candidates, and later terms cover earlier ones.
+    /// Paints all servers into one lane. Leaders cover candidates, and later terms cover earlier ones.
     fn shared_lane(&self, picture: &Picture) {
         let shown = picture.lanes.iter().flatten().filter(|stretch| {
             let Standing { life, role, .. } = stretch.point.what;
@@ -172,7 +173,8 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// A server that runs: a leader's bar fills the lane, a candidate's is hatched, a follower's is low.
+    /// Paints a running server: a leader's bar fills the lane, a candidate's is hatched, and a follower's is
+    /// low.
     fn running(&self, lane: usize, stretch: &Stretch<Standing>, alpha: f64) {
         let (c, full) = (self.context, self.frame.lane);
         let Standing { role, term, .. } = stretch.point.what;
@@ -180,12 +182,13 @@ impl<'a> Painter<'a> {
         let part = share(role);
         let (top, height) = (self.frame.top(lane) + full * (1.0 - part), full * part);
         let width = (stretch.end - stretch.x).max(1.0);
+
         c.set_global_alpha(alpha);
         canvas::fill_rect(c, &pair.fill, stretch.x, top, width, height);
         match role {
             RoleName::Candidate => self.hatch(stretch.x, stretch.end, top, height, &pair.ink),
             RoleName::PreCandidate => {
-                // Nothing has changed yet: hollow.
+                // A pre-candidate has not raised its term yet, so its bar is hollow.
                 c.set_fill_style_str(&self.colours.ground);
                 c.fill_rect(stretch.x + 1.0, top + 1.5, (width - 2.0).max(0.0), height - 3.0);
             }
@@ -193,8 +196,9 @@ impl<'a> Painter<'a> {
             _ => {}
         }
         c.set_global_alpha(1.0);
+
         if stretch.begins && width > 2.5 {
-            // Where two terms of like colour meet, a line parts them.
+            // Draw a separator, since adjacent terms may have similar colours.
             canvas::fill_rect(c, &self.colours.outline, stretch.x, self.frame.top(lane), 1.0, full);
         }
         self.label(lane, stretch, role);
@@ -207,14 +211,16 @@ impl<'a> Painter<'a> {
         c.stroke_rect(stretch.x + 0.5, top + 0.5, stretch.end - stretch.x - 1.0, height - 1.0);
     }
 
-    /// The role and the term, or the term alone, as there is room. A letter for the role would not do: C1 is a client.
+    /// Labels a bar with role and term, or only the term, as space allows. Roles are not abbreviated, since
+    /// C1 names a client.
     fn label(&self, lane: usize, stretch: &Stretch<Standing>, role: RoleName) {
-        // What began before the left edge is labelled at the edge.
+        // A bar that starts before the left edge is labelled at that edge.
         let room = stretch.end - stretch.x;
-        // In a folded tape, the labels of rival candidates would lie on each other.
+        // In a shared lane, the labels of rival candidates would overlap.
         if room < LABEL_MIN || (self.frame.folded && role != RoleName::Leader) {
             return;
         }
+
         let term = stretch.point.what.term;
         let badge = say!("stage-term", term).to_string();
         let named = || format!("{} {badge}", say!("stage-role", role = role_key(role)));
@@ -222,6 +228,7 @@ impl<'a> Painter<'a> {
         let needed = |text: &String| text.len() as f64 * 7.5 + 7.0;
         let Some(text) = texts.into_iter().flatten().find(|text| needed(text) <= room) else { return };
         let needed = needed(&text);
+
         let c = self.context;
         c.set_text_align("left");
         self.font(if role == RoleName::Follower { PLAIN } else { BOLD });
@@ -236,18 +243,19 @@ impl<'a> Painter<'a> {
             }
             canvas::text(c, &pair.ink, &text, stretch.x + 4.0, middle);
         } else if self.frame.lane >= 12.0 {
-            // The bar is lower than the text, so it leaves a gap for it.
+            // The bar is lower than the text, so clear a gap in it for the label.
             canvas::fill_rect(c, &self.colours.ground, stretch.x, top, needed - 1.0, self.frame.lane);
             canvas::text(c, &self.colours.ink, &text, stretch.x + 3.0, middle);
         }
     }
 
-    /// A paused server: pale, with two bars.
+    /// Paints a paused server as a pale bar with a pause symbol.
     fn paused(&self, lane: usize, stretch: &Stretch<Standing>) {
         self.running(lane, stretch, 0.4);
         if stretch.end - stretch.x < 24.0 {
             return;
         }
+
         let (c, x) = (self.context, stretch.end - 9.0);
         let top = self.frame.top(lane) + 2.0;
         c.set_fill_style_str(&self.colours.warn);
@@ -255,7 +263,7 @@ impl<'a> Painter<'a> {
         c.fill_rect(x + 4.5, top, 2.5, self.frame.lane - 4.0);
     }
 
-    /// A crashed server: nothing but a broken line.
+    /// Paints a crashed server as a dashed line.
     fn stopped(&self, lane: usize, stretch: &Stretch<Standing>) {
         if stretch.point.what.life == Life::Retired {
             return;
@@ -266,6 +274,7 @@ impl<'a> Painter<'a> {
             c.fill_rect(stretch.x, self.frame.top(lane), (stretch.end - stretch.x).max(1.0), self.frame.lane);
             return;
         }
+
         c.begin_path();
         let (mut x, dash) = (stretch.x, 3.0);
         while x < stretch.end {
@@ -283,13 +292,14 @@ impl<'a> Painter<'a> {
         canvas::stroke(c, &self.colours.bad, if heavy { 3.0 } else { 2.0 });
     }
 
-    /// Slanted lines, all in one grid so that neighbours fit.
+    /// Hatches a rectangle. All hatchings share one grid, so that adjacent ones line up.
     fn hatch(&self, from: f64, to: f64, top: f64, height: f64, colour: &str) {
         let c = self.context;
         c.save();
         c.begin_path();
         c.rect(from, top, to - from, height);
         c.clip();
+
         c.begin_path();
         let mut x = (from / HATCH).floor() * HATCH;
         while x < to + height {
@@ -300,7 +310,7 @@ impl<'a> Painter<'a> {
         c.restore();
     }
 
-    /// Who gets the log without a vote, and who is no member: a line above the lane, dotted or none.
+    /// Fades the lanes of servers while they are not voters.
     fn memberships(&self, known: &[Stretch<InForce>]) {
         let c = self.context;
         for stretch in known {
@@ -309,7 +319,7 @@ impl<'a> Painter<'a> {
                 if configuration.all_voters().contains(id) {
                     continue;
                 }
-                // Pale: what it does counts for nothing.
+                // Learners fade slightly, and servers outside the configuration more.
                 c.set_global_alpha(if configuration.learners.contains(id) { 0.35 } else { 0.7 });
                 c.set_fill_style_str(&self.colours.ground);
                 let width = stretch.end - stretch.x;
@@ -319,8 +329,8 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Who is cut off: hatched, those of the smaller sides; and a line above whoever is cut off from one
-    /// server only.
+    /// Paints network faults: hatches the servers outside the largest side of a partition, and draws a line
+    /// above other servers that have a cut link.
     fn cuts(&self, cuts: &[Stretch<Cuts>]) {
         let servers = self.frame.lanes as u8;
         for stretch in cuts {
@@ -338,7 +348,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Where a log lost entries: a bite out of its lane.
+    /// Marks each truncation of a log with a notch in the server's lane.
     fn deletions(&self, picture: &Picture) {
         let c = self.context;
         for spot in of(picture, Class::Deleted) {
@@ -360,10 +370,11 @@ impl<'a> Painter<'a> {
         c.set_stroke_style_str(if kind == Kind::Dropped { &self.colours.bad } else { &self.colours.ink });
         c.set_fill_style_str(if kind == Kind::Delivered { &self.colours.ink } else { &self.colours.ground });
         c.set_line_width(1.25);
+
         c.begin_path();
         match kind {
             Kind::Delivered | Kind::Fired => {
-                // A circle of any size can be drawn.
+                // `arc` fails only for a negative radius.
                 let _ = c.arc(x, y, r, 0.0, TAU);
             }
             Kind::Synced => c.rect(x - 2.0, y - 2.0, 4.0, 4.0),
@@ -376,13 +387,13 @@ impl<'a> Painter<'a> {
     fn commits(&self, picture: &Picture) {
         let (c, top) = (self.context, self.frame.commits());
         c.set_fill_style_str(&self.colours.good);
-        // Ticks that touch and are of one height are painted as one bar: from afar there are hundreds.
+        // Merge adjacent ticks of equal height into one bar, since a long run has hundreds.
         let mut bar: Option<(f64, f64, f64)> = None;
         let paint = |(x, end, height): (f64, f64, f64)| {
             c.fill_rect(x, top + COMMITS - 1.0 - height, end - x, height);
         };
         for spot in of(picture, Class::Commit) {
-            // More in one pixel is higher.
+            // A tick is higher if more commits fall into its pixel.
             let height = (COMMITS - 2.0) * (0.7 + 0.3 * (f64::from(spot.merged.min(4)) / 4.0));
             bar = match bar {
                 Some((x, end, high)) if high == height && spot.x <= end + 0.5 => {
@@ -395,6 +406,7 @@ impl<'a> Painter<'a> {
             };
         }
         bar.into_iter().for_each(paint);
+
         c.set_fill_style_str(&self.colours.warn);
         for spot in of(picture, Class::Snapshot) {
             let y = top + COMMITS - 6.0;
@@ -402,21 +414,22 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// What stands above the lanes: actions, requests that were not served, violations.
+    /// Paints the strip above the lanes: actions, unanswered requests and violations.
     fn above(&self, picture: &Picture) {
         let c = self.context;
         let wedge = |x: f64, r: f64| {
             c.begin_path();
             canvas::polygon(c, &[(x - r, STRIP - 8.0), (x + r, STRIP - 8.0), (x, STRIP - 5.0 + r)]);
         };
+
         for spot in of(picture, Class::Unserved) {
             c.begin_path();
-            // A circle of any size can be drawn.
+            // `arc` fails only for a negative radius.
             let _ = c.arc(spot.x, STRIP - 6.0, 2.5, 0.0, TAU);
             canvas::stroke(c, &self.colours.warn, 1.5);
         }
         for spot in of(picture, Class::Scheduled) {
-            // Hollow: nobody's hand did it.
+            // Scheduled faults are hollow, to distinguish them from the user's actions.
             wedge(spot.x, 3.0);
             canvas::stroke(c, &self.colours.accent, 1.0);
         }
@@ -435,7 +448,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// A broken promise: a line through everything, with a flag.
+    /// Marks a violation with a flag, and a line across all lanes.
     fn violation(&self, spot: &Spot) {
         let c = self.context;
         canvas::fill_rect(c, &self.colours.bad, spot.x - 1.0, 0.0, 2.0, self.frame.axis());
@@ -456,7 +469,7 @@ impl<'a> Painter<'a> {
         let c = self.context;
         c.begin_path();
         canvas::line(c, &[(x, STRIP), (x, self.frame.axis())]);
-        // A path that parts from another.
+        // A fork symbol marks where this branch leaves its parent.
         canvas::line(c, &[(x - 6.0, 1.5), (x, STRIP), (x + 6.0, 1.5)]);
         canvas::stroke(c, &self.colours.accent, 1.5);
     }

@@ -1,7 +1,8 @@
-//! What the tape remembers between frames: the window, what was painted, and what the fingers do.
+//! The term history's state between frames: the visible range, the last painted frame, and any drag in
+//! progress.
 //!
-//! **Nothing of it is rendered by Yew**: a frame writes the canvas, two transforms and, now and then, what a
-//! screen reader says. What did not change is not painted again.
+//! **Yew renders none of this.** A frame updates the canvas, two transforms and, occasionally, the text for
+//! screen readers, and only if they have changed.
 
 use super::colours::Colours;
 use super::frame::{AXIS, Frame, GUTTER};
@@ -17,45 +18,47 @@ use crate::ui::browser::{canvas, dom};
 use crate::ui::tank::Tank;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
 
-/// The part of the width where the moment stays while the tape follows it.
+/// The fraction of the width at which the playhead stays while the chart scrolls with it.
 const FOLLOWED_AT: f64 = 0.9;
-/// With less motion the tape turns over like a page, and the moment begins anew here.
+/// With reduced motion, the chart scrolls a page at a time, and the playhead restarts at this fraction of the
+/// width.
 const TURNED_TO: f64 = 0.2;
-/// In how many steps the window grows to its usual span: with motion, and with less.
+/// The number of steps in which the visible range grows to its usual span: normally, and with reduced motion.
 const GROWTH: (f64, f64) = (500.0, 4.0);
-/// What is said of the moment is renewed so often while time goes by, in real milliseconds.
+/// The interval between updates of the screen reader's text during playback, in real milliseconds.
 const SAID_MS: f64 = 700.0;
 
-/// What a pressed pointer does.
+/// The effect of the drag in progress.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Grip {
-    /// It takes the moment along.
+    /// The drag moves the playhead.
     Scrub,
-    /// It takes the tape along, from this window and this x; or it only clicks, as long as it has not moved.
+    /// The drag scrolls the chart. Holds the range and x at its start, and whether it has moved too far to be
+    /// a click.
     Pan(Window, f64, bool),
-    /// Two fingers: their distance and the middle between them, when they began.
+    /// Two fingers zoom. Holds the range, their distance and their midpoint at the start.
     Pinch(Window, f64, f64),
 }
 
-/// What was painted last: as long as it is the same, nothing is painted.
+/// The inputs of the last painted frame. The canvas is repainted only if they change.
 #[derive(Clone, Debug, PartialEq)]
 struct Painted {
     window: Window,
     frame: Frame,
     places: Places,
-    /// How much there is on the tape, if its end is in sight.
+    /// The number of changes in the history, or 0 if its end is out of view.
     changes: usize,
-    /// The moment, where single events around it are shown.
+    /// Identifies the events that are shown as dots.
     near: u64,
     generation: u64,
     theme: Option<String>,
     dark: bool,
 }
 
-/// The elements of the tape.
+/// The DOM elements of the term history.
 #[derive(Clone)]
 pub struct Elements {
-    /// Around everything: the slider.
+    /// The slider, which contains all other elements.
     pub root: Element,
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
@@ -65,7 +68,7 @@ pub struct Elements {
 }
 
 impl Elements {
-    /// Finds them in the page.
+    /// Finds the elements inside `root`.
     pub fn find(root: &Element) -> Option<Elements> {
         let canvas: HtmlCanvasElement = dom::find(root, "canvas")?;
         Some(Elements {
@@ -79,18 +82,18 @@ impl Elements {
     }
 }
 
-/// The tape as it is looked at.
+/// The visible range of the term history, with its painting and pointer state.
 pub struct Scope {
     elements: Option<Elements>,
     colours: Option<(Option<String>, bool, Colours)>,
-    /// What is in sight. Its width is that of the plot.
+    /// The visible range of the run. Its width is that of the lanes.
     window: Window,
     width: f64,
-    /// Whether the window follows the moment.
+    /// Whether the chart scrolls to follow the playhead.
     pub follows: bool,
-    /// Whether the window grows with a short run: it does until the user zooms or moves the tape.
+    /// Whether the visible range grows with a short run. It does until the user zooms or scrolls.
     grows: bool,
-    /// Whether there is little room in height.
+    /// Whether the browser's window is small, so that lanes must be thin.
     pub low: bool,
     /// Whether all servers share one lane.
     pub folded: bool,
@@ -98,13 +101,13 @@ pub struct Scope {
     pub dark: bool,
     painted: Option<Painted>,
     near: Near,
-    /// Where the moment was in the frame before.
+    /// The playhead's position in the previous frame.
     head: f64,
-    /// The pixels of the line at the moment, and of the end of the veil, as they were last written.
+    /// The x coordinates of the playhead and of the end of the shaded future, as last written to the DOM.
     placed: Option<(f64, f64)>,
     said_ms: f64,
     said: String,
-    /// What is painted where nothing is known yet: it is the same in each frame.
+    /// The label of the part that has not been replayed yet, translated once rather than in each frame.
     unknown: String,
     pointers: Vec<(i32, f64)>,
     grip: Option<Grip>,
@@ -136,9 +139,9 @@ impl Default for Scope {
     }
 }
 
-// To look.
+// Painting.
 impl Scope {
-    /// The elements are these now, so wide.
+    /// Sets the DOM elements and their width, and forces a repaint.
     pub fn take(&mut self, elements: Option<Elements>, width: f64) {
         self.elements = elements;
         self.width = width;
@@ -150,27 +153,30 @@ impl Scope {
         if self.folded { Frame::folded(self.width) } else { Frame::new(self.width, lanes, self.low) }
     }
 
-    /// Where the run is, as this tape measures it.
+    /// Returns the playhead's position in the unit of the current axis.
     fn position(&self, tank: &Tank) -> Position {
         source::with_view(tank, self.window.measure, |view| view.position)
     }
 
-    /// Brings everything up to this moment.
+    /// Updates the canvas, the playhead and the screen reader's text for the current moment.
     pub fn paint(&mut self, tank: &Tank, passed_ms: f64) {
         let Some(elements) = self.elements.clone() else { return };
         if self.width < 1.0 {
             return;
         }
+
         source::with_view(tank, self.window.measure, |view| {
             let run = view.position;
             let frame = self.frame(view.tape.lanes().len());
             self.window.width = frame.plot();
-            // Who goes somewhere wants to see it; who only moves the tape does not want it back.
+
+            // Scroll to the playhead after the user seeks, but not after they merely scroll away from it.
             let went = !view.playing && self.head != run.head;
             self.head = run.head;
             if (self.follows || went) && self.grip.is_none() {
                 self.follow(&run);
             }
+
             self.near.fetch(view, &self.window, |from, to, most| source::events(tank, from, to, most));
             self.paint_canvas(&elements, view, frame);
             self.move_head(&elements, frame, &run);
@@ -183,8 +189,9 @@ impl Scope {
             self.window =
                 self.window.fitted(run.places.end, if reduced_motion() { GROWTH.1 } else { GROWTH.0 });
         }
+
         let x = self.window.x(run.head);
-        // A leap is followed by one; time that goes by, evenly.
+        // After a jump, centre the playhead. During playback, scroll evenly.
         let leap = !(0.0..=self.window.width * 1.1).contains(&x);
         let part = match () {
             () if leap => 0.5,
@@ -192,7 +199,8 @@ impl Scope {
             () => FOLLOWED_AT,
         };
         let mut window = self.window.showing(run.head, part, run.places.end);
-        // By whole pixels: what is painted stays sharp, and is painted less often.
+
+        // Scroll by whole pixels, which keeps the picture sharp and needs fewer repaints.
         let pixel = window.span / window.width;
         window.from = (window.from / pixel).round() * pixel;
         self.window = window;
@@ -201,7 +209,8 @@ impl Scope {
     fn paint_canvas(&mut self, elements: &Elements, view: &TapeView, frame: Frame) {
         let run = &view.position;
         let theme = theme_in_force();
-        // What is known grows with each frame; where that is not in sight, nothing changes.
+        // The run grows in each frame. Clamp its end to the visible range, so that growth outside it causes
+        // no repaint.
         let pixel = |place: f64| self.window.x(place).clamp(-1.0, frame.plot() + 1.0).round();
         let known = pixel(run.places.known);
         let in_sight = known <= frame.plot();
@@ -218,12 +227,14 @@ impl Scope {
         if self.painted.as_ref() == Some(&painted) {
             return;
         }
+
         if self.colours.as_ref().is_none_or(|(of, dark, _)| *of != theme || *dark != self.dark) {
             let swatches = dom::find_all(&elements.root, ".tape-swatches i");
             let Some(colours) = Colours::read(&swatches) else { return };
             self.colours = Some((theme, self.dark, colours));
         }
         let Some((_, _, colours)) = &self.colours else { return };
+
         size(elements, frame, self.painted.as_ref().map(|painted| painted.frame));
         let picture = Picture::of(view.tape, &self.window, run.places.known);
         let painter = Painter::new(&elements.context, colours, frame, &self.unknown);
@@ -231,19 +242,21 @@ impl Scope {
         self.painted = Some(painted);
     }
 
-    /// The line at the moment, and the veil over what comes after it.
+    /// Positions the playhead, and the shading over the part of the run after it.
     fn move_head(&mut self, elements: &Elements, frame: Frame, run: &Position) {
         let x = self.window.x(run.head).round();
         let to = self.window.x(run.places.known).round().min(frame.plot());
         if self.placed.replace((x, to)) == Some((x, to)) {
             return;
         }
+
         let inside = (-1.0..=frame.plot() + 1.0).contains(&x);
         let place = |element, x: f64| dom::set_style(element, "transform", &format!("translateX({x:.1}px)"));
         let show =
             |element, shown| dom::set_style(element, "visibility", if shown { "visible" } else { "hidden" });
         show(&elements.head, inside);
         place(&elements.head, GUTTER + x);
+
         let from = x.max(0.0);
         show(&elements.future, to - from > 0.5);
         if to - from > 0.5 {
@@ -252,17 +265,19 @@ impl Scope {
         }
     }
 
-    /// Says where the moment is, to who does not see it.
+    /// Updates the slider's ARIA values for screen readers.
     fn say(&mut self, elements: &Elements, view: &TapeView, passed_ms: f64) {
         self.said_ms += passed_ms;
         if view.playing && self.said_ms < SAID_MS {
             return;
         }
+
         self.said_ms = 0.0;
         let text = words::moment_text(view.tape, view.view_us, view.events);
         if text == self.said {
             return;
         }
+
         dom::set_attribute(&elements.root, "aria-valuemax", &view.events_known.to_string());
         dom::set_attribute(&elements.root, "aria-valuenow", &view.events.to_string());
         dom::set_attribute(&elements.root, "aria-valuetext", &text);
@@ -270,22 +285,22 @@ impl Scope {
     }
 }
 
-/// Gives the canvas its size, in the pixels of the screen, if it is another one than before.
+/// Sizes the canvas in device pixels, and its container too if the dimensions have changed.
 fn size(elements: &Elements, frame: Frame, before: Option<Frame>) {
     let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 4.0);
     canvas::resize(&elements.canvas, frame.width * ratio, frame.height() * ratio);
     if before != Some(frame) {
-        // Without it the lanes would be squeezed. Until then the style sheet keeps room for the usual ones.
+        // Replace the style sheet's default height, which would squeeze additional lanes.
         dom::set_style(&elements.root, "height", &format!("{}px", frame.height()));
         dom::set_style(&elements.root, "min-height", "0");
     }
-    // A canvas that takes no scale is painted in CSS pixels.
+    // If scaling fails, the chart is painted unscaled.
     let _ = elements.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
 }
 
-// To go about.
+// Zooming and scrolling.
 impl Scope {
-    /// Measures by time or by events, around the moment.
+    /// Switches the axis between time and number of events, and scrolls to the playhead.
     pub fn set_measure(&mut self, measure: Measure, tank: &Tank) {
         if self.window.measure != measure {
             self.window = Window { measure, from: 0.0, span: measure.span_usual(), ..self.window };
@@ -295,7 +310,7 @@ impl Scope {
         }
     }
 
-    /// Multiplies the visible span by `times`, around `x` (of the plot); without one, around the moment.
+    /// Multiplies the visible span by `times`, around `x` or else around the playhead.
     pub fn zoom(&mut self, times: f64, x: Option<f64>, tank: &Tank) {
         let run = self.position(tank);
         let head = self.window.x(run.head);
@@ -306,7 +321,7 @@ impl Scope {
         self.follows &= self.has_in_sight(run.head);
     }
 
-    /// Whether the moment is where it stays while it is followed.
+    /// Returns whether the playhead is in the part of the chart where following it needs no scrolling.
     fn has_in_sight(&self, head: f64) -> bool {
         (-1.0..=self.window.width * FOLLOWED_AT + 1.0).contains(&self.window.x(head))
     }
@@ -320,7 +335,7 @@ impl Scope {
         (self.follows, self.grows) = (true, false);
     }
 
-    /// Scrolls the tape by this many pixels, and stops following the moment.
+    /// Scrolls by this many pixels, and stops following the playhead if that leaves the view.
     pub fn pan(&mut self, pixels: f64, tank: &Tank) {
         let run = self.position(tank);
         self.window = self.window.moved(pixels, run.places.end);
@@ -328,14 +343,14 @@ impl Scope {
         self.follows = self.has_in_sight(run.head);
     }
 
-    /// Brings the moment back into sight.
+    /// Scrolls to the playhead, and follows it again.
     pub fn show_moment(&mut self, tank: &Tank) {
         self.follows = true;
         let run = self.position(tank);
         self.window = self.window.showing(run.head, 0.5, run.places.end);
     }
 
-    /// The moment at that x of the plot.
+    /// Returns the moment of the run at an x coordinate of the lanes.
     fn target(&self, x: f64, tank: &Tank) -> Target {
         let run = self.position(tank);
         let place = self.window.place(x).clamp(0.0, run.places.end);
@@ -346,22 +361,20 @@ impl Scope {
     }
 }
 
-/// A pointer on the tape, in CSS pixels from its left upper corner.
+/// A pointer's position, in CSS pixels from the chart's top left corner.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pointer {
-    /// Tells fingers apart.
+    /// The DOM's `pointerId`, which distinguishes fingers.
     pub id: i32,
-    /// To the right.
     pub x: f64,
-    /// Down.
     pub y: f64,
-    /// Whether it is a finger.
+    /// Whether the pointer is a finger, which needs larger targets.
     pub coarse: bool,
 }
 
-// Pointers.
+// Pointer input.
 impl Scope {
-    /// A pointer is pressed. Where to go at once, if it takes the moment along.
+    /// Starts a drag or a pinch. Returns the moment to seek to, if the pointer is on the axis.
     pub fn press(&mut self, pointer: Pointer, tank: &Tank) -> Option<Target> {
         let x = pointer.x - GUTTER;
         self.pointers.retain(|(id, _)| *id != pointer.id);
@@ -371,24 +384,27 @@ impl Scope {
                 Some(Grip::Pinch(self.window, (one - other).abs().max(1.0), f64::midpoint(one, other)));
             return None;
         }
+
         let head = self.window.x(self.position(tank).head);
         let frame = self.painted.as_ref().map(|painted| painted.frame)?;
         let near = (x - head).abs() <= if pointer.coarse { 20.0 } else { 7.0 };
         let on_axis = pointer.y >= frame.axis() - if pointer.coarse { AXIS } else { 0.0 };
         if near || on_axis {
             self.grip = Some(Grip::Scrub);
-            // Who takes the line by its side does not move it by that.
+            // Grabbing the playhead slightly off its centre must not move it.
             return (!near).then(|| self.target(x, tank));
         }
+
         self.grip = Some(Grip::Pan(self.window, x, false));
         None
     }
 
-    /// A pointer moves. Where to go, if it takes the moment along.
+    /// Continues a drag. Returns the moment to seek to, if the playhead is being dragged.
     pub fn drag(&mut self, pointer: Pointer, tank: &Tank) -> Option<Target> {
         let x = pointer.x - GUTTER;
         let known = self.pointers.iter_mut().find(|(id, _)| *id == pointer.id)?;
         known.1 = x;
+
         match self.grip? {
             Grip::Scrub => return Some(self.target(x, tank)),
             Grip::Pan(from, at, moved) => {
@@ -410,7 +426,7 @@ impl Scope {
         None
     }
 
-    /// A pointer is let go, or taken away. Where to go, if it was a click.
+    /// Ends or cancels a drag. Returns the moment to seek to, if it was only a click.
     pub fn release(&mut self, pointer: Pointer, cancelled: bool, tank: &Tank) -> Option<Target> {
         self.pointers.retain(|(id, _)| *id != pointer.id);
         let grip = self.grip.take()?;
@@ -420,16 +436,17 @@ impl Scope {
         }
     }
 
-    /// Whether a pointer holds the tape or the moment.
+    /// Returns whether a drag or a pinch is in progress.
     pub fn is_held(&self) -> bool {
         self.grip.is_some()
     }
 
-    /// Says what is under the pointer, beside it.
+    /// Shows a tooltip that describes the run at the pointer's position.
     pub fn tip(&self, pointer: Pointer, tank: &Tank) {
         let Some(elements) = &self.elements else { return };
         let Some(frame) = self.painted.as_ref().map(|painted| painted.frame) else { return };
-        // The names of the lanes have no time of their own.
+
+        // Over the servers' names, describe the left edge of the lanes.
         let x = (pointer.x - GUTTER).max(0.0);
         let lines = source::with_view(tank, self.window.measure, |view| {
             let nth_action = |n| source::action_text(tank, n);
@@ -443,6 +460,7 @@ impl Scope {
                 };
                 return vec![words::place_text(self.window.measure, place), why.into()];
             }
+
             let lane = match frame.folded {
                 true => words::leading_lane(view.tape, self.window.measure, place),
                 false => frame.lane_at(pointer.y),
@@ -453,16 +471,16 @@ impl Scope {
             }
             lines
         });
+
         elements.tip.set_text_content(Some(&lines.join("\n")));
         elements.tip.set_hidden(false);
-        // Above the lanes, and left of the pointer where there is no room at its right.
+        // Put the tooltip to the right of the pointer, or to the left if it doesn't fit.
         let wide = f64::from(elements.tip.offset_width());
         let beside =
             if pointer.x + 14.0 + wide > self.width { pointer.x - 10.0 - wide } else { pointer.x + 14.0 };
         dom::set_style(&elements.tip, "transform", &format!("translateX({:.0}px)", beside.max(0.0)));
     }
 
-    /// Nothing is pointed at.
     pub fn no_tip(&self) {
         if let Some(elements) = &self.elements {
             elements.tip.set_hidden(true);

@@ -1,4 +1,4 @@
-//! Reads the view of the tape from the run.
+//! Reads the data of the term history from the run.
 
 use super::view::{Places, Position, TapeView};
 use crate::explain::{Scene, phrase, sentence};
@@ -9,7 +9,7 @@ use crate::timeline::tape::Class;
 use crate::ui::tank::{Selected, Tank};
 use std::sync::Arc;
 
-/// Looks at the tape, as it is now.
+/// Calls a function with the current view of the term history.
 pub fn with_view<T>(tank: &Tank, measure: Measure, look: impl FnOnce(&TapeView) -> T) -> T {
     tank.look(|timeline| {
         look(&TapeView {
@@ -24,11 +24,11 @@ pub fn with_view<T>(tank: &Tank, measure: Measure, look: impl FnOnce(&TapeView) 
     })
 }
 
-/// Where the run is.
+/// Returns the positions of the playhead and of the run's ends, in the unit of `measure`.
 fn position(timeline: &Timeline, tank: &Tank, measure: Measure) -> Position {
     let fork = timeline.branch().origin().map(|(_, fork)| match measure {
         Measure::Events => fork as f64,
-        // It begins with the action that made it another one.
+        // A branch starts at the action that made it differ from its parent.
         Measure::Time => {
             timeline.tape().find(Class::Action, fork, true).map_or(0.0, |mark| mark.at_us as f64)
         }
@@ -37,6 +37,7 @@ fn position(timeline: &Timeline, tank: &Tank, measure: Measure) -> Position {
         Some(Selected::Server(id)) => Some(id),
         _ => None,
     };
+
     let (head, known, end) = match measure {
         Measure::Time => {
             let head = tank.view_us();
@@ -45,19 +46,19 @@ fn position(timeline: &Timeline, tank: &Tank, measure: Measure) -> Position {
         }
         Measure::Events => {
             let known = timeline.events_known() as f64;
-            // How many events are to come nobody knows before they have come.
+            // The total number of events is unknown until they have been replayed.
             (timeline.run().world().events() as f64, known, known)
         }
     };
     Position { head, places: Places { known, end, fork, selected } }
 }
 
-/// Whether time stands still, so that only events pass.
+/// Returns whether the run is in manual mode, in which time does not advance.
 pub fn is_manual(tank: &Tank) -> bool {
     tank.with(|run| run.world().is_manual())
 }
 
-/// At most `most` of the events from `from` up to `to`. Of the past, only those that need no replay.
+/// Returns at most `most` of the events from `from` to `to`. Omits past events that would need a replay.
 pub fn events(tank: &Tank, from: u64, to: u64, most: usize) -> Vec<Arc<Event>> {
     tank.look(|timeline| {
         let now = timeline.run().world().events();
@@ -66,12 +67,12 @@ pub fn events(tank: &Tank, from: u64, to: u64, most: usize) -> Vec<Arc<Event>> {
     })
 }
 
-/// The n-th action of the recording, in words.
+/// Describes the recording's n-th action.
 pub fn action_text(tank: &Tank, n: usize) -> Option<String> {
     tank.look(|timeline| Some(phrase(&timeline.recording().actions.get(n)?.action)))
 }
 
-/// An event in words.
+/// Describes an event.
 pub fn event_text(tank: &Tank, event: &Event) -> String {
     tank.with(|run| sentence(event, Scene::of(run)).to_string())
 }

@@ -1,4 +1,4 @@
-//! A tape as a small picture: for branches, runs, and tapes side by side.
+//! A small static picture of a run's term history, for lists of runs and branches.
 
 use super::frame::{GAP, share};
 use crate::layout::tape::{Picture, Stretch};
@@ -6,13 +6,13 @@ use crate::timeline::tape::{Class, Life, Standing};
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
-/// The lanes of a tape as an SVG: painted by role and term like the tape itself, without words. `width` is
-/// that of the picture's window and `lane` the height of a lane, both in pixels. Its meaning is to be written
-/// beside it, in `label`.
+/// Draws the lanes as an SVG without text. `width` is the width for which `picture` was laid out, and `lane`
+/// the height of a lane, both in pixels. `label` describes it for screen readers.
 pub fn thumbnail(picture: &Picture, width: f64, lane: f64, label: String) -> Html {
     let lanes = picture.lanes.len();
     let step = lane + if lane < 6.0 { 1.0 } else { GAP };
     let height = step * lanes as f64;
+
     let bars = picture.lanes.iter().enumerate().flat_map(|(n, stretches)| {
         stretches.iter().enumerate().filter_map(move |(m, stretch)| {
             let (class, top, high) = bar(stretch, lane)?;
@@ -21,6 +21,7 @@ pub fn thumbnail(picture: &Picture, width: f64, lane: f64, label: String) -> Htm
             Some(html! { <rect key={format!("{n}.{m}")} {class} x={px(stretch.x)} y={px(y)} width={px(wide)} height={px(high)} /> })
         })
     });
+
     let crosses: String = picture
         .lanes
         .iter()
@@ -34,9 +35,11 @@ pub fn thumbnail(picture: &Picture, width: f64, lane: f64, label: String) -> Htm
                 .collect::<String>()
         })
         .collect();
+
     let broken = picture.marks[Class::Violation as usize].iter().map(|spot| {
         html! { <rect key={spot.mark.after.to_string()} class="tape-broken" x={px(spot.x - 1.0)} y="0" width="2" height={px(height)} /> }
     });
+
     html! {
         <svg class="tape-thumb" role="img" aria-label={label} viewBox={format!("0 0 {} {}", px(width), px(height))}
             width={px(width)} height={px(height)} preserveAspectRatio="none">
@@ -60,7 +63,7 @@ fn cross(x: f64, y: f64, r: f64) -> String {
     format!("M{left:.1} {top:.1}L{right:.1} {low:.1}M{right:.1} {top:.1}L{left:.1} {low:.1}")
 }
 
-/// The bar of a stretch: its class, how far below the top of its lane it begins, and its height.
+/// Returns a bar's CSS classes, its offset from the top of its lane, and its height.
 fn bar(stretch: &Stretch<Standing>, lane: f64) -> Option<(Classes, f64, f64)> {
     let Standing { life, role, term } = stretch.point.what;
     match life {

@@ -1,14 +1,14 @@
-//! What the tape shows: plain values, and lanes and marks that are borrowed, never copied.
+//! The data from which the term history is drawn. Its lanes and marks are borrowed, never copied.
 
 use crate::raft::ServerId;
 use crate::timeline::Tape;
 
-/// What is shown in addition to the tape itself.
+/// The notable positions of a run on the axis, and the selected server.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Places {
-    /// Up to where the run is known.
+    /// The end of the part that has been simulated or replayed.
     pub known: f64,
-    /// Up to where its recording goes.
+    /// The end of the recording.
     pub end: f64,
     /// Where the branch left its parent, if it has one.
     pub fork: Option<f64>,
@@ -16,29 +16,28 @@ pub struct Places {
     pub selected: Option<ServerId>,
 }
 
-/// Where the run is, in places of a measure.
+/// The position of the current moment, in microseconds or events as the axis counts.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Position {
-    /// The moment.
+    /// The position of the playhead.
     pub head: f64,
-    /// Up to where the run is known, and where its recording ends.
+    /// The positions of the run's end and of its fork.
     pub places: Places,
 }
 
-/// The tape at a moment.
+/// The term history at the current moment.
 pub struct TapeView<'a> {
-    /// Its lanes and marks.
+    /// The roles, terms and marks of the whole run.
     pub tape: &'a Tape,
-    /// Where the moment is on it.
     pub position: Position,
-    /// The moment, in virtual microseconds.
+    /// The current moment, in virtual microseconds.
     pub view_us: f64,
-    /// How many events there have been up to the moment.
+    /// The number of events up to the current moment.
     pub events: u64,
     /// How many events are known in all.
     pub events_known: u64,
-    /// Whether time passes.
+    /// Whether the run is playing, rather than paused.
     pub playing: bool,
-    /// Tells one run from the next.
+    /// A number that changes when another run is opened.
     pub generation: u64,
 }

@@ -1,4 +1,4 @@
-//! What stands at a place of the tape, in words.
+//! Describes positions in the term history, for tooltips and screen readers.
 
 use crate::i18n::{Arg, Said, all, say};
 use crate::layout::tape::{Measure, Window, at, cut_off, sides};
@@ -7,7 +7,7 @@ use crate::timeline::tape::{Class, Life, Mark, MarkKind, Standing, Tape};
 use crate::ui::picture::{in_a_row, role_key};
 use std::fmt::Display;
 
-/// What a server is, in words.
+/// Describes a server's role and term, and whether it is running.
 fn standing_text(tape: &Tape, standing: Standing) -> Said {
     let Standing { life, role, term } = standing;
     let life = match life {
@@ -20,7 +20,7 @@ fn standing_text(tape: &Tape, standing: Standing) -> Said {
     say!("tape-standing", life, role = say!("stage-role", role), term)
 }
 
-/// A place on the tape.
+/// Formats a position on the axis as a time or a number of events.
 #[must_use]
 pub fn place_text(measure: Measure, place: f64) -> String {
     match measure {
@@ -29,7 +29,7 @@ pub fn place_text(measure: Measure, place: f64) -> String {
     }
 }
 
-/// The moment in words, for who does not see it.
+/// Describes the current moment for a screen reader: its time, leaders, crashed servers and partition.
 #[must_use]
 pub fn moment_text(tape: &Tape, us: f64, events: u64) -> String {
     let mut text = vec![say!("tape-event", event = events)];
@@ -51,16 +51,17 @@ pub fn moment_text(tape: &Tape, us: f64, events: u64) -> String {
     if !down.is_empty() {
         text.push(say!("tape-down", servers = all(down)));
     }
+
     let servers = tape.lanes().len() as u8;
     let sides = tape.cuts().at(events).map(|cuts| sides(&cuts.what, servers));
     if let Some(sides) = sides.filter(|sides| sides.len() > 1) {
-        // In braces: a list of lists has too many commas.
+        // Write each side in braces, since a list of lists would have too many commas.
         text.push(say!("tape-sides", sides = all(sides.iter().map(ToString::to_string))));
     }
     in_a_row(Arg::Moment(us as u64).to_string(), text)
 }
 
-/// A mark in words. The mark of an action does not know which action it was, so `action` says that.
+/// Describes a mark. An action's mark does not store the action, so `action` supplies its text.
 fn mark_text<T: Display>(mark: &Mark, action: impl FnOnce() -> Option<T>) -> Option<String> {
     let text = match mark.what {
         MarkKind::Leader { server, term } => say!("tape-mark-leader", server, term),
@@ -80,7 +81,7 @@ fn mark_text<T: Display>(mark: &Mark, action: impl FnOnce() -> Option<T>) -> Opt
     Some(text.into())
 }
 
-/// The lane of the server that leads the latest term at a place.
+/// Returns the lane of the leader with the highest term at a position on the axis.
 #[must_use]
 pub fn leading_lane(tape: &Tape, measure: Measure, place: f64) -> Option<usize> {
     let leaders = tape.lanes().iter().enumerate().filter_map(|(n, lane)| {
@@ -90,7 +91,7 @@ pub fn leading_lane(tape: &Tape, measure: Measure, place: f64) -> Option<usize> 
     leaders.max().map(|(_, n)| n)
 }
 
-/// What is said of a place that is pointed at: line by line. `nth_action` says what the n-th action was.
+/// Returns the lines of the tooltip at `x`. `nth_action` describes the recording's n-th action.
 #[must_use]
 pub fn tip<T: Display>(
     tape: &Tape,
@@ -101,6 +102,7 @@ pub fn tip<T: Display>(
 ) -> Vec<String> {
     let place = window.place(x);
     let mut lines = vec![place_text(window.measure, place)];
+
     let servers = tape.lanes().len() as u8;
     if let Some((lane, id)) =
         lane.and_then(|lane| Some((tape.lanes().get(lane)?, ServerId::first(servers).nth(lane)?)))
@@ -118,6 +120,7 @@ pub fn tip<T: Display>(
             () => Some(say!("stage-place", place = "outside").into()),
         }));
     }
+
     for class in [
         Class::Violation,
         Class::Leader,
@@ -133,7 +136,7 @@ pub fn tip<T: Display>(
     lines
 }
 
-/// The marks of a sort that are pointed at: the nearest one, and how many more.
+/// Describes the nearest mark of a class under the pointer, and says how many more there are.
 fn near<T: Display>(
     tape: &Tape,
     window: &Window,
@@ -148,10 +151,12 @@ fn near<T: Display>(
     let first = marks.count_while(|mark| place(mark) < x - AIM);
     let after = marks.count_while(|mark| place(mark) <= x + AIM);
     let middle = marks.count_while(|mark| place(mark) < x);
+
     let candidates = [middle.checked_sub(1), Some(middle)].into_iter().flatten();
     let nearest = candidates.filter(|n| (first..after).contains(n));
     let distance = |n: &usize| marks.get(*n).map_or(f64::MAX, |mark| (place(mark) - x).abs());
     let nearest = nearest.min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+
     let text = mark_text(marks.get(nearest)?, || nth_action(nearest))?;
     Some(match after - first {
         1 => text,

@@ -4,16 +4,16 @@ use crate::raft::Term;
 use crate::timeline::tape::{Class, MarkKind};
 use crate::ui::tank::Tank;
 
-/// The most terms that get their colour.
+/// The number of latest terms that are coloured.
 const TERMS_MAX: usize = 40;
 
-/// What the bar shows.
+/// The data from which the time bar is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// How many events have happened at the moment, and how many are known.
+    /// The number of events up to the current moment, and the number of all known events.
     pub events: u64,
     pub known: u64,
-    /// The time, unless it is passing.
+    /// The current time, or `None` during playback.
     pub paused_us: Option<u64>,
     /// After how many events each leader was elected, and in which term.
     pub leaders: Vec<(u64, Term)>,

@@ -4,7 +4,7 @@ use crate::explore::measure::Experiment;
 use crate::ui::setup::screen::Screen;
 use crate::ui::setup::url::{decode, encode};
 
-/// The lines of the experiment in an address. A bare `?measure` is the first one.
+/// Converts a URL's query to the text of an experiment. A bare `?measure` means the preset `figure-16`.
 pub fn read(query: &str) -> String {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     let (mut name, mut lines) = ("figure-16".to_string(), String::new());

@@ -1,4 +1,4 @@
-//! How the user picks another experiment: from the presets, or by its text.
+//! The controls for choosing an experiment: a list of presets, and a text editor.
 
 use super::address;
 use crate::explore::measure::{Experiment, preset_names};
@@ -13,14 +13,14 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct PresetListProps {
-    /// Empty for the user's own experiment.
+    /// The selected preset's name, or empty for the user's own experiment.
     pub chosen: &'static str,
 }
 
 #[component]
 pub fn PresetList(&PresetListProps { chosen }: &PresetListProps) -> Html {
     let page = use_page();
-    // The attribute `selected` only sets the default, which a list that was used ignores.
+    // Set the value directly: once the user has changed a list, it ignores the attribute `selected`.
     let node = use_element(chosen, move |list: HtmlSelectElement| list.set_value(chosen));
     let onchange = move |event: Event| page.show(Screen::Measure(format!("measure={}", value_of(&event))));
     let option = |name: &'static str| {
@@ -40,12 +40,13 @@ pub struct ExperimentFormProps {
     pub failure: Option<String>,
 }
 
-/// The experiment as text. What can't be read stays in the field, and the plot stays as it is.
+/// The editor for an experiment's text. Invalid text stays in the field, and leaves the plot unchanged.
 #[component]
 pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProps) -> Html {
     let page = use_page();
     let (typed, refusal) = (use_state(|| None::<String>), use_state(|| None::<String>));
     let shown = (*typed).clone().unwrap_or_else(|| text.clone());
+
     let onsubmit =
         on_submit(clone!([shown, typed, refusal], move || match Experiment::parse_interactive(&shown) {
             Ok(experiment) => {
@@ -56,6 +57,7 @@ pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProp
             Err(why) => refusal.set(Some(why.to_string())),
         }));
     let oninput = move |event: InputEvent| typed.set(Some(value_of(&event)));
+
     let trouble = (*refusal).clone().or_else(|| failure.clone());
     let has_failed = *use_memo((), |()| failure.is_some());
     html! {

@@ -1,4 +1,4 @@
-//! The screen of an experiment. Its address is its state.
+//! The screen that runs and plots an experiment. The URL holds its state.
 
 mod address;
 mod choice;
@@ -24,7 +24,8 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The address follows the slider after this pause, since browsers limit how often it may change.
+/// The delay before a move of the slider is written to the URL, since browsers limit how often that may
+/// change.
 const ADDRESS_DELAY_MS: u32 = 300;
 
 #[component]
@@ -32,7 +33,9 @@ pub fn MeasureScreen() -> Html {
     let page = use_page();
     let text = if let Screen::Measure(query) = &page.screen { address::read(query) } else { String::new() };
     let opened = use_memo(text.clone(), |text| Experiment::parse_interactive(text).map(Rc::new));
-    // The experiment while the slider is ahead of the address, with the navigation that it belongs to.
+
+    // The experiment after a move of the slider that is not in the URL yet, with the number of its
+    // navigation.
     let moved = use_state(|| None::<(u32, Rc<Experiment>)>);
     let ahead = moved.as_ref().filter(|(navigation, _)| *navigation == page.navigations);
     let experiment = ahead.map(|(_, it)| Rc::clone(it)).or_else(|| (*opened).clone().ok());
@@ -45,6 +48,7 @@ pub fn MeasureScreen() -> Html {
             move || drop(timer)
         }),
     );
+
     let results = use_results(experiment.clone());
     let on_slide = Callback::from(clone!([experiment, navigation = page.navigations], move |at: String| {
         let slid = experiment.as_ref().and_then(|it| it.with_slider_at(&at).ok());
@@ -54,6 +58,7 @@ pub fn MeasureScreen() -> Html {
         experiment.iter().for_each(|it| replace(&page, it));
         open_run(&page, &run, point);
     }));
+
     let unchanged = experiment.as_ref().filter(|it| it.parameters().all(|(key, _)| key == "at"));
     let preset = unchanged.and_then(|it| preset_names().find(|name| *name == it.name()));
     let failure = (*opened).as_ref().err().map(ToString::to_string);
@@ -74,7 +79,7 @@ pub fn MeasureScreen() -> Html {
     }
 }
 
-/// Puts an experiment into this entry of the history, unless the user has left the plot.
+/// Writes an experiment to the current entry of the browser's history, unless the user has left this screen.
 fn replace(page: &Page, experiment: &Experiment) {
     let screen = address::screen_of(experiment);
     if matches!(page.latest().screen, Screen::Measure(_)) && page.addressed_screen() != screen {
@@ -86,7 +91,7 @@ fn replace(page: &Page, experiment: &Experiment) {
 fn open_run(page: &Page, run: &TrialRun, point: Said) {
     let tank = page.enter_explore();
     let opened = tank.open_as(RunAuthor::Page, || tank.open_document(&run.to_document(&point.to_string())));
-    // The start state is not what a trial is about.
+    // Hide the note about the start state, which is irrelevant to a trial.
     close_state_note(&tank);
     report(&tank, opened.map(|()| tank.notify(Tone::Sender, say!("measure-opened", point))));
 }
@@ -109,6 +114,7 @@ fn draw_exports(page: &Page, results: &Rc<Results>) -> Html {
             page.tank().notify(Tone::Note, outcome);
         }));
     });
+
     html! {
         <p class="measure-exports">
             { page_button(page, "plot-link", say!("measure-copy"), "small", copy) }

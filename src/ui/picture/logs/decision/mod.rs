@@ -1,4 +1,4 @@
-//! Draws what a server compared when it decided: in the logs, in a lesson's band, under *Why?* and in verdicts.
+//! Draws a server's decision with the values that it compared, such as two terms or a count of votes.
 
 pub mod piece;
 pub mod source;
@@ -18,10 +18,11 @@ use std::rc::Rc;
 use view::{ComparedValue, DrawnComparison, DrawnDecision, QuorumTally};
 use yew::prelude::*;
 
-/// Between closer rows, only the cells are marked.
+/// The minimum gap between rows for drawing a decision. With less, only the cells are marked.
 const GAP_MIN: f64 = 18.0;
 
-/// A decision that needs no columns, as a line of boxes.
+/// Draws a comparison or a count as a line of boxes. Returns `None` for decisions that must line up with the
+/// logs' columns.
 pub fn draw_line(decision: &DrawnDecision) -> Option<Html> {
     match decision {
         DrawnDecision::Compare(comparison) => Some(draw_comparison(comparison)),
@@ -59,6 +60,7 @@ fn draw_tally(&QuorumTally { server, index, counted, voters, outgoing }: &Quorum
             </span>
         }
     };
+
     let groups =
         if outgoing.is_empty() { vec![("all", voters)] } else { vec![("old", outgoing), ("new", voters)] };
     let title = index.map_or_else(|| say!("decision-votes", server), |index| say!("decision-copies", index));
@@ -77,7 +79,7 @@ pub fn DecisionBand(props: &DecisionBandProps) -> Html {
     let decision = use_view_of(tank, Rc::clone(&props.layers), |tank, layers| {
         let latest = source::list_decisions(tank, Some(layers)).into_iter().map(|(_, decision)| decision);
         let mut lines = latest.filter(|it| matches!(it, DrawnDecision::Compare(_) | DrawnDecision::Count(_)));
-        // A server that has just won or committed keeps the tallies by which it did.
+        // Prefer the counts with which a server has just won an election or committed an entry.
         let decided =
             lines.clone().find(|it| matches!(it, DrawnDecision::Count(tally) if !tally.outgoing.is_empty()));
         let counting = || source::read_joint_tally(tank).map(DrawnDecision::Count);
@@ -96,7 +98,7 @@ pub struct LogDecisionsProps {
     pub room: Room,
 }
 
-/// Over the logs: each server's decision in the gap below its row.
+/// An overlay on the logs that shows each server's last decision in the gap below its row.
 #[component]
 pub fn LogDecisions(
     &LogDecisionsProps { ref decisions, ref rows, ref ghosts, ref columns, size, room }: &LogDecisionsProps,
@@ -107,6 +109,7 @@ pub fn LogDecisions(
     let has_room = size.gap() >= GAP_MIN;
     let find_decision =
         |row: &Row| decisions.iter().find(|(id, _)| *id == row.id && has_room).map(|(_, it)| it);
+
     let draw_row = |(n, row): (usize, &Rc<Row>)| {
         let aligned = match find_decision(row) {
             Some(DrawnDecision::Append(it)) => piece::draw_piece(it, columns, size, &row.haunted_by(ghosts)),
@@ -118,6 +121,7 @@ pub fn LogDecisions(
             own.filter_map(|(_, index, is_counted)| piece::mark_cell(*index, *is_counted, columns, size));
         html! { <g data-decided={row.id.to_string()} transform={format!("translate(0 {})", size.top(n))}>{ aligned }{ for marks }</g> }
     };
+
     let place_line = |(n, row): (usize, &Rc<Row>)| {
         let line = draw_line(find_decision(row)?)?;
         let width = room.width - columns.left - 4.0;
@@ -129,6 +133,7 @@ pub fn LogDecisions(
         );
         Some(html! { <div class="decision-gap" data-style={style}>{ line }</div> })
     };
+
     html! {
         <div ref={root}>
             <svg class="log-decisions" width={room.width.to_string()} height={room.height.to_string()}>{ for rows.iter().enumerate().map(draw_row) }</svg>

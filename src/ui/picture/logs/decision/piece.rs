@@ -1,4 +1,5 @@
-//! Decisions that line up with the columns of the logs. The origin is the top of the deciding server's cells.
+//! Draws an AppendEntries or a change of nextIndex, aligned with the logs' columns. The origin is the top of
+//! the deciding server's cells.
 
 use super::view::{LogPiece, NextIndexMove};
 use crate::i18n::say;
@@ -11,10 +12,11 @@ use crate::ui::picture::text;
 use crate::ui::words::term_class;
 use yew::prelude::*;
 
-/// The height of a line of small letters.
+/// The line height of small text.
 const LINE: f64 = 18.0;
 
-/// An AppendEntries below its receiver's log. Where entries were deleted, those take the place of its own.
+/// Draws an AppendEntries below its receiver's log. In a column with a deleted entry, that entry is shown
+/// instead.
 pub fn draw_piece(piece: &LogPiece, columns: &Columns, size: RowSize, ghosts: &[Ghost]) -> Html {
     let (top, height) = below_cells(size);
     let is_free = |index: Index| ghosts.iter().all(|ghost| ghost.index != index);
@@ -30,6 +32,7 @@ pub fn draw_piece(piece: &LogPiece, columns: &Columns, size: RowSize, ghosts: &[
             </g>
         })
     };
+
     let entries = piece.entries.iter().filter_map(|it| draw_cell(it.index, it.term, &it.text, "piece-entry"));
     html! {
         <g class={classes!("piece", (!piece.is_accepted).then_some("refused"))} role="img" aria-label={describe(piece)}>
@@ -46,14 +49,15 @@ fn describe(piece: &LogPiece) -> String {
     say!("decision-piece", index, term, accepted = piece.is_accepted).into()
 }
 
-/// `=` or `≠` between the condition and the receiver's entry, or the empty place where that is missing.
+/// Draws `=` or `≠` between prevLogTerm and the receiver's entry, with an empty box if that entry is missing.
 fn draw_sign(piece: &LogPiece, columns: &Columns, size: RowSize) -> Option<Html> {
     let (left, width) = inset(columns.span(piece.prev_index.0)?);
     let (top, _) = below_cells(size);
     let is_roomy = top - size.cell >= 16.0;
-    // Between close rows it stands at the corner, where it covers no text.
+    // If rows are close, put the sign at the cell's corner, where it covers no text.
     let (x, radius) = if is_roomy { (left + width / 2.0, 12.0) } else { (left + width, 8.0) };
     let y = (size.cell + top) / 2.0;
+
     let agrees = piece.own_term == Some(piece.prev_term);
     Some(html! {
         <>
@@ -67,7 +71,7 @@ fn draw_sign(piece: &LogPiece, columns: &Columns, size: RowSize) -> Option<Html>
     })
 }
 
-/// What the piece asks, below it.
+/// Draws the caption below an AppendEntries.
 fn draw_title(piece: &LogPiece, columns: &Columns, has_deleted: bool, y: f64) -> Option<Html> {
     let kind = match () {
         () if has_deleted => "deleted",
@@ -87,6 +91,7 @@ pub fn draw_next(moved: NextIndexMove, columns: &Columns, size: RowSize) -> Html
         let after_all = (columns.end_of(index.prev().0) + 12.0).min(columns.right - 8.0);
         columns.span(index.0).map_or(after_all, |(left, width)| left + width / 2.0)
     };
+
     let (from, to, y) = (locate(moved.from), locate(moved.to), size.cell + 11.0);
     let words: String = say!("decision-next", follower = moved.follower, index = moved.to).into();
     let width = text::width(&words) * SMALL;
@@ -96,6 +101,7 @@ pub fn draw_next(moved: NextIndexMove, columns: &Columns, size: RowSize) -> Html
         () if end + 10.0 + width <= columns.right => (end + 10.0, y + 4.0),
         () => (start - 10.0 - width, y + 4.0),
     };
+
     html! {
         <g class="next-move" data-next={moved.to.to_string()}>
             <path class="next-trail" d={format!("M{from} {y}H{to}")} />

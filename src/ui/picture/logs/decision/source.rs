@@ -14,12 +14,13 @@ use crate::ui::picture::logs::view::Cell;
 use crate::ui::tank::Tank;
 use crate::ui::words::command_text;
 
-/// The most events that are searched for decisions.
+/// The number of latest events that are searched for decisions.
 const EVENTS_MAX: usize = 2000;
-/// The most entries of a message that are read.
+/// The maximum number of entries that are read from a message.
 const ENTRIES_MAX: usize = 24;
 
-/// Each server's last decision in the last move, latest first. In a lesson in which time runs, the whole step is the move.
+/// Returns each server's last decision since the user's last move, latest first. In a lesson with a running
+/// clock, the whole step counts as that move.
 pub fn list_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, DrawnDecision)> {
     if layers.is_none() && tank.move_start().is_none() { Vec::new() } else { search_decisions(tank, layers) }
 }
@@ -30,6 +31,7 @@ fn search_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, Draw
     let start = if is_whole_step { Some(0) } else { tank.move_start() };
     let Some(start) = start.filter(|_| is_manual || !tank.is_playing()) else { return Vec::new() };
     let start = start.max(layers.map_or(0, |layers| layers.since));
+
     let mut found = tank.with_shown(|run| find_latest(run, start, is_whole_step && !is_manual));
     let Some(layers) = layers else { return found };
     found.retain_mut(|(_, decision)| match decision {
@@ -50,7 +52,8 @@ fn search_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, Draw
 
 fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, DrawnDecision)> {
     let mut found: Vec<(ServerId, DrawnDecision)> = Vec::new();
-    // What a server decided before it last changed may no longer fit the picture.
+    // Ignore a server's decisions from before its last change of state, since they may contradict the
+    // picture.
     let mut settled = ServerSet::EMPTY;
     let events = run.events().iter().rev().take(EVENTS_MAX).take_while(|event| event.id.0 >= start);
     for event in events.filter(|event| !(skips_routine && is_routine(event))) {
@@ -60,10 +63,11 @@ fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, Dra
             change.log_from.is_some()
                 || (before.up, before.term, before.role) != (after.up, after.term, after.role)
         });
+
         let known = found.iter().position(|(id, _)| *id == server);
         match (read_decision(run, event), known) {
             (Some(decision), None) => found.push((server, decision)),
-            // A commit says more than the replies that came after it.
+            // Show a commit rather than the changes of nextIndex that followed it.
             (Some(commit @ DrawnDecision::Count(QuorumTally { index: Some(_), .. })), Some(known))
                 if matches!(found[known].1, DrawnDecision::Next(_)) =>
             {
@@ -75,14 +79,15 @@ fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, Dra
             settled.insert(server);
         }
     }
-    // The ticks on the copies say that they were accepted.
+
+    // A commit ticks each copy of the entry, which makes the accepted AppendEntries redundant.
     let has_commit =
         found.iter().any(|(_, it)| matches!(it, DrawnDecision::Count(tally) if tally.index.is_some()));
     found.retain(|(_, it)| !(has_commit && matches!(it, DrawnDecision::Append(piece) if piece.is_accepted)));
     found
 }
 
-/// The decision of one event, for a figure that stands by itself.
+/// Returns the server that decided in an event and its decision, for a standalone figure.
 pub fn find_decision(tank: &Tank, event: EventId) -> Option<(ServerId, DrawnDecision)> {
     tank.with(|run| {
         let event = run.event(event)?;
@@ -96,7 +101,7 @@ pub fn find_deletion(tank: &Tank, event: EventId) -> Option<Index> {
     change.log_from.filter(|from| *from <= change.before.last_index)
 }
 
-/// During joint consensus: what a candidate has counted, or else a leader for its last entry.
+/// During joint consensus, returns a candidate's votes, or else the copies of a leader's last entry.
 pub fn read_joint_tally(tank: &Tank) -> Option<QuorumTally> {
     let read_tally = |server: &Server| {
         let node = &server.node;
@@ -112,6 +117,7 @@ pub fn read_joint_tally(tank: &Tank) -> Option<QuorumTally> {
         };
         Some(count(node.id(), index, counted, node.configuration()))
     };
+
     tank.with_shown(|run| {
         let joint =
             run.world().servers().iter().filter(|server| server.up && server.node.configuration().is_joint());
@@ -127,6 +133,7 @@ fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
     if let Some(tally) = read_tally(run, event) {
         return Some(DrawnDecision::Count(tally));
     }
+
     let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
     let find_guard = |rules: &[Rule]| event.guards.iter().find(|guard| rules.contains(&guard.rule));
     let stale =
@@ -135,6 +142,7 @@ fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
     if let Some(guard) = stale.or(given).or(find_guard(&[Rule::LogUpToDate, Rule::PreVoteLogUpToDate])) {
         return read_comparison(message, guard).map(DrawnDecision::Compare);
     }
+
     match message.body {
         Body::AppendEntries { .. } => read_piece(event, message).map(DrawnDecision::Append),
         Body::AppendEntriesReply { prev_index, outcome, .. } if outcome != AppendOutcome::Stale => {
@@ -146,12 +154,13 @@ fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
     }
 }
 
-/// The count by which a server has won or committed in this event.
+/// Returns the votes or copies with which a server won an election or committed an entry in this event.
 fn read_tally(run: &Run, event: &Event) -> Option<QuorumTally> {
     let change = event.change.as_ref().filter(|change| change.after.role == RoleName::Leader)?;
     if change.before.role == RoleName::Leader && change.before.commit == change.after.commit {
         return None;
     }
+
     let configuration = &change.before.configuration;
     sentence(event, Scene::of(run)).claims.iter().find_map(|claim| match *claim {
         Claim::Copies { leader, index, on, .. } => Some(count(leader, Some(index), on, configuration)),
@@ -174,11 +183,12 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
         },
     };
     let sign = |order: std::cmp::Ordering| ["<", "=", ">"][(order as i8 + 1) as usize];
+
     let (theirs, sign, own) = match (guard.left, guard.right) {
         (Value::Term(asked), Value::Term(own)) => {
             (term(message.from, asked), sign(asked.cmp(&own)), term(message.to, own))
         }
-        // Two empty logs decide nothing worth a drawing.
+        // Skip the comparison of two empty logs.
         (Value::End(their_term, their_index), Value::End(own_term, own_index))
             if their_index.max(own_index).0 > 0 =>
         {
@@ -198,6 +208,7 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
         ),
         _ => return None,
     };
+
     let is_vote = !matches!(message.body, Body::AppendEntries { .. } | Body::InstallSnapshot { .. });
     Some(DrawnComparison { theirs, sign, own, is_vote, is_accepted: !guard.refused() })
 }
@@ -207,6 +218,7 @@ fn read_piece(event: &Event, message: &Message) -> Option<LogPiece> {
     let find_guard = |rule| event.guards.iter().find(|guard| guard.rule == rule);
     let checks = [Some(find_guard(Rule::PrevLogIndex)?), find_guard(Rule::PrevLogTerm)];
     let is_unchecked = find_guard(Rule::HeartbeatChecked).is_some_and(Guard::broken);
+
     let cell =
         |(index, entry): (u64, &Entry)| Cell::new(Index(index), entry.term, command_text(&entry.payload));
     (prev_index.0 > 0 || !entries.is_empty()).then(|| LogPiece {
@@ -225,7 +237,7 @@ mod tests {
     use super::*;
     use crate::learn::lesson::parse;
 
-    /// The decisions after these commands, in short.
+    /// Runs console commands, and returns a short description of each resulting decision.
     fn decide(start: &str, commands: &str) -> Vec<String> {
         let play = |text: String| {
             parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{text}\n```\n")).unwrap().opening(0).unwrap()

@@ -35,17 +35,17 @@ pub struct NextIndexMove {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ComparedValue {
     pub server: ServerId,
-    /// What the value is to that server.
+    /// A caption that says which of the server's values this is.
     pub title: String,
     pub text: String,
-    /// The same for a small screen.
+    /// A shorter form of `text`, for small screens.
     pub short: String,
     pub term: Option<Term>,
-    /// The entry that it stands for.
+    /// The log index, if the value is a log entry.
     pub index: Option<Index>,
 }
 
-/// What a request offered, beside what its receiver had.
+/// A value from a request, compared with the receiver's own.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DrawnComparison {
     pub theirs: ComparedValue,
@@ -55,12 +55,12 @@ pub struct DrawnComparison {
     pub is_accepted: bool,
 }
 
-/// Votes or copies, counted against the voters.
+/// The votes for a candidate, or the copies of an entry, counted against the voters.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct QuorumTally {
-    /// Who counts.
+    /// The candidate or leader that counts.
     pub server: ServerId,
-    /// The entry whose copies are counted. Without one, they are votes.
+    /// The entry whose copies are counted, or `None` if votes are counted.
     pub index: Option<Index>,
     pub counted: ServerSet,
     pub voters: ServerSet,
@@ -69,7 +69,8 @@ pub struct QuorumTally {
 }
 
 impl DrawnDecision {
-    /// The cells that it is about, and whether they were counted rather than compared.
+    /// Returns the log entries that the decision involves, each with whether it was counted rather than
+    /// compared.
     pub fn list_cells(&self) -> Vec<(ServerId, Index, bool)> {
         match self {
             DrawnDecision::Compare(DrawnComparison { theirs, own, .. }) => [theirs, own]

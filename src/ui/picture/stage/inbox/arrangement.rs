@@ -1,4 +1,4 @@
-//! Which waiting messages get a card, and where each is during an animation.
+//! Decides which undelivered messages get a card, and where each card is during an animation.
 
 use super::slots::{CardSlot, TARGET};
 use super::source::MessageCard;
@@ -6,20 +6,21 @@ use crate::sim::PacketName;
 use crate::ui::picture::geometry::{Point, Way};
 use crate::ui::tank::Movement;
 
-/// The width of a count that has room for a word.
+/// The width of a message counter that also shows a word.
 const WIDE_COUNT: f64 = 84.0;
 
-/// One receiver's messages at rest.
+/// The layout of one inbox while nothing is animated.
 pub struct InboxLayout<'a> {
     pub cards: Vec<(&'a MessageCard, CardSlot)>,
-    /// The messages that are only counted.
+    /// The messages that get no card, and appear only in a counter.
     pub counted: Vec<&'a MessageCard>,
     /// The button that lists all messages.
     pub opener: Option<CardSlot>,
 }
 
 impl<'a> InboxLayout<'a> {
-    /// `needs_list` asks for the opener even if every message has a card.
+    /// Assigns messages to slots. With `needs_list`, there is a button for the full list even if every
+    /// message has a card.
     pub fn new(
         messages: impl Iterator<Item = &'a MessageCard>,
         slots: &[CardSlot],
@@ -30,7 +31,8 @@ impl<'a> InboxLayout<'a> {
         let has_opener = !counted.is_empty() || shown.len() > capacity || needs_list && !shown.is_empty();
         let count = shown.len().min(capacity).min(slots.len() - usize::from(has_opener));
         counted.splice(..0, shown.drain(count..));
-        // The only slot shows its first message as well.
+
+        // If the list's button takes the only slot, it also shows the first message.
         let is_stack = count == 0 && counted.first().is_some_and(|card| !card.is_folded);
         let width = match counted.iter().all(|card| card.is_heartbeat) {
             _ if is_stack => f64::MAX,
@@ -41,7 +43,7 @@ impl<'a> InboxLayout<'a> {
         InboxLayout { cards: shown.into_iter().zip(slots.iter().copied()).collect(), counted, opener }
     }
 
-    /// Where a message is, and whether it can be seen there.
+    /// Returns a message's slot, and whether it has a visible card there.
     fn locate(&self, name: PacketName) -> Option<(CardSlot, bool)> {
         let card = self.cards.iter().find(|(card, _)| card.name == name).map(|(_, slot)| (*slot, true));
         card.or(self
@@ -59,12 +61,12 @@ pub struct CardPose {
     pub opacity: f64,
 }
 
-/// The way from a sender to a card.
+/// Returns the curve along which a card travels from its sender.
 pub fn trace_way(sender: Point, card: Point) -> Way {
     Way { from: sender, via: Point { x: card.x, y: sender.y + (card.y - sender.y) * 0.3 }, to: card }
 }
 
-/// The messages that appear or disappear in a movement.
+/// Returns the messages that appear or disappear during an animation.
 pub fn list_moving(movement: &Movement) -> &[PacketName] {
     match movement {
         Movement::Arrive(name) => std::slice::from_ref(name),
@@ -73,7 +75,8 @@ pub fn list_moving(movement: &Movement) -> &[PacketName] {
     }
 }
 
-/// A card between its places `with` and `without` the moving messages. `ends` are its sender and its receiver.
+/// Interpolates a card between the layouts `with` and `without` the moving messages. Returns `None` if it is
+/// invisible.
 pub fn pose_card(
     name: PacketName,
     [with, without]: [&InboxLayout; 2],
@@ -86,6 +89,7 @@ pub fn pose_card(
         let slot = CardSlot { middle, ..if is_seen { own } else { full } };
         Some(CardPose { slot, scale, opacity }).filter(|pose| pose.opacity > 0.0)
     };
+
     let fade = ((1.0 - part) * 4.0).min(1.0);
     match (movement, without.locate(name)) {
         (_, Some((other, is_seen_without))) => {

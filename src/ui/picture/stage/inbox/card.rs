@@ -17,9 +17,9 @@ use crate::ui::words::term_class;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The acts on a message besides delivering it.
+/// Returns the commands that are available for a message, other than delivering it.
 pub fn list_other_acts(scene: &Scene, name: PacketName) -> Vec<&'static Do> {
-    // While time stands still, a message waits without being held.
+    // Manual mode needs no command to hold a message, since all messages wait.
     let is_useful = |act: &&Do| act.name != "deliver" && (act.name != "hold" || !scene.tank.is_manual());
     let acts = acts::all().filter(|act| act.on == Kind::Message).filter(is_useful);
     acts.filter(|act| act.look(scene, On::Message(name)).is_some()).collect()
@@ -49,7 +49,7 @@ pub fn style_slot(CardSlot { middle, size, .. }: CardSlot) -> String {
     format!("left:{left:.1}px;top:{top:.1}px;width:{:.0}px;height:{:.0}px", size.width, size.height)
 }
 
-/// What stands on a card of that width.
+/// Draws a card's sender and text, shortened to fit `width`.
 pub fn draw_face(card: &MessageCard, width: f64) -> Html {
     let from = card.name.from;
     let short = width <= NARROW_CARD + 20.0;
@@ -60,6 +60,7 @@ pub fn draw_face(card: &MessageCard, width: f64) -> Html {
         Some(term) => say!("inbox-origin-term", from, term, short),
         None => say!("inbox-origin", from),
     };
+
     let room = width - 20.0;
     let letters = (room / text::width(words)).clamp(12.0, 17.0).floor();
     html! {
@@ -75,7 +76,7 @@ pub struct MessageActionsProps {
     pub name: PacketName,
 }
 
-/// The buttons for everything but delivery.
+/// The buttons for all commands on a message except delivery.
 #[component]
 pub fn MessageActions(&MessageActionsProps { name }: &MessageActionsProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
@@ -96,12 +97,12 @@ pub fn MessageActions(&MessageActionsProps { name }: &MessageActionsProps) -> Ht
 #[derive(Clone, PartialEq, Properties)]
 pub struct InboxListProps {
     pub cards: Vec<MessageCard>,
-    /// What was pressed to open it.
+    /// The button that opened the list.
     pub anchor: Element,
     pub on_close: Callback<()>,
 }
 
-/// All messages of an inbox with their actions, above the page.
+/// A popover that lists all messages of an inbox, with their actions.
 #[component]
 pub fn InboxList(props: &InboxListProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
@@ -115,6 +116,7 @@ pub fn InboxList(props: &InboxListProps) -> Html {
             on_close.emit(());
         })
     });
+
     let row = |card: &MessageCard| {
         let name = card.name;
         let is_offered = offers_delivery(&Scene { tank: &tank, page: &page }, name);
@@ -127,6 +129,7 @@ pub fn InboxList(props: &InboxListProps) -> Html {
             </li>
         }
     };
+
     html! {
         <div ref={root} class="menu at-pointer inbox-list" popover="manual" role="group" tabindex="-1" aria-label={say!("inbox-title").to_string()} onclick={props.on_close.reform(|_| ())}>
             <ul class="plain">{ for props.cards.iter().map(row) }</ul>

@@ -1,4 +1,4 @@
-//! Messages that wait beside their receivers. A tap delivers one.
+//! Inboxes: undelivered messages, drawn as cards beside their receivers. A click on a card delivers it.
 
 mod arrangement;
 mod card;
@@ -53,17 +53,17 @@ fn read_view(scene: &Scene, layers: Option<&Layers>) -> InboxesView {
     }
 }
 
-/// The number of a message's inbox. The clients share the one after the servers'.
+/// Returns the index of a message's inbox. All clients share the last one.
 fn find_inbox(name: PacketName, servers: u8) -> usize {
     name.to.server().map_or(servers.into(), |id| id.slot())
 }
 
-/// What drawing an inbox needs.
+/// The data that the functions which draw inboxes share.
 struct InboxContext<'a> {
     props: &'a InboxesProps,
     view: &'a InboxesView,
     scene: Scene<'a>,
-    /// At rest, a movement of no message.
+    /// The current animation and its progress. Without one, an animation of no messages.
     movement: (Movement, f64),
     /// Opens the list of an inbox at the button that was pressed.
     open_list: Callback<(usize, MouseEvent)>,
@@ -82,7 +82,7 @@ impl InboxContext<'_> {
         self.view.selected == Some(Selected::Message(card.name))
     }
 
-    /// CSS pixels for a unit of the stage.
+    /// Returns the number of CSS pixels per SVG unit.
     fn scale(&self) -> f64 {
         self.props.room.width / self.props.geometry.width
     }
@@ -93,12 +93,13 @@ impl InboxContext<'_> {
 
     fn draw_inbox(&self, inbox: usize, slots: &[CardSlot]) -> Option<Html> {
         let receiver = self.list_cards(inbox).next()?.name.to;
-        // The list has the other actions where hovering can't show them.
+        // If hovering cannot reveal a card's actions, offer them in the list.
         let needs_list =
             self.view.offers_other_acts && (prefs::has_touch() || !has_room_for_actions(self.props.geometry));
         let with = InboxLayout::new(self.list_cards(inbox), slots, needs_list);
         let without =
             InboxLayout::new(self.list_cards(inbox).filter(|it| !self.is_moving(it)), slots, needs_list);
+
         let cards = self.list_cards(inbox).filter_map(|card| {
             let ends = [card.name.from, card.name.to].map(|end| self.locate(end));
             let pose = pose_card(card.name, [&with, &without], slots[0], ends, &self.movement)?;
@@ -107,6 +108,7 @@ impl InboxContext<'_> {
         let trails = with.cards.iter().filter(|(card, _)| card.is_new && self.view.movement.is_none());
         let is_selected = without.counted.iter().any(|card| self.is_selected(card));
         let onclick = self.open_list.reform(move |event| (inbox, event));
+
         Some(html! {
             <div key={inbox} data-inbox={receiver.to_string()}>
                 <svg class="mail-trails" aria-hidden="true">{ for trails.map(|(card, slot)| self.draw_trail(card, *slot)) }</svg>
@@ -116,7 +118,8 @@ impl InboxContext<'_> {
         })
     }
 
-    /// The way that a new message has come, from its sender's edge. It tells in a still what the animation shows.
+    /// Draws the path from a new message's sender to its card, so that the origin is clear without the
+    /// animation.
     fn draw_trail(&self, card: &MessageCard, slot: CardSlot) -> Html {
         let radius = self.props.geometry.radius() * self.scale();
         let mut way = trace_way(self.locate(card.name.from), slot.middle);
@@ -143,6 +146,7 @@ impl InboxContext<'_> {
                 }
             }
         );
+
         let is_moving = self.is_moving(card);
         let is_leaving = is_moving && !matches!(self.movement.0, Movement::Depart(_));
         let is_active = (self.view.offers_delivery || self.view.offers_other_acts) && !is_leaving;
@@ -163,7 +167,7 @@ impl InboxContext<'_> {
     }
 }
 
-/// All inboxes, over the stage.
+/// All inboxes, as an overlay on the cluster view.
 #[component]
 pub fn Inboxes(props: &InboxesProps) -> Html {
     let InboxesProps { geometry, room, ref places, ref layers } = *props;
@@ -176,6 +180,7 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
     let root = use_styles();
     let keep_focus = use_focus_keeper(&root, view.movement.is_some());
     let set_listed = Callback::from(listed.setter());
+
     let context = InboxContext {
         props,
         view: &view,
@@ -184,6 +189,7 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
         open_list: set_listed
             .reform(|(inbox, event): (usize, MouseEvent)| Some((inbox, dom::closest(&event, "button")?))),
     };
+
     let slots = place_slots(geometry, room, places);
     let inboxes: Html =
         slots.iter().enumerate().filter_map(|(inbox, slots)| context.draw_inbox(inbox, slots)).collect();
@@ -191,6 +197,7 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
         let cards: Vec<MessageCard> = context.list_cards(*inbox).cloned().collect();
         html! { if !cards.is_empty() { <InboxList {cards} anchor={anchor.clone()} on_close={set_listed.reform(|()| None)} /> } }
     });
+
     let has_title =
         geometry.arrangement == Arrangement::Rows && !geometry.has_client_row && geometry.rows.head > 40.0;
     let title_style = format!(
@@ -198,6 +205,7 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
         slots[0][0].middle.x + slots[0][0].size.width / 2.0,
         geometry.rows.head - 48.0
     );
+
     html! {
         <div ref={root} class={classes!("inboxes", has_room_for_actions(geometry).then_some("roomy"))} role="group" tabindex="-1" aria-label={say!("inbox-title").to_string()}
             data-moving={view.movement.is_some().to_string()} onclick={keep_focus}>
@@ -244,7 +252,8 @@ fn draw_opener(
     })
 }
 
-/// A card goes when it is used. If a key has used it, the focus moves on to the message that came of it, or to another.
+/// Keeps the keyboard focus in the inboxes when an activated card disappears. It moves to a newly sent
+/// message, or else to any other.
 #[hook]
 fn use_focus_keeper(root: &NodeRef, is_moving: bool) -> Callback<MouseEvent> {
     let is_wanted = use_mut_ref(|| false);
@@ -257,6 +266,6 @@ fn use_focus_keeper(root: &NodeRef, is_moving: bool) -> Callback<MouseEvent> {
             );
         }
     }));
-    // A click without a pointer comes from a key.
+    // A click count of 0 means that the keyboard caused the click.
     Callback::from(move |event: MouseEvent| *is_wanted.borrow_mut() = event.detail() == 0)
 }

@@ -1,34 +1,34 @@
-//! Where the cards of waiting messages stand, in CSS pixels of the stage.
+//! Computes the positions of the inboxes' message cards, in CSS pixels.
 
 use crate::ui::picture::geometry::{Geometry, Places, Point, Room};
 use crate::ui::pieces::page_state::Arrangement;
 
-/// The least size of a target for a finger.
+/// The minimum size of a touch target.
 pub const TARGET: f64 = 44.0;
 const CARD: Room = Room { width: 118.0, height: 50.0 };
-/// A card that leaves out the word "from".
+/// The width of a narrow card, which omits the word "from".
 pub const NARROW_CARD: f64 = 80.0;
 const GAP: f64 = 5.0;
-/// Below a card, for its other actions.
+/// The height of the row of buttons below a card.
 const ACTIONS: f64 = 26.0;
 const CARDS_MAX: usize = 4;
 
-/// The place of a card.
+/// The position and size of a message card.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CardSlot {
     pub middle: Point,
     pub size: Room,
-    /// Whether the receiver is to its left.
+    /// Whether the receiver is to the left of the card.
     pub points_left: bool,
 }
 
 impl CardSlot {
-    /// Whether it has room for more than a count.
+    /// Returns whether the slot is wide enough for a card, not only for a counter.
     pub fn holds_card(self) -> bool {
         self.size.width >= NARROW_CARD - GAP
     }
 
-    /// Its end towards the receiver, at most that wide.
+    /// Returns the slot cut to at most `width`, keeping the end that faces the receiver.
     pub fn narrowed(self, width: f64) -> CardSlot {
         let width = width.min(self.size.width);
         let shift = (self.size.width - width) / if self.points_left { -2.0 } else { 2.0 };
@@ -46,12 +46,13 @@ impl CardSlot {
     }
 }
 
-/// The slots of each server, and last those that the clients share. The first of each is nearest to the receiver.
+/// Returns each server's slots, nearest first, followed by the slots that the clients share.
 pub fn place_slots(geometry: Geometry, room: Room, places: &Places) -> Vec<Vec<CardSlot>> {
     let scale = room.width / geometry.width;
     let to_pixels = |at: &Point| Point::default().towards(*at, scale);
     let servers: Vec<Point> = places.servers.iter().map(to_pixels).collect();
     let client = places.clients.first().map(|(_, at)| to_pixels(at)).unwrap_or_default();
+
     if geometry.arrangement == Arrangement::Rows {
         let mut slots: Vec<_> = servers.iter().map(|server| place_in_row(geometry, *server)).collect();
         let size = Room { height: TARGET, ..CARD };
@@ -62,6 +63,7 @@ pub fn place_slots(geometry: Geometry, room: Room, places: &Places) -> Vec<Vec<C
         }]);
         return slots;
     }
+
     let mut slots = place_around_ring(&servers, scale, geometry.radius() * scale, room);
     let middle = client.moved(0.0, -16.0 * scale - CARD.height / 2.0);
     slots.push(vec![CardSlot { middle, size: CARD, points_left: false }]);
@@ -73,11 +75,12 @@ pub fn has_room_for_actions(geometry: Geometry) -> bool {
     geometry.arrangement == Arrangement::Ring || geometry.rows.pitch >= CARD.height + ACTIONS
 }
 
-/// From the server to the left, as far as there is room.
+/// Places slots to the left of a server, as many as fit.
 fn place_in_row(geometry: Geometry, server: Point) -> Vec<CardSlot> {
     let mut right = server.x - geometry.radius() - GAP;
     let widest = if right >= 1.5 * CARD.width { CARD.width } else { NARROW_CARD };
     let height = geometry.rows.pitch.min(if widest < CARD.width { TARGET } else { CARD.height });
+
     let mut slots = Vec::new();
     while slots.is_empty() || right >= TARGET && slots.len() <= CARDS_MAX {
         let width = widest.min(right);
@@ -88,7 +91,8 @@ fn place_in_row(geometry: Geometry, server: Point) -> Vec<CardSlot> {
     slots
 }
 
-/// Outside the ring. Each server gets the slot beside it, and then in turns those nearby that are free.
+/// Places slots outside the ring. Each server gets the slot beside it, and then they take turns at the free
+/// ones nearby.
 fn place_around_ring(servers: &[Point], scale: f64, radius: f64, room: Room) -> Vec<Vec<CardSlot>> {
     let list_candidates = |server: &Point| {
         let slot = |points_left: bool, column: f64, row: f64| {
@@ -106,10 +110,12 @@ fn place_around_ring(servers: &[Point], scale: f64, radius: f64, room: Room) -> 
                 .map(|(column, row)| slot(is_right, column, row)),
         }
     };
-    // A server with the words below it, and the longer ones above it.
+
+    // The areas to keep clear: the remark above a server, the server with its labels, and other cards.
     let remark_size = Room { width: 180.0 * scale.max(1.0), height: 30.0 * scale };
     let server_size = Room { width: 2.0 * radius + 2.0 * GAP, height: 2.0 * radius + 76.0 * scale };
     let card_size = Room { height: CARD.height + ACTIONS, ..CARD };
+
     let mut slots = vec![Vec::new(); servers.len()];
     for turn in 0..CARDS_MAX {
         for (n, server) in servers.iter().enumerate() {

@@ -10,30 +10,30 @@ use crate::ui::picture::stage::view::Label;
 use crate::ui::tank::Tank;
 use crate::ui::words::{command_text, content_name, kind_words};
 
-/// A waiting message.
+/// The contents of an undelivered message's card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageCard {
     pub name: PacketName,
-    /// Its sender's term, unless it is a client's or the lesson has no terms yet.
+    /// The sender's term. `None` for client messages, and if the lesson hides terms.
     pub term: Option<Term>,
-    /// The term whose colour it has.
+    /// The term whose colour the card has.
     pub colour: Option<Term>,
     pub text: String,
-    /// The same for a narrow card.
+    /// A shorter form of `text`, for a narrow card.
     pub short_text: String,
-    /// Its kind, for a screen reader.
+    /// The message's kind, for a screen reader.
     pub kind: String,
     pub is_held: bool,
-    /// Whether its link is cut, so that only a delivery by hand gets it through.
+    /// Whether the message's link is cut, so that only a manual delivery gets it through.
     pub is_cut_off: bool,
     pub is_heartbeat: bool,
-    /// Whether it is only counted, since it would change nothing but a timer.
+    /// Whether the message gets no card, because it would change nothing but a timer.
     pub is_folded: bool,
-    /// Whether the last move has sent it.
+    /// Whether the message was sent during the user's last move.
     pub is_new: bool,
 }
 
-/// The messages that wait, oldest first. While time runs, only those that are held do.
+/// Returns the undelivered messages, oldest first. While the clock runs, only held messages count.
 pub fn list_cards(tank: &Tank, layers: Option<&Layers>) -> Vec<MessageCard> {
     let move_start = tank.move_start().unwrap_or(u64::MAX);
     tank.with_shown(|run| {
@@ -51,10 +51,13 @@ fn read_card(world: &World, packet: &Packet, layers: Option<&Layers>, is_new: bo
         Some(Body::AppendEntries { entries, .. }) => entries.is_empty(),
         body => matches!(body, Some(Body::AppendEntriesReply { count: 0, .. })),
     };
-    // A request with content, or the reply that was just asked for, may matter because it changes nothing.
+
+    // Always show requests other than heartbeats, and new replies to them: that they have no effect may be
+    // the point.
     let may_fold = |message: &&Message| !packet.held && (is_heartbeat || !message.is_request() && !is_new);
     let is_folded =
         world.guest_seats().is_empty() && message.filter(may_fold).is_some_and(|it| is_idle(world, it, 2));
+
     let drawn = glyph(&packet.content, Some(12.0));
     let describe = |is_short| match (message.map(|message| &message.body), &drawn.label) {
         (Some(Body::AppendEntries { .. }), _) if is_folded => say!("inbox-heartbeat").into(),
@@ -63,11 +66,12 @@ fn read_card(world: &World, packet: &Packet, layers: Option<&Layers>, is_new: bo
         (_, Label::Word(kind)) => say!("stage-message-word", kind = *kind).into(),
         (_, Label::None) => say!("stage-message-word", kind = "ok").into(),
     };
-    // The clients share an inbox.
+    // Name the receiving client, since all clients share one inbox.
     let [text, short_text] = [false, true].map(describe).map(|text: String| match packet.name.to {
         Endpoint::Client(client) if client != ClientId::PERSON => format!("{client}: {text}"),
         _ => text,
     });
+
     let term = message.map(|message| message.term);
     MessageCard {
         name: packet.name,
@@ -84,7 +88,8 @@ fn read_card(world: &World, packet: &Packet, layers: Option<&Layers>, is_new: bo
     }
 }
 
-/// Its commands, or else its indexes. Without entries, it only asks about the previous one (§5.3).
+/// Labels an AppendEntries with its command or its indexes. An empty one is shown as a check of prevLogIndex
+/// (§5.3).
 fn describe_append(body: &Body, layers: Option<&Layers>, short: bool) -> String {
     let Body::AppendEntries { prev_index, entries, .. } = body else { return String::new() };
     let command = |(index, entry): (u64, &crate::raft::Entry)| {
@@ -94,6 +99,7 @@ fn describe_append(body: &Body, layers: Option<&Layers>, short: bool) -> String 
     };
     let (first, last) = (prev_index.next(), Index(prev_index.0 + entries.len() as u64));
     let commands: Vec<String> = (first.0..).zip(entries.iter()).take(2).map(command).collect();
+
     let shows_logs = layers.is_none_or(|layers| layers.shows("logs") && layers.shows("terms"));
     match &commands[..] {
         [] if prev_index.0 > 0 && shows_logs => say!("inbox-probe", index = *prev_index, short).into(),
@@ -104,7 +110,8 @@ fn describe_append(body: &Body, layers: Option<&Layers>, short: bool) -> String 
     }
 }
 
-/// Whether a message would change nothing but a timer, and neither would what it causes to be sent, `hops` messages deep.
+/// Returns whether delivering a message, and the messages that it triggers up to `hops` deep, would change
+/// only timers.
 fn is_idle(world: &World, message: &Message, hops: u8) -> bool {
     let Some(server) = world.server(message.to).filter(|_| hops > 0) else { return false };
     let read_state = |node: &Node| {
@@ -112,9 +119,11 @@ fn is_idle(world: &World, message: &Message, hops: u8) -> bool {
         let role = Some(node.role().clone()).filter(|role| !matches!(role, Role::Leader(_)));
         (role, progress, node.commit())
     };
+
     let mut node = server.node.clone();
     let mut effects = Vec::new();
     node.step(Input::Received(message.clone()), world.rules(), &mut Unobserved, &mut effects);
+
     let is_harmless = |effect: &Effect| match effect {
         Effect::SetTimer(..) | Effect::CancelTimer(_) => true,
         Effect::Send(next, _) => is_idle(world, next, hops - 1),
