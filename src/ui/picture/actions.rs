@@ -50,7 +50,8 @@ fn place((width, height): (f64, f64), server: Rect, stage: Rect, taken: &[Rect])
 
     // Messages travel inside the ring of servers, so try the outside first.
     let is_high = server.top + server.bottom < stage.top + stage.bottom;
-    let (above, below) = (server.top - height, server.bottom);
+    let above = server.top - height;
+    let below = server.bottom;
     let (first, last) = if is_high { (above, below) } else { (below, above) };
     // Try the middle of each side of the server, and then the ends of each side.
     let places = [0.5, 0.0, 1.0].into_iter().flat_map(|part| {
@@ -69,7 +70,8 @@ fn place((width, height): (f64, f64), server: Rect, stage: Rect, taken: &[Rect])
 fn put(row: &HtmlElement) -> Option<()> {
     let picture = row.parent_element()?;
     let rects = |selector| dom::find_all(&picture, selector).iter().map(Rect::of).collect::<Vec<_>>();
-    let (own, stage) = (Rect::of(row), Rect::of(&picture));
+    let own = Rect::of(row);
+    let stage = Rect::of(&picture);
     let corner = Rect { right: stage.left, top: stage.bottom, ..stage };
     let selected =
         rects(":is(.server, .packet, .mail, .mail-more, .cell).selected").first().copied().unwrap_or(corner);
@@ -92,7 +94,9 @@ pub struct ActionsProps {
 /// The toolbar with the actions for the current selection.
 #[component]
 pub fn Actions(props: &ActionsProps) -> Html {
-    let (tank, page, row) = (use_tank(), use_page(), use_node_ref());
+    let tank = use_tank();
+    let page = use_page();
+    let row = use_node_ref();
     let has_details = props.has_details;
     // Render again after each change of the run, since the selected element may have moved.
     let view = use_view(|tank| tank.selected().map(|selected| (selected, tank.revision())));

@@ -1,8 +1,9 @@
 //! Divides the picture's area between the cluster view, the logs, and the band of decisions below them. Sizes
 //! are in CSS pixels.
 
-use super::geometry::{ROWS_HEAD, Room, RowSize, StageLayout};
+use super::geometry::{ROWS_HEAD, Room, RowSize, StageLayout, TITLED_HEIGHT_MIN};
 use super::layers::Layers;
+use super::logs::columns::{COMMAND_ASPECT, NARROW, TERM_PADDING};
 use crate::ui::pieces::page_state::Arrangement;
 
 /// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
@@ -14,6 +15,42 @@ pub const INBOX_RING: Room = Room { width: 700.0, height: 480.0 };
 const INBOX_RING_SHARE: f64 = 0.56;
 /// The height of the band for comparisons and vote counts that are not drawn in a log's row.
 pub const BAND: f64 = 56.0;
+/// The largest cluster whose inboxes fit around a ring.
+const INBOX_RING_SERVERS_MAX: usize = 5;
+
+/// The cluster view's share of the width when servers are drawn in rows: normally, and in a narrow picture.
+const ROWS_SHARE: f64 = 0.3;
+const NARROW_ROWS_SHARE: f64 = 0.28;
+/// The width of rows of servers without inboxes.
+const ROWS_WIDTH: f64 = 280.0;
+/// The minimum and preferred width of rows with inboxes: if the user acts on the messages, and if they only watch.
+const ACTIVE_INBOX_WIDTHS: (f64, f64) = (400.0, 640.0);
+const PASSIVE_INBOX_WIDTHS: (f64, f64) = (370.0, 480.0);
+/// In a narrow picture, the width of a server with one message card: without and with a count of further messages.
+const ONE_CARD_WIDTH: f64 = 130.0;
+const CARD_AND_COUNT_WIDTH: f64 = 186.0;
+/// The width of rows that are centred because the logs are hidden: if the user acts on messages, and otherwise.
+const CENTRED_ACTIVE_WIDTH: f64 = 600.0;
+const CENTRED_PASSIVE_WIDTH: f64 = 400.0;
+
+/// The space above the rows if it holds the clients, and if it holds only the logs' indexes.
+const CLIENTS_HEAD: f64 = ROWS_HEAD + 8.0;
+const INDEXES_HEAD: f64 = 26.0;
+/// The cells' share of a row's height in a lesson, and in manual mode. The rest is for decisions.
+const LESSON_CELL_SHARE: f64 = 0.5;
+const MANUAL_CELL_SHARE: f64 = 0.64;
+
+/// The number of log columns to leave room for outside lessons, and at least.
+const DEFAULT_COLUMNS: u64 = 6;
+const COLUMNS_MIN: u64 = 2;
+/// Up to this many columns get the width of a command.
+const WIDE_COLUMNS_MAX: f64 = 4.0;
+/// The width reserved for the state machine's values.
+const VALUES_WIDTH: f64 = 100.0;
+/// The total horizontal padding of the logs: normally, and in a narrow picture.
+const LOGS_PADDING: f64 = 24.0;
+const NARROW_LOGS_PADDING: f64 = 10.0;
+const LOGS_WIDTH_MIN: f64 = 340.0;
 
 /// Whether the logs have entries, and where those came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,21 +84,28 @@ pub struct Division {
     pub has_band: bool,
 }
 
+/// Splits `room` into a cluster view of the given width, and the logs beside it.
+fn split_at_width(room: Room, width: f64) -> (Room, Option<Room>) {
+    (Room { width, ..room }, Some(Room { width: room.width - width, ..room }))
+}
+
 /// Computes the layout outside lessons and manual mode.
 fn divide_plainly(room: Room, chosen: Option<Arrangement>, contents: PictureContents) -> Division {
-    let (narrow, entries) = (room.width < LEAST.width, contents.entries);
-    let rows =
+    let narrow = room.width < LEAST.width;
+    let entries = contents.entries;
+    let prefers_rows =
         entries == Entries::Given || room.height < LEAST.height || narrow && entries == Entries::Written;
-    let arrangement = chosen.unwrap_or(if rows { Arrangement::Rows } else { Arrangement::Ring });
-    let beside = |width: f64| (Room { width, ..room }, Some(Room { width: room.width - width, ..room }));
+    let arrangement = chosen.unwrap_or(if prefers_rows { Arrangement::Rows } else { Arrangement::Ring });
+
     let half = Room { height: (room.height / 2.0).floor(), ..room };
     let (stage, logs) = match (arrangement, narrow) {
-        (Arrangement::Rows, true) => beside((room.width * 0.28).round()),
-        (Arrangement::Rows, false) => beside((room.width * 0.3).max(280.0).round()),
-        (Arrangement::Ring, false) => beside((room.width * RING_SHARE).round()),
+        (Arrangement::Rows, true) => split_at_width(room, (room.width * NARROW_ROWS_SHARE).round()),
+        (Arrangement::Rows, false) => split_at_width(room, (room.width * ROWS_SHARE).max(ROWS_WIDTH).round()),
+        (Arrangement::Ring, false) => split_at_width(room, (room.width * RING_SHARE).round()),
         (Arrangement::Ring, true) if entries == Entries::None => (room, None),
         (Arrangement::Ring, true) => (half, Some(half)),
     };
+
     let rows = RowSize::new(contents.servers, stage.height);
     Division { stage: StageLayout { arrangement, rows, ..StageLayout::ring(stage) }, logs, has_band: false }
 }
@@ -73,9 +117,10 @@ pub fn divide(
     contents: PictureContents,
     layers: Option<&Layers>,
 ) -> Division {
-    match layers {
-        None if !contents.is_manual => divide_plainly(room, chosen, contents),
-        _ => divide_with_gaps(room, chosen, contents, layers),
+    if layers.is_none() && !contents.is_manual {
+        divide_plainly(room, chosen, contents)
+    } else {
+        divide_with_gaps(room, chosen, contents, layers)
     }
 }
 
@@ -87,40 +132,49 @@ fn divide_with_gaps(
     layers: Option<&Layers>,
 ) -> Division {
     let shows = |layer| layers.is_none_or(|layers| layers.shows(layer));
-    let has_inboxes = contents.is_manual || layers.is_some_and(|layers| layers.offers_messages);
+    let offers_messages = layers.is_some_and(|layers| layers.offers_messages);
+    let has_inboxes = contents.is_manual || offers_messages;
     let has_band = layers.is_some() && (contents.is_joint || !shows("logs") && shows("terms"));
     let room = Room { height: room.height - if has_band { BAND } else { 0.0 }, ..room };
+
     // A small picture has no room for a ring and its logs.
     let is_small =
         room.width < LEAST.width && contents.entries != Entries::None || room.height < LEAST.height;
     let chosen = if is_small { Some(Arrangement::Rows) } else { layers.map_or(chosen, |it| it.arrangement) };
     let mut plain = divide_plainly(room, chosen, contents);
     if !shows("logs") {
-        (plain.stage, plain.logs) = (StageLayout::ring(room), None);
+        plain.stage = StageLayout::ring(room);
     } else if has_inboxes {
         plain.stage.room = Room { width: (room.width * INBOX_RING_SHARE).round(), ..room };
     }
-    let fits_inboxes = contents.servers <= 5
+
+    // Fall back to rows if the inboxes do not fit around the ring.
+    let fits_inboxes = contents.servers <= INBOX_RING_SERVERS_MAX
         && !contents.has_cuts
         && plain.stage.room.width >= INBOX_RING.width
         && room.height >= INBOX_RING.height;
     let is_ring = plain.stage.arrangement == Arrangement::Ring && (fits_inboxes || !has_inboxes);
+
     let has_client_row = !is_ring && (shows("client") || has_inboxes && contents.has_requests);
-    let head = match () {
-        () if has_client_row => ROWS_HEAD + 8.0,
-        () if room.width < LEAST.width || room.height < 330.0 => 26.0,
-        () => ROWS_HEAD,
+    let head = if has_client_row {
+        CLIENTS_HEAD
+    } else if room.width < LEAST.width || room.height < TITLED_HEIGHT_MIN {
+        INDEXES_HEAD
+    } else {
+        ROWS_HEAD
     };
-    let rows =
-        RowSize::with_gaps(contents.servers, room.height, head, if layers.is_some() { 0.5 } else { 0.64 });
-    let width = match layers {
-        _ if is_ring => plain.stage.room.width,
-        Some(layers) if !shows("logs") && layers.offers_messages => {
-            (room.width / 2.0 + 300.0).min(room.width)
-        }
-        _ if !shows("logs") => (room.width / 2.0 + 200.0).min(room.width),
-        _ => size_rows_stage(room.width, rows, contents, layers),
+    let cell_share = if layers.is_some() { LESSON_CELL_SHARE } else { MANUAL_CELL_SHARE };
+    let rows = RowSize::with_gaps(contents.servers, room.height, head, cell_share);
+
+    let width = if is_ring {
+        plain.stage.room.width
+    } else if shows("logs") {
+        size_rows_stage(room.width, rows, contents, layers)
+    } else {
+        let centred = if offers_messages { CENTRED_ACTIVE_WIDTH } else { CENTRED_PASSIVE_WIDTH };
+        (room.width / 2.0 + centred / 2.0).min(room.width)
     };
+
     let logs = (shows("logs") && width < room.width).then_some(Room { width: room.width - width, ..room });
     let arrangement = if is_ring { Arrangement::Ring } else { Arrangement::Rows };
     let stage = StageLayout { room: Room { width, ..room }, arrangement, rows, has_inboxes, has_client_row };
@@ -131,25 +185,32 @@ fn divide_with_gaps(
 /// centres the picture.
 fn size_rows_stage(width: f64, rows: RowSize, contents: PictureContents, layers: Option<&Layers>) -> f64 {
     let acts_on_messages = layers.is_none_or(|layers| layers.offers_messages);
-    let columns = layers.map_or(6, |layers| layers.columns.max(2)) as f64;
+    let columns = layers.map_or(DEFAULT_COLUMNS, |layers| layers.columns.max(COLUMNS_MIN)) as f64;
+
     if width < LEAST.width {
-        // One card and the server, and the count of further messages unless long logs need its room.
-        return match () {
-            () if !contents.is_manual && !acts_on_messages => (width * 0.28).round(),
-            () if columns * 22.0 + 10.0 > width - 186.0 => 130.0,
-            () => 186.0,
-        };
+        if !contents.is_manual && !acts_on_messages {
+            return (width * NARROW_ROWS_SHARE).round();
+        }
+        // Omit the count of further messages if long logs need its room.
+        let logs = columns * NARROW + NARROW_LOGS_PADDING;
+        return if logs > width - CARD_AND_COUNT_WIDTH { ONE_CARD_WIDTH } else { CARD_AND_COUNT_WIDTH };
     }
-    let column = if columns <= 4.0 { rows.cell * 1.45 } else { rows.cell + 8.0 };
-    let values = if layers.is_none_or(|layers| layers.shows("values")) { 100.0 } else { 0.0 };
-    let logs = (columns * column + values + 24.0).max(340.0);
-    let (least, best) = match () {
-        () if acts_on_messages => (400.0, 640.0),
-        () if contents.is_manual => (370.0, 480.0),
-        () => (280.0, 280.0),
+
+    let column =
+        if columns <= WIDE_COLUMNS_MAX { rows.cell * COMMAND_ASPECT } else { rows.cell + TERM_PADDING };
+    let values = if layers.is_none_or(|layers| layers.shows("values")) { VALUES_WIDTH } else { 0.0 };
+    let logs = (columns * column + values + LOGS_PADDING).max(LOGS_WIDTH_MIN);
+
+    let (minimum, preferred) = if acts_on_messages {
+        ACTIVE_INBOX_WIDTHS
+    } else if contents.is_manual {
+        PASSIVE_INBOX_WIDTHS
+    } else {
+        (ROWS_WIDTH, ROWS_WIDTH)
     };
-    let stage = (width - logs).clamp(least, best);
-    (stage + (width - logs - stage).max(0.0) / 2.0).round()
+    let cluster = (width - logs).clamp(minimum, preferred);
+    let spare = (width - logs - cluster).max(0.0);
+    (cluster + spare / 2.0).round()
 }
 
 #[cfg(test)]

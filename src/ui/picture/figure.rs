@@ -36,7 +36,8 @@ pub fn draw_log(row: &Rc<Row>, columns: &Rc<Columns>, piece: Option<&LogPiece>, 
         None if ghosts.is_empty() => SIZE.cell,
         _ => top + height,
     };
-    let (width, height) = (columns.right, SIZE.top(0) + bottom + 4.0);
+    let width = columns.right;
+    let height = SIZE.top(0) + bottom + 4.0;
     html! {
         <svg class="log-grid log-figure" width={width.to_string()} viewBox={format!("0 0 {width} {height}")} font-size={SIZE.letters().to_string()}
             role="group" aria-label={say!("log-title").to_string()}>

@@ -89,6 +89,8 @@ pub const CUT_MARK: f64 = 10.0;
 pub const LABEL_WIDTH: f64 = 8.0;
 /// The space above the logs for their title and indexes, in CSS pixels.
 pub const ROWS_HEAD: f64 = 58.0;
+/// The minimum height at which the logs have a title, in CSS pixels.
+pub const TITLED_HEIGHT_MIN: f64 = 330.0;
 
 /// The space above the top server's centre, for its votes.
 const HEAD: f64 = 72.0;
@@ -132,7 +134,7 @@ impl RowSize {
     #[must_use]
     pub fn new(servers: usize, height: f64) -> RowSize {
         // A low area has room above the rows only for the indexes, not for a title.
-        let head = if height < 330.0 { 30.0 } else { ROWS_HEAD };
+        let head = if height < TITLED_HEIGHT_MIN { 30.0 } else { ROWS_HEAD };
         let pitch = ((height - head - 4.0) / servers.max(3) as f64).floor().clamp(12.0, 150.0);
         let cell = (pitch * 0.64).max(40.0).min(pitch - 4.0).min(88.0).floor();
         RowSize { head, pitch, cell }
@@ -249,7 +251,8 @@ impl Geometry {
         };
 
         let letters = (LETTERS / scale).round().max(LETTERS);
-        let (width, height) = ((room.width / scale).round(), (room.height / scale).round());
+        let width = (room.width / scale).round();
+        let height = (room.height / scale).round();
         Geometry { servers, arrangement, width, height, letters, rows, has_inboxes, has_client_row }
     }
 
@@ -347,7 +350,8 @@ impl Geometry {
     /// the rows.
     fn client(&self, n: usize, count: usize, walls: &[Way]) -> Point {
         if self.arrangement == Arrangement::Rows {
-            let (n, y) = (n as f64, (self.rows.head - 42.0).max(16.0));
+            let n = n as f64;
+            let y = (self.rows.head - 42.0).max(16.0);
             let across = (CLIENT_PITCH * n).min(CLIENT_PITCH + 38.0 * (n - 1.0));
             return if self.has_client_row {
                 Point { x: 22.0 + across, y }
@@ -372,13 +376,15 @@ impl Geometry {
     /// apart.
     #[must_use]
     pub fn link(&self, places: &Places, from: Endpoint, to: Endpoint) -> Way {
-        let (a, b) = (places.of(from), places.of(to));
+        let a = places.of(from);
+        let b = places.of(to);
         if self.arrangement == Arrangement::Ring {
             return Way::straight(a, b);
         }
 
         let edge = self.margin();
-        let (a, b) = (Point { x: a.x.min(edge), ..a }, Point { x: b.x.min(edge), ..b });
+        let a = Point { x: a.x.min(edge), ..a };
+        let b = Point { x: b.x.min(edge), ..b };
         let apart = (a.y - b.y).abs() / (self.rows.pitch * f64::from(self.servers.max(2) - 1));
         let depth = (edge - 24.0).min(150.0) * (0.4 + 0.6 * apart.min(1.0));
         let x = if a.x == b.x { edge - 2.0 * depth } else { a.x.min(b.x) };

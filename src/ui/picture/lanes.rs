@@ -124,7 +124,8 @@ fn LaneBars(props: &LaneProps) -> Html {
     let span = (*to_us - *from_us).max(1) as f64 / 100.0;
     let percent = |us: u64| us.saturating_sub(*from_us) as f64 / span;
     let shown = &lane.bars[now];
-    let (number, text) = (shown.serial, shown.text.as_str());
+    let number = shown.serial;
+    let text = shown.text.as_str();
     let text = match shown.to_us {
         Some(to_us) => say!("stage-request-over", number, text, time = Arg::Time(to_us - shown.from_us)),
         None => say!("stage-request", number, text),
@@ -136,7 +137,8 @@ fn LaneBars(props: &LaneProps) -> Html {
                 <line x1="0" x2="100%" y1="22" y2="22" class="lane-line" />
                 { for lane.bars.iter().enumerate().map(|(n, bar)| {
                     let (class, sign) = bar.end.look();
-                    let (x, end) = (percent(bar.from_us), percent(bar.to_us.unwrap_or(*to_us)));
+                    let x = percent(bar.from_us);
+                    let end = percent(bar.to_us.unwrap_or(*to_us));
                     let choose = clone!([chosen, serial = bar.serial], move |_: MouseEvent| chosen.set(Some(serial)));
                     html! {
                         <g key={bar.serial} class={classes!("lane-bar", class, (n == now).then_some("selected"))} data-end={class} onmouseenter={choose.clone()} onclick={choose}>

@@ -53,7 +53,8 @@ pub struct LogsProps {
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
     let &LogsProps { room, size, arrangement, detailed, ref layers } = props;
-    let (tank, extent) = (use_tank(), use_view(source::extent));
+    let tank = use_tank();
+    let extent = use_view(source::extent);
 
     // The run's generation and the last visible index, if the user has paged back to older entries.
     let paged = use_state_eq(|| None::<(u64, u64)>);
@@ -87,7 +88,8 @@ pub fn Logs(props: &LogsProps) -> Html {
     let columns = Rc::new(Columns::fit(&rows, first..=end, size, left, right - beyond));
 
     let page = |name, label: Said, sign: &str, to: Option<u64>| {
-        let (paged, to) = (paged.setter(), to.map(|end| (tank.generation(), end)));
+        let paged = paged.setter();
+        let to = to.map(|end| (tank.generation(), end));
         let label = label.to_string();
         html! { <button type="button" class="button icon" data-do={name} title={label.clone()} aria-label={label} onclick={move |_: MouseEvent| paged.set(to)}>{ sign }</button> }
     };
@@ -164,7 +166,8 @@ fn mark(columns: &Columns, index: Index, size: RowSize) -> Option<Html> {
 
 /// Draws a server's icon at the start of its row.
 fn name(row: &Row, size: RowSize, choose: &Callback<Selected>) -> Html {
-    let (id, radius) = (row.id, size.cell / 2.0);
+    let id = row.id;
+    let radius = size.cell / 2.0;
     let scale = radius / RADIUS;
     let transform = format!("{} scale({scale:.2})", Point { x: PADDING + radius, y: radius }.translate());
     html! {

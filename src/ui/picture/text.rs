@@ -32,7 +32,8 @@ pub fn shortened(text: &str, most: f64) -> String {
         };
         letters.take_while(fits).collect::<Vec<char>>()
     };
-    let (head, tail) = (fitting(&mut text.chars()), fitting(&mut text.chars().rev()));
+    let head = fitting(&mut text.chars());
+    let tail = fitting(&mut text.chars().rev());
     head.iter().chain(&['…']).chain(tail.iter().rev()).collect()
 }
 

@@ -19,6 +19,10 @@ pub const ENDING_US: u64 = 20_000_000;
 /// The adversary stops after this many actions, which leaves room in the recording for the planned faults.
 const BY_HAND_MAX: usize = ACTIONS_MAX / 2;
 
+/// When the first client request follows the healing, and the time between requests, in microseconds.
+const FIRST_REQUEST_US: u64 = 1_000_000;
+const REQUEST_INTERVAL_US: usize = 6_000_000;
+
 /// A cluster's setup, and the planned actions with their times in microseconds, in order.
 pub type Script = (Setup, Vec<(u64, Action)>);
 
@@ -118,38 +122,43 @@ pub fn weather<J: Judge>(
     world: &mut World,
     actions: Vec<(u64, Action)>,
     until_us: u64,
-    judge: &mut J,
+    observer: &mut J,
 ) -> Vec<Stamped> {
-    let more = actions.iter().any(|(_, action)| matches!(action, Action::Change { .. }));
+    let changes_members = actions.iter().any(|(_, action)| matches!(action, Action::Change { .. }));
     let mut done = Vec::new();
     for (number, (at_us, action)) in actions.into_iter().enumerate() {
-        world.run_until(at_us, judge);
-        act(world, action, judge, &mut done);
+        world.run_until(at_us, observer);
+        act(world, action, observer, &mut done);
         match number % 3 {
-            0 if done.len() < BY_HAND_MAX => take_in_hand(world, more, judge, &mut done),
-            1 => chaos::meddle(world).into_iter().for_each(|action| act(world, action, judge, &mut done)),
+            0 if done.len() < BY_HAND_MAX => take_in_hand(world, changes_members, observer, &mut done),
+            1 => chaos::meddle(world).into_iter().for_each(|action| act(world, action, observer, &mut done)),
             _ => {}
         }
-        if judge.is_over() {
+        if observer.is_over() {
             return done;
         }
     }
 
-    world.run_until(until_us, judge);
+    world.run_until(until_us, observer);
     done
 }
 
 /// Lets the adversary take some protocol steps while the clock is stopped.
-fn take_in_hand<J: Judge>(world: &mut World, more: bool, judge: &mut J, done: &mut Vec<Stamped>) {
-    let mut hand = Hand::new(world, more);
-    while !judge.is_over()
-        && let Some(action) = hand.next(world)
+fn take_in_hand<J: Judge>(
+    world: &mut World,
+    changes_members: bool,
+    observer: &mut J,
+    done: &mut Vec<Stamped>,
+) {
+    let mut adversary = Hand::new(world, changes_members);
+    while !observer.is_over()
+        && let Some(action) = adversary.next(world)
     {
-        act(world, action, judge, done);
+        act(world, action, observer, done);
         match world.is_manual() {
-            true if hand.interrupts() => {}
-            true if hand.slow => drop(world.step(judge)),
-            true => world.run_until(world.now_us(), judge),
+            true if adversary.interrupts() => {}
+            true if adversary.slow => drop(world.step(observer)),
+            true => world.run_until(world.now_us(), observer),
             false => {}
         }
     }
@@ -160,7 +169,7 @@ fn take_in_hand<J: Judge>(world: &mut World, more: bool, judge: &mut J, done: &m
 pub fn subside<J: Judge>(
     world: &mut World,
     ending: Ending,
-    judge: &mut J,
+    observer: &mut J,
     done: &mut Vec<Stamped>,
 ) -> Option<Calmed> {
     let of_majority = match ending {
@@ -175,29 +184,30 @@ pub fn subside<J: Judge>(
         Some(Calm { majority, disturbed, actions }) => (Calmed::Majority { majority, disturbed }, actions),
         None => (Calmed::Everyone, chaos::calm(world)),
     };
-    actions.into_iter().for_each(|action| act(world, action, judge, done));
+    actions.into_iter().for_each(|action| act(world, action, observer, done));
 
     let among = match ended {
         Calmed::Everyone => world.ids().collect(),
         Calmed::Majority { majority, .. } => majority,
     };
-    let blow = chaos::last_blow(world, among);
-    blow.into_iter().for_each(|action| act(world, action, judge, done));
+    let last_fault = chaos::last_blow(world, among);
+    last_fault.into_iter().for_each(|action| act(world, action, observer, done));
 
-    let (begin_us, until_us) = (world.now_us(), world.now_us() + ENDING_US);
+    let begin_us = world.now_us();
+    let until_us = world.now_us() + ENDING_US;
     let key = || "after the storm".to_string();
-    for at_us in (begin_us + 1_000_000..until_us).step_by(6_000_000) {
-        world.run_until(at_us, judge);
+    for at_us in (begin_us + FIRST_REQUEST_US..until_us).step_by(REQUEST_INTERVAL_US) {
+        world.run_until(at_us, observer);
         let put = Op::Put { key: key(), value: at_us.to_string() };
         for op in [put, Op::Get { key: key() }] {
-            act(world, Action::Submit { op, to: None, mode: None, client: None }, judge, done);
+            act(world, Action::Submit { op, to: None, mode: None, client: None }, observer, done);
         }
-        if judge.is_over() {
+        if observer.is_over() {
             return Some(ended);
         }
     }
 
-    world.run_until(until_us, judge);
+    world.run_until(until_us, observer);
     Some(ended)
 }
 

@@ -29,7 +29,7 @@ pub struct Hunt {
     pub servers: u8,
     /// How long faults are injected, in simulated microseconds.
     pub until_us: u64,
-    /// How it ends; the run goes on for [`ENDING_US`](crate::ENDING_US) then, if it does.
+    /// Which servers are healed afterwards. If any are, the run continues for [`ENDING_US`](crate::ENDING_US).
     pub ending: Ending,
     /// The rules that are off.
     pub off: Rules,
@@ -97,23 +97,24 @@ pub struct Hit {
 /// Runs the fuzzer. `adjust` can override the options of each run. After each run, `progress` receives the
 /// report so far, and returns whether to continue.
 pub fn hunt(
-    hunt: &Hunt,
+    config: &Hunt,
     threads: usize,
     adjust: impl Fn(&mut Options) + Sync,
     mut progress: impl FnMut(&Report) -> bool + Send,
 ) -> Report {
     let mut report = Report::default();
-    let servers = hunt.from.as_ref().map_or(hunt.servers, |run| run.world().servers().len() as u8);
-    let work = |seed| run(hunt, seed, hunt.plan.draw(seed, servers, hunt.until_us, hunt.off, &adjust));
+    let servers = config.from.as_ref().map_or(config.servers, |run| run.world().servers().len() as u8);
+    let work =
+        |seed| run(config, seed, config.plan.draw(seed, servers, config.until_us, config.off, &adjust));
 
-    for_seeds(hunt.seeds.clone(), threads, work, |_, ran| {
-        let Some(ran) = ran else {
+    for_seeds(config.seeds.clone(), threads, work, |_, result| {
+        let Some(result) = result else {
             report.cancelled = true;
             return false;
         };
 
-        report.take(ran);
-        let enough = report.hits > 0 && !hunt.all;
+        report.take(result);
+        let enough = report.hits > 0 && !config.all;
         report.cancelled = !progress(&report) && !enough;
         !enough && !report.cancelled
     });
@@ -130,22 +131,22 @@ struct Ran {
 }
 
 impl Report {
-    fn take(&mut self, ran: Ran) {
+    fn take(&mut self, result: Ran) {
         self.runs += 1;
-        self.simulated_us += ran.simulated_us;
-        self.counts.add(&ran.counts);
-        if let Some(property) = ran.first {
+        self.simulated_us += result.simulated_us;
+        self.counts.add(&result.counts);
+        if let Some(property) = result.first {
             *self.violations.entry(property).or_default() += 1;
         }
-        self.hits += u64::from(ran.found);
-        let place = if ran.found { &mut self.first } else { &mut self.held };
-        place.get_or_insert(ran.run);
+        self.hits += u64::from(result.found);
+        let place = if result.found { &mut self.first } else { &mut self.held };
+        place.get_or_insert(result.run);
     }
 }
 
 /// Simulates one seed. Returns `None` if fuzzing was cancelled.
-fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
-    let (mut world, checker, before) = match &hunt.from {
+fn run(config: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
+    let (mut world, checker, before) = match &config.from {
         Some(run) => (run.world().clone(), run.checker().clone(), run.recording()),
         None => {
             let world = World::new(&setup);
@@ -154,23 +155,23 @@ fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
         }
     };
     let begin_us = world.now_us();
-    let seeker = Seeker::of(&hunt.target, &world, checker);
-    let mut hunter = Hunter { seeker, counts: Counts::default(), stop: &hunt.stop };
+    let seeker = Seeker::of(&config.target, &world, checker);
+    let mut observer = Hunter { seeker, counts: Counts::default(), stop: &config.stop };
 
     let actions = actions.into_iter().map(|(at_us, action)| (begin_us + at_us, action)).collect();
-    let mut done = weather(&mut world, actions, begin_us + hunt.until_us, &mut hunter);
-    if !hunter.is_over() {
-        let ended = subside(&mut world, hunt.ending, &mut hunter, &mut done);
-        hunter.counts.subsided(ended);
+    let mut done = weather(&mut world, actions, begin_us + config.until_us, &mut observer);
+    if !observer.is_over() {
+        let ended = subside(&mut world, config.ending, &mut observer, &mut done);
+        observer.counts.subsided(ended);
     }
-    if hunt.stop.load(Ordering::Relaxed) {
+    if config.stop.load(Ordering::Relaxed) {
         return None;
     }
 
-    hunter.counts.ended(&world, &hunter.seeker.checker);
-    let violation = hunter.seeker.checker.violations().first().cloned();
+    observer.counts.ended(&world, &observer.seeker.checker);
+    let violation = observer.seeker.checker.violations().first().cloned();
     let first = violation.as_ref().map(|violation| violation.property);
-    let found = hunter.seeker.found;
+    let found = observer.seeker.found;
     let end = found.unwrap_or_else(|| moment(&world));
 
     // The run stops only at the next action, so drop the actions after the target was reached.
@@ -179,7 +180,7 @@ fn run(hunt: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
     let recording = Recording { actions, end, ..before };
     let run = Hit { seed, violation, recording };
     let simulated_us = world.now_us() - begin_us;
-    Some(Ran { simulated_us, counts: hunter.counts, first, found: found.is_some(), run })
+    Some(Ran { simulated_us, counts: observer.counts, first, found: found.is_some(), run })
 }
 
 /// Observes a fuzzed run: watches for the target, and counts events.

@@ -324,7 +324,9 @@ impl Shrinker<'_> {
                 plainer.into_iter().map(|options| Action::SetOptions { options: options.into() }).collect()
             }
             Action::SetLink { from, to, link } => {
-                let (from, to, plainer) = (*from, *to, plainer(link, &Link::default()));
+                let from = *from;
+                let to = *to;
+                let plainer = plainer(link, &Link::default());
                 plainer.into_iter().map(|link| Action::SetLink { from, to, link }).collect()
             }
             _ => Vec::new(),

@@ -24,7 +24,8 @@ impl CostAxis {
     /// Returns an axis that covers `costs`, with at most about `ticks_max` ticks.
     pub(super) fn new(metric: Metric, costs: RangeInclusive<u32>, ticks_max: u64) -> CostAxis {
         let is_share = metric == Metric::Availability;
-        let (low, high) = (if is_share { 0 } else { u64::from(*costs.start()) }, u64::from(*costs.end()));
+        let low = if is_share { 0 } else { u64::from(*costs.start()) };
+        let high = u64::from(*costs.end());
         if low >= 10 && high >= LOGARITHMIC_FROM * low {
             return CostAxis::logarithmic(low, high, ticks_max);
         }

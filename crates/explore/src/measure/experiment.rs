@@ -215,7 +215,8 @@ impl Experiment {
 
     fn move_slider(&mut self, value: &str) -> Result<(), Said> {
         let slider = self.slider.as_mut().ok_or_else(|| say!("measure-no-slider"))?;
-        let (least, most) = (*slider.range.start(), *slider.range.end());
+        let least = *slider.range.start();
+        let most = *slider.range.end();
         let at = value.parse().ok().filter(|at| slider.range.contains(at));
         slider.at = at.ok_or_else(|| say!("measure-off-slider", value, least, most))?;
         Ok(())

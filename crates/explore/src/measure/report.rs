@@ -71,7 +71,8 @@ impl Results {
 
         let metric = self.experiment().metric();
         let clause = |(_, curve, distribution): &(usize, &Curve, Distribution), is_short: bool| {
-            let (label, trials) = (curve.label(), distribution.count());
+            let label = curve.label();
+            let trials = distribution.count();
             match distribution.value(Statistic::P99).map(|value| metric.rounded(value)) {
                 Some(value) if is_short => say!("measure-contrast", label, metric = metric.name(), value),
                 Some(value) => say!("measure-p99", label, metric = metric.name(), value),
@@ -92,7 +93,8 @@ impl Results {
     /// Describes one trial: its setting, value, rank and seed.
     #[must_use]
     pub fn describe(&self, curve: usize, distribution: &Distribution, rank: usize) -> Option<Said> {
-        let (result, experiment) = (distribution.get(rank)?, self.experiment());
+        let result = distribution.get(rank)?;
+        let experiment = self.experiment();
         Some(say!(
             "measure-point",
             label = self.curves().get(curve)?.label(),
@@ -107,7 +109,8 @@ impl Results {
     /// Returns CSV with a line for each trial. The value of an unfinished trial is empty.
     #[must_use]
     pub fn to_csv(&self) -> String {
-        let (experiment, metric) = (self.experiment(), self.experiment().metric());
+        let experiment = self.experiment();
+        let metric = self.experiment().metric();
         let mut csv = format!("setting,seed,finished,{}_{}\n", metric.name(), metric.unit());
         for curve in self.curves() {
             // The name is generated from the parsed setting, so it needs no CSV quoting.

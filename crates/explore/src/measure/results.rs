@@ -67,7 +67,8 @@ impl Results {
     pub fn complete(mut self, threads: usize, mut go_on: impl FnMut(&Results) -> bool + Send) -> Results {
         let experiment = self.experiment.clone();
         let known: Vec<u32> = self.curves.iter().map(|curve| curve.values.len() as u32).collect();
-        let (count, trials) = (known.len() as u64, experiment.trials());
+        let count = known.len() as u64;
+        let trials = experiment.trials();
 
         let work = |batch: u64| {
             let curve = (batch % count) as usize;

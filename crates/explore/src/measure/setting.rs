@@ -163,7 +163,8 @@ impl TrialSetting {
     pub(super) fn check(&self) -> Result<(), Said> {
         self.setup(0).check_new().map_err(|why| say!("measure-sentence", why))?;
 
-        let (servers, down) = (u32::from(self.servers), u32::from(self.down));
+        let servers = u32::from(self.servers);
+        let down = u32::from(self.down);
         if 2 * down >= servers {
             return Err(say!("measure-no-majority", servers, down));
         }

@@ -98,9 +98,11 @@ impl Plot {
 
     fn draw_axes(&self) -> String {
         let Plot { left, right, top, bottom, .. } = *self;
-        let (mut grid, mut texts) = (String::new(), String::new());
+        let mut grid = String::new();
+        let mut texts = String::new();
         for &tick in &self.axis.ticks {
-            let (x, value) = (self.x(tick), self.metric.cost(u32::try_from(tick).unwrap_or(u32::MAX)));
+            let x = self.x(tick);
+            let value = self.metric.cost(u32::try_from(tick).unwrap_or(u32::MAX));
             grid += &format!("M{x:.1} {top}V{bottom:.1}");
             texts += &draw_text(
                 (x, bottom + 18.0),
@@ -110,7 +112,8 @@ impl Plot {
         }
 
         for (share, name) in [(0.0, "none"), (0.5, "median"), (0.99, "p99")] {
-            let (y, text) = (self.y(share), say!("measure-share", name).to_string());
+            let y = self.y(share);
+            let text = say!("measure-share", name).to_string();
             grid += &format!("M{left} {y:.1}H{right:.1}");
             texts += &draw_text((left - 7.0, y + 4.0), r#"text-anchor="end""#, &text);
         }

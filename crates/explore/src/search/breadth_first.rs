@@ -16,6 +16,9 @@ use crate::raft::Rules;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
+const DEFAULT_STEPS_MAX: u32 = 1000;
+const DEFAULT_BYTES_MAX: u64 = 2 * 1024 * 1024 * 1024;
+
 /// The settings of a search: its start state, goal, rules and limits.
 #[derive(Clone, Debug)]
 pub struct Search {
@@ -54,13 +57,17 @@ impl Search {
             rules: Rules::ALL_ON,
             grain,
             bounds: Bounds::of(grain),
-            steps_max: 1000,
+            steps_max: DEFAULT_STEPS_MAX,
             states_max: u64::MAX,
-            bytes_max: 2 << 30,
+            bytes_max: DEFAULT_BYTES_MAX,
             threads: threads(),
             stop: Arc::default(),
             symmetry: true,
         }
+    }
+
+    fn is_cancelled(&self) -> bool {
+        self.stop.load(Ordering::Relaxed)
     }
 
     fn frame(&self) -> Frame {
@@ -136,6 +143,8 @@ const PIECE: usize = 512;
 const PIECES: usize = 64;
 /// The number of new successors per state that the memory estimate assumes.
 const NEW_MAX: usize = 6;
+/// The parent of the start state.
+const NO_PARENT: Place = Place { shard: 0, at: u32::MAX };
 
 /// The unvisited successors of one chunk of the frontier.
 #[derive(Debug, Default)]
@@ -155,9 +164,9 @@ struct Harvest {
 /// progress, and returns whether to continue.
 pub fn search(search: &Search, mut watch: impl FnMut(&Progress) -> bool) -> Found {
     let frame = search.frame();
-    let parts = Parts::default();
-    let workers = (0..search.threads.max(1)).map(|_| Space::new(&parts, frame)).collect();
-    Level::new(search, workers).run(&parts, &mut watch)
+    let pools = Parts::default();
+    let workers = (0..search.threads.max(1)).map(|_| Space::new(&pools, frame)).collect();
+    Level::new(search, workers).run(&pools, &mut watch)
 }
 
 /// Searches for a shortest violation of each of these properties of Figure 3, and ignores the goal of
@@ -171,31 +180,33 @@ pub fn first_violations(
     mut watch: impl FnMut(&Progress) -> bool,
 ) -> (Vec<(Property, Vec<Gesture>)>, Found) {
     let frame = Frame { tells: true, ..search.frame() };
-    let parts = Parts::default();
-    let workers = (0..search.threads.max(1)).map(|_| Space::new(&parts, frame)).collect();
-    let mut level = Level { wanted: properties, ..Level::new(search, workers) };
-    let found = level.run(&parts, &mut watch);
-    (level.told, found)
+    let pools = Parts::default();
+    let workers = (0..search.threads.max(1)).map(|_| Space::new(&pools, frame)).collect();
+    let mut running = Level { wanted: properties, ..Level::new(search, workers) };
+    let found = running.run(&pools, &mut watch);
+    (running.told, found)
 }
 
 /// Returns the state after each step of `run`. Stops at the first step that is not possible.
 #[must_use]
 pub fn states(search: &Search, run: &[Gesture]) -> Vec<Model> {
-    let parts = Parts::default();
-    let mut here = Space::new(&parts, search.frame());
-    let mut row = here.row(&search.from);
+    let pools = Parts::default();
+    let mut space = Space::new(&pools, search.frame());
+    let mut row = space.row(&search.from);
 
-    let (mut moves, mut after, mut states) = (Vec::new(), Vec::new(), Vec::new());
+    let mut moves = Vec::new();
+    let mut after = Vec::new();
+    let mut states = Vec::new();
     for gesture in run {
-        here.moves(&row, &mut moves);
-        let Some(step) = moves.iter().copied().find(|&step| here.gesture(&row, step) == *gesture) else {
+        space.moves(&row, &mut moves);
+        let Some(step) = moves.iter().copied().find(|&step| space.gesture(&row, step) == *gesture) else {
             break;
         };
-        if !here.make(&row, step, &mut after) {
+        if !space.make(&row, step, &mut after) {
             break;
         }
         std::mem::swap(&mut row, &mut after);
-        states.push(here.model(&row));
+        states.push(space.model(&row));
     }
     states
 }
@@ -213,24 +224,29 @@ struct Level<'a> {
 
 impl<'a> Level<'a> {
     fn new(search: &'a Search, workers: Vec<Space<'a>>) -> Level<'a> {
-        let (shards, progress, wanted, told) = Default::default();
-        Level { search, workers, shards, progress, wanted, told }
+        Level {
+            search,
+            workers,
+            shards: Default::default(),
+            progress: Progress::default(),
+            wanted: &[],
+            told: Vec::new(),
+        }
     }
 
-    fn run(&mut self, parts: &Parts, watch: &mut impl FnMut(&Progress) -> bool) -> Found {
-        let here = &mut self.workers[0];
-        let mut start = here.row(&self.search.from);
-        here.remember(&mut start, &self.search.goal);
-        if here.holds(&start, &self.search.goal) {
+    fn run(&mut self, pools: &Parts, watch: &mut impl FnMut(&Progress) -> bool) -> Found {
+        let space = &mut self.workers[0];
+        let mut start = space.row(&self.search.from);
+        space.remember(&mut start, &self.search.goal);
+        if space.holds(&start, &self.search.goal) {
             return self.end(Ended::Found, Some(Vec::new()));
         }
 
-        here.told(&mut start);
-        here.canonical(&mut start);
-        let print = here.print(&start);
-        let shard = shard_of(print);
-        let nowhere = Place { shard: shard as u8, at: u32::MAX };
-        let first = self.shards[shard].add(print, &start, nowhere);
+        space.told(&mut start);
+        space.canonical(&mut start);
+        let hash = space.print(&start);
+        let shard = shard_of(hash);
+        let first = self.shards[shard].add(hash, &start, NO_PARENT);
         let mut frontier: Vec<Place> = first.map(|at| Place { shard: shard as u8, at }).into_iter().collect();
         self.progress.states = 1;
 
@@ -239,26 +255,26 @@ impl<'a> Level<'a> {
             let ends: Vec<Option<u32>> = self.shards.iter().map(Shard::last).collect();
             for round in frontier.chunks(PIECE * PIECES) {
                 self.progress.frontier = frontier.len() as u64;
-                if let Some(ended) = self.limit(parts, round.len(), watch) {
+                if let Some(ended) = self.limit(pools, round.len(), watch) {
                     return self.end(ended, None);
                 }
 
-                let harvests = self.expand(round);
-                if let Some((from, row)) = harvests.iter().find_map(|harvest| harvest.goal.clone()) {
+                let batches = self.expand(round);
+                if let Some((from, row)) = batches.iter().find_map(|batch| batch.goal.clone()) {
                     self.progress.depth = depth + 1;
                     let run = self.way_to(from, &row);
                     return self.end(Ended::Found, Some(run));
                 }
-                if self.search.stop.load(Ordering::Relaxed) {
+                if self.search.is_cancelled() {
                     return self.end(Ended::Cancelled, None);
                 }
 
-                self.hear(&harvests);
+                self.hear(&batches);
                 if !self.wanted.is_empty() && self.told.len() == self.wanted.len() {
                     self.progress.depth = depth + 1;
                     return self.end(Ended::Found, None);
                 }
-                self.gather(&harvests);
+                self.gather(&batches);
             }
 
             frontier = self.newer_than(&ends);
@@ -272,8 +288,8 @@ impl<'a> Level<'a> {
     }
 
     /// Stores the run to each wanted property that these successors violate for the first time.
-    fn hear(&mut self, harvests: &[Harvest]) {
-        for (property, from, row) in harvests.iter().flat_map(|harvest| &harvest.told) {
+    fn hear(&mut self, batches: &[Harvest]) {
+        for (property, from, row) in batches.iter().flat_map(|batch| &batch.told) {
             let is_new = self.told.iter().all(|(known, _)| known != property);
             if is_new && self.wanted.contains(property) {
                 let run = self.way_to(*from, row);
@@ -291,84 +307,77 @@ impl<'a> Level<'a> {
     /// Reports progress, and returns a reason to stop if the search must not expand `more` further states.
     fn limit(
         &mut self,
-        parts: &Parts,
+        pools: &Parts,
         more: usize,
         watch: &mut impl FnMut(&Progress) -> bool,
     ) -> Option<Ended> {
         // Estimate the memory after this round. Only a few successors of each state are new.
-        let row = self.search.from.servers.len() + 1 + usize::from(self.search.bounds.messages_max);
-        let new = more * NEW_MAX / SHARDS;
-        let remembered = parts.bytes() + self.workers.iter().map(Space::bytes).sum::<u64>();
-        let taken = |new| self.shards.iter().map(|shard| shard.bytes(new, row)).sum::<u64>() + remembered;
+        let row_words = self.search.from.servers.len() + 1 + usize::from(self.search.bounds.messages_max);
+        let successors = more * NEW_MAX;
+        let cache_bytes = pools.bytes() + self.workers.iter().map(Space::bytes).sum::<u64>();
         // The successors are buffered in vectors first, whose capacity may be twice their length.
-        let round = (more * NEW_MAX * (row * size_of::<u32>() + size_of::<(u64, Place, u32)>()) * 2) as u64;
-        self.progress.bytes = taken(0);
+        let successor_bytes = row_words * size_of::<u32>() + size_of::<(u64, Place, u32)>();
+        let buffer_bytes = (2 * successors * successor_bytes) as u64;
+        let needed_bytes = cache_bytes + buffer_bytes + self.visited_bytes(successors, row_words);
+        self.progress.bytes = cache_bytes + self.visited_bytes(0, row_words);
 
-        if !watch(&self.progress) || self.search.stop.load(Ordering::Relaxed) {
+        if !watch(&self.progress) || self.search.is_cancelled() {
             return Some(Ended::Cancelled);
         }
         if self.progress.states >= self.search.states_max {
             return Some(Ended::States);
         }
-        (taken(new) + round > self.search.bytes_max).then_some(Ended::Memory)
+        (needed_bytes > self.search.bytes_max).then_some(Ended::Memory)
+    }
+
+    /// Estimates the size of the visited set after `more` states are added.
+    fn visited_bytes(&self, more: usize, row_words: usize) -> u64 {
+        self.shards.iter().map(|shard| shard.bytes(more / SHARDS, row_words)).sum()
     }
 
     /// Returns the unvisited successors of `states`, in the order of the chunks. The result is incomplete if
     /// the search is cancelled meanwhile.
     fn expand(&mut self, states: &[Place]) -> Vec<Harvest> {
-        let pieces: Vec<&[Place]> = states.chunks(PIECE).collect();
-        let (goal, shards) = (&self.search.goal, &self.shards);
-        let go_on = || !self.search.stop.load(Ordering::Relaxed);
+        let chunks: Vec<&[Place]> = states.chunks(PIECE).collect();
+        let config = self.search;
+        let shards = &self.shards;
+        let next = AtomicUsize::new(0);
+        // Each worker takes the next free chunk until none is left.
+        let work = |space: &mut Space| {
+            let mut expanded = Vec::new();
+            while !config.is_cancelled() {
+                let chunk = next.fetch_add(1, Ordering::Relaxed);
+                let Some(states) = chunks.get(chunk) else { break };
+                expanded.push((chunk, expand_piece(space, shards, states, &config.goal)));
+            }
+            expanded
+        };
         if ALONE || self.workers.len() == 1 {
-            let here = &mut self.workers[0];
-            let pieces = pieces.iter().take_while(|_| go_on());
-            return pieces.map(|piece| expand_piece(here, shards, piece, goal)).collect();
+            return work(&mut self.workers[0]).into_iter().map(|(_, batch)| batch).collect();
         }
 
-        let next = AtomicUsize::new(0);
-        let work = |here: &mut Space| {
-            let mut mine = Vec::new();
-            loop {
-                let piece = next.fetch_add(1, Ordering::Relaxed);
-                let Some(states) = pieces.get(piece).filter(|_| go_on()) else { return mine };
-                mine.push((piece, expand_piece(here, shards, states, goal)));
-            }
-        };
-        let mut harvests: Vec<(usize, Harvest)> = std::thread::scope(|scope| {
+        let mut batches: Vec<(usize, Harvest)> = std::thread::scope(|scope| {
             let work = &work;
             let workers: Vec<_> =
-                self.workers.iter_mut().map(|here| scope.spawn(move || work(here))).collect();
+                self.workers.iter_mut().map(|space| scope.spawn(move || work(space))).collect();
             workers.into_iter().flat_map(joined).collect()
         });
 
-        crate::collections::sort_by_key(&mut harvests, |(piece, _)| *piece);
-        harvests.into_iter().map(|(_, harvest)| harvest).collect()
+        crate::collections::sort_by_key(&mut batches, |(chunk, _)| *chunk);
+        batches.into_iter().map(|(_, batch)| batch).collect()
     }
 
     /// Inserts successors into the visited set. Each thread fills its own shards.
-    fn gather(&mut self, harvests: &[Harvest]) {
-        let gather = |number: usize, shard: &mut Shard| -> u64 {
-            let mut new = 0;
-            for harvest in harvests {
-                let mut rows = harvest.rows[number].as_slice();
-                for &(print, from, length) in &harvest.heads[number] {
-                    let (row, rest) = rows.split_at(length as usize);
-                    rows = rest;
-                    new += u64::from(shard.add(print, row, from).is_some());
-                }
-            }
-            new
-        };
-
-        self.progress.steps += harvests.iter().map(|harvest| harvest.steps).sum::<u64>();
+    fn gather(&mut self, batches: &[Harvest]) {
+        self.progress.steps += batches.iter().map(|batch| batch.steps).sum::<u64>();
         let threads = self.workers.len();
         if ALONE || threads == 1 {
-            let new = self.shards.iter_mut().enumerate().map(|(number, shard)| gather(number, shard));
+            let new =
+                self.shards.iter_mut().enumerate().map(|(number, shard)| fill_shard(number, shard, batches));
             self.progress.states += new.sum::<u64>();
             return;
         }
 
-        let gather = &gather;
         let mut numbered: Vec<(usize, &mut Shard)> = self.shards.iter_mut().enumerate().collect();
         let share = SHARDS.div_ceil(threads);
         self.progress.states += std::thread::scope(|scope| {
@@ -376,7 +385,10 @@ impl<'a> Level<'a> {
                 .chunks_mut(share)
                 .map(|shards| {
                     scope.spawn(move || {
-                        shards.iter_mut().map(|(number, shard)| gather(*number, shard)).sum::<u64>()
+                        shards
+                            .iter_mut()
+                            .map(|(number, shard)| fill_shard(*number, shard, batches))
+                            .sum::<u64>()
                     })
                 })
                 .collect();
@@ -404,44 +416,60 @@ impl<'a> Level<'a> {
     /// permuted server ids, but the steps use the ids of the start state throughout.
     fn way_to(&mut self, from: Place, last: &[u32]) -> Vec<Gesture> {
         // Follow the parents back to the start.
-        let mut way = vec![last.to_vec()];
+        let mut path = vec![last.to_vec()];
         let mut place = from;
-        while place.at != u32::MAX {
+        while place != NO_PARENT {
             let shard = &self.shards[usize::from(place.shard)];
-            way.push(shard.row(place.at).to_vec());
+            path.push(shard.row(place.at).to_vec());
             place = shard.from(place.at);
         }
-        way.reverse();
+        path.reverse();
 
         // Walk forward again, and find the step that leads to each stored state.
-        let here = &mut self.workers[0];
+        let space = &mut self.workers[0];
         let goal = &self.search.goal;
-        let mut row = here.row(&self.search.from);
-        here.remember(&mut row, goal);
-        let (mut moves, mut after, mut run) = (Vec::new(), Vec::new(), Vec::new());
-        for next in &way[1..] {
-            here.know(next);
-            here.moves(&row, &mut moves);
+        let mut row = space.row(&self.search.from);
+        space.remember(&mut row, goal);
+        let mut moves = Vec::new();
+        let mut after = Vec::new();
+        let mut run = Vec::new();
+        for next in &path[1..] {
+            space.know(next);
+            space.moves(&row, &mut moves);
             let step = moves.iter().copied().find(|&step| {
-                let possible = here.make(&row, step, &mut after);
-                here.remember(&mut after, goal);
-                here.told(&mut after);
+                let possible = space.make(&row, step, &mut after);
+                space.remember(&mut after, goal);
+                space.told(&mut after);
                 let mut canonical = after.clone();
-                here.canonical(&mut canonical);
+                space.canonical(&mut canonical);
                 possible && canonical == *next
             });
             let Some(step) = step else { break };
 
-            run.push(here.gesture(&row, step));
-            here.make(&row, step, &mut after);
-            here.remember(&mut after, goal);
-            here.told(&mut after);
+            run.push(space.gesture(&row, step));
+            space.make(&row, step, &mut after);
+            space.remember(&mut after, goal);
+            space.told(&mut after);
             std::mem::swap(&mut row, &mut after);
         }
 
-        assert_eq!(run.len() + 1, way.len(), "what was reached can be reached again");
+        assert_eq!(run.len() + 1, path.len(), "what was reached can be reached again");
         run
     }
+}
+
+/// Inserts the successors that belong to the shard with this number, and returns how many were new.
+fn fill_shard(number: usize, shard: &mut Shard, batches: &[Harvest]) -> u64 {
+    let mut new = 0;
+    for batch in batches {
+        let mut rows = batch.rows[number].as_slice();
+        for &(hash, parent, length) in &batch.heads[number] {
+            let (row, rest) = rows.split_at(length as usize);
+            rows = rest;
+            new += u64::from(shard.add(hash, row, parent).is_some());
+        }
+    }
+    new
 }
 
 /// Joins a worker thread, and propagates its panic.
@@ -450,69 +478,73 @@ fn joined<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
 }
 
 /// Computes the successors of `states` that are not in `shards`, and checks the goal in each.
-fn expand_piece(here: &mut Space, shards: &[Shard; SHARDS], states: &[Place], goal: &Goal) -> Harvest {
-    let mut harvest = Harvest::default();
-    let (mut row, mut moves, mut after): (Vec<u32>, Vec<Move>, Vec<u32>) = Default::default();
+fn expand_piece(space: &mut Space, shards: &[Shard; SHARDS], states: &[Place], goal: &Goal) -> Harvest {
+    let mut batch = Harvest::default();
+    // These buffers are reused for each state.
+    let mut row: Vec<u32> = Vec::new();
+    let mut moves: Vec<Move> = Vec::new();
+    let mut after: Vec<u32> = Vec::new();
     // The successors of one state: their hashes and lengths, and their rows, concatenated.
-    let (mut prints, mut rows): (Vec<(u64, usize)>, Vec<u32>) = Default::default();
-    let mut likely: Vec<Option<(&Shard, u32)>> = Vec::new();
+    let mut hashes: Vec<(u64, usize)> = Vec::new();
+    let mut rows: Vec<u32> = Vec::new();
+    let mut candidates: Vec<Option<(&Shard, u32)>> = Vec::new();
     let mut known: Vec<Option<&[u32]>> = Vec::new();
 
     for &place in states {
         row.clear();
         row.extend_from_slice(shards[usize::from(place.shard)].row(place.at));
-        here.know(&row);
-        here.moves(&row, &mut moves);
+        space.know(&row);
+        space.moves(&row, &mut moves);
 
-        prints.clear();
+        hashes.clear();
         rows.clear();
         for &step in &moves {
-            if !here.make(&row, step, &mut after) {
+            if !space.make(&row, step, &mut after) {
                 continue;
             }
-            harvest.steps += 1;
-            here.remember(&mut after, goal);
-            let violated = here.told(&mut after);
+            batch.steps += 1;
+            space.remember(&mut after, goal);
+            let violated = space.told(&mut after);
             // Many steps change nothing, such as a heartbeat to a follower that is up to date.
             if violated.is_empty() && after.iter().eq(&row) {
                 continue;
             }
 
-            here.canonical(&mut after);
+            space.canonical(&mut after);
             for property in violated {
-                if harvest.told.iter().all(|(known, ..)| *known != property) {
-                    harvest.told.push((property, place, after.clone()));
+                if batch.told.iter().all(|(known, ..)| *known != property) {
+                    batch.told.push((property, place, after.clone()));
                 }
             }
-            prints.push((here.print(&after), after.len()));
+            hashes.push((space.print(&after), after.len()));
             rows.extend_from_slice(&after);
         }
 
         // The tables and rows exceed the CPU's caches. Looking up all successors together lets the cache
         // misses overlap.
-        likely.clear();
-        likely.extend(prints.iter().map(|&(print, _)| {
-            let shard = &shards[shard_of(print)];
-            Some((shard, shard.likely(print)?))
+        candidates.clear();
+        candidates.extend(hashes.iter().map(|&(hash, _)| {
+            let shard = &shards[shard_of(hash)];
+            Some((shard, shard.likely(hash)?))
         }));
         known.clear();
-        known.extend(likely.iter().map(|likely| likely.map(|(shard, at)| shard.row(at))));
+        known.extend(candidates.iter().map(|candidate| candidate.map(|(shard, at)| shard.row(at))));
 
         let mut rest = rows.as_slice();
-        for (&(print, length), known) in prints.iter().zip(&known) {
+        for (&(hash, length), known) in hashes.iter().zip(&known) {
             let (after, later) = rest.split_at(length);
             rest = later;
-            let shard = shard_of(print);
-            if known.is_some_and(|known| known == after || shards[shard].contains(print, after)) {
+            let shard = shard_of(hash);
+            if known.is_some_and(|known| known == after || shards[shard].contains(hash, after)) {
                 continue;
             }
 
-            if harvest.goal.is_none() && here.holds(after, goal) {
-                harvest.goal = Some((place, after.to_vec()));
+            if batch.goal.is_none() && space.holds(after, goal) {
+                batch.goal = Some((place, after.to_vec()));
             }
-            harvest.heads[shard].push((print, place, length as u32));
-            harvest.rows[shard].extend_from_slice(after);
+            batch.heads[shard].push((hash, place, length as u32));
+            batch.rows[shard].extend_from_slice(after);
         }
     }
-    harvest
+    batch
 }

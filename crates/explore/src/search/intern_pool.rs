@@ -41,9 +41,9 @@ impl Hasher for Print {
 
 /// Returns a hash of `item` that is the same on every platform.
 pub(super) fn print_of(item: &impl Hash) -> u64 {
-    let mut print = Print::default();
-    item.hash(&mut print);
-    print.finish()
+    let mut hash = Print::default();
+    item.hash(&mut hash);
+    hash.finish()
 }
 
 /// The interned values of one type, shared by all worker threads.
@@ -68,21 +68,21 @@ impl<T> Default for Pool<T> {
 impl<T: Eq + Hash> Pool<T> {
     /// Returns the id of `item`, and adds the item if it is new.
     pub(super) fn number(&self, item: T) -> u32 {
-        let print = print_of(&item);
+        let hash = print_of(&item);
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         let Kept { numbers, items } = &mut *kept;
 
         let same = |&number: &u32| {
             let (kept, other) = &items[number as usize];
-            *other == print && **kept == item
+            *other == hash && **kept == item
         };
-        if let Some(&number) = numbers.find(print, same) {
+        if let Some(&number) = numbers.find(hash, same) {
             return number;
         }
 
         let number = items.len() as u32;
-        items.push((Arc::new(item), print));
-        numbers.insert_unique(print, number, |&number| items[number as usize].1);
+        items.push((Arc::new(item), hash));
+        numbers.insert_unique(hash, number, |&number| items[number as usize].1);
         number
     }
 

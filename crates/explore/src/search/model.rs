@@ -7,6 +7,9 @@ use crate::check::Checker;
 use crate::raft::{Configuration, Durable, Index, Message, Node, Options, Rules, ServerId, Unobserved};
 use crate::sim::World;
 
+/// More entries than any searched log has, so that one AppendEntries carries them all.
+const UNLIMITED_ENTRIES: u32 = 100_000;
+
 /// The limits that keep the state space finite, and the optional kinds of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
@@ -66,7 +69,7 @@ pub struct Model {
 /// one message. The model ignores times.
 #[must_use]
 pub fn options() -> Options {
-    Options { max_entries: 100_000, ..Options::default() }
+    Options { max_entries: UNLIMITED_ENTRIES, ..Options::default() }
 }
 
 impl Model {
@@ -74,16 +77,13 @@ impl Model {
     #[must_use]
     pub fn new(servers: u8) -> Model {
         let disk = Durable::new(Configuration::of_first(servers));
-        let node = |id| Local::new(Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved));
-        Model {
-            servers: ServerId::first(servers).map(node).collect(),
-            messages: Vec::new(),
-            past: Past::default(),
-        }
+        let nodes = ServerId::first(servers)
+            .map(|id| Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved));
+        Model { servers: nodes.map(Local::new).collect(), messages: Vec::new(), past: Past::default() }
     }
 
-    /// The servers of a world at rest ([`at_rest`](crate::at_rest)), and what its checker remembers of the
-    /// past.
+    /// Converts a simulated world, which must be at rest ([`at_rest`](crate::at_rest)). The history comes from
+    /// `checker`.
     #[must_use]
     pub fn of(world: &World, checker: &Checker) -> Model {
         let servers = world.servers().iter().map(|server| {
@@ -118,9 +118,10 @@ impl Model {
     pub(super) fn is_symmetric(&self) -> bool {
         let all = Configuration::of_first(self.servers.len() as u8);
         self.servers.iter().all(|server| {
-            let mut in_log = server.node.log().configurations_from(Index(0));
-            let is_all = |configuration: &Configuration| *configuration == all;
-            in_log.all(is_all) && is_all(server.node.configuration()) && server.node.snapshot().is_none()
+            let node = &server.node;
+            node.log().configurations_from(Index(0)).all(|configuration| *configuration == all)
+                && *node.configuration() == all
+                && node.snapshot().is_none()
         })
     }
 }

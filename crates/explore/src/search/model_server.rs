@@ -75,7 +75,9 @@ impl Local {
             dirty = Some(Dirty { durable: self.durable(), writes: Vec::new() });
         }
 
-        let (mut sent, mut effects, mut awaited) = (Vec::new(), Vec::new(), Token(0));
+        let mut sent = Vec::new();
+        let mut effects = Vec::new();
+        let mut awaited = Token(0);
         after.node.step(input, rules, &mut Unobserved, &mut effects);
         loop {
             let mut writes =

@@ -45,29 +45,29 @@ pub fn at_rest(run: &Run) -> Result<Run, String> {
         return Err(say!("goal-not-from-paper").into());
     }
 
-    let mut hand = Hand { run: run.clone(), held: Vec::new(), grain: Grain::Gesture };
+    let mut replayer = Hand { run: run.clone(), held: Vec::new(), grain: Grain::Gesture };
     // An action that would change nothing is refused, so refusals are ignored here.
-    let _ = hand.run.act(Action::Manual { on: true });
-    while hand.run.step().is_some() {}
-    let _ = hand.run.act(Action::SetOptions { options: options().into() });
-    for server in hand.run.world().ids() {
-        let _ = hand.run.act(Action::Resume { server });
+    let _ = replayer.run.act(Action::Manual { on: true });
+    while replayer.run.step().is_some() {}
+    let _ = replayer.run.act(Action::SetOptions { options: options().into() });
+    for server in replayer.run.world().ids() {
+        let _ = replayer.run.act(Action::Resume { server });
     }
-    while hand.run.step().is_some() {}
+    while replayer.run.step().is_some() {}
 
-    let _ = hand.run.act(Action::Heal);
+    let _ = replayer.run.act(Action::Heal);
     let plain = options().link;
-    let world = hand.run.world();
+    let world = replayer.run.world();
     let ways = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     let is_other =
         |&(from, to): &_| world.network().link(Endpoint::Server(from), Endpoint::Server(to)) != plain;
     let others: Vec<(ServerId, ServerId)> = ways.filter(is_other).collect();
     for (from, to) in others {
-        let _ = hand.run.act(Action::SetLink { from: Some(from), to: Some(to), link: plain });
+        let _ = replayer.run.act(Action::SetLink { from: Some(from), to: Some(to), link: plain });
     }
 
-    let _ = hand.clear();
-    Ok(hand.run)
+    let _ = replayer.clear();
+    Ok(replayer.run)
 }
 
 /// Replays steps on a run at rest ([`fresh`], [`at_rest`]), and calls `then` after each.
@@ -80,13 +80,13 @@ pub fn replay(
     gestures: &[Gesture],
     mut then: impl FnMut(&Run),
 ) -> Result<Run, ReplayError> {
-    let mut hand = Hand { run, held: Vec::new(), grain };
+    let mut replayer = Hand { run, held: Vec::new(), grain };
     for gesture in gestures {
-        hand.make(gesture)?;
-        hand.clear()?;
-        then(&hand.run);
+        replayer.make(gesture)?;
+        replayer.clear()?;
+        then(&replayer.run);
     }
-    Ok(hand.run)
+    Ok(replayer.run)
 }
 
 /// Why a step of a search could not be replayed.
@@ -120,8 +120,8 @@ impl Hand {
         self.settle()
     }
 
-    /// Writes are done where the search has them done ([`crate::Local::step`]). The disks of other servers
-    /// stand still while their server is paused.
+    /// Completes exactly the disk writes that the model completes ([`crate::Local::step`]). Other servers with
+    /// pending writes are paused meanwhile, which stops their disks.
     fn settle(&mut self) -> Result<(), ReplayError> {
         loop {
             let rules = self.run.world().rules();
@@ -272,7 +272,10 @@ impl Hand {
 /// Returns whether a server's next write completes now: either something waits for it, or its timing cannot
 /// be observed.
 fn finishes_write(server: &Server, rules: Rules) -> bool {
-    let Some(next) = server.disk.queue.front().filter(|_| server.is_active()) else { return false };
+    if !server.is_active() {
+        return false;
+    }
+    let Some(next) = server.disk.queue.front() else { return false };
     let awaited = server.waiting.iter().any(|waiting| waiting.after >= next.write.token);
     !disk_matters(rules) || counts_itself(&server.node, rules) || awaited
 }

@@ -55,7 +55,8 @@ impl News {
 
     /// Compares a server's state before and after a step.
     pub(super) fn of(before: &Local, after: &Local) -> News {
-        let (was, is) = (&before.node, &after.node);
+        let was = &before.node;
+        let is = &after.node;
         let led = before.up && was.is_leader() && was.term() == is.term();
         let leads = after.up && is.is_leader();
 
@@ -92,7 +93,8 @@ fn begins_with(log: &Log, start: &Log) -> bool {
 
 /// Checks Log Matching (§5.3): two logs must be equal up to the last index at which their terms are.
 pub(super) fn match_up(a: &Log, b: &Log) -> bool {
-    let (first, last) = (a.first_index().max(b.first_index()), a.last_index().min(b.last_index()));
+    let first = a.first_index().max(b.first_index());
+    let last = a.last_index().min(b.last_index());
     let agree = |index: u64| a.get(Index(index)) == b.get(Index(index));
     let same_term = |index: u64| a.term_at(Index(index)) == b.term_at(Index(index));
     let Some(upto) = (first.0..=last.0).rev().find(|&index| same_term(index)) else { return true };

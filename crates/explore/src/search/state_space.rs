@@ -23,6 +23,13 @@ type Memo<K, V> = HashMap<K, V, FxBuildHasher>;
 /// Marks a missing id. An `Option<u32>` would double its size in the caches.
 pub(super) const NONE: u32 = u32::MAX;
 
+/// Estimates of the heap memory that one interned value owns, in bytes.
+const SERVER_HEAP_BYTES: usize = 1500;
+const MESSAGE_HEAP_BYTES: usize = 300;
+const HISTORY_HEAP_BYTES: usize = 500;
+/// The size of a pointer and a hash, which each worker keeps for every interned value.
+const CACHE_ENTRY_BYTES: usize = 16;
+
 /// The interned servers, messages and histories, shared by all workers.
 #[derive(Debug, Default)]
 pub(super) struct Parts {
@@ -34,10 +41,10 @@ pub(super) struct Parts {
 impl Parts {
     /// Estimates the size of the pools in bytes. Data that many values share is not counted for each.
     pub(super) fn bytes(&self) -> u64 {
-        let local = size_of::<Local>() + size_of::<Leadership>() + 1500;
-        let (message, past) = (size_of::<Message>() + 300, size_of::<Past>() + 500);
-        let [locals, messages, pasts] = [self.locals.len(), self.messages.len(), self.pasts.len()];
-        (locals * local + messages * message + pasts * past) as u64
+        let servers = self.locals.len() * (size_of::<Local>() + size_of::<Leadership>() + SERVER_HEAP_BYTES);
+        let messages = self.messages.len() * (size_of::<Message>() + MESSAGE_HEAP_BYTES);
+        let histories = self.pasts.len() * (size_of::<Past>() + HISTORY_HEAP_BYTES);
+        (servers + messages + histories) as u64
     }
 }
 
@@ -85,6 +92,13 @@ const REQUEST: u32 = u32::MAX - 1000;
 
 /// A bit that is set on the peer in a cache key if the request is an empty heartbeat.
 const NOTHING: u8 = 1 << 7;
+
+/// Combines a hash with the hash of one more part.
+#[inline]
+fn mix(hash: u64, part: u64) -> u64 {
+    const MULTIPLIER: u64 = 0x517c_c1b7_2722_0a95;
+    (hash.rotate_left(5) ^ part).wrapping_mul(MULTIPLIER)
+}
 
 /// One worker's access to the state space, with its caches of transitions.
 #[derive(Debug)]
@@ -151,9 +165,9 @@ impl<'a> Space<'a> {
         let memos =
             of(&self.steps) + of(&self.exchanges) + of(&self.requests) + of(&self.misleads) + of(&self.notes);
         let renamed: usize = self.renamed.iter().map(Vec::capacity).sum();
-        let known = self.traits.capacity() * (size_of::<Traits>() + 16)
-            + self.ways.capacity() * (size_of::<Way>() + 16)
-            + self.gists.capacity() * (size_of::<Gist>() + 16);
+        let known = self.traits.capacity() * (size_of::<Traits>() + CACHE_ENTRY_BYTES)
+            + self.ways.capacity() * (size_of::<Way>() + CACHE_ENTRY_BYTES)
+            + self.gists.capacity() * (size_of::<Gist>() + CACHE_ENTRY_BYTES);
         (memos + known + (renamed + self.sent.capacity()) * size_of::<u32>()) as u64
     }
 
@@ -240,11 +254,10 @@ impl<'a> Space<'a> {
     /// Returns a hash of a state that is the same for every worker and platform.
     pub(super) fn print(&self, row: &[u32]) -> u64 {
         let servers = self.frame.servers;
-        let mix = |print: u64, part: u64| (print.rotate_left(5) ^ part).wrapping_mul(0x517c_c1b7_2722_0a95);
-        let print = row[..servers].iter().fold(0, |print, &local| mix(print, self.locals.print(local)));
-        let print = mix(print, self.pasts.print(row[servers]));
-        let print = row[servers + 1..].iter().fold(print, |print, &m| mix(print, self.messages.print(m)));
-        print ^ (print >> 32)
+        let hash = row[..servers].iter().fold(0, |hash, &local| mix(hash, self.locals.print(local)));
+        let hash = mix(hash, self.pasts.print(row[servers]));
+        let hash = row[servers + 1..].iter().fold(hash, |hash, &m| mix(hash, self.messages.print(m)));
+        hash ^ (hash >> 32)
     }
 
     /// Writes the state after `step` to `out`. Returns `false` if the step is impossible or pointless.
@@ -275,9 +288,9 @@ impl<'a> Space<'a> {
                 out[usize::from(at)] != before
             }
             Move::Rpc(from, to, load) => match self.exchange(out, from, to, load) {
-                Some(done) => {
-                    self.put(out, to, done.asked);
-                    self.put(out, from, done.asker);
+                Some(result) => {
+                    self.put(out, to, result.asked);
+                    self.put(out, from, result.asker);
                     true
                 }
                 None => false,
@@ -313,13 +326,13 @@ impl<'a> Space<'a> {
 
     /// Applies an input, given as a message id or a code such as `TIMEOUT`, to the server at position `at`.
     /// Returns `false` if the messages sent exceed the bound.
-    fn happens(&mut self, row: &mut Vec<u32>, at: u8, what: u32) -> bool {
-        let done = self.step(row[usize::from(at)], what);
-        self.put(row, at, (done.after, done.news));
+    fn happens(&mut self, row: &mut Vec<u32>, at: u8, input: u32) -> bool {
+        let result = self.step(row[usize::from(at)], input);
+        self.put(row, at, (result.after, result.news));
 
         // Messages that a server sends on its own are kept only if each message is a step.
         if self.frame.grain == Grain::Message {
-            for sent in done.sent.0..done.sent.1 {
+            for sent in result.sent.0..result.sent.1 {
                 let message = self.sent[sent as usize];
                 if !self.add(row, message) {
                     return false;
@@ -330,17 +343,18 @@ impl<'a> Space<'a> {
     }
 
     /// Returns the result of an input to a server state, from the cache if possible.
-    fn step(&mut self, local: u32, what: u32) -> Done {
-        if let Some(&done) = self.steps.get(&(local, what)) {
-            return done;
+    fn step(&mut self, local: u32, input: u32) -> Done {
+        if let Some(&result) = self.steps.get(&(local, input)) {
+            return result;
         }
 
-        let (before, rules) = (self.locals.get(local).clone(), self.frame.rules);
-        let (after, messages) = match what {
+        let before = self.locals.get(local).clone();
+        let rules = self.frame.rules;
+        let (after, messages) = match input {
             TIMEOUT => before.time_out(rules),
             RESTART => (before.restart(rules), Vec::new()),
             BEAT => before.beat(rules),
-            REQUEST.. => before.request((what - REQUEST) as u8, rules),
+            REQUEST.. => before.request((input - REQUEST) as u8, rules),
             message => before.receive((**self.messages.get(message)).clone(), rules),
         };
         let news = News::of(&before, &after);
@@ -351,9 +365,9 @@ impl<'a> Space<'a> {
             self.sent.push(message);
         }
 
-        let done = Done { after: self.local(after), news, sent: (first, self.sent.len() as u32) };
-        self.steps.insert((local, what), done);
-        done
+        let result = Done { after: self.local(after), news, sent: (first, self.sent.len() as u32) };
+        self.steps.insert((local, input), result);
+        result
     }
 
     /// Returns the position, from 0, of the server `at` among the leaders of its term.
@@ -381,39 +395,40 @@ impl<'a> Space<'a> {
 
     /// Returns the result of a whole RPC, or `None` if the sender has no request or the receiver is down.
     fn exchange(&mut self, row: &[u32], from: u8, to: u8, load: Load) -> Option<Exchange> {
-        let (asker, asked) = (row[usize::from(from)], row[usize::from(to)]);
+        let asker = row[usize::from(from)];
+        let asked = row[usize::from(to)];
         let key = (asker, asked, load == Load::Nothing);
-        if let Some(done) = self.exchanges.get(&key) {
-            return (done.request != NONE).then_some(*done);
+        if let Some(result) = self.exchanges.get(&key) {
+            return (result.request != NONE).then_some(*result);
         }
 
-        let request = match self.traits[asked as usize].up {
-            true => self.request(asker, to, load),
-            false => NONE,
-        };
-        let nothing = News::default();
-        let mut done = Exchange { request, asked: (asked, nothing), reply: NONE, asker: (asker, nothing) };
+        let request = if self.traits[asked as usize].up { self.request(asker, to, load) } else { NONE };
+        let unchanged = News::default();
+        let mut result =
+            Exchange { request, asked: (asked, unchanged), reply: NONE, asker: (asker, unchanged) };
         if request != NONE {
-            let heard = self.step(asked, request);
-            done.asked = (heard.after, heard.news);
-            done.reply = self.reply_in(heard, from);
-            if done.reply != NONE {
-                let heard = self.step(asker, done.reply);
-                done.asker = (heard.after, heard.news);
+            let received = self.step(asked, request);
+            result.asked = (received.after, received.news);
+            result.reply = self.reply_in(received, from);
+            if result.reply != NONE {
+                let received = self.step(asker, result.reply);
+                result.asker = (received.after, received.news);
             }
         }
 
-        self.exchanges.insert(key, done);
-        (request != NONE).then_some(done)
+        self.exchanges.insert(key, result);
+        (request != NONE).then_some(result)
     }
 
     /// Returns the id of the reply to the server `to` among a transition's messages, or `NONE`.
-    fn reply_in(&self, done: Done, to: u8) -> u32 {
-        let is_reply = |&&message: &&u32| {
-            let way = self.ways[message as usize];
-            way.to == to && !way.is_request
-        };
-        self.sent[done.sent.0 as usize..done.sent.1 as usize].iter().find(is_reply).copied().unwrap_or(NONE)
+    fn reply_in(&self, result: Done, to: u8) -> u32 {
+        for &message in &self.sent[result.sent.0 as usize..result.sent.1 as usize] {
+            let summary = self.ways[message as usize];
+            if summary.to == to && !summary.is_request {
+                return message;
+            }
+        }
+        NONE
     }
 
     /// Delivers a held message and its reply. Returns `false` if the receiver is down.
@@ -424,13 +439,13 @@ impl<'a> Space<'a> {
             return false;
         }
 
-        let heard = self.step(row[usize::from(to)], message);
-        self.put(row, to, (heard.after, heard.news));
+        let received = self.step(row[usize::from(to)], message);
+        self.put(row, to, (received.after, received.news));
 
-        let reply = if is_request { self.reply_in(heard, from) } else { NONE };
+        let reply = if is_request { self.reply_in(received, from) } else { NONE };
         if reply != NONE && self.traits[row[usize::from(from)] as usize].up {
-            let heard = self.step(row[usize::from(from)], reply);
-            self.put(row, from, (heard.after, heard.news));
+            let received = self.step(row[usize::from(from)], reply);
+            self.put(row, from, (received.after, received.news));
         }
         true
     }
@@ -467,14 +482,11 @@ impl<'a> Space<'a> {
             return;
         }
 
-        let servers = 0..self.frame.servers;
         if news.has(News::OVERWRITTEN) {
             self.note(row, Note::Violated(Property::LeaderAppendOnly));
         }
 
-        let log = self.locals.get(after).node.log();
-        let matches = |&other: &u32| other == after || match_up(log, self.locals.get(other).node.log());
-        if news.has(News::LOG) && !row[servers.clone()].iter().all(matches) {
+        if news.has(News::LOG) && !self.matches_all_logs(row, after) {
             self.note(row, Note::Violated(Property::LogMatching));
         }
 
@@ -483,7 +495,7 @@ impl<'a> Space<'a> {
         }
         if news.has(News::COMMITTED) {
             self.note(row, Note::Committed(after));
-            for at in servers {
+            for at in 0..self.frame.servers {
                 if self.traits[row[at] as usize].leads {
                     self.note(row, Note::Leads(row[at]));
                 }
@@ -491,22 +503,30 @@ impl<'a> Space<'a> {
         }
     }
 
+    /// Returns whether the log of the server state `server` satisfies Log Matching with every log in `row`.
+    fn matches_all_logs(&self, row: &[u32], server: u32) -> bool {
+        let log = self.locals.get(server).node.log();
+        row[..self.frame.servers]
+            .iter()
+            .all(|&other| other == server || match_up(log, self.locals.get(other).node.log()))
+    }
+
     /// Applies an update to the history of the state `row`, from the cache if possible.
-    pub(super) fn note(&mut self, row: &mut [u32], note: Note) {
+    pub(super) fn note(&mut self, row: &mut [u32], update: Note) {
         let past = &mut row[self.frame.servers];
-        *past = match self.notes.get(&(*past, note)) {
+        *past = match self.notes.get(&(*past, update)) {
             Some(&known) => known,
-            None => self.work_out(*past, note),
+            None => self.work_out(*past, update),
         };
     }
 
     #[cold]
-    fn work_out(&mut self, before: u32, note: Note) -> u32 {
+    fn work_out(&mut self, before: u32, update: Note) -> u32 {
         let mut past = (**self.pasts.get(before)).clone();
-        past.note(note, |local| self.locals.get(local));
+        past.note(update, |local| self.locals.get(local));
         let after = self.parts.pasts.number(past);
         self.know_past(after);
-        self.notes.insert((before, note), after);
+        self.notes.insert((before, update), after);
         after
     }
 
@@ -518,18 +538,18 @@ impl<'a> Space<'a> {
     fn forget(&mut self, row: &mut Vec<u32>) {
         let servers = self.frame.servers;
         if self.frame.forgets {
-            let left_by = |&local: &u32| self.traits[local as usize].on_disk;
-            let oldest = row[..servers].iter().map(left_by).min().unwrap_or(0);
+            let durable_terms = row[..servers].iter().map(|&local| self.traits[local as usize].on_disk);
+            let oldest = durable_terms.min().unwrap_or(0);
             if self.gist(row).earliest < oldest {
                 self.note(row, Note::Reached(Term(oldest)));
             }
         }
 
         if self.frame.rules.is_on(Rule::DropStaleReplies) {
-            let is_past = |way: Way, term: u64| !way.is_request && way.asked < term && way.term <= term;
             for at in (servers + 1..row.len()).rev() {
-                let way = self.ways[row[at] as usize];
-                if is_past(way, self.traits[row[usize::from(way.to)] as usize].on_disk) {
+                let summary = self.ways[row[at] as usize];
+                let term = self.traits[row[usize::from(summary.to)] as usize].on_disk;
+                if !summary.is_request && summary.asked < term && summary.term <= term {
                     row.remove(at);
                 }
             }
@@ -545,8 +565,8 @@ impl<'a> Space<'a> {
             return false;
         }
 
-        let print = self.messages.print(message);
-        let at = row[first..].partition_point(|&other| self.messages.print(other) <= print);
+        let hash = self.messages.print(message);
+        let at = row[first..].partition_point(|&other| self.messages.print(other) <= hash);
         row.insert(first + at, message);
         true
     }

@@ -60,7 +60,8 @@ impl Way {
             // Other messages never count as stale.
             _ => u64::MAX,
         };
-        let (from, to) = (message.from.slot() as u8, message.to.slot() as u8);
+        let from = message.from.slot() as u8;
+        let to = message.to.slot() as u8;
         Way { from, to, is_request: message.is_request(), term: message.term.0, asked }
     }
 }

@@ -121,7 +121,8 @@ fn told(message: &Message) -> Said {
         Body::PreVoteReply { .. } => "preVoteReply",
         Body::AppendEntries { entries, .. } if entries.is_empty() => "heartbeat",
         Body::AppendEntries { prev_index, entries, .. } => {
-            let (first, last) = (prev_index.next(), prev_index.0 + entries.len() as u64);
+            let first = prev_index.next();
+            let last = prev_index.0 + entries.len() as u64;
             let entries = say!("sheet-range", first, last, several = entries.len() > 1);
             return say!("goal-message-entries", from = *from, to = *to, term = *term, entries);
         }

@@ -4,7 +4,7 @@ use super::permutations::RENAMED_MAX;
 use super::state_space::{NONE, Space};
 use crate::raft::ServerId;
 
-/// Indexes into `Space::renamed`, one for each kind of interned value.
+/// Indexes into the caches of permuted ids, one for each kind of interned value.
 const LOCALS: usize = 0;
 const MESSAGES: usize = 1;
 const PASTS: usize = 2;
@@ -18,8 +18,8 @@ impl Space<'_> {
 
         let servers = self.frame.servers;
         let mut nameless = [0; RENAMED_MAX];
-        for (print, &local) in nameless.iter_mut().zip(&row[..servers]) {
-            *print = self.traits[local as usize].nameless;
+        for (hash, &local) in nameless.iter_mut().zip(&row[..servers]) {
+            *hash = self.traits[local as usize].nameless;
         }
 
         // Servers are sorted by a hash that ignores ids. Only servers with equal hashes leave a choice of
@@ -29,17 +29,17 @@ impl Space<'_> {
         }
 
         let mut best: Option<Vec<u32>> = None;
-        for exchange in 0..self.names.len() {
+        for permutation in 0..self.names.len() {
             let mut order = [0; RENAMED_MAX];
-            for (&print, &name) in nameless.iter().zip(&self.names[exchange]) {
-                order[usize::from(name)] = print;
+            for (&hash, &name) in nameless.iter().zip(&self.names[permutation]) {
+                order[usize::from(name)] = hash;
             }
             if !order[..servers].is_sorted() {
                 continue;
             }
 
             let mut other = std::mem::take(&mut self.scratch);
-            self.rename(row, exchange, &mut other);
+            self.rename(row, permutation, &mut other);
             match &mut best {
                 Some(best) if !self.comes_before(&other, best) => self.scratch = other,
                 Some(best) => self.scratch = std::mem::replace(best, other),
@@ -65,29 +65,29 @@ impl Space<'_> {
     }
 
     /// Writes `row` to `out`, with server ids mapped by the permutation of the given index.
-    fn rename(&mut self, row: &[u32], exchange: usize, out: &mut Vec<u32>) {
+    fn rename(&mut self, row: &[u32], permutation: usize, out: &mut Vec<u32>) {
         let servers = self.frame.servers;
         out.clear();
         out.resize(servers + 1, 0);
         for at in 0..servers {
-            let renamed = self.renamed(LOCALS, row[at], exchange);
-            out[usize::from(self.names[exchange][at])] = renamed;
+            let renamed = self.renamed(LOCALS, row[at], permutation);
+            out[usize::from(self.names[permutation][at])] = renamed;
         }
-        out[servers] = self.renamed(PASTS, row[servers], exchange);
+        out[servers] = self.renamed(PASTS, row[servers], permutation);
         for &message in &row[servers + 1..] {
-            let renamed = self.renamed(MESSAGES, message, exchange);
+            let renamed = self.renamed(MESSAGES, message, permutation);
             self.add(out, renamed);
         }
     }
 
     /// Returns the id of an interned value after a permutation of server ids. The result is cached.
-    fn renamed(&mut self, kind: usize, number: u32, exchange: usize) -> u32 {
-        let slot = number as usize * self.names.len() + exchange;
+    fn renamed(&mut self, kind: usize, number: u32, permutation: usize) -> u32 {
+        let slot = number as usize * self.names.len() + permutation;
         if let Some(&known) = self.renamed[kind].get(slot).filter(|&&known| known != NONE) {
             return known;
         }
 
-        let names = self.names[exchange].clone();
+        let names = self.names[permutation].clone();
         let name =
             |id: ServerId| names.get(id.slot()).and_then(|&name| ServerId::new(name + 1)).unwrap_or(id);
         let renamed = match kind {

@@ -97,7 +97,8 @@ impl Extent {
 impl std::fmt::Display for Extent {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Extent { terms, logs, restarts, held } = *self;
-        let (restarts, held) = (u64::from(restarts), u64::from(held));
+        let restarts = u64::from(restarts);
+        let held = u64::from(held);
         write!(f, "{}", say!("goal-extent", terms, logs, restarts, held))
     }
 }
@@ -132,7 +133,8 @@ pub fn look(
     search: &Search,
     watch: impl FnMut(&Progress) -> bool,
 ) -> Option<Fact> {
-    let (rules, bounds) = (Rules::without(off), within.bounds());
+    let rules = Rules::without(off);
+    let bounds = within.bounds();
     let search = &Search { rules, bounds, steps_max, ..search.clone() };
     let (told, found) = first_violations(search, wanted, watch);
 

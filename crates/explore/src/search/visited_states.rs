@@ -27,12 +27,12 @@ pub(super) struct Shard {
 }
 
 /// Returns the index of the shard for a hash.
-pub(super) fn shard_of(print: u64) -> usize {
-    (print >> 60) as usize % SHARDS
+pub(super) fn shard_of(hash: u64) -> usize {
+    (hash >> 60) as usize % SHARDS
 }
 
-fn tag(print: u64) -> u32 {
-    print as u32
+fn tag(hash: u64) -> u32 {
+    hash as u32
 }
 
 fn spread(tag: u32) -> u64 {
@@ -42,21 +42,21 @@ fn spread(tag: u32) -> u64 {
 impl Shard {
     /// Returns the offset of a state with a matching hash, without comparing rows. `None` proves that the
     /// state is new.
-    pub(super) fn likely(&self, print: u64) -> Option<u32> {
-        let tag = tag(print);
+    pub(super) fn likely(&self, hash: u64) -> Option<u32> {
+        let tag = tag(hash);
         self.table.find(spread(tag), |&(_, other)| other == tag).map(|&(at, _)| at)
     }
 
     /// Whether the state was seen.
-    pub(super) fn contains(&self, print: u64, row: &[u32]) -> bool {
-        let tag = tag(print);
+    pub(super) fn contains(&self, hash: u64, row: &[u32]) -> bool {
+        let tag = tag(hash);
         let same = |&(at, other): &(u32, u32)| other == tag && self.row(at) == row;
         self.table.find(spread(tag), same).is_some()
     }
 
     /// Adds a state and returns its offset, or `None` if it was already visited.
-    pub(super) fn add(&mut self, print: u64, row: &[u32], from: Place) -> Option<u32> {
-        if self.contains(print, row) {
+    pub(super) fn add(&mut self, hash: u64, row: &[u32], from: Place) -> Option<u32> {
+        if self.contains(hash, row) {
             return None;
         }
 
@@ -70,7 +70,7 @@ impl Shard {
         block.extend([from.at, u32::from(from.shard) << 16 | row.len() as u32]);
         block.extend_from_slice(row);
 
-        let tag = tag(print);
+        let tag = tag(hash);
         self.table.insert_unique(spread(tag), (at, tag), |&(_, tag)| spread(tag));
         self.last = Some(at);
         self.last
@@ -99,7 +99,8 @@ impl Shard {
     /// Returns the offset of the next state in insertion order, if any.
     pub(super) fn after(&self, at: u32) -> Option<u32> {
         let next = at as usize + HEAD + self.row(at).len();
-        let (block, within) = (at as usize / BLOCK, next % BLOCK);
+        let block = at as usize / BLOCK;
+        let within = next % BLOCK;
         let same_block = next / BLOCK == block && within < self.blocks[block].len();
         match same_block {
             true => Some(next as u32),

@@ -58,13 +58,13 @@ fn reigns(states: &[Shorthand]) -> Vec<Reign> {
         whole.insert(leader.term, &leader.entries);
     }
 
-    let reign = |(term, whole): (Term, &[Term])| Reign {
+    let plan = |(term, whole): (Term, &[Term])| Reign {
         term,
         before: whole.iter().copied().filter(|entry| *entry < term).collect(),
         whole: whole.to_vec(),
         may_lead: may_lead(states, term, whole),
     };
-    whole.into_iter().map(reign).collect()
+    whole.into_iter().map(plan).collect()
 }
 
 fn may_lead(states: &[Shorthand], term: Term, whole: &[Term]) -> Vec<ServerId> {
@@ -91,13 +91,13 @@ fn share_out(
     leaders: &mut Vec<ServerId>,
     tries: &mut usize,
 ) -> Option<Vec<Gesture>> {
-    let Some(reign) = reigns.get(leaders.len()) else {
+    let Some(plan) = reigns.get(leaders.len()) else {
         *tries = tries.checked_sub(1)?;
         let make = |late| Maker::new(states, reigns, leaders, late).make();
         return make(false).or_else(|| make(true));
     };
 
-    for &leader in &reign.may_lead {
+    for &leader in &plan.may_lead {
         leaders.push(leader);
         let way = share_out(states, reigns, leaders, tries);
         leaders.pop();
@@ -125,9 +125,9 @@ impl<'a> Maker<'a> {
     }
 
     fn make(mut self) -> Option<Vec<Gesture>> {
-        for (reign, &leader) in self.reigns.iter().zip(self.leaders) {
-            self.elect(reign, leader)?;
-            self.rule(reign, leader)?;
+        for (plan, &leader) in self.reigns.iter().zip(self.leaders) {
+            self.elect(plan, leader)?;
+            self.rule(plan, leader)?;
         }
         for state in self.states {
             self.settle(state)?;
@@ -144,22 +144,22 @@ impl<'a> Maker<'a> {
 
 // The steps within one term.
 impl Maker<'_> {
-    fn elect(&mut self, reign: &Reign, leader: ServerId) -> Option<()> {
-        if self.steps.log(leader) != reign.before || self.steps.term(leader) >= reign.term {
+    fn elect(&mut self, plan: &Reign, leader: ServerId) -> Option<()> {
+        if self.steps.log(leader) != plan.before || self.steps.term(leader) >= plan.term {
             return None;
         }
 
         let target = &self.states[leader.slot()];
         // Restart first if the server leads, since a leader has no election timer, or if its commitIndex is
         // above the target's.
-        let knows_much = target.term == reign.term && self.steps.commit(leader) > target.commit.0;
+        let knows_much = target.term == plan.term && self.steps.commit(leader) > target.commit.0;
         if self.steps.role(leader) == RoleName::Leader || knows_much {
             self.steps.restart(leader);
         }
-        self.steps.stand(leader, reign.term);
+        self.steps.stand(leader, plan.term);
 
-        let stood = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == reign.term;
-        let others = self.states.iter().filter(|state| state.server != leader && state.term >= reign.term);
+        let stood = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == plan.term;
+        let others = self.states.iter().filter(|state| state.server != leader && state.term >= plan.term);
         let mut voters: Vec<ServerId> =
             others.filter(|state| !stood(state)).map(|state| state.server).collect();
         // Ask old leaders first. They then step down and keep their commitIndex, which a restart would lose.
@@ -171,7 +171,7 @@ impl Maker<'_> {
             if self.steps.role(leader) == RoleName::Leader {
                 break;
             }
-            if self.steps.term(voter) < reign.term {
+            if self.steps.term(voter) < plan.term {
                 self.steps.ask(leader, voter);
             }
         }
@@ -179,17 +179,17 @@ impl Maker<'_> {
     }
 
     /// Appends the term's entries one by one, and replicates each prefix to the servers that need it.
-    fn rule(&mut self, reign: &Reign, leader: ServerId) -> Option<()> {
-        for length in reign.before.len()..=reign.whole.len() {
-            if length > reign.before.len() {
+    fn rule(&mut self, plan: &Reign, leader: ServerId) -> Option<()> {
+        for length in plan.before.len()..=plan.whole.len() {
+            if length > plan.before.len() {
                 self.steps.request(leader);
             }
 
-            let learners = self.learners(reign, length);
+            let learners = self.learners(plan, length);
             if !learners.is_empty() {
-                self.commit_on_majority(reign, leader, length)?;
+                self.commit_on_majority(plan, leader, length)?;
             }
-            for server in self.needing(reign, length) {
+            for server in self.needing(plan, length) {
                 self.steps.give(leader, server, false)?;
             }
             for server in learners.into_iter().filter(|server| *server != leader) {
@@ -202,40 +202,40 @@ impl Maker<'_> {
 
     /// Returns the servers that need the leader's first `length` entries, as their final log or for a later
     /// election.
-    fn needing(&self, reign: &Reign, length: usize) -> Vec<ServerId> {
-        let is_last = |log: &[Term]| log.len() == length && log.last() == Some(&reign.term);
+    fn needing(&self, plan: &Reign, length: usize) -> Vec<ServerId> {
+        let is_last = |log: &[Term]| log.len() == length && log.last() == Some(&plan.term);
         let elected = |id: ServerId| {
-            let later = self.reigns.iter().zip(self.leaders).filter(|(later, _)| later.term > reign.term);
+            let later = self.reigns.iter().zip(self.leaders).filter(|(later, _)| later.term > plan.term);
             let mut own = later.filter(|(_, leader)| **leader == id);
             own.any(|(later, _)| is_last(&later.before))
         };
         let ends =
-            |state: &Shorthand| state.entries.len() == length && self.ends_in(state) == Some(reign.term);
+            |state: &Shorthand| state.entries.len() == length && self.ends_in(state) == Some(plan.term);
         let needs = |state: &&Shorthand| ends(state) || elected(state.server);
 
         let leads =
-            |id: ServerId| self.steps.role(id) == RoleName::Leader && self.steps.term(id) == reign.term;
+            |id: ServerId| self.steps.role(id) == RoleName::Leader && self.steps.term(id) == plan.term;
         let needing = self.states.iter().filter(needs).map(|state| state.server);
         needing.filter(|id| !leads(*id)).collect()
     }
 
     /// Returns the term in which a server receives its final log.
     fn ends_in(&self, state: &Shorthand) -> Option<Term> {
-        let has = |reign: &&Reign| {
+        let has = |plan: &&Reign| {
             let length = state.entries.len();
-            let gives = length > reign.before.len() || self.late && length == reign.before.len();
-            gives && reign.term <= state.term && reign.whole.starts_with(&state.entries)
+            let gives = length > plan.before.len() || self.late && length == plan.before.len();
+            gives && plan.term <= state.term && plan.whole.starts_with(&state.entries)
         };
-        self.reigns.iter().rev().find(has).map(|reign| reign.term)
+        self.reigns.iter().rev().find(has).map(|plan| plan.term)
     }
 
     /// The servers that learn in this term that `length` entries are committed.
-    fn learners(&self, reign: &Reign, length: usize) -> Vec<ServerId> {
+    fn learners(&self, plan: &Reign, length: usize) -> Vec<ServerId> {
         let learns = |state: &&Shorthand| {
             let commit = state.commit.0 as usize;
             state.role.is_some()
                 && commit > 0
-                && self.committer(state) == Some((reign.term, commit))
+                && self.committer(state) == Some((plan.term, commit))
                 && commit == length
         };
         self.states.iter().filter(learns).map(|state| state.server).collect()
@@ -249,9 +249,9 @@ impl Maker<'_> {
 
     /// Commits the first `length` entries, by replicating them to a majority of servers that have them in the
     /// final state.
-    fn commit_on_majority(&mut self, reign: &Reign, leader: ServerId, length: usize) -> Option<()> {
-        let part = &reign.whole[..length];
-        let has = |state: &&Shorthand| state.entries.starts_with(part) && state.term >= reign.term;
+    fn commit_on_majority(&mut self, plan: &Reign, leader: ServerId, length: usize) -> Option<()> {
+        let part = &plan.whole[..length];
+        let has = |state: &&Shorthand| state.entries.starts_with(part) && state.term >= plan.term;
         let mut holders: Vec<&Shorthand> = self.states.iter().filter(has).collect();
         // Prefer servers whose final commitIndex is exactly `length`: later they would learn a higher one.
         crate::collections::sort_by_key(&mut holders, |state| {
@@ -269,7 +269,8 @@ impl Maker<'_> {
 
     /// Brings a server to its final term and role.
     fn settle(&mut self, state: &Shorthand) -> Option<()> {
-        let (id, role) = (state.server, state.role.unwrap_or(RoleName::Follower));
+        let id = state.server;
+        let role = state.role.unwrap_or(RoleName::Follower);
         let forgets = state.role.is_some() && self.steps.commit(id) > state.commit.0;
         if role != RoleName::Leader
             && (self.steps.role(id) == RoleName::Leader && self.steps.term(id) < state.term || forgets)

@@ -36,7 +36,8 @@ fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy 
     };
     let is_majority = |set: ServerSet| set.len() >= quorum::majority_of(servers.len() as u32);
 
-    let (votes, possible) = (those(&|it| grants(it) == Some(true)), those(&|it| grants(it) != Some(false)));
+    let votes = those(&|it| grants(it) == Some(true));
+    let possible = those(&|it| grants(it) != Some(false));
     let running = votes.minus(those(&|it| it.role.is_none()));
     let must_wait = is_majority(votes) && (!is_majority(running) || candidate.role.is_none());
 
@@ -51,8 +52,8 @@ fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy 
 impl Candidacy {
     pub(super) fn said(&self, servers: usize) -> Said {
         let Candidacy { server, can_win, votes, restarts } = *self;
-        let (verdict, count) =
-            (if restarts.is_empty() { super::verdict(can_win) } else { "later" }, votes.len());
+        let verdict = if restarts.is_empty() { super::verdict(can_win) } else { "later" };
+        let count = votes.len();
         say!("sheet-candidate", verdict, server, votes, count, servers, restarts)
     }
 }

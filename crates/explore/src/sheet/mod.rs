@@ -137,7 +137,8 @@ fn searched(state: &[Shorthand], states_max: u64) -> Option<Vec<Gesture>> {
 
 /// Describes each step. Returns `None` if the steps do not replay in the simulator.
 fn in_words(state: &[Shorthand], steps: &[Gesture]) -> Option<Vec<String>> {
-    let (start, mut words) = (fresh(state.len() as u8, Rules::ALL_ON).ok()?, Vec::new());
+    let start = fresh(state.len() as u8, Rules::ALL_ON).ok()?;
+    let mut words = Vec::new();
     let say = |_: &_, step: &str| words.push(format!("{step}{}", say!("full-stop")));
     arrive(start, state, Grain::Gesture, steps, say).ok()?;
     Some(words)

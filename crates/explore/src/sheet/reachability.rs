@@ -110,7 +110,8 @@ fn in_larger_cluster(pattern: &Pattern) -> Option<(Vec<Shorthand>, Vec<Gesture>)
 fn completions(pattern: &Pattern) -> impl Iterator<Item = Vec<Shorthand>> {
     let committed = pattern.servers.iter().filter_map(|server| server.commit).max().unwrap_or_default();
     let complete = move |pattern: &Pattern, later: u64| {
-        let (mut states, top) = (pattern.filled(), pattern.highest_term().0);
+        let mut states = pattern.filled();
+        let top = pattern.highest_term().0;
         for (state, typed) in states.iter_mut().zip(&pattern.servers) {
             let stands = u64::from(typed.role == Some(RoleName::Candidate));
             state.term = typed.term.unwrap_or(Term(top + later + stands));

@@ -66,7 +66,8 @@ pub(super) fn all(pattern: &Pattern, chosen: &[Shorthand]) -> Vec<Repair> {
 }
 
 fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> Option<Repair> {
-    let (from, to) = (leader.server, follower.server);
+    let from = leader.server;
+    let to = follower.server;
     let mut setup = Setup::new(servers, 1);
     setup.options.max_entries = setup.options.max_entries.max(leader.entries.len() as u32);
     let mut run = Run::from_start(&setup, Start::State(state.into())).ok()?;
@@ -154,9 +155,10 @@ impl Repair {
             rejected.splice(LISTED_MAX / 2..rejections - 2, ["…".to_owned()]);
         }
 
-        let (has_entries, rejected) = (!accepted.entries.is_empty(), rejected.join(", "));
-        let (entries, accepted) =
-            (range(accepted.prev_log_index.next(), Index(last.end())), accepted.previous());
+        let has_entries = !accepted.entries.is_empty();
+        let rejected = rejected.join(", ");
+        let entries = range(accepted.prev_log_index.next(), Index(last.end()));
+        let accepted = accepted.previous();
         say!("sheet-repair", follower, rejections, rejected, accepted, has_entries, entries, deleted, surplus)
     }
 }

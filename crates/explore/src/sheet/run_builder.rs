@@ -20,7 +20,9 @@ impl Steps {
     }
 
     pub(super) fn state(&self, server: ServerId) -> Shorthand {
-        let (role, term, commit) = (Some(self.role(server)), self.term(server), Index(self.commit(server)));
+        let role = Some(self.role(server));
+        let term = self.term(server);
+        let commit = Index(self.commit(server));
         Shorthand { server, role, term, covered: 0, entries: self.log(server), commit }
     }
 
@@ -59,7 +61,8 @@ impl Steps {
     }
 
     fn arrives(&mut self, message: Message) -> Option<Message> {
-        let (from, to) = (message.from, message.to);
+        let from = message.from;
+        let to = message.to;
         let (after, sent) = self.servers[to.slot()].receive(message, RULES);
         self.servers[to.slot()] = after;
         sent.into_iter().find(|reply| reply.to == from && !reply.is_request())

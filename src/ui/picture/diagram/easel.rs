@@ -76,7 +76,8 @@ impl Easel {
     /// Resizes the canvas's buffer and the layout to the element's size on the page.
     pub fn measure(&self) {
         let Some(canvas) = self.canvas() else { return };
-        let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
+        let width = f64::from(canvas.client_width());
+        let height = f64::from(canvas.client_height());
         canvas::resize(&canvas, width * ratio(), height * ratio());
         self.shift(|board| board.sheet.resize(width, height));
     }

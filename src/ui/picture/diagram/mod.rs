@@ -132,7 +132,8 @@ fn use_events(easel: &Easel, tank: &Tank) {
 }
 
 fn keys(easel: &Easel, tank: &Tank) -> Callback<KeyboardEvent> {
-    let (easel, tank) = (easel.clone(), tank.clone());
+    let easel = easel.clone();
+    let tank = tank.clone();
     Callback::from(move |event: KeyboardEvent| {
         let plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
         if plain && press(&easel, &tank, &event.key()) {
@@ -268,7 +269,10 @@ fn steps(easel: &Easel, tank: &Tank) -> Html {
 
 fn step_row(n: usize, step: &Step, easel: &Easel, tank: &Tank) -> Html {
     let time = Arg::Moment(easel.look(|board| board.time_us(step.place)));
-    let (easel, tank, id, at_us) = (easel.clone(), tank.clone(), step.event, step.at_us);
+    let easel = easel.clone();
+    let tank = tank.clone();
+    let id = step.event;
+    let at_us = step.at_us;
     let onclick = move |_: MouseEvent| {
         easel.change(|board| {
             board.cursor = Some(Cursor::Event(id));

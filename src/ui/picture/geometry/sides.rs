@@ -50,7 +50,8 @@ pub(super) fn apart(geometry: &Geometry, cuts: &Cuts) -> Option<(Vec<Point>, Vec
 
 fn one_below_the_other(geometry: &Geometry, groups: &[ServerSet]) -> (Vec<Point>, Vec<Way>) {
     let mut places = vec![Point::default(); usize::from(geometry.servers)];
-    let (mut walls, mut row) = (Vec::new(), 0);
+    let mut walls = Vec::new();
+    let mut row = 0;
     for group in groups {
         if row > 0 {
             let size = geometry.rows;
@@ -76,7 +77,8 @@ fn side_by_side(geometry: &Geometry, groups: Vec<ServerSet>, column: u32) -> Opt
     let groups = by_key(groups, mean_x);
 
     let share = |group: &ServerSet| if group.len() > column { f64::from(group.len()) } else { 0.0 };
-    let (shares, gaps) = (groups.iter().map(share).sum::<f64>(), (groups.len() - 1) as f64);
+    let shares = groups.iter().map(share).sum::<f64>();
+    let gaps = (groups.len() - 1) as f64;
     let inner = (geometry.width - 2.0 * EDGE - 40.0).max(geometry.width.min(520.0) - 2.0 * EDGE);
     let per_share = ((inner - 2.0 * CLEAR * gaps) / shares.max(1.0)).min(70.0);
     let gap = ((inner - per_share * shares) / gaps).min(3.0 * CLEAR);

@@ -21,7 +21,8 @@ fn ring(servers: u8, width: f64, height: f64) -> Geometry {
 }
 
 fn rows(servers: u8, width: f64, height: f64) -> Geometry {
-    let (arrangement, rows) = (Arrangement::Rows, RowSize::new(servers.into(), height));
+    let arrangement = Arrangement::Rows;
+    let rows = RowSize::new(servers.into(), height);
     Geometry::new(servers, StageLayout { arrangement, rows, ..StageLayout::ring(Room { width, height }) })
 }
 

@@ -19,7 +19,8 @@ pub(super) fn view(tank: &Tank) -> View {
         for client in world.clients() {
             let mut bars: Vec<Bar> = Vec::new();
             if let Some(call) = &client.call {
-                let (request, attempt) = (clip(&call.op.as_typed(), 40), call.attempts);
+                let request = clip(&call.op.as_typed(), 40);
+                let attempt = call.attempts;
                 let text = match &call.op {
                     crate::kv::Op::Get { .. } => {
                         say!("stage-read-waits", request, mode = words::mode_text(call.mode), attempt)

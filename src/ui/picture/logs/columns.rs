@@ -8,7 +8,11 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// The width of a column that shows only terms, with its gap, in CSS pixels.
-const NARROW: f64 = 22.0;
+pub const NARROW: f64 = 22.0;
+/// The preferred width of a column with commands, as a multiple of a cell's height.
+pub const COMMAND_ASPECT: f64 = 1.45;
+/// How much wider than a cell's height a column without commands prefers to be.
+pub const TERM_PADDING: f64 = 8.0;
 /// The maximum width of a command, in em.
 const COMMAND_MAX: f64 = 14.0;
 /// The share of the width in which the newest entries still show their commands.
@@ -44,8 +48,8 @@ fn widths(rows: &[Rc<Row>], index: u64, size: RowSize) -> (f64, f64) {
     let cells = rows.iter().filter_map(|row| row.cell(index)).filter(|cell| !cell.text.is_empty());
     let width = |cell| term_room(cell, size) + text::width(&cell.text).min(COMMAND_MAX) * size.letters();
     match cells.map(width).reduce(f64::max) {
-        Some(text) => ((text + 18.0).max(54.0), (text + 32.0).max(size.cell * 1.45)),
-        None => (NARROW, (size.cell + 8.0).max(NARROW)),
+        Some(text) => ((text + 18.0).max(54.0), (text + 32.0).max(size.cell * COMMAND_ASPECT)),
+        None => (NARROW, (size.cell + TERM_PADDING).max(NARROW)),
     }
 }
 
@@ -103,7 +107,8 @@ impl Columns {
     #[must_use]
     pub fn span(&self, index: u64) -> Option<(f64, f64)> {
         let n = usize::try_from(index.checked_sub(self.first)?).ok()?;
-        let (left, right) = (self.edges.get(n)?, self.edges.get(n + 1)?);
+        let left = self.edges.get(n)?;
+        let right = self.edges.get(n + 1)?;
         Some((*left, right - left))
     }
 

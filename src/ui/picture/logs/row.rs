@@ -100,9 +100,11 @@ pub fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
 
 /// One block for the entries that are folded, or that a snapshot has replaced (§7).
 fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u64) -> Html {
-    let (id, is_snapshot) = (row.id, row.compacted.0 == until);
+    let id = row.id;
+    let is_snapshot = row.compacted.0 == until;
     let (left, width) = inset((columns.left, columns.end_of(until) - columns.left));
-    let (middle, titled) = (left + width / 2.0, is_snapshot && size.cell >= TWO_LINES && width > 54.0);
+    let middle = left + width / 2.0;
+    let titled = is_snapshot && size.cell >= TWO_LINES && width > 54.0;
     let range = if (is_snapshot || width > 60.0) && until > 1 {
         format!("1–{until}")
     } else {
@@ -122,7 +124,8 @@ fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u6
 /// Draws an entry, filled if its server knows that it is committed. Returns `None` if its column is not
 /// visible.
 fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cell) -> Option<Html> {
-    let (id, index) = (row.id, cell.index);
+    let id = row.id;
+    let index = cell.index;
     let (left, width) = inset(columns.span(index.0)?);
 
     let class = classes!(
@@ -157,10 +160,14 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
 
 /// A cell's term, and its command if there is room.
 fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
-    let (letters, x, y) = (size.letters(), left + width / 2.0, size.cell / 2.0);
-    let (before, term) = (term_room(cell, size), entry_term_text(cell.term));
+    let letters = size.letters();
+    let x = left + width / 2.0;
+    let y = size.cell / 2.0;
+    let before = term_room(cell, size);
+    let term = entry_term_text(cell.term);
     let command = || text::shortened(&cell.text, (width - before - 8.0) / letters);
-    let (upper, lower) = (y - 0.32 * letters, y + 0.85 * letters);
+    let upper = y - 0.32 * letters;
+    let lower = y + 0.85 * letters;
     match (size.cell >= TWO_LINES && width >= 40.0, cell.text.is_empty() || width < 40.0) {
         (true, false) => html! {
             <>{ text_at("cell-term small", x, upper, say!("stage-term", term).into()) }{ text_at("cell-text", x, lower, command()) }</>
@@ -178,7 +185,9 @@ fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
 
 /// Draws a deleted entry, struck out, below its former cell.
 fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &Ghost) -> Option<Html> {
-    let (server, index, term) = (row.id, ghost.index, ghost.term);
+    let server = row.id;
+    let index = ghost.index;
+    let term = ghost.term;
     let (left, width) = inset(columns.span(index.0)?);
     let onclick = choose.reform(move |_: MouseEvent| {
         Selected::Question(Question::Erased(Slot { index, log: Some(server) }).into())
@@ -249,9 +258,11 @@ fn note(LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps, wait
         Waiting::OwnEntry => say!("log-needs-term", term = row.term),
     });
 
-    let (end, width) = (columns.end_of(row.last.0), text::width(&words) * 14.0);
+    let end = columns.end_of(row.last.0);
+    let width = text::width(&words) * 14.0;
     let class = if row.stuck { "log-note fault" } else { "log-note" };
-    let (beside, middle) = (end + 8.0, size.cell / 2.0 + 5.0);
+    let beside = end + 8.0;
+    let middle = size.cell / 2.0 + 5.0;
     if beside + width <= columns.right {
         return text_at(class, beside, middle, words);
     }

@@ -70,7 +70,8 @@ pub fn begins_with_entries(tank: &Tank) -> bool {
 /// Returns why a leader's last entry is not committed yet. `None` if a rule is off, since the reason may then
 /// differ.
 fn waiting(world: &World, server: &Server) -> Option<Waiting> {
-    let (node, log) = (&server.node, server.node.log());
+    let node = &server.node;
+    let log = server.node.log();
     if !(server.up && node.is_leader() && log.last_index() > node.commit() && world.rules() == Rules::ALL_ON)
     {
         return None;
@@ -82,7 +83,8 @@ fn waiting(world: &World, server: &Server) -> Option<Waiting> {
     let has_it =
         |other: &&Server| !other.retired && other.node.log().term_at(log.last_index()) == Some(node.term());
     let copies: ServerSet = world.servers().iter().filter(has_it).map(|other| other.node.id()).collect();
-    let (configuration, count) = (node.configuration(), |voters| Count::new(copies, voters));
+    let configuration = node.configuration();
+    let count = |voters| Count::new(copies, voters);
     Some(if configuration.is_joint() {
         Waiting::Joint { old: count(configuration.outgoing), new: count(configuration.voters) }
     } else {
@@ -118,7 +120,8 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
     let selected = tank.selected();
     let (accused, accused_index) = tank.accused().unwrap_or_default();
     tank.with_shown(|run| {
-        let (world, servers) = (run.world(), run.world().servers());
+        let world = run.world();
+        let servers = run.world().servers();
         let detailed = detailed && !world.is_black_box();
         let leader = leader(servers, selected).filter(|_| detailed);
 
@@ -216,7 +219,8 @@ fn change_text(old: &Configuration, new: &Configuration) -> String {
 pub fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
     let shown = tank.with_shown(|run| run.world().events());
     tank.look(|timeline| {
-        let (world, marks) = (timeline.run().world(), timeline.tape().marks(Class::Deleted));
+        let world = timeline.run().world();
+        let marks = timeline.tape().marks(Class::Deleted);
         let old = marks.count_while(|mark| mark.at_us + STAYS_US < world.now_us());
         let lately = marks.from(old).take_while(|mark| mark.after <= shown);
         let deletion = |what| match what {

@@ -14,7 +14,8 @@ pub fn all(view: &StageView, on_client: &Callback<ClientId>) -> Html {
 }
 
 fn one(view: &StageView, client: &ClientView, on_client: &Callback<ClientId>) -> Html {
-    let (id, letters) = (client.id, view.geometry.letters);
+    let id = client.id;
+    let letters = view.geometry.letters;
     let onclick = on_client.reform(move |_: MouseEvent| id);
     let onkeydown = clone!([on_client], move |event: KeyboardEvent| {
         if event.key() == "Enter" {
@@ -29,7 +30,8 @@ fn one(view: &StageView, client: &ClientView, on_client: &Callback<ClientId>) ->
 
     let in_ring = view.geometry.arrangement == Arrangement::Ring;
     let name = if in_ring { say!("stage-client-name", client = id).into() } else { id.to_string() };
-    let (half_width, half_height) = ((text::width(&name) * 0.47 + 0.7) * letters, 0.95 * letters);
+    let half_width = (text::width(&name) * 0.47 + 0.7) * letters;
+    let half_height = 0.95 * letters;
     let number = |number: f64| format!("{number:.1}");
     let asked = view.geometry.link(&view.places, Endpoint::Client(id), Endpoint::Server(client.believes));
 

@@ -49,7 +49,8 @@ impl Easel {
     pub fn fit(&mut self, geometry: Geometry) {
         let rect = self.stage.get_bounding_client_rect();
         let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(0.5, RATIO_MAX);
-        let (width, height) = (rect.width() * ratio, rect.height() * ratio);
+        let width = rect.width() * ratio;
+        let height = rect.height() * ratio;
         if canvas::resize(&self.canvas, width, height) {
             // The SVG is as wide as its panel, but its height varies, so copy that.
             dom::set_style(&self.canvas, "height", &format!("{}px", rect.height()));

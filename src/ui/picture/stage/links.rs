@@ -51,7 +51,8 @@ fn one(props: &LinkLayerProps, link: &LinkView) -> Html {
         (true, true) => "cut",
         _ => "half",
     };
-    let (name, path) = (format!("{}-{}", link.a, link.b), way(link.a, link.b).path());
+    let name = format!("{}-{}", link.a, link.b);
+    let path = way(link.a, link.b).path();
     html! {
         <g key={name.clone()} class={classes!("link-group", link.selected.then_some("selected"))} data-link={name} {onclick}>
             <path class="link-hit" d={path.clone()} />

@@ -77,7 +77,10 @@ impl Picture {
         let (dx, dy) = heading.unit_vector();
         // A triangle on the line of flight, by the distances of its base and its tip from the origin.
         let triangle = |base: f64, tip: f64, half: f64| {
-            let (x, y, across_x, across_y) = (dx * base, dy * base, -dy * half, dx * half);
+            let x = dx * base;
+            let y = dy * base;
+            let across_x = -dy * half;
+            let across_y = dx * half;
             let corners = [x + across_x, y + across_y, x - across_x, y - across_y, dx * tip, dy * tip];
             Ink::Path(format!("M{}z", corners.map(|number| format!("{number:.1}")).join(" ")))
         };
@@ -116,7 +119,10 @@ impl Picture {
 }
 
 fn rounded_box(half_width: f64, r: f64) -> String {
-    let (x, y, w, h) = (half_width - r, HALF_HEIGHT - r, half_width, HALF_HEIGHT);
+    let x = half_width - r;
+    let y = HALF_HEIGHT - r;
+    let w = half_width;
+    let h = HALF_HEIGHT;
     let arc = format!("A{r} {r} 0 0 1");
     format!("M-{x}-{h}H{x}{arc} {w}-{y}V{y}{arc} {x} {h}H-{x}{arc}-{w} {y}V-{y}{arc}-{x}-{h}z")
 }

@@ -43,6 +43,11 @@ use view::{PacketView, StageView};
 use web_sys::Element;
 use yew::prelude::*;
 
+/// A click this near to a server's edge does not clear the selection, in SVG units.
+const SERVER_CLICK_MARGIN: f64 = 24.0;
+/// The value of `MouseEvent.button` for the left button, or a finger.
+const PRIMARY_BUTTON: i16 = 0;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     pub layout: StageLayout,
@@ -106,24 +111,25 @@ pub fn Stage(props: &StageProps) -> Html {
     let on_client = use_select(&tank, Selected::Client);
 
     let on_down = {
-        let (drag, root) = (drag.setter(), root.clone());
+        let drag = drag.setter();
+        let root = root.clone();
         use_callback(geometry, move |(id, event): (ServerId, PointerEvent), geometry| {
-            if event.button() == 0 {
+            if event.button() == PRIMARY_BUTTON {
                 drag.set(Drag::begin(id, &event, &root, *geometry));
             }
         })
     };
     let onpointermove = clone!([drag, root], move |event: PointerEvent| {
-        if let Some(moved) = drag.and_then(|now| now.moved(&event, &root, geometry)) {
+        if let Some(moved) = drag.and_then(|current| current.moved(&event, &root, geometry)) {
             drag.set(Some(moved));
         }
     });
     let onpointerup = clone!([drag, view, tank, choose], move |_: PointerEvent| {
-        let Some(now) = *drag else { return };
+        let Some(current) = *drag else { return };
         drag.set(None);
-        if !now.is_drag() {
-            choose.emit(now.id);
-        } else if let Some(groups) = now.groups(&view) {
+        if !current.is_drag() {
+            choose.emit(current.id);
+        } else if let Some(groups) = current.groups(&view) {
             let action = if groups.len() > 1 { Action::Partition { groups } } else { Action::Heal };
             if acts::refusal(&tank, &action).is_none() {
                 acts::act(&tank, action);
@@ -135,34 +141,28 @@ pub fn Stage(props: &StageProps) -> Html {
     // Find messages by position, since they may be on the canvas or overlap. A server takes precedence over a
     // passing message.
     let onclick = clone!([painter, tank, root, on_packet, view], move |event: MouseEvent| {
-        let server = dom::closest(&event, ".server");
-        let at = drag::point(&event, &root, geometry);
         // A click from the keyboard or a screen reader has no position.
-        let at = at.filter(|_| server.is_none() && event.detail() > 0);
-        let picked = at.and_then(|at| painter.borrow().pile(at, tank.view_us()).pick(1));
-        // A click on a server also targets the SVG itself, which captures the pointer for a drag.
-        let is_blank = |at: Point| {
-            !view.places.servers.iter().any(|server| server.distance(at) < geometry.radius() + 24.0)
-        };
-        match picked {
-            Some(name) => on_packet.emit(name),
-            None if event.target() == root.get().map(Into::into) && at.is_some_and(is_blank) => {
-                tank.select(None)
-            }
-            None => {}
+        if event.detail() == 0 || dom::closest(&event, ".server").is_some() {
+            return;
+        }
+        let Some(at) = drag::point(&event, &root, geometry) else { return };
+
+        let picked = painter.borrow().pile(at, tank.view_us()).pick(1);
+        if let Some(name) = picked {
+            on_packet.emit(name);
+        } else if event.target() == root.get().map(Into::into) && !is_near_server(&view, at) {
+            tank.select(None);
         }
     });
 
     let menu = use_state(|| None::<(Thing, (i32, i32), u32)>);
     let oncontextmenu = clone!([painter, tank, root, menu], move |event: MouseEvent| {
-        let message = || {
-            let at = drag::point(&event, &root, geometry)?;
-            painter.borrow().pile(at, tank.view_us()).pick(0).map(Thing::Message)
-        };
-        let Some(thing) = message().or_else(|| Thing::at(&event)) else { return };
+        let at = drag::point(&event, &root, geometry);
+        let message = at.and_then(|at| painter.borrow().pile(at, tank.view_us()).pick(0));
+        let Some(target) = message.map(Thing::Message).or_else(|| Thing::at(&event)) else { return };
         event.prevent_default();
         let count = menu.map_or(0, |(_, _, count)| count + 1);
-        menu.set(Some((thing, (event.client_x(), event.client_y()), count)));
+        menu.set(Some((target, (event.client_x(), event.client_y()), count)));
     });
 
     let moving = (*drag).filter(Drag::is_drag);
@@ -200,6 +200,15 @@ pub fn Stage(props: &StageProps) -> Html {
             }
         </section>
     }
+}
+
+/// Returns whether a click at this point belongs to a server. The event's target cannot show that, since the SVG
+/// captures the pointer for a drag.
+fn is_near_server(view: &StageView, at: Point) -> bool {
+    view.places
+        .servers
+        .iter()
+        .any(|server| server.distance(at) < view.geometry.radius() + SERVER_CLICK_MARGIN)
 }
 
 /// Returns a callback that selects its argument.
@@ -259,7 +268,9 @@ fn PacketGlyph(props: &PacketProps) -> Html {
 
 /// Returns the hint for a drag, a partition being chosen, joint consensus or fast playback, if one applies.
 fn hint(view: &StageView, drag: Option<&Drag>, partition: Option<ServerSet>) -> Option<Said> {
-    if let Some(drag) = drag.filter(|_| view.servers.len() > 1) {
+    if let Some(drag) = drag
+        && view.servers.len() > 1
+    {
         return Some(drag.sentence(view));
     }
     if let Some(set) = partition {

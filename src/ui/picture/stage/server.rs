@@ -43,7 +43,8 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     let onpointerdown = on_down.reform(move |event: PointerEvent| (id, event));
     let onkeydown = {
         // While the user chooses a partition, Space toggles the side, since Enter applies the partition.
-        let (on_choose, key) = (on_choose.clone(), if side.is_some() { " " } else { "Enter" });
+        let on_choose = on_choose.clone();
+        let key = if side.is_some() { " " } else { "Enter" };
         move |event: KeyboardEvent| {
             if event.key() == key {
                 event.stop_propagation();
@@ -130,7 +131,8 @@ fn draw_short_vote(vote: ServerId, radius: f64) -> Html {
 
 /// Draws a server's term, role and remark.
 fn labels(server: &ServerView, geometry: Geometry) -> Html {
-    let (radius, letters) = (geometry.radius(), geometry.letters);
+    let radius = geometry.radius();
+    let letters = geometry.letters;
     let term = server.term.filter(|_| server.member != Place::Retired);
     let badge = |at: Point, text: String, left: f64| {
         let width = (text::width(&text) * 0.9 + 0.9).max(1.4) * letters;

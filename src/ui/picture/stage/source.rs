@@ -4,7 +4,7 @@ use super::StageProps;
 use super::view::{
     ClientView, Glyph, Label, LinkView, PacketView, ServerView, Shape, StageView, Vote, WaitingView, fraction,
 };
-use crate::check::{Property, Violation};
+use crate::check::Property;
 use crate::collections::Map;
 use crate::i18n::say;
 use crate::kv::{Op, Output};
@@ -13,8 +13,8 @@ use crate::raft::{
     Term, Timer,
 };
 use crate::sim::{
-    Action, Answer, ClientId, Content, DropReason, Endpoint, Finished, Outcome, Packet, PacketName, Server,
-    What, World,
+    Action, Answer, Client, ClientId, Content, DropReason, Endpoint, Finished, Outcome, Packet, PacketName,
+    Server, What, World,
 };
 use crate::timeline::Run;
 use crate::ui::picture::geometry::{Geometry, LABEL_WIDTH, Places, groups};
@@ -27,6 +27,18 @@ use crate::ui::words;
 const PACKETS_MAX: usize = 400;
 /// With more messages than this, they are drawn without labels.
 const LABELLED_MAX: usize = 40;
+/// In manual mode, the n-th message of a link is at `QUEUE_START + n * QUEUE_SPACING` of its path.
+const QUEUE_START: f64 = 0.1;
+const QUEUE_SPACING: f64 = 0.28;
+/// A held message stays between these fractions of its path, clear of both servers.
+const HELD_MIN: f64 = 0.08;
+const HELD_MAX: f64 = 0.92;
+/// The maximum number of characters of a result that is shown beside a client.
+const RESULT_CHARS: usize = 12;
+/// The same limit for a value after an arrow and a space.
+const VALUE_CHARS: usize = RESULT_CHARS - 2;
+/// The width of ", …", in em.
+const ELLIPSIS_WIDTH: f64 = 1.6;
 
 /// Reads the cluster view at the current moment. Unless `detailed` is set, disk writes are shown only on
 /// servers with an unusual disk or clock.
@@ -45,28 +57,30 @@ pub fn stage(tank: &Tank, &StageProps { layout, detailed, ref layers }: &StagePr
         let places = geometry.places(world.network().cuts(), &ids);
 
         let members = place::in_sight(world);
-        let view = |s: &Server| {
-            let mut view = server(world, s, &members, &places, selected);
+        let mut servers = Vec::with_capacity(world.servers().len());
+        for state in world.servers() {
+            let mut view = server(world, state, &members, &places, selected);
             view.accused = accused.contains(view.id);
-            let follows_nobody = shows_votes && s.up && s.node.leader().is_none();
-            view.voted_for = s.node.voted_for().filter(|vote| follows_nobody && *vote != view.id);
-            if shows_values && s.up {
-                view.value = s
-                    .store
-                    .iter()
-                    .next()
-                    .map(|(key, value)| shortened(&format!("{key} = {value}"), LABEL_WIDTH));
+            if shows_votes && state.up && state.node.leader().is_none() {
+                view.voted_for = state.node.voted_for().filter(|vote| *vote != view.id);
+            }
+            if shows_values
+                && state.up
+                && let Some((key, value)) = state.store.iter().next()
+            {
+                view.value = Some(shortened(&format!("{key} = {value}"), LABEL_WIDTH));
             }
             if detailed || view.oddity.is_some() {
-                (view.writes, view.waiting) = (s.disk.queue.len(), waiting(s));
+                view.writes = state.disk.queue.len();
+                view.waiting = waiting(state);
             }
-            view
-        };
-        let servers: Vec<ServerView> = world.servers().iter().map(view).collect();
-        let on_their_way = || world.network().packets();
-        let more = if flow { 0 } else { on_their_way().count().saturating_sub(PACKETS_MAX) };
-        let any_stands = !tank.is_playing() || world.is_manual() || world.network().held().next().is_some();
-        let is_drawn = any_stands && !flow && !layout.has_inboxes;
+            servers.push(view);
+        }
+
+        let more = if flow { 0 } else { world.network().packets().count().saturating_sub(PACKETS_MAX) };
+        let any_stationary =
+            !tank.is_playing() || world.is_manual() || world.network().held().next().is_some();
+        let is_drawn = any_stationary && !flow && !layout.has_inboxes;
         let packets =
             if is_drawn { list_standing(tank, run, geometry, &places, layers.is_some()) } else { Vec::new() };
 
@@ -94,12 +108,16 @@ fn list_standing(
     is_lesson: bool,
 ) -> Vec<PacketView> {
     let mut packets = packets(run, tank.selected(), geometry);
-    let movement = tank.movement();
-    for packet in packets.iter_mut().filter(|_| !tank.is_playing()) {
-        let at =
-            packet.stands.get_or_insert(fraction(packet.name.sent_us, packet.arrives_us, tank.shown_us()));
-        if let Some((_, part)) = movement.as_ref().filter(|it| it.0 == Movement::Arrive(packet.name)) {
-            *at += (1.0 - *at) * part;
+    if !tank.is_playing() {
+        let movement = tank.movement();
+        for packet in &mut packets {
+            let travelled = fraction(packet.name.sent_us, packet.arrives_us, tank.shown_us());
+            let at = packet.stands.get_or_insert(travelled);
+            if let Some((Movement::Arrive(name), progress)) = &movement
+                && *name == packet.name
+            {
+                *at += (1.0 - *at) * progress;
+            }
         }
     }
     packets.retain(|packet| packet.stands.is_some());
@@ -196,6 +214,16 @@ fn received(world: &World, server: &Server) -> Option<f64> {
     Some(whole.map_or(0.5, |whole| bytes as f64 / whole.max(1) as f64))
 }
 
+fn vote_status(voter: ServerId, granted: ServerSet, refused: ServerSet) -> Vote {
+    if granted.contains(voter) {
+        Vote::Have
+    } else if refused.contains(voter) {
+        Vote::No
+    } else {
+        Vote::Coming
+    }
+}
+
 fn server(
     world: &World,
     server: &Server,
@@ -203,16 +231,12 @@ fn server(
     places: &Places,
     selected: Option<Selected>,
 ) -> ServerView {
-    let brief = server.brief();
+    let summary = server.brief();
     let id = server.node.id();
     let votes = match server.node.role() {
         Role::Candidate { granted, refused, .. } | Role::PreCandidate { granted, refused } if server.up => {
-            let of = |voter: ServerId| match (granted.contains(voter), refused.contains(voter)) {
-                (true, _) => Vote::Have,
-                (_, true) => Vote::No,
-                _ => Vote::Coming,
-            };
-            server.node.configuration().all_voters().iter().map(|voter| (voter, of(voter))).collect()
+            let voters = server.node.configuration().all_voters();
+            voters.iter().map(|voter| (voter, vote_status(voter, *granted, *refused))).collect()
         }
         _ => Vec::new(),
     };
@@ -223,15 +247,15 @@ fn server(
         up: server.up,
         paused: server.paused,
         name: None,
-        role: Some(brief.role).filter(|role| *role == RoleName::Leader || !world.is_black_box()),
-        term: Some(brief.term),
-        log: (!world.is_black_box()).then_some((brief.commit, brief.last_index)),
+        role: Some(summary.role).filter(|role| *role == RoleName::Leader || !world.is_black_box()),
+        term: Some(summary.term),
+        log: (!world.is_black_box()).then_some((summary.commit, summary.last_index)),
         member: place::place(members, server),
         votes,
         voted_for: None,
         reaches: reaches(world, server),
         snapshot: received(world, server),
-        handing: brief.transferring.filter(|_| server.up),
+        handing: if server.up { summary.transferring } else { None },
         oddity: oddity(world, server),
         election: server.timer(Timer::Election).is_some(),
         writes: 0,
@@ -245,13 +269,20 @@ fn server(
 
 /// The messages that wait for a server's disk.
 fn waiting(server: &Server) -> Vec<WaitingView> {
-    let glyph = |term| Glyph { shape: Shape::Arrow, label: Label::None, term: Some(term) };
-    server.waiting.iter().map(|it| WaitingView { to: it.message.to, glyph: glyph(it.message.term) }).collect()
+    server
+        .waiting
+        .iter()
+        .map(|unsent| WaitingView {
+            to: unsent.message.to,
+            glyph: Glyph { shape: Shape::Arrow, label: Label::None, term: Some(unsent.message.term) },
+        })
+        .collect()
 }
 
 /// Returns the catalogue selector of the most serious fault of a server's disk or clock, if it has one.
 fn oddity(world: &World, server: &Server) -> Option<&'static str> {
-    let (disk, common) = (&server.disk, world.options().fsync);
+    let disk = &server.disk;
+    let common = world.options().fsync;
     let stalls = disk.stalls_until_us > world.now_us();
     Some(match (disk.lies, stalls, server.clock_ppm.signum(), disk.fsync) {
         (true, ..) => "diskLies",
@@ -264,22 +295,26 @@ fn oddity(world: &World, server: &Server) -> Option<&'static str> {
     })
 }
 
+fn sends_requests(server: &ServerView) -> bool {
+    server.up && server.role != Some(RoleName::Follower)
+}
+
 fn links(world: &World, servers: &[ServerView], walls: bool, selected: Option<Selected>) -> Vec<LinkView> {
     let cuts = world.network().cuts();
     let sides: Vec<ServerSet> = if walls { groups(servers.len() as u8, cuts) } else { Vec::new() };
-    let sends = |server: &ServerView| server.up && server.role != Some(RoleName::Follower);
 
     let mut links = Vec::new();
     for (n, one) in servers.iter().enumerate() {
         for other in &servers[n + 1..] {
-            let (a, b) = (one.id, other.id);
+            let a = one.id;
+            let b = other.id;
             links.push(LinkView {
                 a,
                 b,
                 cut_ab: cuts[a.slot()].contains(b),
                 cut_ba: cuts[b.slot()].contains(a),
                 walled: sides.iter().any(|side| side.contains(a) != side.contains(b)),
-                used: sends(one) || sends(other),
+                used: sends_requests(one) || sends_requests(other),
                 selected: selected == Some(Selected::Link(a, b)),
             });
         }
@@ -289,45 +324,52 @@ fn links(world: &World, servers: &[ServerView], walls: bool, selected: Option<Se
 
 /// Returns whether a finished read returned a value that violates linearizability.
 fn is_wrong(run: &Run, done: &Finished) -> bool {
-    let violates = |it: &Violation| it.property == Property::Linearizability && it.at_us == done.returned_us;
-    matches!(done.op, Op::Get { .. }) && run.violations().iter().any(violates)
+    matches!(done.op, Op::Get { .. })
+        && run.violations().iter().any(|violation| {
+            violation.property == Property::Linearizability && violation.at_us == done.returned_us
+        })
 }
 
 fn clients(run: &Run, selected: Option<Selected>) -> Vec<ClientView> {
-    let world = run.world();
-    let shown = |client: &&crate::sim::Client| {
-        // The second client stays once it has asked, since its reply may be the one that the person waits for.
-        let has_asked = client.id == ClientId::SECOND && client.serial > 0;
-        client.id == ClientId::PERSON || has_asked || client.tick_us.is_some() || client.call.is_some()
+    let shown = run.world().clients().iter().filter(|client| is_shown(client));
+    shown.map(|client| read_client(run, client, selected)).collect()
+}
+
+fn is_shown(client: &Client) -> bool {
+    // The second client stays visible after its request, since the user may be waiting for its result.
+    let has_asked = client.id == ClientId::SECOND && client.serial > 0;
+    client.id == ClientId::PERSON || has_asked || client.tick_us.is_some() || client.call.is_some()
+}
+
+fn read_client(run: &Run, client: &Client, selected: Option<Selected>) -> ClientView {
+    let last = client.finished.back();
+    let is_misled = client.call.is_none() && last.is_some_and(|done| is_wrong(run, done));
+    let text = match &client.call {
+        Some(call) => Some(format!("{} …", shortened(&call.op.as_typed(), LABEL_WIDTH))),
+        None => last.map(|done| describe_result(done, is_misled)),
     };
-    let view = |client: &crate::sim::Client| {
-        let is_misled =
-            client.call.is_none() && client.finished.back().is_some_and(|done| is_wrong(run, done));
-        let says = match (&client.call, client.finished.back()) {
-            (Some(call), _) => Some(format!("{} …", shortened(&call.op.as_typed(), LABEL_WIDTH))),
-            (None, Some(done)) => {
-                let outcome = match &done.outcome {
-                    Outcome::Done(Output::Done) => "✓".into(),
-                    Outcome::Done(output) if is_misled => {
-                        format!("→ {}", words::clip(&output.to_string(), 10))
-                    }
-                    other => words::clip(&words::outcome_text(other), 12),
-                };
-                Some(format!("{} {outcome}", shortened(&done.op.as_typed(), LABEL_WIDTH)))
-            }
-            (None, None) => None,
-        };
-        ClientView {
-            id: client.id,
-            believes: client.target,
-            says,
-            is_misled,
-            waits: client.call.as_ref().is_some_and(|call| call.asked),
-            queue: client.queue.len(),
-            selected: selected == Some(Selected::Client(client.id)),
+
+    ClientView {
+        id: client.id,
+        believes: client.target,
+        says: text,
+        is_misled,
+        waits: client.call.as_ref().is_some_and(|call| call.asked),
+        queue: client.queue.len(),
+        selected: selected == Some(Selected::Client(client.id)),
+    }
+}
+
+/// Describes a finished request with its result, briefly enough to show beside its client.
+fn describe_result(done: &Finished, is_violation: bool) -> String {
+    let outcome = match &done.outcome {
+        Outcome::Done(Output::Done) => "✓".into(),
+        Outcome::Done(output) if is_violation => {
+            format!("→ {}", words::clip(&output.to_string(), VALUE_CHARS))
         }
+        other => words::clip(&words::outcome_text(other), RESULT_CHARS),
     };
-    world.clients().iter().filter(shown).map(view).collect()
+    format!("{} {outcome}", shortened(&done.op.as_typed(), LABEL_WIDTH))
 }
 
 /// Returns the newest messages in flight, sorted by send time and name so that their keys keep their order.
@@ -340,11 +382,12 @@ fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<Pac
 
     // Nothing moves in manual mode, so the messages on one link are lined up along it.
     let mut on_link: Map<(Endpoint, Endpoint), f64> = Map::new();
-    let view = |packet: &Packet| {
+    let mut views = Vec::with_capacity(packets.len() - more);
+    for packet in packets.into_iter().skip(more) {
         let name = packet.name;
         let stands = if world.is_manual() {
-            let place = on_link.get_or_insert((name.from, name.to), 0.1);
-            *place = (*place + 0.28).min(1.0);
+            let place = on_link.get_or_insert((name.from, name.to), QUEUE_START);
+            *place = (*place + QUEUE_SPACING).min(1.0);
             Some(*place)
         } else if packet.held {
             Some(held_at(run, packet))
@@ -355,7 +398,7 @@ fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<Pac
         let cut = world.network().is_cut(name.from, name.to);
         // Omit the label of a message on a cut link: it would cover the servers that it passes.
         let labelled = labelled && (!cut || world.is_manual()) || selected == Some(Selected::Message(name));
-        PacketView {
+        views.push(PacketView {
             name,
             glyph: glyph(&packet.content, labelled.then(|| geometry.label_width())),
             arrives_us: packet.arrives_us,
@@ -363,19 +406,19 @@ fn packets(run: &Run, selected: Option<Selected>, geometry: Geometry) -> Vec<Pac
             held: packet.held,
             doomed: (packet.doomed.is_some_and(|why| why != DropReason::Down) || cut) && !world.is_manual(),
             selected: selected == Some(Selected::Message(name)),
-        }
-    };
-    packets.into_iter().skip(more).map(view).collect()
+        });
+    }
+    views
 }
 
 /// Returns the fraction of its path that a message had travelled when it was held.
 fn held_at(run: &Run, packet: &Packet) -> f64 {
-    let is_it = |event: &&std::sync::Arc<crate::sim::Event>| {
+    let hold = run.events().iter().rev().find(|event| {
         matches!(&event.what, What::Acted { action: Action::Hold { message }, refused: None }
             if *message == packet.name)
-    };
-    let since_us = run.events().iter().rev().find(is_it).map_or(packet.name.sent_us, |event| event.at_us);
-    fraction(packet.name.sent_us, packet.arrives_us, since_us as f64).clamp(0.08, 0.92)
+    });
+    let since_us = hold.map_or(packet.name.sent_us, |event| event.at_us);
+    fraction(packet.name.sent_us, packet.arrives_us, since_us as f64).clamp(HELD_MIN, HELD_MAX)
 }
 
 /// Returns a message's shape, with a label of at most `width` em. Without a width it is a bare arrow.
@@ -432,7 +475,7 @@ fn raft_glyph(body: &Body, term: Term, width: f64) -> Glyph {
 fn entry_glyph(entry: &Entry, more: bool, width: f64) -> Glyph {
     let command = words::command_text(&entry.payload);
     let text = if command.is_empty() { entry.term.to_string() } else { shortened(&command, width) };
-    let text = match (more, text::width(&text) + 1.6 <= width) {
+    let text = match (more, text::width(&text) + ELLIPSIS_WIDTH <= width) {
         (false, _) => text,
         (true, true) => format!("{text}, …"),
         (true, false) => shortened(&format!("{}…", text.replace(' ', "")), width),

@@ -80,7 +80,8 @@ fn sample(samples: &Element, part: &Part) -> Option<Element> {
 
 /// Paints a part as SVG would: its area, then its outline.
 fn paint(context: &CanvasRenderingContext2d, part: &Part, style: impl Fn(&str) -> String) {
-    let (fill, stroke) = (style("fill"), style("stroke"));
+    let fill = style("fill");
+    let stroke = style("stroke");
     context.set_fill_style_str(&fill);
     let path = match &part.ink {
         Ink::Path(path) => Path2d::new_with_path_string(path),

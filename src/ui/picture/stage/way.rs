@@ -82,7 +82,8 @@ mod tests {
         let at = |doomed, part| pose(&packet(doomed), WAY, part, false);
         assert_eq!(at(false, 0.75), Pose { at: Point { x: 75.0, y: 0.0 }, scale: 1.0, opacity: 1.0 });
         assert_eq!(at(true, 0.4), at(false, 0.4));
-        let (early, late) = (at(true, 0.6), at(true, 1.0));
+        let early = at(true, 0.6);
+        let late = at(true, 1.0);
         assert!(early.at.y > 0.0 && late.at.y > early.at.y && late.opacity < early.opacity);
         assert!((late.at.x - 51.0).abs() < 1e-9 && late.scale < 0.5);
     }

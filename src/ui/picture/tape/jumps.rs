@@ -31,7 +31,8 @@ pub fn Jumps() -> Html {
             false => ("◂", "jump-back", say!("tape-jump-back", what = name)),
             true => ("▸", "jump-on", say!("tape-jump-on", what = name)),
         };
-        let (tank, text) = (tank.clone(), text.to_string());
+        let tank = tank.clone();
+        let text = text.to_string();
         let onclick = move |_: MouseEvent| tank.go_to(what, forward);
         html! { <button type="button" class="button small" data-do={does} title={text.clone()} aria-label={text} {onclick}>{ sign }</button> }
     };

@@ -52,7 +52,8 @@ impl<'a> Painter<'a> {
         window: &Window,
         places: &Places,
     ) {
-        let (c, frame) = (self.context, self.frame);
+        let c = self.context;
+        let frame = self.frame;
         c.clear_rect(0.0, 0.0, frame.width, frame.height());
         c.set_text_baseline("middle");
         if !frame.folded {
@@ -121,7 +122,8 @@ impl<'a> Painter<'a> {
     }
 
     fn scale(&self, window: &Window) {
-        let (c, y) = (self.context, self.frame.axis());
+        let c = self.context;
+        let y = self.frame.axis();
         self.font(PLAIN);
         c.set_text_align("center");
         c.begin_path();
@@ -176,11 +178,13 @@ impl<'a> Painter<'a> {
     /// Paints a running server: a leader's bar fills the lane, a candidate's is hatched, and a follower's is
     /// low.
     fn running(&self, lane: usize, stretch: &Stretch<Standing>, alpha: f64) {
-        let (c, full) = (self.context, self.frame.lane);
+        let c = self.context;
+        let full = self.frame.lane;
         let Standing { role, term, .. } = stretch.point.what;
         let pair = self.colours.term(term.0);
         let part = share(role);
-        let (top, height) = (self.frame.top(lane) + full * (1.0 - part), full * part);
+        let top = self.frame.top(lane) + full * (1.0 - part);
+        let height = full * part;
         let width = (stretch.end - stretch.x).max(1.0);
 
         c.set_global_alpha(alpha);
@@ -256,7 +260,8 @@ impl<'a> Painter<'a> {
             return;
         }
 
-        let (c, x) = (self.context, stretch.end - 9.0);
+        let c = self.context;
+        let x = stretch.end - 9.0;
         let top = self.frame.top(lane) + 2.0;
         c.set_fill_style_str(&self.colours.warn);
         c.fill_rect(x, top, 2.5, self.frame.lane - 4.0);
@@ -268,7 +273,8 @@ impl<'a> Painter<'a> {
         if stretch.point.what.life == Life::Retired {
             return;
         }
-        let (c, y) = (self.context, self.frame.top(lane) + self.frame.lane / 2.0);
+        let c = self.context;
+        let y = self.frame.top(lane) + self.frame.lane / 2.0;
         if stretch.end - stretch.x < 3.0 {
             c.set_fill_style_str(&self.colours.bad);
             c.fill_rect(stretch.x, self.frame.top(lane), (stretch.end - stretch.x).max(1.0), self.frame.lane);
@@ -276,7 +282,8 @@ impl<'a> Painter<'a> {
         }
 
         c.begin_path();
-        let (mut x, dash) = (stretch.x, 3.0);
+        let mut x = stretch.x;
+        let dash = 3.0;
         while x < stretch.end {
             canvas::line(c, &[(x, y), ((x + dash).min(stretch.end), y)]);
             x += dash * 2.5;
@@ -285,7 +292,8 @@ impl<'a> Painter<'a> {
     }
 
     fn cross(&self, lane: usize, x: f64, heavy: bool) {
-        let (c, r) = (self.context, self.frame.lane / 2.0 - 1.5);
+        let c = self.context;
+        let r = self.frame.lane / 2.0 - 1.5;
         let (x, y) = (x + r + 0.5, self.frame.top(lane) + self.frame.lane / 2.0);
         c.begin_path();
         canvas::cross(c, x, y, r);
@@ -366,7 +374,9 @@ impl<'a> Painter<'a> {
     /// A single event: a disc for a message that arrived, a cross for one that did not, a ring for a
     /// timer, a square for the disk.
     fn dot(&self, Dot { x, lane, kind }: Dot) {
-        let (c, y, r) = (self.context, self.frame.top(lane) + self.frame.lane * 0.3, 2.5);
+        let c = self.context;
+        let y = self.frame.top(lane) + self.frame.lane * 0.3;
+        let r = 2.5;
         c.set_stroke_style_str(if kind == Kind::Dropped { &self.colours.bad } else { &self.colours.ink });
         c.set_fill_style_str(if kind == Kind::Delivered { &self.colours.ink } else { &self.colours.ground });
         c.set_line_width(1.25);
@@ -385,7 +395,8 @@ impl<'a> Painter<'a> {
     }
 
     fn commits(&self, picture: &Picture) {
-        let (c, top) = (self.context, self.frame.commits());
+        let c = self.context;
+        let top = self.frame.commits();
         c.set_fill_style_str(&self.colours.good);
         // Merge adjacent ticks of equal height into one bar, since a long run has hundreds.
         let mut bar: Option<(f64, f64, f64)> = None;

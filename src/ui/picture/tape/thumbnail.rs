@@ -27,7 +27,8 @@ pub fn thumbnail(picture: &Picture, width: f64, lane: f64, label: String) -> Htm
         .iter()
         .enumerate()
         .map(|(n, stretches)| {
-            let (r, y) = ((lane / 2.0 - 0.5).min(3.5), n as f64 * step + lane / 2.0);
+            let r = (lane / 2.0 - 0.5).min(3.5);
+            let y = n as f64 * step + lane / 2.0;
             stretches
                 .iter()
                 .filter(|stretch| stretch.begins && is_down(stretch))
@@ -59,7 +60,10 @@ fn is_down(stretch: &Stretch<Standing>) -> bool {
 }
 
 fn cross(x: f64, y: f64, r: f64) -> String {
-    let (left, right, top, low) = (x - r, x + r, y - r, y + r);
+    let left = x - r;
+    let right = x + r;
+    let top = y - r;
+    let low = y + r;
     format!("M{left:.1} {top:.1}L{right:.1} {low:.1}M{right:.1} {top:.1}L{left:.1} {low:.1}")
 }
 

@@ -21,7 +21,8 @@ pub struct Bar {
 
 pub fn bar(tank: &Tank) -> Bar {
     tank.look(|timeline| {
-        let (world, marks) = (timeline.run().world(), timeline.tape().marks(Class::Leader));
+        let world = timeline.run().world();
+        let marks = timeline.tape().marks(Class::Leader);
         let leaders = marks.from(marks.len().saturating_sub(TERMS_MAX)).filter_map(|mark| match mark.what {
             MarkKind::Leader { term, .. } => Some((mark.after, term)),
             _ => None,

@@ -7,7 +7,8 @@ use crate::ui::setup::url::{decode, encode};
 /// Converts a URL's query to the text of an experiment. A bare `?measure` means the preset `figure-16`.
 pub fn read(query: &str) -> String {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
-    let (mut name, mut lines) = ("figure-16".to_string(), String::new());
+    let mut name = "figure-16".to_string();
+    let mut lines = String::new();
     for (key, value) in pairs.map(|pair| pair.split_once('=').unwrap_or((pair, ""))) {
         match key {
             "measure" if !value.is_empty() => name = decode(value),

@@ -44,7 +44,8 @@ pub struct ExperimentFormProps {
 #[component]
 pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProps) -> Html {
     let page = use_page();
-    let (typed, refusal) = (use_state(|| None::<String>), use_state(|| None::<String>));
+    let typed = use_state(|| None::<String>);
+    let refusal = use_state(|| None::<String>);
     let shown = (*typed).clone().unwrap_or_else(|| text.clone());
 
     let onsubmit =

@@ -77,7 +77,10 @@ struct Explorer<'a> {
 }
 
 pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
-    let ranks = (0..problem.tree.logs.len() as u8).filter(|_| precision == Precision::Lenient).collect();
+    let ranks = match precision {
+        Precision::Strict => Vec::new(),
+        Precision::Lenient => (0..problem.tree.logs.len() as u8).collect(),
+    };
     let logs = vec![only(0); problem.servers.len()];
     let position = Position { term: Term(0), passed: 0, logs, settled: 0, ranks };
     let best = vec![Vec::new(); problem.terms.len() + 1];
@@ -151,7 +154,8 @@ impl Explorer<'_> {
 
     /// Stores a state and returns its index, or `None` if a known state covers it.
     fn record(&mut self, position: Position, origin: Option<(usize, Election)>) -> Option<usize> {
-        let (visits, best) = (&self.visits, &mut self.best[position.passed]);
+        let visits = &self.visits;
+        let best = &mut self.best[position.passed];
         let known = best.iter().rev().position(|known| visits[*known].position.covers(&position));
         self.spent += known.unwrap_or(2 * best.len()) as u64;
         if known.is_some() {
@@ -197,8 +201,10 @@ impl Explorer<'_> {
     /// Returns the logs whose holders would vote for a candidate with the log `before`. Overwritten entries
     /// help only a leader that leaves no entries of its own.
     fn supporters(&self, position: &Position, before: usize, whole: usize) -> LogSet {
-        let rank = position.ranks.get(before).filter(|_| before == whole);
-        at_most(rank.map_or(before, |rank| usize::from(*rank)))
+        match position.ranks.get(before) {
+            Some(&rank) if before == whole => at_most(rank.into()),
+            _ => at_most(before),
+        }
     }
 
     /// Returns every possible election for a term. Leaders that keep their log come first, as they give the
@@ -252,7 +258,8 @@ impl Explorer<'_> {
 
     fn after(&self, from: &Position, election: Election) -> Position {
         let Election { term, leader, voters, before, whole } = election;
-        let (tree, is_lenient) = (&self.problem.tree, self.precision == Precision::Lenient);
+        let tree = &self.problem.tree;
+        let is_lenient = self.precision == Precision::Lenient;
         let supporters = self.supporters(from, before, whole);
 
         let logs_of = |server: usize| {
@@ -267,7 +274,9 @@ impl Explorer<'_> {
         };
 
         let mut ranks = from.ranks.clone();
-        if let Some(rank) = ranks.get_mut(before).filter(|_| before == whole) {
+        if before == whole
+            && let Some(rank) = ranks.get_mut(before)
+        {
             *rank = tree.until(term).ilog2() as u8;
         }
         Position { term, logs: self.servers().map(logs_of).collect(), ranks, ..*from }

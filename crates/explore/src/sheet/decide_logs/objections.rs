@@ -47,8 +47,10 @@ fn count_voters(problem: &Problem, led: LedTerm) -> Option<Said> {
     let newer: Vec<usize> =
         tree.leaves(tree.until(Term(led.term.0 - 1))).filter(|log| *log > before).collect();
     (problem.servers.len().saturating_sub(newer.len()) < problem.majority).then(|| {
-        let (count, logs) = (newer.len(), all(newer.iter().map(|log| show(tree.logs[*log]))));
-        let (led, log) = (say!("error-term-was-led", term = led.term), show(tree.logs[before]));
+        let count = newer.len();
+        let logs = all(newer.iter().map(|log| show(tree.logs[*log])));
+        let led = say!("error-term-was-led", term = led.term);
+        let log = show(tree.logs[before]);
         say!("state-kept-newer", led, log, most = majority(problem), count, logs)
     })
 }

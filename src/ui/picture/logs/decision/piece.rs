@@ -45,7 +45,8 @@ pub fn draw_piece(piece: &LogPiece, columns: &Columns, size: RowSize, ghosts: &[
 }
 
 fn describe(piece: &LogPiece) -> String {
-    let (index, term) = (piece.prev_index, piece.prev_term);
+    let index = piece.prev_index;
+    let term = piece.prev_term;
     say!("decision-piece", index, term, accepted = piece.is_accepted).into()
 }
 
@@ -92,10 +93,13 @@ pub fn draw_next(moved: NextIndexMove, columns: &Columns, size: RowSize) -> Html
         columns.span(index.0).map_or(after_all, |(left, width)| left + width / 2.0)
     };
 
-    let (from, to, y) = (locate(moved.from), locate(moved.to), size.cell + 11.0);
+    let from = locate(moved.from);
+    let to = locate(moved.to);
+    let y = size.cell + 11.0;
     let words: String = say!("decision-next", follower = moved.follower, index = moved.to).into();
     let width = text::width(&words) * SMALL;
-    let (start, end) = (from.min(to), from.max(to));
+    let start = from.min(to);
+    let end = from.max(to);
     let (x, baseline) = match () {
         () if size.gap() >= 2.0 * LINE + 4.0 => (to - width / 2.0, y + LINE + 3.0),
         () if end + 10.0 + width <= columns.right => (end + 10.0, y + 4.0),

@@ -59,7 +59,8 @@ fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, Dra
     for event in events.filter(|event| !(skips_routine && is_routine(event))) {
         let Some(server) = event.server.filter(|id| !settled.contains(*id)) else { continue };
         let has_changed = event.change.as_ref().is_some_and(|change| {
-            let (before, after) = (&change.before, &change.after);
+            let before = &change.before;
+            let after = &change.after;
             change.log_from.is_some()
                 || (before.up, before.term, before.role) != (after.up, after.term, after.role)
         });

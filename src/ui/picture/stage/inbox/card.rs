@@ -45,7 +45,8 @@ pub fn describe(card: &MessageCard) -> String {
 }
 
 pub fn style_slot(CardSlot { middle, size, .. }: CardSlot) -> String {
-    let (left, top) = (middle.x - size.width / 2.0, middle.y - size.height / 2.0);
+    let left = middle.x - size.width / 2.0;
+    let top = middle.y - size.height / 2.0;
     format!("left:{left:.1}px;top:{top:.1}px;width:{:.0}px;height:{:.0}px", size.width, size.height)
 }
 
@@ -79,7 +80,8 @@ pub struct MessageActionsProps {
 /// The buttons for all commands on a message except delivery.
 #[component]
 pub fn MessageActions(&MessageActionsProps { name }: &MessageActionsProps) -> Html {
-    let (tank, page) = (use_tank(), use_page());
+    let tank = use_tank();
+    let page = use_page();
     let acts = list_other_acts(&Scene { tank: &tank, page: &page }, name);
     let has_details = page.screen.shows_explore();
     let show_details = move || {
@@ -105,7 +107,8 @@ pub struct InboxListProps {
 /// A popover that lists all messages of an inbox, with their actions.
 #[component]
 pub fn InboxList(props: &InboxListProps) -> Html {
-    let (tank, page) = (use_tank(), use_page());
+    let tank = use_tank();
+    let page = use_page();
     let anchor = props.anchor.clone();
     let on_close = props.on_close.clone();
     let root = use_element(anchor.clone(), move |list: HtmlElement| {

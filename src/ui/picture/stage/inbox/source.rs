@@ -97,7 +97,8 @@ fn describe_append(body: &Body, layers: Option<&Layers>, short: bool) -> String 
         layers.iter().for_each(|layers| layers.fill(Index(index), entry.term, &mut text));
         text
     };
-    let (first, last) = (prev_index.next(), Index(prev_index.0 + entries.len() as u64));
+    let first = prev_index.next();
+    let last = Index(prev_index.0 + entries.len() as u64);
     let commands: Vec<String> = (first.0..).zip(entries.iter()).take(2).map(command).collect();
 
     let shows_logs = layers.is_none_or(|layers| layers.shows("logs") && layers.shows("terms"));
