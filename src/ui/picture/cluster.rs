@@ -75,7 +75,7 @@ pub fn Picture(props: &PictureProps) -> Html {
         stage.has_client_row.then_some("has-client-row")
     );
     html! {
-        <div ref={root} {class} data-without={layers.as_ref().map(|layers| layers.hidden.join(" "))}>
+        <div ref={root} {class} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
             <Stage layout={stage} {detailed} layers={layers.clone()} />
             if let Some(room) = logs { <Logs {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} /> }
             if let Some(layers) = layers.clone().filter(|_| has_band) { <DecisionBand {layers} /> }

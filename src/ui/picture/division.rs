@@ -2,7 +2,7 @@
 //! are in CSS pixels.
 
 use super::geometry::{ROWS_HEAD, Room, RowSize, StageLayout, TITLED_HEIGHT_MIN};
-use super::layers::Layers;
+use super::layers::{Layers, PictureLayer};
 use super::logs::columns::{COMMAND_ASPECT, NARROW, TERM_PADDING};
 use crate::ui::pieces::page_state::Arrangement;
 
@@ -134,7 +134,8 @@ fn divide_with_gaps(
     let shows = |layer| layers.is_none_or(|layers| layers.shows(layer));
     let offers_messages = layers.is_some_and(|layers| layers.offers_messages);
     let has_inboxes = contents.is_manual || offers_messages;
-    let has_band = layers.is_some() && (contents.is_joint || !shows("logs") && shows("terms"));
+    let has_band =
+        layers.is_some() && (contents.is_joint || !shows(PictureLayer::Logs) && shows(PictureLayer::Terms));
     let room = Room { height: room.height - if has_band { BAND } else { 0.0 }, ..room };
 
     // A small picture has no room for a ring and its logs.
@@ -142,7 +143,7 @@ fn divide_with_gaps(
         room.width < LEAST.width && contents.entries != Entries::None || room.height < LEAST.height;
     let chosen = if is_small { Some(Arrangement::Rows) } else { layers.map_or(chosen, |it| it.arrangement) };
     let mut plain = divide_plainly(room, chosen, contents);
-    if !shows("logs") {
+    if !shows(PictureLayer::Logs) {
         plain.stage = StageLayout::ring(room);
     } else if has_inboxes {
         plain.stage.room = Room { width: (room.width * INBOX_RING_SHARE).round(), ..room };
@@ -155,7 +156,7 @@ fn divide_with_gaps(
         && room.height >= INBOX_RING.height;
     let is_ring = plain.stage.arrangement == Arrangement::Ring && (fits_inboxes || !has_inboxes);
 
-    let has_client_row = !is_ring && (shows("client") || has_inboxes && contents.has_requests);
+    let has_client_row = !is_ring && (shows(PictureLayer::Client) || has_inboxes && contents.has_requests);
     let head = if has_client_row {
         CLIENTS_HEAD
     } else if room.width < LEAST.width || room.height < TITLED_HEIGHT_MIN {
@@ -168,14 +169,15 @@ fn divide_with_gaps(
 
     let width = if is_ring {
         plain.stage.room.width
-    } else if shows("logs") {
+    } else if shows(PictureLayer::Logs) {
         size_rows_stage(room.width, rows, contents, layers)
     } else {
         let centred = if offers_messages { CENTRED_ACTIVE_WIDTH } else { CENTRED_PASSIVE_WIDTH };
         (room.width / 2.0 + centred / 2.0).min(room.width)
     };
 
-    let logs = (shows("logs") && width < room.width).then_some(Room { width: room.width - width, ..room });
+    let logs = (shows(PictureLayer::Logs) && width < room.width)
+        .then_some(Room { width: room.width - width, ..room });
     let arrangement = if is_ring { Arrangement::Ring } else { Arrangement::Rows };
     let stage = StageLayout { room: Room { width, ..room }, arrangement, rows, has_inboxes, has_client_row };
     Division { stage, logs, has_band }
@@ -198,7 +200,8 @@ fn size_rows_stage(width: f64, rows: RowSize, contents: PictureContents, layers:
 
     let column =
         if columns <= WIDE_COLUMNS_MAX { rows.cell * COMMAND_ASPECT } else { rows.cell + TERM_PADDING };
-    let values = if layers.is_none_or(|layers| layers.shows("values")) { VALUES_WIDTH } else { 0.0 };
+    let values =
+        if layers.is_none_or(|layers| layers.shows(PictureLayer::Values)) { VALUES_WIDTH } else { 0.0 };
     let logs = (columns * column + values + LOGS_PADDING).max(LOGS_WIDTH_MIN);
 
     let (minimum, preferred) = if acts_on_messages {

@@ -3,12 +3,37 @@
 use crate::raft::{Index, ServerId, Term};
 use crate::ui::pieces::page_state::Arrangement;
 
+/// A part of the picture that a lesson can hide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PictureLayer {
+    Roles,
+    Terms,
+    Timers,
+    Logs,
+    Values,
+    Client,
+}
+
+impl PictureLayer {
+    /// Returns the layer's name in lesson files, and in the attribute `data-without`, by which the style sheet hides it.
+    pub fn name(self) -> &'static str {
+        match self {
+            PictureLayer::Roles => "roles",
+            PictureLayer::Terms => "terms",
+            PictureLayer::Timers => "timers",
+            PictureLayer::Logs => "logs",
+            PictureLayer::Values => "values",
+            PictureLayer::Client => "client",
+        }
+    }
+}
+
 /// The display settings of a lesson's current step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layers {
     pub arrangement: Option<Arrangement>,
     /// The parts of the picture that the lesson hides.
-    pub hidden: Vec<&'static str>,
+    pub hidden: Vec<PictureLayer>,
     /// The log entries that are highlighted.
     pub cells: Vec<(ServerId, Index)>,
     /// The commands to show in entries that have none of their own.
@@ -22,11 +47,23 @@ pub struct Layers {
 }
 
 impl Layers {
-    /// What can be left out. The style sheet hides each by `data-without`.
-    pub const OPTIONAL: [&str; 6] = ["roles", "terms", "timers", "logs", "values", "client"];
+    /// All layers that a lesson can hide.
+    pub const OPTIONAL: [PictureLayer; 6] = [
+        PictureLayer::Roles,
+        PictureLayer::Terms,
+        PictureLayer::Timers,
+        PictureLayer::Logs,
+        PictureLayer::Values,
+        PictureLayer::Client,
+    ];
 
-    pub fn shows(&self, layer: &str) -> bool {
+    pub fn shows(&self, layer: PictureLayer) -> bool {
         !self.hidden.contains(&layer)
+    }
+
+    /// Returns the names of the hidden layers, separated by spaces.
+    pub fn hidden_names(&self) -> String {
+        self.hidden.iter().map(|layer| layer.name()).collect::<Vec<_>>().join(" ")
     }
 
     /// Gives an entry without a command the one that the lesson names.

@@ -8,7 +8,7 @@ pub mod source;
 pub mod view;
 
 use super::geometry::{Point, RADIUS, ROWS_HEAD, Room, RowSize};
-use super::layers::Layers;
+use super::layers::{Layers, PictureLayer};
 use super::stage::glyphs;
 use super::text;
 use crate::i18n::{Said, say};
@@ -78,7 +78,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         use_view_of(tank.clone(), layers.clone(), |tank, layers| list_decisions(tank, layers.as_deref()));
 
     let marked = layers.as_ref().map_or(&[][..], |layers| &layers.cells);
-    let shows_values = layers.as_ref().is_none_or(|layers| layers.shows("values"));
+    let shows_values = layers.as_ref().is_none_or(|layers| layers.shows(PictureLayer::Values));
     let left = if in_rows { 2.0 } else { PADDING + size.cell + 10.0 };
     let has_values = shows_values && rows.iter().any(|row| !row.values.is_empty());
     let values = if has_values { (room.width * 0.18).clamp(62.0, 160.0).round() } else { 0.0 };

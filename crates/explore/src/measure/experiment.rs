@@ -1,8 +1,9 @@
 //! Parses the text of an experiment. Lessons, URLs and the command line use the same lines.
 
 use super::metric::Metric;
+use super::parameter::TrialParameter;
 use super::presets::{find_preset, preset_names};
-use super::setting::{TrialSetting, find_parameter, is_same_parameter};
+use super::setting::TrialSetting;
 use super::slider::Slider;
 use crate::i18n::{Said, all, say};
 use crate::sim::Seed;
@@ -25,7 +26,7 @@ pub struct Experiment {
     typed: Vec<Line>,
     /// The parameters that all settings share.
     base: TrialSetting,
-    varied: Option<(&'static str, Vec<String>)>,
+    varied: Option<(TrialParameter, Vec<String>)>,
     slider: Option<Slider>,
     trials: u32,
     first_seed: u64,
@@ -71,13 +72,13 @@ impl Line {
     }
 
     /// Returns the parameter that this line sets, varies or puts on a slider.
-    fn parameter(&self, metric: Metric) -> Option<&'static str> {
+    fn parameter(&self, metric: Metric) -> Option<TrialParameter> {
         let is_nested = self.key == "vary" || self.key == "slider";
-        find_parameter(metric, if is_nested { split(&self.value).0 } else { &self.key }).ok()
+        TrialParameter::parse(metric, if is_nested { split(&self.value).0 } else { &self.key }).ok()
     }
 
     fn has_parameter_of(&self, other: &Line, metric: Metric) -> bool {
-        self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| is_same_parameter(a, b))
+        self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| a.is_same_as(b))
     }
 
     /// Returns whether the two lines contradict each other. `vary` and `slider` may name the same parameter:
@@ -141,8 +142,12 @@ impl Experiment {
         let metric = experiment.metric();
         for (at, line) in typed.iter().enumerate() {
             if typed[..at].iter().any(|earlier| earlier.conflicts_with(line, metric)) {
-                let name = line.parameter(metric).filter(|_| typed[..at].iter().all(|it| it.key != line.key));
-                return Err(at_line(line.number)(say!("measure-twice", name = name.unwrap_or(&line.key))));
+                let is_key_repeated = typed[..at].iter().any(|earlier| earlier.key == line.key);
+                let name = match line.parameter(metric) {
+                    Some(parameter) if !is_key_repeated => parameter.name(),
+                    _ => line.key.as_str(),
+                };
+                return Err(at_line(line.number)(say!("measure-twice", name)));
             }
         }
 
@@ -194,21 +199,21 @@ impl Experiment {
             }
             "vary" => {
                 let (name, values) = split(value);
-                let name = find_parameter(self.metric(), name)?;
+                let parameter = TrialParameter::parse(self.metric(), name)?;
                 let values: Vec<String> = values.split(',').map(|value| value.trim().into()).collect();
                 if values.iter().any(String::is_empty) {
                     return Err(say!("measure-vary-usage"));
                 }
-                values.iter().try_for_each(|value| self.base.clone().set(name, value))?;
-                self.varied = Some((name, values));
+                values.iter().try_for_each(|value| self.base.clone().set(parameter, value))?;
+                self.varied = Some((parameter, values));
             }
             "slider" => {
                 let slider = Slider::parse(self.metric(), value)?;
-                self.base.clone().set(slider.name, &slider.value(slider.at))?;
+                self.base.clone().set(slider.parameter, &slider.value(slider.at))?;
                 self.slider = Some(slider);
             }
             "at" => self.move_slider(value)?,
-            _ => self.base.set(find_parameter(self.metric(), key)?, value)?,
+            _ => self.base.set(TrialParameter::parse(self.metric(), key)?, value)?,
         }
         Ok(())
     }
@@ -233,19 +238,19 @@ impl Experiment {
     }
 
     fn list_settings(&self, slider_at: u32) -> Result<Vec<TrialSetting>, Said> {
-        let changed = |base: &TrialSetting, name: &str, value: &str| {
+        let changed = |base: &TrialSetting, parameter: TrialParameter, value: &str| {
             let mut setting = base.clone();
-            setting.set(name, value).map(|()| setting)
+            setting.set(parameter, value).map(|()| setting)
         };
         let moved = match &self.slider {
-            Some(slider) => changed(&self.base, slider.name, &slider.value(slider_at))?,
+            Some(slider) => changed(&self.base, slider.parameter, &slider.value(slider_at))?,
             None => self.base.clone(),
         };
 
         let mut settings = Vec::new();
-        if let Some((name, values)) = &self.varied {
+        if let Some((parameter, values)) = &self.varied {
             for value in values {
-                settings.push(changed(&moved, name, value)?);
+                settings.push(changed(&moved, *parameter, value)?);
             }
         }
         if self.varied.is_none() || self.slider_curve().is_some() {
@@ -317,14 +322,14 @@ impl Experiment {
     #[must_use]
     pub fn slider_curve(&self) -> Option<usize> {
         let slider = self.slider.as_ref()?;
-        let Some((name, values)) = &self.varied else { return Some(0) };
-        is_same_parameter(name, slider.name).then_some(values.len())
+        let Some((parameter, values)) = &self.varied else { return Some(0) };
+        parameter.is_same_as(slider.parameter).then_some(values.len())
     }
 
     /// Returns the parameter in which the settings differ.
-    pub(super) fn compared(&self) -> &'static str {
-        let varied = self.varied.as_ref().map(|(name, _)| *name);
-        varied.or(self.slider.as_ref().map(|slider| slider.name)).unwrap_or("servers")
+    pub(super) fn compared(&self) -> TrialParameter {
+        let varied = self.varied.as_ref().map(|(parameter, _)| *parameter);
+        varied.or(self.slider.as_ref().map(|slider| slider.parameter)).unwrap_or(TrialParameter::Servers)
     }
 
     /// The number of trials of each setting.

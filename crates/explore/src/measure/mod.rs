@@ -16,6 +16,7 @@ mod claim;
 mod distribution;
 mod experiment;
 mod metric;
+mod parameter;
 mod plot;
 mod presets;
 mod report;

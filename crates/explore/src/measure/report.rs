@@ -2,8 +2,8 @@
 
 use super::distribution::{Distribution, Statistic};
 use super::metric::Metric;
+use super::parameter::TrialParameter;
 use super::results::{Curve, Results};
-use super::setting::{is_same_parameter, name_parameter};
 use crate::i18n::{Said, say};
 use std::fmt::Write as _;
 
@@ -24,14 +24,14 @@ impl Results {
         let is_fresh = experiment.settings().iter().all(|setting| setting.has_fresh_timers);
         let metric = if is_fresh { "election" } else { experiment.metric().name() };
         let within = match experiment.compared() {
-            "within" => say!("measure-deadline"),
-            _ => setting.label("within"),
+            TrialParameter::Within => say!("measure-deadline"),
+            _ => setting.label(TrialParameter::Within),
         };
 
         let what = say!("measure-title", metric, within);
         match self.curves().len() {
             1 => what,
-            _ => say!("measure-title-by", what, compared = name_parameter(experiment.compared())),
+            _ => say!("measure-title-by", what, compared = experiment.compared().describe()),
         }
     }
 
@@ -40,10 +40,13 @@ impl Results {
     pub fn conditions(&self) -> String {
         let experiment = self.experiment();
         let setting = &experiment.settings()[0];
-        let shared =
-            setting.list_notable().into_iter().filter(|name| !is_same_parameter(name, experiment.compared()));
-        let conditions =
-            shared.map(|name| say!("measure-condition", name, label = setting.label(name)).into());
+        let shared = setting
+            .list_notable()
+            .into_iter()
+            .filter(|parameter| !parameter.is_same_as(experiment.compared()));
+        let conditions = shared.map(|parameter| {
+            say!("measure-condition", name = parameter.name(), label = setting.label(parameter)).into()
+        });
         let trials = say!("measure-trials-each", trials = experiment.trials()).into();
         conditions.chain([trials]).collect::<Vec<String>>().join(" · ")
     }
@@ -51,8 +54,8 @@ impl Results {
     /// The slider's parameter and its value.
     #[must_use]
     pub fn slider_label(&self) -> Option<[Said; 2]> {
-        let name = self.experiment().slider()?.name;
-        Some([name_parameter(name), self.experiment().settings().last()?.label(name)])
+        let parameter = self.experiment().slider()?.parameter;
+        Some([parameter.describe(), self.experiment().settings().last()?.label(parameter)])
     }
 
     /// Returns a sentence that compares two 99th percentiles: that of the slider's curve, or else of the best

@@ -2,6 +2,7 @@
 
 use super::distribution::Distribution;
 use super::experiment::Experiment;
+use super::parameter::TrialParameter;
 use super::setting::TrialSetting;
 use super::trial::TrialRun;
 use crate::fuzz::parallel_seeds::for_seeds;
@@ -14,7 +15,7 @@ const BATCH: u32 = 32;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Curve {
     setting: TrialSetting,
-    compared: &'static str,
+    compared: TrialParameter,
     values: Vec<Option<u32>>,
 }
 
@@ -28,8 +29,8 @@ impl Curve {
     /// Returns the compared parameter in the syntax of an experiment, such as `election=150-300`.
     #[must_use]
     pub fn name(&self) -> String {
-        let name = if self.compared == "timeout" { "election" } else { self.compared };
-        format!("{name}={}", self.setting.value(name))
+        let parameter = self.compared.canonical();
+        format!("{}={}", parameter.name(), self.setting.value(parameter))
     }
 
     /// The value of each trial so far, or `None` if it did not finish.

@@ -1,27 +1,12 @@
 //! The parameter values of one setting of an experiment. Together with a seed they determine a trial.
 
 use super::metric::Metric;
+use super::parameter::TrialParameter;
 use crate::i18n::{Said, all, say};
 use crate::raft::TimerRange;
+use crate::sim::options::Field;
 use crate::sim::options::numbers::{ms, ms_text, whole};
-use crate::sim::options::{self, Field, Row};
 use crate::sim::{Fault, LinkPreset, Options, SPAN_US_MAX, Seed, Setup};
-use crate::spelling::nearest;
-
-/// The parameters that are no options of a run, each with the metrics that have it.
-const PARAMETERS: [(&str, &[Metric]); 11] = [
-    ("servers", &Metric::ALL),
-    ("down", &Metric::ALL),
-    ("timeout", &Metric::ALL),
-    ("timers", &[Metric::Failover]),
-    ("logs", &[Metric::Failover]),
-    ("limit", &[Metric::Failover, Metric::Commit]),
-    ("fault", &[Metric::Availability]),
-    ("every", &[Metric::Availability]),
-    ("for", &[Metric::Availability]),
-    ("within", &[Metric::Availability]),
-    ("duration", &[Metric::Availability]),
-];
 
 /// One setting of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,42 +27,6 @@ pub struct TrialSetting {
     pub(super) duration_us: u64,
     /// Unless it is set, the heartbeat is half the least election timeout, as in §9.3.
     is_heartbeat_set: bool,
-}
-
-/// The usual spelling of a parameter's name.
-pub(super) fn find_parameter(metric: Metric, typed: &str) -> Result<&'static str, Said> {
-    let wanted = if typed == "disk" { "fsync" } else { typed };
-    // A trial brings its own start state, and the paper's subset is many options at once.
-    let of_runs = options::rows().map(|row| row.name).filter(|name| !["bootstrap", "paper"].contains(name));
-    let names: Vec<&str> = PARAMETERS.iter().map(|(name, _)| *name).chain(of_runs).collect();
-    let is_wanted = |name: &&'static str| {
-        name.eq_ignore_ascii_case(wanted) || options::short(name).eq_ignore_ascii_case(wanted)
-    };
-    let Some(name) = names.iter().copied().find(is_wanted) else {
-        let known = names.iter().copied().chain(["vary", "slider", "at", "trials", "seed"]);
-        return Err(match nearest(wanted, known) {
-            Some(near) => say!("measure-misspelled", name = typed, near),
-            None => say!("measure-unknown", name = typed, known = all(names)),
-        });
-    };
-    let is_of_another = PARAMETERS.iter().any(|(own, metrics)| *own == name && !metrics.contains(&metric));
-    match is_of_another || (name, metric) == ("workloadEvery", Metric::Availability) {
-        true => Err(say!("measure-no-effect", name, metric = metric.name())),
-        false => Ok(name),
-    }
-}
-
-pub(super) fn name_parameter(name: &str) -> Said {
-    say!("measure-parameter", name)
-}
-
-/// Whether two parameters set the same thing.
-pub(super) fn is_same_parameter(one: &str, other: &str) -> bool {
-    one == other || [one, other].iter().all(|name| ["timeout", "election"].contains(name))
-}
-
-fn find_option(name: &str) -> Option<&'static Row> {
-    options::rows().find(|row| row.name == name)
 }
 
 fn list_faults() -> impl Iterator<Item = (&'static str, Option<Fault>)> {
@@ -126,35 +75,41 @@ impl TrialSetting {
         }
     }
 
-    /// Sets a parameter that [`find_parameter`] has named.
-    pub(super) fn set(&mut self, name: &str, typed: &str) -> Result<(), Said> {
-        self.read(name, typed.trim_end_matches("ms").trim())
-            .map_err(|why| say!("measure-wrong-value", name, value = typed, why))?;
+    /// Parses `typed` as the new value of a parameter.
+    pub(super) fn set(&mut self, parameter: TrialParameter, typed: &str) -> Result<(), Said> {
+        self.read(parameter, typed.trim_end_matches("ms").trim())
+            .map_err(|why| say!("measure-wrong-value", name = parameter.name(), value = typed, why))?;
 
-        self.is_heartbeat_set |= name == "heartbeat";
+        self.is_heartbeat_set |= parameter == TrialParameter::HEARTBEAT;
         if !self.is_heartbeat_set {
             self.options.heartbeat_us = self.options.election.min_us / 2;
         }
         Ok(())
     }
 
-    fn read(&mut self, name: &str, value: &str) -> Result<(), String> {
-        match name {
-            "servers" => self.servers = read_count(value)?,
-            "down" => self.down = read_count(value)?,
-            "timeout" => {
+    fn read(&mut self, parameter: TrialParameter, value: &str) -> Result<(), String> {
+        match parameter {
+            TrialParameter::Servers => self.servers = read_count(value)?,
+            TrialParameter::Down => self.down = read_count(value)?,
+            TrialParameter::Timeout => {
                 let min_us = ms(value)?;
                 self.options.election = TimerRange { min_us, max_us: 2 * min_us };
             }
-            "timers" => self.has_fresh_timers = choose(value, [("running", false), ("fresh", true)])?,
-            "logs" => self.has_uneven_logs = choose(value, [("even", false), ("uneven", true)])?,
-            "limit" => self.limit_us = read_span(value)?,
-            "fault" => self.fault = choose(value, list_faults())?,
-            "every" => self.every_us = read_span(value)?,
-            "for" => self.for_us = read_span(value)?,
-            "within" => self.within_us = read_span(value)?,
-            "duration" => self.duration_us = read_span(value)?,
-            _ => find_option(name).map_or(Ok(()), |row| row.set(&mut self.options, value))?,
+            TrialParameter::Timers => {
+                self.has_fresh_timers = choose(value, [("running", false), ("fresh", true)])?
+            }
+            TrialParameter::Logs => {
+                self.has_uneven_logs = choose(value, [("even", false), ("uneven", true)])?
+            }
+            TrialParameter::Limit => self.limit_us = read_span(value)?,
+            TrialParameter::Fault => self.fault = choose(value, list_faults())?,
+            TrialParameter::Every => self.every_us = read_span(value)?,
+            TrialParameter::For => self.for_us = read_span(value)?,
+            TrialParameter::Within => self.within_us = read_span(value)?,
+            TrialParameter::Duration => self.duration_us = read_span(value)?,
+            TrialParameter::RunOption(_) => {
+                parameter.option().map_or(Ok(()), |row| row.set(&mut self.options, value))?
+            }
         }
         Ok(())
     }
@@ -187,7 +142,11 @@ impl TrialSetting {
     /// Rejects a fault that needs more servers. It would never occur, which would look like perfect
     /// availability.
     fn check_fault(&self) -> Result<(), Said> {
-        let least = match self.fault.filter(|_| self.metric == Metric::Availability) {
+        if self.metric != Metric::Availability {
+            return Ok(());
+        }
+
+        let least = match self.fault {
             Some(Fault::Links(preset)) => preset.servers_min(),
             Some(Fault::Cut | Fault::Partition | Fault::Transfer) => 2,
             _ => 1,
@@ -200,56 +159,82 @@ impl TrialSetting {
     }
 
     /// Formats a parameter's value in the syntax of an experiment.
-    pub(super) fn value(&self, name: &str) -> String {
-        match name {
-            "servers" => self.servers.to_string(),
-            "down" => self.down.to_string(),
+    pub(super) fn value(&self, parameter: TrialParameter) -> String {
+        match parameter {
+            TrialParameter::Servers => self.servers.to_string(),
+            TrialParameter::Down => self.down.to_string(),
             // Show both ends of the range even if they are equal, as Figure 16 does.
-            "timeout" | "election" => {
+            TrialParameter::Timeout | TrialParameter::ELECTION => {
                 let TimerRange { min_us, max_us } = self.options.election;
                 format!("{}-{}", ms_text(min_us), ms_text(max_us))
             }
-            "timers" => if self.has_fresh_timers { "fresh" } else { "running" }.into(),
-            "logs" => if self.has_uneven_logs { "uneven" } else { "even" }.into(),
-            "limit" => ms_text(self.limit_us),
-            "fault" => list_faults().find(|(_, it)| *it == self.fault).map_or("", |(name, _)| name).into(),
-            "every" => ms_text(self.every_us),
-            "for" => ms_text(self.for_us),
-            "within" => ms_text(self.within_us),
-            "duration" => ms_text(self.duration_us),
-            _ => find_option(name).map(|row| row.get(&self.options)).unwrap_or_default(),
+            TrialParameter::Timers => if self.has_fresh_timers { "fresh" } else { "running" }.into(),
+            TrialParameter::Logs => if self.has_uneven_logs { "uneven" } else { "even" }.into(),
+            TrialParameter::Limit => ms_text(self.limit_us),
+            TrialParameter::Fault => {
+                list_faults().find(|(_, it)| *it == self.fault).map_or("", |(name, _)| name).into()
+            }
+            TrialParameter::Every => ms_text(self.every_us),
+            TrialParameter::For => ms_text(self.for_us),
+            TrialParameter::Within => ms_text(self.within_us),
+            TrialParameter::Duration => ms_text(self.duration_us),
+            TrialParameter::RunOption(_) => {
+                parameter.option().map(|row| row.get(&self.options)).unwrap_or_default()
+            }
         }
     }
 
     /// Describes a parameter's value briefly enough to label a curve.
-    pub(super) fn label(&self, name: &str) -> Said {
-        let value = self.value(name).replace('-', "–");
-        let kind = match (name, find_option(name).map(|row| row.field)) {
-            ("servers", _) => return say!("measure-servers", servers = u32::from(self.servers)),
-            ("down" | "timers" | "logs" | "fault", _) => name,
-            (_, Some(Field::Time(_) | Field::Range(_)) | None) => "time",
-            (_, Some(Field::Share(_))) => "share",
-            (_, Some(Field::Flag(_))) => "flag",
-            _ => "other",
+    pub(super) fn label(&self, parameter: TrialParameter) -> Said {
+        let value = self.value(parameter).replace('-', "–");
+        let kind = match parameter {
+            TrialParameter::Servers => return say!("measure-servers", servers = u32::from(self.servers)),
+            TrialParameter::Down | TrialParameter::Timers | TrialParameter::Logs | TrialParameter::Fault => {
+                parameter.name()
+            }
+            TrialParameter::Timeout
+            | TrialParameter::Limit
+            | TrialParameter::Every
+            | TrialParameter::For
+            | TrialParameter::Within
+            | TrialParameter::Duration => "time",
+            TrialParameter::RunOption(_) => match parameter.option().map(|row| row.field) {
+                Some(Field::Time(_) | Field::Range(_)) => "time",
+                Some(Field::Share(_)) => "share",
+                Some(Field::Flag(_)) => "flag",
+                _ => "other",
+            },
         };
-        say!("measure-label", kind, name = name_parameter(name), value)
+        say!("measure-label", kind, name = parameter.describe(), value)
     }
 
     /// The parameters that are worth naming below a plot: the main ones, and all that differ from their defaults.
-    pub(super) fn list_notable(&self) -> Vec<&'static str> {
-        let usual = TrialSetting::new(self.metric);
-        let mut names = vec!["servers", "election", "latency", "fsync"];
+    pub(super) fn list_notable(&self) -> Vec<TrialParameter> {
+        let mut notable = vec![
+            TrialParameter::Servers,
+            TrialParameter::ELECTION,
+            TrialParameter::LATENCY,
+            TrialParameter::FSYNC,
+        ];
         if self.metric == Metric::Availability {
-            names.push("fault");
-            names.extend(["every", "for"].into_iter().filter(|_| self.fault.is_some()));
+            notable.push(TrialParameter::Fault);
+            if self.fault.is_some() {
+                notable.extend([TrialParameter::Every, TrialParameter::For]);
+            }
         }
-        let others = PARAMETERS.iter().map(|(name, _)| *name).chain(options::rows().map(|row| row.name));
-        let is_notable = |name: &&str| match *name {
-            "heartbeat" => self.is_heartbeat_set,
-            "timeout" | "within" => false,
-            name => !names.contains(&name) && self.value(name) != usual.value(name),
-        };
-        let changed: Vec<&str> = others.filter(is_notable).collect();
-        [names, changed].concat()
+
+        let defaults = TrialSetting::new(self.metric);
+        for parameter in TrialParameter::all() {
+            let is_changed = match parameter {
+                TrialParameter::HEARTBEAT => self.is_heartbeat_set,
+                // The election timeout is listed already, and the deadline is in the title.
+                TrialParameter::Timeout | TrialParameter::Within => false,
+                _ => self.value(parameter) != defaults.value(parameter),
+            };
+            if is_changed && !notable.contains(&parameter) {
+                notable.push(parameter);
+            }
+        }
+        notable
     }
 }

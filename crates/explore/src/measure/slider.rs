@@ -1,7 +1,7 @@
 //! The slider with which the user changes one parameter of an experiment.
 
 use super::metric::Metric;
-use super::setting::find_parameter;
+use super::parameter::TrialParameter;
 use crate::i18n::{Said, say};
 use std::ops::RangeInclusive;
 
@@ -15,6 +15,7 @@ pub struct Slider {
     pub range: RangeInclusive<u32>,
     /// The slider's current position.
     pub at: u32,
+    pub(super) parameter: TrialParameter,
     /// The text of the parameter's value before and after the slider's number.
     around: (String, String),
 }
@@ -31,7 +32,8 @@ impl Slider {
             (range.start() < range.end()).then_some((name, range, around))
         };
         let (name, range, around) = split().ok_or_else(|| say!("measure-slider-usage"))?;
-        Ok(Slider { name: find_parameter(metric, name.trim())?, at: *range.start(), range, around })
+        let parameter = TrialParameter::parse(metric, name.trim())?;
+        Ok(Slider { name: parameter.name(), parameter, at: *range.start(), range, around })
     }
 
     /// The parameter's value with the slider at this number.

@@ -18,6 +18,7 @@ use crate::sim::{
 };
 use crate::timeline::Run;
 use crate::ui::picture::geometry::{Geometry, LABEL_WIDTH, Places, groups};
+use crate::ui::picture::layers::PictureLayer;
 use crate::ui::picture::majority::Count;
 use crate::ui::picture::text::{self, shortened};
 use crate::ui::tank::{Movement, Selected, Tank, place};
@@ -46,8 +47,10 @@ pub fn stage(tank: &Tank, &StageProps { layout, detailed, ref layers }: &StagePr
     let selected = tank.selected();
     let accused = tank.accused().map(|(servers, _)| servers).unwrap_or_default();
     let flow = tank.is_flow();
-    let shows_values = layers.as_ref().is_some_and(|layers| layers.shows("values") && !layers.shows("logs"));
-    let shows_votes = layers.as_ref().map_or(layout.has_inboxes, |layers| layers.shows("terms"));
+    let shows_values = layers
+        .as_ref()
+        .is_some_and(|layers| layers.shows(PictureLayer::Values) && !layers.shows(PictureLayer::Logs));
+    let shows_votes = layers.as_ref().map_or(layout.has_inboxes, |layers| layers.shows(PictureLayer::Terms));
 
     tank.with_shown(|run| {
         let world = run.world();

@@ -8,7 +8,7 @@ use crate::i18n::say;
 use crate::raft::{ServerId, ServerSet};
 use crate::ui::browser::hooks::use_styles;
 use crate::ui::picture::geometry::{Room, RowSize};
-use crate::ui::picture::layers::Layers;
+use crate::ui::picture::layers::{Layers, PictureLayer};
 use crate::ui::picture::logs::columns::Columns;
 use crate::ui::picture::logs::view::{Ghost, Row};
 use crate::ui::picture::majority::Count;
@@ -83,7 +83,7 @@ pub fn DecisionBand(props: &DecisionBandProps) -> Html {
         let decided =
             lines.clone().find(|it| matches!(it, DrawnDecision::Count(tally) if !tally.outgoing.is_empty()));
         let counting = || source::read_joint_tally(tank).map(DrawnDecision::Count);
-        decided.or_else(counting).or_else(|| lines.next().filter(|_| !layers.shows("logs")))
+        decided.or_else(counting).or_else(|| lines.next().filter(|_| !layers.shows(PictureLayer::Logs)))
     });
     html! { <div class="decision-band">{ for decision.as_ref().as_ref().and_then(draw_line) }</div> }
 }

@@ -9,7 +9,7 @@ use crate::raft::{
 };
 use crate::sim::{Content, Event, EventId, Server, What};
 use crate::timeline::Run;
-use crate::ui::picture::layers::Layers;
+use crate::ui::picture::layers::{Layers, PictureLayer};
 use crate::ui::picture::logs::view::Cell;
 use crate::ui::tank::Tank;
 use crate::ui::words::command_text;
@@ -36,15 +36,15 @@ fn search_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, Draw
     let Some(layers) = layers else { return found };
     found.retain_mut(|(_, decision)| match decision {
         DrawnDecision::Count(tally) => {
-            layers.shows("roles") && (tally.index.is_none() || layers.shows("logs"))
+            layers.shows(PictureLayer::Roles) && (tally.index.is_none() || layers.shows(PictureLayer::Logs))
         }
         DrawnDecision::Compare(it) => {
-            layers.shows("terms") && (it.own.index.is_none() || layers.shows("logs"))
+            layers.shows(PictureLayer::Terms) && (it.own.index.is_none() || layers.shows(PictureLayer::Logs))
         }
-        DrawnDecision::Next(_) => layers.shows("terms"),
+        DrawnDecision::Next(_) => layers.shows(PictureLayer::Terms),
         DrawnDecision::Append(piece) => {
             piece.entries.iter_mut().for_each(|cell| layers.fill(cell.index, cell.term, &mut cell.text));
-            layers.shows("terms")
+            layers.shows(PictureLayer::Terms)
         }
     });
     found

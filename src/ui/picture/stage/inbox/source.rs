@@ -4,7 +4,7 @@ use crate::collections::by_key;
 use crate::i18n::say;
 use crate::raft::{Body, Effect, Index, Input, Message, Node, Role, Term, Unobserved};
 use crate::sim::{ClientId, Content, Endpoint, Packet, PacketName, World};
-use crate::ui::picture::layers::Layers;
+use crate::ui::picture::layers::{Layers, PictureLayer};
 use crate::ui::picture::stage::source::glyph;
 use crate::ui::picture::stage::view::Label;
 use crate::ui::tank::Tank;
@@ -75,7 +75,7 @@ fn read_card(world: &World, packet: &Packet, layers: Option<&Layers>, is_new: bo
     let term = message.map(|message| message.term);
     MessageCard {
         name: packet.name,
-        term: term.filter(|_| layers.is_none_or(|layers| layers.shows("terms"))),
+        term: term.filter(|_| layers.is_none_or(|layers| layers.shows(PictureLayer::Terms))),
         colour: term,
         text,
         short_text,
@@ -101,7 +101,8 @@ fn describe_append(body: &Body, layers: Option<&Layers>, short: bool) -> String 
     let last = Index(prev_index.0 + entries.len() as u64);
     let commands: Vec<String> = (first.0..).zip(entries.iter()).take(2).map(command).collect();
 
-    let shows_logs = layers.is_none_or(|layers| layers.shows("logs") && layers.shows("terms"));
+    let shows_logs =
+        layers.is_none_or(|layers| layers.shows(PictureLayer::Logs) && layers.shows(PictureLayer::Terms));
     match &commands[..] {
         [] if prev_index.0 > 0 && shows_logs => say!("inbox-probe", index = *prev_index, short).into(),
         [] => say!("inbox-leads").into(),
