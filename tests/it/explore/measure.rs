@@ -44,6 +44,8 @@ fn a_commit_takes_two_round_trips_and_the_disks_that_it_waits_for() {
             ("servers=3", 4, 1),
             ("servers=9 down=4", 4, 1),
             ("window=8", 4, 1),
+            // Opening the session counts neither towards the time nor towards its limit.
+            ("sessions=yes limit=100", 4, 1),
             ("writeBeforeSend=yes", 4, 2),
         ] {
             let results = measure(&format!("commit latency={latency_ms} fsync={disk_ms} trials=40 {more}"));
@@ -57,7 +59,7 @@ fn a_commit_takes_two_round_trips_and_the_disks_that_it_waits_for() {
     }
 }
 
-/// All events of a recording that has been through its file format.
+/// Writes a trial's recording as JSON, reads and replays it, and returns all events and the run.
 fn replay(trial: &TrialRun) -> (Vec<Event>, Run) {
     let run = Run::replay(&Recording::from_json(&trial.recording.to_json()).unwrap()).unwrap();
     assert_eq!(run.events().len() as u64, run.world().events());

@@ -5,7 +5,7 @@ use super::setting::TrialSetting;
 use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, Term, Unobserved};
 use crate::sim::notation::Shorthand;
-use crate::sim::{Action, BACKGROUND_MAX, Outcome, Purpose, Workload, World, draw, within};
+use crate::sim::{Action, BACKGROUND_MAX, Outcome, Purpose, SPAN_US_MAX, Workload, World, draw, within};
 use crate::timeline::{Document, NAME_MAX, Recording, Stamped, Start, moment};
 
 /// A trial is stopped after this many events, and counts as unfinished.
@@ -124,13 +124,24 @@ impl Trial<'_> {
     }
 
     fn time_commit(&mut self) -> Option<u32> {
+        if self.setting.options.sessions {
+            self.open_session()?;
+        }
+
         // After two heartbeats, a leader that pipelines knows where the logs agree.
-        self.advance_to(2 * self.setting.options.heartbeat_us + self.draw_phase_us())?;
+        self.advance_to(self.world.now_us() + 2 * self.setting.options.heartbeat_us + self.draw_phase_us())?;
 
         (self.from, self.from_us) = (self.world.events(), self.world.now_us());
         self.act(Action::submit(Op::put("x", "1")))?;
-        let time_us = self.time_until(|world| world.clients()[0].call.is_none())?;
+        let time_us = self.time_until(is_client_idle)?;
         matches!(self.world.clients()[0].finished.back()?.outcome, Outcome::Done(_)).then_some(time_us)
+    }
+
+    /// Opens the client's session with a first write, which is neither timed nor subject to the trial's time limit.
+    fn open_session(&mut self) -> Option<()> {
+        self.act(Action::submit(Op::put("x", "0")))?;
+        let is_idle = self.run_until(SPAN_US_MAX, is_client_idle)?;
+        (is_idle && self.world.clients()[0].has_session).then_some(())
     }
 
     /// Measures availability. Five clients take turns, and each writes once per deadline. A turn that a
@@ -211,6 +222,10 @@ impl Trial<'_> {
         let is_met = self.run_until(began_us + self.setting.limit_us, holds)?;
         u32::try_from(self.world.now_us() - began_us).ok().filter(|_| is_met)
     }
+}
+
+fn is_client_idle(world: &World) -> bool {
+    world.clients()[0].call.is_none()
 }
 
 /// Whether all running servers know the same running leader.
