@@ -87,6 +87,10 @@ measure-contrast = { $label }, { $metric ->
    *[other] within { $value }
 }
 measure-no-p99 = { $label }, { $count } of { $trials } runs do not finish
+measure-event-limit = { $finding } With { $labels }, the simulator stopped at its limit of { $most } events per run. { $metric ->
+    [availability] Lower “duration”, or raise “within”.
+   *[other] Lower “limit”, or use longer timeouts.
+}
 measure-point = { $label }, { $is_worst ->
     [yes] the worst run
    *[no] run { $rank } of { $trials }

@@ -87,6 +87,10 @@ measure-contrast = { $label } 时{ $metric ->
    *[other] 则在 { $value } 内
 }
 measure-no-p99 = { $label } 时，{ $trials } 次运行中有 { $count } 次未完成
+measure-event-limit = { $finding }{ $labels } 时，模拟器因达到每次运行 { $most } 个事件的上限而停止。{ $metric ->
+    [availability] 请减小“duration”或增大“within”。
+   *[other] 请减小“limit”或使用更长的超时。
+}
 measure-point = { $label }，{ $is_worst ->
     [yes] 最差的一次运行
    *[no] { $trials } 次中排第 { $rank } 的运行

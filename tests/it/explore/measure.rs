@@ -154,6 +154,44 @@ fn a_trial_ends_at_its_limit_of_events_and_is_counted() {
 }
 
 #[test]
+fn the_limit_of_events_is_named_only_if_it_stopped_a_trial() {
+    for (words, advice) in [
+        ("availability within=10 latency=1 fault=none", Some("Lower “duration”, or raise “within”.")),
+        (
+            "failover timers=fresh election=1 latency=1 limit=600000",
+            Some("Lower “limit”, or use longer timeouts."),
+        ),
+        ("failover timers=fresh election=1 latency=1 limit=100", None),
+    ] {
+        let results = measure(&format!("{words} trials=1"));
+        assert_eq!(results.curves()[0].values(), [None], "{words}");
+
+        let finding = results.finding().unwrap().to_string();
+        assert_eq!(finding.split("limit of 200,000 events per run. ").nth(1), advice, "{finding}");
+        // The page receives only the values from its worker.
+        assert_eq!(results.reused_for(results.experiment().clone()), results);
+    }
+}
+
+#[test]
+fn the_clients_timeout_is_named_once_if_a_write_can_get_lost() {
+    for (words, expected) in [
+        ("availability vary=timeout=50,150", &["600 ms"][..]),
+        ("availability clientTimeout=100", &["100 ms"]),
+        ("commit vary=loss=0,5", &["600 ms"]),
+        ("availability vary=clientTimeout=100,200", &[]),
+        ("availability fault=none", &[]),
+        ("commit", &[]),
+        ("failover loss=5", &[]),
+    ] {
+        let conditions = Results::new(parse(words)).conditions();
+        let named: Vec<&str> =
+            conditions.split(" · ").filter_map(|it| it.strip_prefix("client timeout ")).collect();
+        assert_eq!(named, expected, "{words}");
+    }
+}
+
+#[test]
 fn unfinished_trials_count_in_percentiles_and_prove_nothing() {
     let results = measure("commit loss=30 limit=300 trials=100");
     let distribution = results.curves()[0].distribution();

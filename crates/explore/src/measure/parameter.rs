@@ -39,6 +39,7 @@ impl TrialParameter {
     pub(super) const HEARTBEAT: Self = Self::RunOption("heartbeat");
     pub(super) const LATENCY: Self = Self::RunOption("latency");
     pub(super) const FSYNC: Self = Self::RunOption("fsync");
+    pub(super) const CLIENT_TIMEOUT: Self = Self::RunOption("clientTimeout");
     const WORKLOAD_EVERY: Self = Self::RunOption("workloadEvery");
 
     /// Returns all parameters: those of experiments, and then the simulator's options.

@@ -4,7 +4,9 @@ use super::distribution::{Distribution, Statistic};
 use super::metric::Metric;
 use super::parameter::TrialParameter;
 use super::results::{Curve, Results};
-use crate::i18n::{Said, say};
+use super::setting::TrialSetting;
+use super::trial::TRIAL_EVENTS_MAX;
+use crate::i18n::{Said, all, say};
 use std::fmt::Write as _;
 
 impl Metric {
@@ -40,10 +42,14 @@ impl Results {
     pub fn conditions(&self) -> String {
         let experiment = self.experiment();
         let setting = &experiment.settings()[0];
-        let shared = setting
-            .list_notable()
-            .into_iter()
-            .filter(|parameter| !parameter.is_same_as(experiment.compared()));
+        let mut notable = setting.list_notable();
+        if experiment.settings().iter().any(TrialSetting::can_lose_writes)
+            && !notable.contains(&TrialParameter::CLIENT_TIMEOUT)
+        {
+            notable.push(TrialParameter::CLIENT_TIMEOUT);
+        }
+
+        let shared = notable.into_iter().filter(|parameter| !parameter.is_same_as(experiment.compared()));
         let conditions = shared.map(|parameter| {
             say!("measure-condition", name = parameter.name(), label = setting.label(parameter)).into()
         });
@@ -60,8 +66,22 @@ impl Results {
 
     /// Returns a sentence that compares two 99th percentiles: that of the slider's curve, or else of the best
     /// one, with that of the worst curve. If the slider's curve is the worst, it is compared with the best.
+    ///
+    /// A second sentence names the settings in which the limit of events stopped a trial.
     #[must_use]
     pub fn finding(&self) -> Option<Said> {
+        let finding = self.compare_percentiles()?;
+        let stopped = self.curves().iter().filter(|curve| curve.reached_event_limit == Some(true));
+        let labels: Vec<String> = stopped.map(|curve| curve.label().into()).collect();
+        if labels.is_empty() {
+            return Some(finding);
+        }
+
+        let metric = self.experiment().metric().name();
+        Some(say!("measure-event-limit", finding, labels = all(labels), most = TRIAL_EVENTS_MAX, metric))
+    }
+
+    fn compare_percentiles(&self) -> Option<Said> {
         let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
         let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
 

@@ -17,9 +17,22 @@ pub struct Curve {
     setting: TrialSetting,
     compared: TrialParameter,
     values: Vec<Option<u32>>,
+    /// Whether the limit of events stopped the first unfinished trial. `None` while all trials have finished.
+    pub(super) reached_event_limit: Option<bool>,
 }
 
 impl Curve {
+    /// Appends the values of the next trials, as far as the experiment has trials left.
+    fn append(&mut self, experiment: &Experiment, values: &[Option<u32>]) {
+        for (trial, &value) in (self.values.len() as u32..experiment.trials()).zip(values) {
+            // A value does not say why its trial is unfinished, so the first such trial is run again.
+            if value.is_none() && self.reached_event_limit.is_none() {
+                self.reached_event_limit = Some(self.setting.reaches_event_limit(experiment.seed(trial)));
+            }
+            self.values.push(value);
+        }
+    }
+
     /// Returns the curve's label: its value of the compared parameter.
     #[must_use]
     pub fn label(&self) -> Said {
@@ -58,7 +71,12 @@ impl Results {
     #[must_use]
     pub fn new(experiment: Experiment) -> Results {
         let compared = experiment.compared();
-        let curve = |setting: &TrialSetting| Curve { setting: setting.clone(), compared, values: Vec::new() };
+        let curve = |setting: &TrialSetting| Curve {
+            setting: setting.clone(),
+            compared,
+            values: Vec::new(),
+            reached_event_limit: None,
+        };
         Results { curves: experiment.settings().iter().map(curve).collect(), experiment }
     }
 
@@ -79,7 +97,7 @@ impl Results {
         };
 
         for_seeds(0..count * u64::from(trials.div_ceil(BATCH)), threads, work, |batch, values| {
-            self.curves[(batch % count) as usize].values.extend(values);
+            self.curves[(batch % count) as usize].append(&experiment, &values);
             go_on(&self)
         });
         self
@@ -100,8 +118,7 @@ impl Results {
     pub fn add(&mut self, setting: &TrialSetting, first_seed: u64, values: &[Option<u32>]) {
         for curve in self.curves.iter_mut().filter(|curve| curve.setting == *setting) {
             if self.experiment.seed(curve.values.len() as u32) == first_seed {
-                curve.values.extend(values);
-                curve.values.truncate(self.experiment.trials() as usize);
+                curve.append(&self.experiment, values);
             }
         }
     }

@@ -208,6 +208,16 @@ impl TrialSetting {
         say!("measure-label", kind, name = parameter.describe(), value)
     }
 
+    /// Returns whether a measured write can get lost, so that its time depends on when the client retries.
+    pub(super) fn can_lose_writes(&self) -> bool {
+        let has_loss = self.options.link.loss_ppm > 0;
+        match self.metric {
+            Metric::Failover => false,
+            Metric::Commit => has_loss,
+            Metric::Availability => has_loss || self.fault.is_some(),
+        }
+    }
+
     /// The parameters that are worth naming below a plot: the main ones, and all that differ from their defaults.
     pub(super) fn list_notable(&self) -> Vec<TrialParameter> {
         let mut notable = vec![

@@ -43,6 +43,12 @@ impl TrialSetting {
         Trial::begin(self, seed)?.run()
     }
 
+    /// Runs a trial again, and returns whether [`TRIAL_EVENTS_MAX`] stopped it.
+    pub(super) fn reaches_event_limit(&self, seed: u64) -> bool {
+        let Some(mut trial) = Trial::begin(self, seed) else { return false };
+        trial.run().is_none() && trial.world.events() >= TRIAL_EVENTS_MAX
+    }
+
     pub(super) fn record(&self, seed: u64) -> Option<TrialRun> {
         let mut trial = Trial::begin(self, seed)?;
         let value = trial.run();
